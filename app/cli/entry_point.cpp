@@ -78,7 +78,7 @@ Result<void> checkInputFile(const Invocation& invocation) {
     }
 
     QS_TRY(checkScenarioName(path));
-    if (!recording::isRecordedTrace(path)) return {};
+    if (!backend::isRecordedTrace(path)) return {};
     return Error{path.toStdString(), "expected a scenario; a recording can be opened in the window or exported"};
 }
 

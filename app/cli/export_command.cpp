@@ -69,7 +69,7 @@ cli::OptionValue windowSize(QSize& out) {
 ExportSourceKind kindOfSource(const QString& name) {
     if (cluster::Cluster::names().contains(name)) return ExportSourceKind::Cluster;
 
-    const bool isRecording = name.endsWith(u".qsrec") || recording::isRecordedTrace(name);
+    const bool isRecording = name.endsWith(u".qsrec") || backend::isRecordedTrace(name);
     return isRecording ? ExportSourceKind::Recording : ExportSourceKind::Scenario;
 }
 

@@ -68,7 +68,7 @@ private:
             return plainError(tr("%1 is in virtual time; expected a time since its start, such as 4.5s, but got '%2'")
                                   .arg(m_options.source, text));
         }
-        const auto span = diagnostics::parseClockTime(text, latest);
+        const auto span = model::parseClockTime(text, latest);
         if (!span) return plainError(tr("the time '%1' does not exist").arg(text));
         return Period{span->firstUnixMs, span->lastUnixMs};
     }
@@ -169,7 +169,7 @@ private:
             list.read(run);
             if (!error) continue;
 
-            const QString time = diagnostics::HistoryText::time(run.context().now, run.context().clock);
+            const QString time = model::HistoryText::time(run.context().now, run.context().clock);
             if (error->text.phrase == Phrase::DaemonUnresponsive) {
                 m_output.note(tr("The daemon has not responded since %1.").arg(time));
                 continue;
@@ -293,11 +293,11 @@ private:
 Result<void> saveRun(trace::Recording& run, const QString& path, HistoryOutput& output) {
     const auto contents = run.contents();
     if (!contents) return contents.error();
-    QS_TRY(recording::saveRecording(*contents, path, [](int) { return true; }));
+    QS_TRY(backend::saveRecording(*contents, path, [](int) { return true; }));
 
     const analysis::WallClock clock(run.header().startUnixMs);
-    const QString from = diagnostics::HistoryText::time(run.summary(run.firstSegment()).startTime, clock);
-    const QString to = diagnostics::HistoryText::time(run.summary(run.lastSegment()).endTime, clock);
+    const QString from = model::HistoryText::time(run.summary(run.firstSegment()).startTime, clock);
+    const QString to = model::HistoryText::time(run.summary(run.lastSegment()).endTime, clock);
     output.printLine(HistoryCommand::tr("Saved %1, from %2 to %3.").arg(path, from, to));
     return {};
 }
@@ -348,8 +348,8 @@ QStringList readRecentIncidents(const cluster::Cluster& cluster) {
             if (out.size() == MaxListed) return false;
 
             out << u"%1  %2  %3"_s.arg(model::toQString(incident.id),
-                                       diagnostics::HistoryText::time(incident.start, run.context().clock),
-                                       diagnostics::IncidentText(incident, run.context()).title());
+                                       model::HistoryText::time(incident.start, run.context().clock),
+                                       model::IncidentText(incident, run.context()).title());
         }
         return true;
     });

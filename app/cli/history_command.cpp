@@ -87,7 +87,7 @@ std::optional<Zxid> parseTransactionId(const QString& text) {
 }
 
 bool isHistoryTime(const QString& text) {
-    return parseDuration(text.toStdString()) || diagnostics::parseClockTime(text, QDateTime::currentDateTime());
+    return parseDuration(text.toStdString()) || model::parseClockTime(text, QDateTime::currentDateTime());
 }
 
 HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)

@@ -4,7 +4,7 @@
 
 namespace qs::cli {
 
-using diagnostics::HistoryText;
+using model::HistoryText;
 
 QString periodTimeText(qint64 ms, bool isClockTime, HistoryText::Precision precision) {
     if (isClockTime) return HistoryText::time({}, analysis::WallClock(ms), precision);

@@ -8,7 +8,7 @@ namespace qs::cli {
 
 /// Formats a time of a Period. It is in virtual time unless `isClockTime` is set.
 QString periodTimeText(qint64 ms, bool isClockTime,
-                       diagnostics::HistoryText::Precision precision = diagnostics::HistoryText::Precision::Seconds);
+                       model::HistoryText::Precision precision = model::HistoryText::Precision::Seconds);
 
 class HistoryCoverage {
     Q_DECLARE_TR_FUNCTIONS(HistoryCoverage)

@@ -12,9 +12,9 @@
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
-using diagnostics::HistoryText;
-using diagnostics::IncidentText;
-using diagnostics::RequestText;
+using model::HistoryText;
+using model::IncidentText;
+using model::RequestText;
 using model::toQString;
 
 namespace {
@@ -22,10 +22,10 @@ namespace {
 constexpr qsizetype WaterfallColumns = 32;
 
 /// Draws the rows on a common time axis. A critical step is a bar of '#', and any other step one of '-'.
-QStringList drawWaterfall(const std::vector<diagnostics::WaterfallRow>& rows) {
+QStringList drawWaterfall(const std::vector<model::WaterfallRow>& rows) {
     std::int64_t totalUs = 1;
     qsizetype labelWidth = 0;
-    for (const diagnostics::WaterfallRow& row : rows) {
+    for (const model::WaterfallRow& row : rows) {
         totalUs = std::max(totalUs, row.end.us);
         labelWidth = std::max(labelWidth, row.label.size());
     }
@@ -34,7 +34,7 @@ QStringList drawWaterfall(const std::vector<diagnostics::WaterfallRow>& rows) {
     };
 
     QStringList out;
-    for (const diagnostics::WaterfallRow& row : rows) {
+    for (const model::WaterfallRow& row : rows) {
         const qsizetype first = std::min(columnOf(row.start), WaterfallColumns - 1);
         const qsizetype length = std::max<qsizetype>(columnOf(row.end) - first, 1);
         const QString bar = QString(first, u' ') + QString(length, row.isCritical ? u'#' : u'-');

@@ -148,7 +148,7 @@ QJsonObject incidentJson(const analysis::Incident& incident, const HistoryRun& r
                               {u"command"_s, toQString(fault.as<analysis::FaultCommand>()->command)}};
     }
 
-    const diagnostics::IncidentText text(incident, run.context());
+    const model::IncidentText text(incident, run.context());
     return {{u"id"_s, toQString(incident.id)},
             {u"kind"_s, toQString(incident.kind())},
             {u"start"_s, jsonOfTime(incident.start, run)},

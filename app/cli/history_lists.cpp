@@ -13,7 +13,7 @@
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
-using diagnostics::HistoryText;
+using model::HistoryText;
 using model::toQString;
 
 namespace {
@@ -83,7 +83,7 @@ private:
     }
 
     static QStringList cellsOf(const analysis::Incident& incident, const HistoryRun& run) {
-        const diagnostics::IncidentText text(incident, run.context());
+        const model::IncidentText text(incident, run.context());
         QString duration = model::durationText(std::min(incident.end, run.context().now) - incident.start);
         if (incident.isOngoing()) {
             duration = run.isLive() ? tr("ongoing") : u">"_s + duration;
@@ -174,7 +174,7 @@ private:
             titles, {HistoryText::time(request.receivedAt, run.context().clock, HistoryText::Precision::Milliseconds),
                      model::durationText(request.latency), toQString(request.server), toQString(request.session),
                      orDash(HistoryText::program(request.client)), pidCell(request.client), zxid,
-                     diagnostics::RequestText::result(request), diagnostics::RequestText::operation(request)});
+                     model::RequestText::result(request), model::RequestText::operation(request)});
     }
 
     const HistoryOptions& m_options;

@@ -51,7 +51,7 @@ Result<std::shared_ptr<trace::Recording>> openLatestRun(const QString& name) {
         return cluster ? cluster::readLatestRun(*cluster) : cluster.error();
     }
 
-    auto opened = recording::openTrace(name);
+    auto opened = backend::openTrace(name);
     if (!opened) return opened.error();
     return std::make_shared<trace::Recording>(std::move(opened).value());
 }

@@ -33,7 +33,7 @@ public:
     trace::Recording& recording() const { return *m_part.recording; }
     const cluster::HistoryPart& part() const { return m_part; }
     const analysis::IncidentLog& log() const { return m_log; }
-    const diagnostics::RunContext& context() const { return m_context; }
+    const model::RunContext& context() const { return m_context; }
     /// Returns true if the cluster is still adding to the run.
     bool isLive() const { return m_isLive; }
     /// Returns why log() ends early, or nullopt.
@@ -53,7 +53,7 @@ private:
     const bool m_isLive;
     const VirtualTime m_start;
     analysis::IncidentLog m_log;
-    diagnostics::RunContext m_context;
+    model::RunContext m_context;
     std::optional<Error> m_logDamage;
 };
 

@@ -43,7 +43,7 @@ Result<TimeRange> rangeOfTime(const QString& text, const HistoryRun& run, const 
             u"the recording is in virtual time; expected a time since its start, such as 4.5s, but got '%1'"_s.arg(
                 text));
 
-    const auto span = diagnostics::parseClockTime(text, latest);
+    const auto span = model::parseClockTime(text, latest);
     if (!span) return plainError(u"the time '%1' does not exist"_s.arg(text));
     return TimeRange{clock.fromUnixMs(span->firstUnixMs), clock.fromUnixMs(span->lastUnixMs + 1) - VirtualTime{1}};
 }

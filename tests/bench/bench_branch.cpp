@@ -15,7 +15,7 @@ namespace {
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 
 constexpr int RunSeconds = 600;
 

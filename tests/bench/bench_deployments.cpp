@@ -7,7 +7,7 @@
 #include "app/gui/tabs/compare/deployments_page.h"
 
 using namespace qs;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 
 class BenchDeployments : public QObject {
     Q_OBJECT

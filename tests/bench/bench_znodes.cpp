@@ -30,7 +30,7 @@ using namespace qs;
 using namespace qs::client;
 using namespace qs::model;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -30,9 +30,9 @@
 
 using namespace qs;
 using namespace qs::cli;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

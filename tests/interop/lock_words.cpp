@@ -12,7 +12,7 @@
 
 using namespace qs;
 using namespace qs::model;
-using namespace qs::recording;
+using namespace qs::backend;
 
 int main(int argc, char** argv) {
     QTextStream out(stdout);

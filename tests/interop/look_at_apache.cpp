@@ -15,7 +15,7 @@
 using namespace qs;
 using namespace qs::client;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TestConnectToApache : public QObject, test::AttachDriver {

@@ -22,7 +22,7 @@ using namespace qs;
 using namespace qs::backend;
 using namespace qs::cluster;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
 

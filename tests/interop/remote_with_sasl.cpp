@@ -16,7 +16,7 @@
 using namespace qs;
 using namespace qs::client;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TestRemoteWithSasl : public QObject, test::AttachDriver {

@@ -8,7 +8,7 @@
 
 using namespace qs;
 using namespace qs::backend;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
 

@@ -30,7 +30,7 @@ protected:
     enum Tab { TopologyTab, ZnodesTab, ChartsTab, SessionsTab, WatchesTab };
 
     void open(const client::SavedConnection& connection, const std::optional<net::TlsOptions>& tls = {}) {
-        m_window = new workspaces::RemoteEnsemblePage(connection, tls);
+        m_window = new tabs::RemoteEnsemblePage(connection, tls);
         m_window->resize(1100, 720);
         showTab(ZnodesTab);
         m_window->show();
@@ -70,7 +70,7 @@ protected:
     views::ZnodeEditor& editor() const { return *m_window->findChild<views::ZnodeEditor*>(); }
     QString statusMessage() const { return part<QLabel>("attachSaid")->text(); }
 
-    workspaces::RemoteEnsemblePage* m_window = nullptr;
+    tabs::RemoteEnsemblePage* m_window = nullptr;
     QTreeView* m_tree = nullptr;
 };
 

@@ -11,23 +11,23 @@
 
 namespace qs::test {
 
-inline workspaces::CompareTab& openCompareTab(shell::MainWindow& window, workspaces::ComparisonPage page) {
+inline tabs::CompareTab& openCompareTab(window::MainWindow& window, tabs::ComparisonPage page) {
     window.frame().open(QStringLiteral("compare"));
-    auto& tab = static_cast<workspaces::CompareTab&>(*window.frame().currentView());
+    auto& tab = static_cast<tabs::CompareTab&>(*window.frame().currentView());
     tab.showPage(page);
     return tab;
 }
 
 /// Opens "During a partition", and waits until it shows the systems.
-inline workspaces::ComparePage& openPartitionPage(shell::MainWindow& window) {
-    workspaces::ComparePage& page = openCompareTab(window, workspaces::ComparisonPage::Partition).partitionPage();
+inline tabs::ComparePage& openPartitionPage(window::MainWindow& window) {
+    tabs::ComparePage& page = openCompareTab(window, tabs::ComparisonPage::Partition).partitionPage();
     if (!QTest::qWaitFor([&page] { return page.displayedState() != nullptr; }, 60'000)) qFatal("no comparison");
     return page;
 }
 
 /// Opens "Data centers", and waits until its table is full.
-inline void openDeploymentsPage(shell::MainWindow& window) {
-    const QWidget& tab = openCompareTab(window, workspaces::ComparisonPage::Deployments);
+inline void openDeploymentsPage(window::MainWindow& window) {
+    const QWidget& tab = openCompareTab(window, tabs::ComparisonPage::Deployments);
     const auto* progress = tab.findChild<QProgressBar*>(QStringLiteral("deploymentsProgress"));
     if (!QTest::qWaitFor([progress] { return progress->isHidden(); }, 60'000)) qFatal("no measurements");
 }

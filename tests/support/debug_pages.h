@@ -14,7 +14,7 @@
 namespace qs::test {
 
 /// `button` is "showIncidents", "showPrograms" or "showFaultTest".
-inline void openDebugPage(shell::MainWindow& window, const char* button) {
+inline void openDebugPage(window::MainWindow& window, const char* button) {
     window.frame().open(QStringLiteral("debug"));
     window.findChild<QAbstractButton*>(QLatin1String(button))->click();
 }
@@ -30,7 +30,7 @@ inline bool waitForReport(const QWidget& window, const char* view) {
 /// Calls `visit` for the overview, for each incident, for the explanation of a request, and for the Programs
 /// page. Requires: the run has sessions and a request.
 template <class Look>
-void eachDebugPage(shell::MainWindow& window, Look visit) {
+void eachDebugPage(window::MainWindow& window, Look visit) {
     const auto settleAndVisit = [&] {
         finishLayout();
         visit();

@@ -9,7 +9,7 @@
 namespace qs::test {
 
 /// Shrinks the window and its panels to their minimum size.
-inline void makeSmall(shell::SnapshotWindow& scene) {
+inline void makeSmall(window::SnapshotWindow& scene) {
     scene.window().resize(1, 1);
     scene.window().frame().body().setPanelWidth(1);
     scene.waitForStableLayout();
@@ -17,7 +17,7 @@ inline void makeSmall(shell::SnapshotWindow& scene) {
 
 /// Calls `visit` once for each panel while it is open, and once for each page of each tab widget in it.
 template <class Look>
-void eachPage(shell::SnapshotWindow& scene, Look visit) {
+void eachPage(window::SnapshotWindow& scene, Look visit) {
     ui::PanelColumn& panels = scene.window().frame().panelColumn();
     for (const ui::Panel& panel : panels.panels()) {
         panels.open(panel.name);

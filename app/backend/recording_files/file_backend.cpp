@@ -6,13 +6,13 @@
 namespace qs::backend {
 
 Result<FileBackendOptions> readFileBackendOptions(const QString& path) {
-    const auto header = recording::readTraceHeader(path);
+    const auto header = readTraceHeader(path);
     if (!header) return header.error();
     return FileBackendOptions{path, *header};
 }
 
 void FileBackend::start() {
-    auto opened = recording::openTrace(m_options.path);
+    auto opened = openTrace(m_options.path);
     if (!opened) return emit startFailed(opened.error().message());
     const auto recording = std::make_shared<trace::Recording>(std::move(opened).value());
     const trace::EnsembleSettings& settings = recording->header().settings;

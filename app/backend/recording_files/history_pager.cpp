@@ -44,8 +44,8 @@ HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
 
 void HistoryPager::startRecording() {
     m_recorder.reset();
-    m_recording = std::make_shared<trace::Recording>(
-        m_options.header, recording::temporaryRecordingFiles(m_options.directory), bytesOf(m_options.limits.diskMiB));
+    m_recording = std::make_shared<trace::Recording>(m_options.header, temporaryRecordingFiles(m_options.directory),
+                                                     bytesOf(m_options.limits.diskMiB));
     m_recorder.emplace(*m_recording, m_options.segmentRecords);
     m_isIncomplete = false;
 }
@@ -99,7 +99,7 @@ void HistoryPager::open(const std::shared_ptr<trace::Recording>& recording, bool
     m_recording = recording;
     m_isGrowing = isGrowing;
     if (isGrowing) {
-        recording->setFileFactory(recording::temporaryRecordingFiles(m_options.directory));
+        recording->setFileFactory(temporaryRecordingFiles(m_options.directory));
         recording->setMaxDiskBytes(bytesOf(m_options.limits.diskMiB));
     }
     if (recording->isUnfinished()) {

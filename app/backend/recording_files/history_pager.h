@@ -38,8 +38,8 @@ public:
     void setLimits(const HistoryLimits& limits);
     /// Returns the bytes of a recording of the run so far. See saveRecording().
     Result<std::vector<trace::FileRange>> contents() const { return m_recording->contents(); }
-    Result<recording::HistoryCopy> copyHistory(VirtualTime from) const {
-        return recording::copyHistory(*m_recording, from, m_runNumber);
+    Result<HistoryCopy> copyHistory(VirtualTime from) const {
+        return backend::copyHistory(*m_recording, from, m_runNumber);
     }
 
 signals:

@@ -4,7 +4,7 @@
 
 #include "app/backend/recording_files/recording_files.h"
 
-namespace qs::recording {
+namespace qs::backend {
 
 namespace {
 
@@ -63,4 +63,4 @@ Result<trace::Recording> openCopy(const HistoryCopy& copy, std::function<bool()>
     return openRecordingIn({std::make_shared<JoinedFile>(copy.contents, std::move(isCanceled))});
 }
 
-}  // namespace qs::recording
+}  // namespace qs::backend

@@ -5,7 +5,7 @@
 
 #include "engine/trace/recording/recording.h"
 
-namespace qs::recording {
+namespace qs::backend {
 
 struct HistoryCopy {
     std::vector<trace::FileRange> contents;  ///< See Recording::contents().
@@ -21,4 +21,4 @@ Result<HistoryCopy> copyHistory(const trace::Recording& recording, VirtualTime f
 /// Opens the copy. As soon as `isCanceled` returns true, every read fails, which ends any search in the recording.
 Result<trace::Recording> openCopy(const HistoryCopy& copy, std::function<bool()> isCanceled);
 
-}  // namespace qs::recording
+}  // namespace qs::backend

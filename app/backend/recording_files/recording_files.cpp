@@ -10,7 +10,7 @@
 #include "engine/base/io/output_file.h"
 #include "engine/invariants/checker.h"
 
-namespace qs::recording {
+namespace qs::backend {
 
 namespace {
 
@@ -167,4 +167,4 @@ Result<void> saveRecording(const std::vector<trace::FileRange>& contents, const 
     return out.commit();
 }
 
-}  // namespace qs::recording
+}  // namespace qs::backend

@@ -6,7 +6,7 @@
 
 #include "engine/trace/recording/recording.h"
 
-namespace qs::recording {
+namespace qs::backend {
 
 /// No recording takes the last free space of a disk, which the servers need for their data.
 inline constexpr std::uint64_t ReservedDiskBytes = std::uint64_t{16} << 20U;
@@ -38,4 +38,4 @@ Result<trace::Recording> openTrace(const QString& path);
 Result<void> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,
                            const std::function<bool(int)>& shouldContinue);
 
-}  // namespace qs::recording
+}  // namespace qs::backend

@@ -8,7 +8,7 @@
 #include "app/backend/recording_files/recording_files.h"
 #include "app/common/save_file.h"
 
-namespace qs::recording {
+namespace qs::backend {
 
 TraceFile::TraceFile(const QString& name, std::uint64_t maxBytes) : m_name(name), m_maxBytes(maxBytes) {
     check(open());
@@ -87,4 +87,4 @@ Result<QString> saveFailedRun(const trace::Recording& recording, QString path, c
     return path;
 }
 
-}  // namespace qs::recording
+}  // namespace qs::backend

@@ -7,7 +7,7 @@
 #include "engine/base/io/output_file.h"
 #include "engine/trace/recording/recording.h"
 
-namespace qs::recording {
+namespace qs::backend {
 
 class TraceFile {
 public:
@@ -48,4 +48,4 @@ private:
 /// directory quorumscope-failures, which keeps the 20 newest recordings of each scenario.
 Result<QString> saveFailedRun(const trace::Recording& recording, QString path, const QString& scenarioName);
 
-}  // namespace qs::recording
+}  // namespace qs::backend

@@ -2,7 +2,7 @@
 
 #include "engine/base/overload.h"
 
-namespace qs::backend_factory {
+namespace qs::cluster {
 
 std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& kind) {
     using BackendPtr = std::unique_ptr<backend::Backend>;
@@ -44,4 +44,4 @@ QString listenAddressOf(const AnyBackendOptions& kind) {
         kind);
 }
 
-}  // namespace qs::backend_factory
+}  // namespace qs::cluster

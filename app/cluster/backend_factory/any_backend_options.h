@@ -13,7 +13,7 @@
 #include "app/cluster/daemon/daemon_backend.h"
 #endif
 
-namespace qs::backend_factory {
+namespace qs::cluster {
 
 #if QS_LOCAL_CLUSTERS
 using AnyBackendOptions = std::variant<backend::SimulatorBackendOptions, backend::LocalBackendOptions,
@@ -29,4 +29,4 @@ trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind);
 /// Returns the listen address for clients.
 QString listenAddressOf(const AnyBackendOptions& kind);
 
-}  // namespace qs::backend_factory
+}  // namespace qs::cluster

@@ -40,7 +40,7 @@ QStringList historyFiles(const QString& directory) {
 std::vector<StoredRun> groupByRun(const QStringList& paths) {
     std::vector<StoredRun> out;
     for (const QString& path : paths) {
-        const auto header = recording::readTraceHeader(path);
+        const auto header = backend::readTraceHeader(path);
         // The daemon has just deleted the file, or was killed just after creating it.
         if (!header && QFileInfo(path).size() == 0) continue;
 
@@ -65,7 +65,7 @@ Error HistoryPart::locate(const Error& error, VirtualTime time) const {
 }
 
 Result<HistoryPart> takeLastPart(QStringList& paths) {
-    const auto newest = recording::openRecordingFile(paths.last());
+    const auto newest = backend::openRecordingFile(paths.last());
     if (!newest) {
         paths.removeLast();
         return newest.error();
@@ -73,12 +73,12 @@ Result<HistoryPart> takeLastPart(QStringList& paths) {
 
     std::vector<trace::RecordingFilePtr> files{*newest};
     for (qsizetype i = paths.size() - 2; i >= 0; --i) {
-        const auto file = recording::openRecordingFile(paths[i]);
+        const auto file = backend::openRecordingFile(paths[i]);
         if (!file) break;
         files.insert(files.begin(), *file);
     }
 
-    auto opened = recording::openRecordingIn(files);
+    auto opened = backend::openRecordingIn(files);
     if (!opened) return Error{paths.takeLast().toStdString(), opened.error().message()};
     HistoryPart out{std::make_shared<trace::Recording>(std::move(opened).value())};
 
@@ -124,8 +124,7 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
     const QStringList earlier = historyFiles(m_directory);
     if (!earlier.isEmpty()) m_lastNumber = numberOf(earlier.last());
     for (qsizetype age = 0; age < earlier.size(); ++age) {
-        const auto file =
-            recording::openRecordingFile(earlier[earlier.size() - 1 - age], recording::FileOwnership::Owned);
+        const auto file = backend::openRecordingFile(earlier[earlier.size() - 1 - age], backend::FileOwnership::Owned);
         if (!file) continue;
 
         if (age < MaxEarlierFiles) {
@@ -140,13 +139,13 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
 Result<trace::RecordingFilePtr> HistoryWriter::createFile() {
     QDir().mkdir(m_directory, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmmss");
-    return recording::createRecordingFile(m_directory +
-                                          u"/%1-%2.qsrec"_s.arg(++m_lastNumber, 6, 10, QLatin1Char('0')).arg(time));
+    return backend::createRecordingFile(m_directory +
+                                        u"/%1-%2.qsrec"_s.arg(++m_lastNumber, 6, 10, QLatin1Char('0')).arg(time));
 }
 
 std::uint64_t HistoryWriter::allowedBytes() const {
-    const std::uint64_t room = recording::freeBytesIn(QFileInfo(m_directory).path()) + m_recording.diskBytes();
-    return std::min(m_maxBytes, (room - std::min(room, recording::ReservedDiskBytes)) / 4);
+    const std::uint64_t room = backend::freeBytesIn(QFileInfo(m_directory).path()) + m_recording.diskBytes();
+    return std::min(m_maxBytes, (room - std::min(room, backend::ReservedDiskBytes)) / 4);
 }
 
 HistoryWriter::~HistoryWriter() {

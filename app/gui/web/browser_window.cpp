@@ -30,18 +30,18 @@ bool isTabName(const QString& address) {
 }
 
 /// Returns nullopt for a tab.
-Result<std::optional<shell::OpenRequest>> requestAt(const QString& address, const QString& resume) {
-    using Request = std::optional<shell::OpenRequest>;
+Result<std::optional<window::OpenRequest>> requestAt(const QString& address, const QString& resume) {
+    using Request = std::optional<window::OpenRequest>;
     // A resume link can have been written by another version of the site, and then the address still applies.
-    if (const auto resumed = shell::decodeLink(resume, QDir::tempPath())) return Request(*resumed);
+    if (const auto resumed = window::decodeLink(resume, QDir::tempPath())) return Request(*resumed);
     if (isTabName(address)) return Request();
-    const auto file = shell::decodeLink(address, QDir::tempPath());
+    const auto file = window::decodeLink(address, QDir::tempPath());
     QS_TRY(file);
     return Request(*file);
 }
 
 /// Removes the minimum size, Quit, and the shortcuts that page.js leaves to the browser. Adds a link to the licenses.
-void adaptToPage(shell::MainWindow& window) {
+void adaptToPage(window::MainWindow& window) {
     window.setMinimumSize(1, 1);
     const QList<QKeySequence> reserved = QKeySequence::listFromString(u"F5; Ctrl++; Ctrl+=; Ctrl+-"_s);
     for (QAction* action : window.findChildren<QAction*>()) {
@@ -63,7 +63,7 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
     const auto request = requestAt(address, resume);
     request ? open(address, *request) : open({}, {});
     if (!request) ui::showWarning(&window(), tr("Cannot open link"), model::translated(request.error()));
-    connect(&m_sessions, &shell::SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
+    connect(&m_sessions, &window::SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
     connect(&m_pageTimer, &QTimer::timeout, this, &BrowserWindow::updatePage);
     connect(&m_resumeTimer, &QTimer::timeout, this, &BrowserWindow::requestLatestLink);
     m_pageTimer.start(PageIntervalMs);
@@ -78,13 +78,13 @@ void BrowserWindow::navigate(const QString& address, const QString& resume) {
     });
 }
 
-void BrowserWindow::open(const QString& address, const std::optional<shell::OpenRequest>& request) {
+void BrowserWindow::open(const QString& address, const std::optional<window::OpenRequest>& request) {
     backend::SimulatorBackendOptions simulator;
     simulator.hasExampleTree = true;
     if (request) {
-        m_sessions.start(shell::backendOptionsFor(*request, simulator), shell::LiveSession::StartMode::Immediately);
+        m_sessions.start(window::backendOptionsFor(*request, simulator), window::LiveSession::StartMode::Immediately);
     } else {
-        m_sessions.start(simulator, shell::LiveSession::StartMode::OnDemand);
+        m_sessions.start(simulator, window::LiveSession::StartMode::OnDemand);
         if (!address.isEmpty()) window().openPage(address);
     }
     m_link = isTabName(address) ? QString() : address;
@@ -93,10 +93,10 @@ void BrowserWindow::open(const QString& address, const std::optional<shell::Open
     val::global("page").call<void>("useHistoryEntry", false);
 }
 
-void BrowserWindow::addHistoryEntry(const backend_factory::AnyBackendOptions& options) {
+void BrowserWindow::addHistoryEntry(const cluster::AnyBackendOptions& options) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&options);
     QString link;
-    if (simulator && simulator->scenario) link = shell::builtInNameOf(model::toQString(simulator->scenario->file));
+    if (simulator && simulator->scenario) link = window::builtInNameOf(model::toQString(simulator->scenario->file));
     // Going back in a lesson replaces the session, but the user stays in the same place.
     val::global("page").call<void>("useHistoryEntry", link.isEmpty() || link != m_link);
     m_link = link;
@@ -134,7 +134,7 @@ void BrowserWindow::requestLatestLink() {
 
 void BrowserWindow::keepRun() {
     if (!m_latestLink || !window().runFiles().hasUnsaved()) return;
-    if (const auto file = shell::decodeLink(*m_latestLink, QDir::tempPath()); file && file->shouldReplay)
+    if (const auto file = window::decodeLink(*m_latestLink, QDir::tempPath()); file && file->shouldReplay)
         window().runFiles().keepRun(model::toQString(scenario::format(file->scenario)));
 }
 

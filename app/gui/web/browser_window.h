@@ -21,21 +21,21 @@ public:
     void navigate(const QString& address, const QString& resume);
     /// Adds an unsaved run to the recent files. It does not wait for the simulator, because the page is about to close.
     void keepRun();
-    shell::MainWindow& window() { return m_sessions.session().window(); }
+    window::MainWindow& window() { return m_sessions.session().window(); }
 
 private:
-    void open(const QString& address, const std::optional<shell::OpenRequest>& request);
-    void addHistoryEntry(const backend_factory::AnyBackendOptions& options);
+    void open(const QString& address, const std::optional<window::OpenRequest>& request);
+    void addHistoryEntry(const cluster::AnyBackendOptions& options);
     void updatePage();
     void requestLatestLink();
 
-    shell::UiSettings m_ui;
-    shell::SessionSwitcher m_sessions{m_ui};
+    window::UiSettings m_ui;
+    window::SessionSwitcher m_sessions{m_ui};
     QString m_link;  ///< The link that opens the current session from its start, or empty if there is none.
     /// A link to the current run as it was a moment ago. It is empty at first, and an error once the run is too long.
     Result<QString> m_latestLink = QString();
     bool m_isSavedRun = false;  ///< Whether the session began with a saved run, which a reload must not lose.
-    QPointer<shell::MainWindow> m_adaptedWindow;
+    QPointer<window::MainWindow> m_adaptedWindow;
     QTimer m_pageTimer;
     QTimer m_resumeTimer;
 };

@@ -17,7 +17,7 @@ namespace {
 
 using namespace qs;
 using namespace qs::backend;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
 using namespace qs::web;
 using namespace Qt::StringLiterals;

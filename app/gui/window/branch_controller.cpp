@@ -9,7 +9,7 @@
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -338,6 +338,6 @@ void BranchController::show(std::unique_ptr<ComparedRun> next) {
     m_compared = std::move(next);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_branch_controller.cpp"

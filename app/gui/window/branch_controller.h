@@ -10,7 +10,7 @@
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 /// Describes the branches for the views. An unnamed branch is called "original".
 std::vector<BranchHeader> namedHeadersOf(const backend::BranchTree& tree);
@@ -71,4 +71,4 @@ private:
     QTimer m_paintDelay;  ///< Active while the window is not painted.
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

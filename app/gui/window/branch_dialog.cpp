@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -43,4 +43,4 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
     dialog->open();
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -7,10 +7,10 @@
 
 class QWidget;
 
-namespace qs::shell {
+namespace qs::window {
 
 /// Calls `play` with the index of the selected branch, unless the user cancels. `window` is the parent of the dialog.
 void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
                      const std::function<void(std::size_t branch)>& play);
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::shell {
+namespace qs::window {
 
 void CanvasClock::setSpeed(double speed, qint64 wallUs) {
     if (speed == m_speed) return;
@@ -24,4 +24,4 @@ VirtualTime CanvasClock::displayTimeAt(qint64 wallUs) {
     return m_shown;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

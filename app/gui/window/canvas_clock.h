@@ -9,7 +9,7 @@
 
 #include "engine/base/virtual_time.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class CanvasClock {
 public:
@@ -33,4 +33,4 @@ private:
     VirtualTime m_shown;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

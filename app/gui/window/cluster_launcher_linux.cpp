@@ -9,7 +9,7 @@
 #include "app/model/clients/client_info.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -24,7 +24,7 @@ ClusterLauncher::ClusterLauncher(RunFiles& files, const model::Run& run, QWidget
 
 void ClusterLauncher::promptForLocalCluster(const QString& workspace) {
     if (m_dialog) return m_dialog->activateWindow();
-    auto* dialog = new workspaces::NewClusterDialog(m_files.defaultPort(), m_files.simulatorPorts(), &m_window);
+    auto* dialog = new tabs::NewClusterDialog(m_files.defaultPort(), m_files.simulatorPorts(), &m_window);
     m_dialog = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this,
@@ -51,7 +51,7 @@ void ClusterLauncher::createCluster(const QString& name, const EnsembleChoice& c
     arguments << u"--observers"_s << QString::number(choice.observerCount);
     if (choice.usesApache()) arguments << u"--apache"_s << apacheHome;
 
-    workspaces::runClusterProcess(arguments, this, [this, done](bool ok, const QString& message) {
+    tabs::runClusterProcess(arguments, this, [this, done](bool ok, const QString& message) {
         if (!ok) emit m_files.noticePosted(message);
         done(ok);
     });
@@ -61,7 +61,7 @@ void ClusterLauncher::openCluster(const QString& name, const QString& workspace,
     const auto cluster = cluster::Cluster::open(name);
     const auto servers = cluster ? cluster->servers() : cluster.error();
     if (!servers) return emit m_files.noticePosted(model::translated(servers.error()));
-    const QStringList command = starts ? workspaces::clusterStartArguments(name) + languageArguments() : QStringList();
+    const QStringList command = starts ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
     m_files.confirmEndRun([this, what = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
                                                        workspace}] { emit m_files.openRequested(what); });
 }
@@ -86,10 +86,10 @@ void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::functi
                       [this, onConfirmed] { m_files.confirmEndRun(onConfirmed); });
 }
 
-void ClusterLauncher::exportConfigs(const workspaces::EnsembleOptions& ensemble) {
+void ClusterLauncher::exportConfigs(const tabs::EnsembleOptions& ensemble) {
     const ui::FileRequest request{ui::FileRequest::Directory, tr("Select an empty folder for the zoo.cfg files")};
     ui::chooseFile(&m_window, request, [this, ensemble](const QString& folder) {
-        if (const auto error = workspaces::exportServerConfigs(folder, ensemble).failure())
+        if (const auto error = tabs::exportServerConfigs(folder, ensemble).failure())
             return ui::showWarning(&m_window, tr("Export failed"), model::translated(*error));
         emit m_files.noticePosted(
             tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
@@ -111,4 +111,4 @@ QStringList ClusterLauncher::connectedClients() const {
     return out;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -4,7 +4,7 @@
 #include "app/gui/window/ensemble_choice.h"
 #include "app/gui/window/run_files.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 inline constexpr QLatin1String DefaultClusterName("default");
 
@@ -32,7 +32,7 @@ public:
 private:
     /// Starts the cluster named "default", which is created with three servers if it does not exist.
     void startDefaultCluster();
-    void exportConfigs(const workspaces::EnsembleOptions& ensemble);
+    void exportConfigs(const tabs::EnsembleOptions& ensemble);
 
     RunFiles& m_files;
     const model::Run& m_run;
@@ -41,4 +41,4 @@ private:
     Confirmation m_confirmStop{m_window, QStringLiteral("endServers")};
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -9,7 +9,7 @@
 #include "app/model/store/text.h"
 #include "engine/server/control/apache_installation.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -132,10 +132,9 @@ void ClusterSwitcher::stopIfUnused(const QString& name) {
         m_window.ensembleControls().setHandoverNotice(
             EnsembleControls::tr("The cluster \"%1\" was stopped. Its data remain on the Clusters tab.").arg(name));
     m_state->stoppingClusters << name;
-    workspaces::runClusterProcess({u"stop"_s, name}, qApp,
-                                  [state = std::weak_ptr(m_state), name](bool, const QString&) {
-                                      if (const auto alive = state.lock()) alive->stoppingClusters.removeOne(name);
-                                  });
+    tabs::runClusterProcess({u"stop"_s, name}, qApp, [state = std::weak_ptr(m_state), name](bool, const QString&) {
+        if (const auto alive = state.lock()) alive->stoppingClusters.removeOne(name);
+    });
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -10,7 +10,7 @@ namespace qs::cluster {
 class Cluster;
 }
 
-namespace qs::shell {
+namespace qs::window {
 
 class ClusterSwitcher : public QObject {
 public:
@@ -33,4 +33,4 @@ private:
     bool m_isCreating = false;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

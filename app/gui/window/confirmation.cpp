@@ -6,7 +6,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/second_click.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 void Confirmation::ask(const QString& title, const QString& text, const QString& button,
                        std::function<void()> onConfirmed) {
@@ -26,6 +26,6 @@ void Confirmation::ask(const QString& title, const QString& text, const QString&
     ui::openConfirmation(box);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_confirmation.cpp"

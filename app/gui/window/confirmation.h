@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <functional>
 
-namespace qs::shell {
+namespace qs::window {
 
 class Confirmation : public QObject {
     Q_OBJECT
@@ -26,4 +26,4 @@ private:
     std::function<void()> m_confirmed;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -5,22 +5,22 @@
 #include <map>
 #include <memory>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 class FaultTestSession;
 class RemoteEnsembles;
 struct DebugTabState;
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
-namespace qs::shell {
+namespace qs::window {
 
 class MainWindow;
 class WindowPanels;
 
 /// What these features keep when the main window is replaced. addDesktopFeatures() creates the members.
 struct DesktopState {
-    std::shared_ptr<workspaces::RemoteEnsembles> remotes;
-    std::shared_ptr<workspaces::FaultTestSession> faultTest;
-    std::shared_ptr<workspaces::DebugTabState> debugTab;
+    std::shared_ptr<tabs::RemoteEnsembles> remotes;
+    std::shared_ptr<tabs::FaultTestSession> faultTest;
+    std::shared_ptr<tabs::DebugTabState> debugTab;
     QStringList shownClusters = {};     ///< The clusters that the window has shown, the latest first.
     QStringList stoppingClusters = {};  ///< The clusters that ClusterSwitcher is stopping.
     QStringList shownRemotes = {};      ///< The addresses of the remote ensembles that have been shown.
@@ -35,4 +35,4 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels);
 /// Returns true if a local cluster with this name exists, even if it is stopped.
 bool hasLocalCluster(const QString& name);
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -18,13 +18,13 @@
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/window_panels.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-workspaces::ClusterHooks clusterHooksOf(MainWindow& window, ClusterLauncher& launcher) {
+tabs::ClusterHooks clusterHooksOf(MainWindow& window, ClusterLauncher& launcher) {
     const std::shared_ptr<DesktopState> state = window.info().desktop;
     const auto runningCluster = [state] {
         for (const QString& name : state->shownClusters + cluster::Cluster::names()) {
@@ -51,21 +51,21 @@ QString nameIfRestarted(const QString& name) {
     const QStringList files = cluster ? cluster::historyFiles(cluster->historyDirectory()) : QStringList();
     if (files.size() < 2) return {};
 
-    const auto first = recording::readTraceHeader(files.first());
-    const auto last = recording::readTraceHeader(files.last());
+    const auto first = backend::readTraceHeader(files.first());
+    const auto last = backend::readTraceHeader(files.last());
     return first && last && first->startUnixMs == last->startUnixMs ? QString() : name;
 }
 
-workspaces::DebugTab& openDebugTab(ui::WindowFrame& frame) {
+tabs::DebugTab& openDebugTab(ui::WindowFrame& frame) {
     frame.open(u"debug"_s);
-    return *qobject_cast<workspaces::DebugTab*>(frame.currentView());
+    return *qobject_cast<tabs::DebugTab*>(frame.currentView());
 }
 
 void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& launcher) {
     ui::WindowFrame& frame = window.frame();
     RunFiles& files = window.runFiles();
     model::Run& run = window.context().run;
-    const workspaces::DebugHooks programs{
+    const tabs::DebugHooks programs{
         [&frame] { return frame.panelColumn().releasePanel(u"znodes"_s); },
         [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); },
         [&run](const std::string& path) { emit run.viewState.recipeRequested(command::Recipe::Lock, path); }};
@@ -73,7 +73,7 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
         window.openPage(u"explore"_s);
         window.playbackController().replayFrom(time);
     };
-    frame.addWorkspace(workspaces::DebugTab::workspace(
+    frame.addWorkspace(tabs::DebugTab::workspace(
         window.context(), {.programs = programs,
                            .clusters = clusterHooksOf(window, launcher),
                            .host = window.info().clientHost,
@@ -86,9 +86,9 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
                            .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame),
                            .state = window.info().desktop->debugTab}));
 
-    using Page = workspaces::DebugTab::Page;
+    using Page = tabs::DebugTab::Page;
     QObject::connect(&files, &RunFiles::faultTestRequested, &frame, [&frame] {
-        workspaces::DebugTab& tab = openDebugTab(frame);
+        tabs::DebugTab& tab = openDebugTab(frame);
         tab.showPage(Page::FaultTest);
         tab.setFocus();
     });
@@ -107,13 +107,12 @@ QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
     // A recording in the directory of a cluster belongs to that cluster.
     const QFileInfo owner(QFileInfo(QFileInfo(info.recordingFile).path()).path());
     const QString current = owner.path() == cluster::Cluster::rootDirectory() ? owner.fileName() : info.clusterName;
-    return new workspaces::ClustersTab(
-        {current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
-         [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, true); },
-         std::bind_front(&MainWindow::exploreCluster, window),
-         [&files](const QString& file) { files.openScenarioFile(file, false); },
-         [&files] { return files.simulatorPorts(); }},
-        info.desktop->remotes);
+    return new tabs::ClustersTab({current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
+                                  [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, true); },
+                                  std::bind_front(&MainWindow::exploreCluster, window),
+                                  [&files](const QString& file) { files.openScenarioFile(file, false); },
+                                  [&files] { return files.simulatorPorts(); }},
+                                 info.desktop->remotes);
 }
 
 }  // namespace
@@ -121,11 +120,11 @@ QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
 void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     DesktopState& state = *window.info().desktop;
     if (!state.remotes) {
-        state = {.remotes = std::make_shared<workspaces::RemoteEnsembles>(),
-                 .faultTest = std::make_shared<workspaces::FaultTestSession>(),
-                 .debugTab = std::make_shared<workspaces::DebugTabState>()};
+        state = {.remotes = std::make_shared<tabs::RemoteEnsembles>(),
+                 .faultTest = std::make_shared<tabs::FaultTestSession>(),
+                 .debugTab = std::make_shared<tabs::DebugTabState>()};
     }
-    workspaces::RemoteEnsembles* remotes = state.remotes.get();
+    tabs::RemoteEnsembles* remotes = state.remotes.get();
     auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
     new ClusterSwitcher(window, *launcher);
     addDebugTab(window, panels, *launcher);
@@ -136,11 +135,11 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
         {u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});
     QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
                      [&window, remotes] { remotes->showConnectDialog(&window); });
-    QObject::connect(remotes, &workspaces::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
+    QObject::connect(remotes, &tabs::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
         QStringList& shown = window.info().desktop->shownRemotes;
         if (!shown.contains(address)) shown << address;
         window.frame().open(u"clusters"_s);
-        qobject_cast<workspaces::ClustersTab*>(window.frame().currentView())->showConnection(address);
+        qobject_cast<tabs::ClustersTab*>(window.frame().currentView())->showConnection(address);
     });
     const auto confirmClose = [&window, launcher, remotes](const std::function<void()>& onConfirmed) {
         launcher->confirmQuit(window.info().clusterName, [remotes, onConfirmed] { remotes->closeAll(onConfirmed); });
@@ -152,4 +151,4 @@ bool hasLocalCluster(const QString& name) {
     return cluster::Cluster::names().contains(name);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -8,7 +8,7 @@
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -35,4 +35,4 @@ bool hasLocalCluster(const QString&) {
     return false;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

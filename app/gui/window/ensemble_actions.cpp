@@ -15,7 +15,7 @@
 #include "app/gui/tabs/clusters/cluster_process.h"
 #endif
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -96,7 +96,7 @@ void EnsembleActions::confirmStopServers() {
                             .arg(m_info.clusterName),
                         QMessageBox::Ok | QMessageBox::Cancel, &m_window);
     connect(box->button(QMessageBox::Ok), &QAbstractButton::clicked, this, [this] {
-        workspaces::runClusterProcess({u"stop"_s, m_info.clusterName}, this, [this](bool ok, const QString& message) {
+        tabs::runClusterProcess({u"stop"_s, m_info.clusterName}, this, [this](bool ok, const QString& message) {
             if (!ok) emit m_context.live.noticePosted(message);
         });
     });
@@ -141,6 +141,6 @@ void EnsembleActions::promptForNarration() {
     box->open();
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_ensemble_actions.cpp"

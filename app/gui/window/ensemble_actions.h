@@ -15,7 +15,7 @@ class FaultTrigger;
 class PlaybackController;
 }  // namespace qs::views
 
-namespace qs::shell {
+namespace qs::window {
 
 class PresenterMode;
 
@@ -49,4 +49,4 @@ private:
     views::FaultTrigger* m_faultTrigger;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

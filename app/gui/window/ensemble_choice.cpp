@@ -8,7 +8,7 @@
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -78,4 +78,4 @@ simulator::SimulatorConfig EnsembleChoice::simulatorConfig(const simulator::Simu
     return scenario::parseEnsembleLine(scenario::formatEnsembleLine(scenario::withProtocol(config, protocol))).value();
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

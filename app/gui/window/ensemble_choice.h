@@ -6,7 +6,7 @@
 #include "engine/base/branch_header.h"
 #include "engine/simulation/simulator/simulator.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 struct EnsembleChoice {
     enum class Nodes { Simulated, Processes, ApacheProcesses };
@@ -34,4 +34,4 @@ struct EnsembleChoice {
     Q_DECLARE_TR_FUNCTIONS(EnsembleChoice)
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

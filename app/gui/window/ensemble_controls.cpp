@@ -13,7 +13,7 @@
 #include "app/model/text/protocol_presenter.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -144,7 +144,7 @@ void EnsembleControls::fillProtocolMenu() {
     };
 
     menu.clear();
-    for (const workspaces::ProtocolChoice& each : workspaces::protocolChoices())
+    for (const tabs::ProtocolChoice& each : tabs::protocolChoices())
         add({each.protocol}, each.summary);
 
     menu.addSeparator();
@@ -295,6 +295,6 @@ QString EnsembleControls::summaryText() const {
     return paragraphs.join(u"\n\n"_s);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_ensemble_controls.cpp"

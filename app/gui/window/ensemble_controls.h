@@ -10,7 +10,7 @@
 #include "app/gui/window/window_info.h"
 #include "app/model/run/view_context.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class RunFiles;
 
@@ -41,7 +41,7 @@ public:
     void continueFrom(const Handover& previous);
 
 signals:
-    void processesRequested(const qs::shell::EnsembleChoice& choice);
+    void processesRequested(const qs::window::EnsembleChoice& choice);
 
 private:
     QLayout* createStepper();
@@ -76,4 +76,4 @@ private:
     QPushButton* m_processes = nullptr;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

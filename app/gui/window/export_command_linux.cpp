@@ -18,7 +18,7 @@
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -135,7 +135,7 @@ int exportBugReport(const cli::ExportOptions& options, trace::Recording& recordi
     if (options.incident.isEmpty() && !recording.verdict())
         return process::failWith(source + ": a page for a bug report requires a failed test or --incident");
 
-    const auto page = workspaces::ReportPage::read(recording, options.incident.toStdString());
+    const auto page = tabs::ReportPage::read(recording, options.incident.toStdString());
     if (!page) return process::failWith(source + ": " + page.error().message());
     return process::exitCodeOf(page->save(options.outputPath));
 }
@@ -202,9 +202,9 @@ int exportWorksheet(const scenario::Scenario& lesson, const QString& path) {
         return process::failWith(lesson.file + ": cannot create a worksheet because the scenario has no questions");
 
     QTextDocument document;
-    const Result<void> built = workspaces::buildWorksheet(lesson, document);
+    const Result<void> built = tabs::buildWorksheet(lesson, document);
     if (!built) return process::failWith(built.error().message(), process::ExitRefused);
-    return process::exitCodeOf(workspaces::savePdf(document, model::translated(lesson.name), path));
+    return process::exitCodeOf(tabs::savePdf(document, model::translated(lesson.name), path));
 }
 
 /// No display, clock or thread is involved, so the image is reproducible.
@@ -235,4 +235,4 @@ int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& disp
     return isWorksheet ? exportWorksheet(*file, options.outputPath) : exportScenario(options, *file, theme.theme());
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

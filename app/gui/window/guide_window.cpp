@@ -13,7 +13,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/window_placement.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -57,9 +57,9 @@ QString GuideWindow::directory() {
     return u":/guide/"_s + tr("en", "folder of the guide in this language");
 }
 
-QList<workspaces::LessonEntry> GuideWindow::sections() {
+QList<tabs::LessonEntry> GuideWindow::sections() {
     static const QRegularExpression linkTarget(uR"(\]\([^)]*\))"_s);
-    QList<workspaces::LessonEntry> out;
+    QList<tabs::LessonEntry> out;
     for (const QFileInfo& page : QDir(directory()).entryInfoList()) {
         QFile file(page.filePath());
         if (page.baseName() == u"index" || !file.open(QIODevice::ReadOnly)) continue;
@@ -124,6 +124,6 @@ void GuideWindow::applySpacing() {
     }
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_guide_window.cpp"

@@ -8,7 +8,7 @@ class QTextBrowser;
 
 #include "app/gui/tabs/learn/lesson_card.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class GuideWindow : public QDialog {
     Q_OBJECT
@@ -17,7 +17,7 @@ public:
     /// Returns the resource directory of the pages in the UI language.
     static QString directory();
     /// Returns every section of the guide, with its text as keywords.
-    static QList<workspaces::LessonEntry> sections();
+    static QList<tabs::LessonEntry> sections();
     /// Opens one of sections(), and selects the first word of `search` in it.
     void showSection(const QString& link, const QString& search);
 
@@ -32,4 +32,4 @@ private:
     QTextBrowser* m_page;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

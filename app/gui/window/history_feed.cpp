@@ -2,7 +2,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -86,6 +86,6 @@ void HistoryFeed::updateDisplayTime() {
     }
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_history_feed.cpp"

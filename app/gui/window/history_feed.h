@@ -13,7 +13,7 @@
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class HistoryFeed : public QObject {
     Q_OBJECT
@@ -51,4 +51,4 @@ private:
     ui::SingleShotTimer m_nextUpdate{this, &HistoryFeed::applyNextUpdate};
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

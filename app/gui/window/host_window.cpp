@@ -11,7 +11,7 @@
 #include <QProcess>
 #endif
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -65,6 +65,6 @@ void HostWindow::closeEvent(QCloseEvent* event) {
     event->setAccepted(!m_content || m_content->close());
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_host_window.cpp"

@@ -12,7 +12,7 @@
 
 class QVBoxLayout;
 
-namespace qs::shell {
+namespace qs::window {
 
 class HostWindow : public QWidget {
     Q_OBJECT
@@ -23,9 +23,9 @@ public:
     /// the caller deletes `content` before this window.
     void setContent(QWidget& content);
     void saveGeometryToSettings() const;
-    const std::shared_ptr<workspaces::SharedComparison>& sharedComparison() const { return m_comparison; }
+    const std::shared_ptr<tabs::SharedComparison>& sharedComparison() const { return m_comparison; }
     const std::shared_ptr<DesktopState>& desktopState() const { return m_desktop; }
-    const std::shared_ptr<workspaces::WorkshopPosition>& workshopPosition() const { return m_workshop; }
+    const std::shared_ptr<tabs::WorkshopPosition>& workshopPosition() const { return m_workshop; }
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
     bool restoresPresenterMode() const { return m_wasPresenting; }
     void setRestoresPresenterMode(bool restores) { m_wasPresenting = restores; }
@@ -43,9 +43,9 @@ private:
     QPointer<QWidget> m_content;
     bool m_wasPresenting = false;
     QString m_previousPage;
-    const std::shared_ptr<workspaces::SharedComparison> m_comparison = std::make_shared<workspaces::SharedComparison>();
+    const std::shared_ptr<tabs::SharedComparison> m_comparison = std::make_shared<tabs::SharedComparison>();
     const std::shared_ptr<DesktopState> m_desktop = std::make_shared<DesktopState>();
-    const std::shared_ptr<workspaces::WorkshopPosition> m_workshop = std::make_shared<workspaces::WorkshopPosition>();
+    const std::shared_ptr<tabs::WorkshopPosition> m_workshop = std::make_shared<tabs::WorkshopPosition>();
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

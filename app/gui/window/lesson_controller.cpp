@@ -6,7 +6,7 @@
 #include "app/gui/window/main_window.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using Attempt = LessonPosition::Attempt;
 using Stage = LessonPosition::Stage;
@@ -59,11 +59,10 @@ void LessonController::followAttempt(const LessonPosition& before) {
     // The lesson panel saves the progress of the pages with a question.
     if (!m_lesson.isAtExercise()) return;
     const QString& file = m_lesson.lesson().file;
-    if (before.pageNumber == 0) workspaces::saveLastOpenedLesson(file);
+    if (before.pageNumber == 0) tabs::saveLastOpenedLesson(file);
     if (position.stage != Stage::Explanation) return;
 
-    if (!m_lesson.attempt().usesSolution)
-        workspaces::saveCompletedPageCount(file, static_cast<int>(position.pageNumber));
+    if (!m_lesson.attempt().usesSolution) tabs::saveCompletedPageCount(file, static_cast<int>(position.pageNumber));
     emit pauseRequested(true);
     m_isPausedAtGoal = m_lesson.isOnLastPage();
 }
@@ -108,9 +107,9 @@ QString LessonController::offTaskHint() const {
     if (!page.goalOptions)
         return MainWindow::tr("That is not part of this step. Your task is to %1").arg(model::translated(page.task));
     return joinSentences(
-        {MainWindow::tr("That move is not allowed here."), workspaces::describeAllowedMoves(*page.goalOptions)});
+        {MainWindow::tr("That move is not allowed here."), tabs::describeAllowedMoves(*page.goalOptions)});
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_lesson_controller.cpp"

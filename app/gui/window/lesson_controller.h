@@ -6,7 +6,7 @@
 #include "app/gui/window/open_request.h"
 #include "app/model/run/live_status.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class LessonController : public QObject {
     Q_OBJECT
@@ -26,7 +26,7 @@ signals:
     /// The lesson cannot continue while the run is paused, and an exercise pauses the run at its goal.
     void pauseRequested(bool isPaused);
     /// Requests the run of another attempt.
-    void restartRequested(const qs::shell::ScenarioFile& file);
+    void restartRequested(const qs::window::ScenarioFile& file);
 
 private:
     void follow(const LessonPosition& position);
@@ -43,4 +43,4 @@ private:
     bool m_isPausedAtGoal = false;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -18,29 +18,29 @@
 #include "app/gui/window/run_files.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-backend::HistoryPagerOptions pagerOptionsOf(const backend_factory::AnyBackendOptions& backendOptions) {
-    const Capabilities capabilities = backend_factory::capabilitiesOf(backendOptions);
+backend::HistoryPagerOptions pagerOptionsOf(const cluster::AnyBackendOptions& backendOptions) {
+    const Capabilities capabilities = cluster::capabilitiesOf(backendOptions);
     const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
     QDir().mkpath(cache);
-    return {{backend_factory::settingsOf(backendOptions), 0, capabilities.tracesAllReads},
+    return {{cluster::settingsOf(backendOptions), 0, capabilities.tracesAllReads},
             capabilities.hasTimeControl,
             findScratchDirectory(cache),
             Preferences().historyLimits()};
 }
 
-std::optional<workspaces::EnsembleOptions> initialOptionsOf(const backend_factory::AnyBackendOptions& backendOptions) {
+std::optional<tabs::EnsembleOptions> initialOptionsOf(const cluster::AnyBackendOptions& backendOptions) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     if (!simulator) return std::nullopt;
-    return workspaces::EnsembleOptions{backend::configOf(*simulator), simulator->clientPort, false};
+    return tabs::EnsembleOptions{backend::configOf(*simulator), simulator->clientPort, false};
 }
 
-backend::BranchTree branchesOf(const backend_factory::AnyBackendOptions& backendOptions) {
+backend::BranchTree branchesOf(const cluster::AnyBackendOptions& backendOptions) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     return simulator ? simulator->branches : backend::BranchTree();
 }
@@ -55,12 +55,12 @@ QString EnsembleSink::disabledReason(const command::Command& command) const {
     return sentence;
 }
 
-LiveSession::LiveSession(const backend_factory::AnyBackendOptions& backendOptions, HostWindow& hostWindow,
-                         ThemeManager& theme, LanguageManager& language, ReopenCallback reopen, StartMode startMode,
+LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
+                         LanguageManager& language, ReopenCallback reopen, StartMode startMode,
                          std::optional<quint16> port)
-    : m_handle(backend_factory::makeBackend(backendOptions)),
+    : m_handle(cluster::makeBackend(backendOptions)),
       m_sink(m_handle),
-      m_run(backend_factory::settingsOf(backendOptions)),
+      m_run(cluster::settingsOf(backendOptions)),
       m_info(windowInfoFor(backendOptions)),
       m_initialOptions(initialOptionsOf(backendOptions)),
       m_port(port),
@@ -380,6 +380,6 @@ void LiveSession::stopAt(quint64 record) {
     startPresentation();
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_live_session.cpp"

@@ -21,7 +21,7 @@ namespace qs {
 class LanguageManager;
 }
 
-namespace qs::shell {
+namespace qs::window {
 
 class MainWindow;
 class HostWindow;
@@ -51,7 +51,7 @@ public:
 
     /// Shows the main window in `hostWindow`. `port` is the client port from the command line. Requires: `hostWindow`,
     /// `theme` and `language` outlive the session.
-    LiveSession(const backend_factory::AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
+    LiveSession(const cluster::AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
                 LanguageManager& language, ReopenCallback reopen, StartMode startMode = StartMode::Immediately,
                 std::optional<quint16> port = {});
     ~LiveSession() override;
@@ -91,8 +91,8 @@ private:
     model::Run m_run;
     model::LiveStatus m_live;
     WindowInfo m_info;
-    std::optional<workspaces::EnsembleOptions> m_initialOptions;  ///< Set only for the simulator.
-    const std::optional<quint16> m_port;                          ///< The client port from the command line.
+    std::optional<tabs::EnsembleOptions> m_initialOptions;  ///< Set only for the simulator.
+    const std::optional<quint16> m_port;                    ///< The client port from the command line.
     HostWindow& m_hostWindow;
     HistoryFeed m_feed;
     BranchController m_branches;
@@ -110,4 +110,4 @@ private:
     std::unique_ptr<MainWindow> m_window;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -20,7 +20,7 @@
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/phrases.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -29,9 +29,9 @@ namespace {
 /// Saves whether the next launch should start a simulator immediately. If the user last ran a local cluster, the next
 /// launch shows the Start tab instead. An empty simulator on the same ports would make it look as if the cluster had
 /// lost its data.
-void saveStartupMode(const backend_factory::AnyBackendOptions& backendOptions) {
-    if (backend_factory::capabilitiesOf(backendOptions).isReadOnly) return;
-    QSettings().setValue(u"window/started"_s, backend_factory::capabilitiesOf(backendOptions).isInMemory);
+void saveStartupMode(const cluster::AnyBackendOptions& backendOptions) {
+    if (cluster::capabilitiesOf(backendOptions).isReadOnly) return;
+    QSettings().setValue(u"window/started"_s, cluster::capabilitiesOf(backendOptions).isInMemory);
 }
 
 }  // namespace
@@ -44,7 +44,7 @@ int runGuiApplication(const cli::Invocation& invocation) {
 
     UiSettings ui(invocation.display.language, invocation.display.theme);
     if (cluster::isDataDirectoryPath(options.path)) {
-        (new workspaces::DataDirectoryWindow(options.path, Preferences().historyLimits()))->show();
+        (new tabs::DataDirectoryWindow(options.path, Preferences().historyLimits()))->show();
         return QApplication::exec();
     }
     backend::SimulatorBackendOptions simulator = cli::simulatorOptionsOf(options.ensemble, Preferences().clientPort());
@@ -52,7 +52,7 @@ int runGuiApplication(const cli::Invocation& invocation) {
     simulator.speed.autoSlowMotion = !options.ensemble.speed;
     simulator.hasExampleTree = true;
     std::optional<backend::FileBackendOptions> recording;
-    if (recording::isRecordedTrace(options.path)) {
+    if (backend::isRecordedTrace(options.path)) {
         const auto read = backend::readFileBackendOptions(options.path);
         if (!read) return process::failWith(read.error().message());
         recording = *read;
@@ -65,8 +65,7 @@ int runGuiApplication(const cli::Invocation& invocation) {
             net::portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
         if (options.ensemble.clientPort && !problem.empty()) return process::failWith(problem.english);
     }
-    backend_factory::AnyBackendOptions backendOptions =
-        recording ? backend_factory::AnyBackendOptions(*recording) : simulator;
+    cluster::AnyBackendOptions backendOptions = recording ? cluster::AnyBackendOptions(*recording) : simulator;
     if (named) {
         const auto cluster = cluster::Cluster::open(named->name);
         const auto servers = cluster ? cluster->servers() : cluster.error();
@@ -80,7 +79,7 @@ int runGuiApplication(const cli::Invocation& invocation) {
     const bool startsImmediately = !remote && QSettings().value(u"window/started"_s).toBool();
     if (!remote) saveStartupMode(backendOptions);
     const bool chosen =
-        options.hasChosenEnsemble || simulator.scenario || !backend_factory::capabilitiesOf(backendOptions).isInMemory;
+        options.hasChosenEnsemble || simulator.scenario || !cluster::capabilitiesOf(backendOptions).isInMemory;
     sessions.start(backendOptions, startsImmediately || chosen ? LiveSession::StartMode::Immediately
                                                                : LiveSession::StartMode::OnDemand);
     HostWindow& window = sessions.hostWindow();
@@ -88,4 +87,4 @@ int runGuiApplication(const cli::Invocation& invocation) {
     return QApplication::exec();
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -3,10 +3,10 @@
 
 #include "app/cli/arguments.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 /// Runs the event loop until the window is closed. Returns 0, or an exit code if the file or cluster cannot be opened.
 /// Requires: a QApplication exists and its event loop is not running yet.
 int runGuiApplication(const cli::Invocation& invocation);
 
-}  // namespace qs::shell
+}  // namespace qs::window

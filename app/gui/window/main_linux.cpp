@@ -18,9 +18,9 @@ namespace {
 using namespace qs;
 using namespace qs::cli;
 using namespace qs::process;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 
 /// Makes the fonts of the relocatable bundle available. Does nothing in other installations. Must be called before the
 /// QApplication is created.

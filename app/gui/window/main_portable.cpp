@@ -8,7 +8,7 @@
 
 int main(int argc, char** argv) {
     using namespace qs;
-    using namespace qs::shell;
+    using namespace qs::window;
     const QApplication application(argc, argv);
     QApplication::setApplicationName(QStringLiteral("quorumscope"));
     QApplication::setOrganizationName(QStringLiteral("Quorumscope"));

@@ -45,7 +45,7 @@
 #include "app/model/store/text.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -221,19 +221,18 @@ void MainWindow::addWorkspaces() {
     m_frame->setCornerWidget(m_ensembleControls);
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
 
-    const workspaces::RecipeHooks recipeHooks{
+    const tabs::RecipeHooks recipeHooks{
         .resume = [this] { m_playback->setPaused(false); },
         .fastForward = [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }};
-    const auto createLessonView = workspaces::exploreWorkspace(m_context, *m_writer, *m_proposing).createView;
-    workspaces::LearnHooks learnHooks =
-        makeLearnHooks(*m_files, createLessonView, workspaces::recipesView(m_context, recipeHooks));
+    const auto createLessonView = tabs::exploreWorkspace(m_context, *m_writer, *m_proposing).createView;
+    tabs::LearnHooks learnHooks = makeLearnHooks(*m_files, createLessonView, tabs::recipesView(m_context, recipeHooks));
     learnHooks.toggleRules = [this] { m_panels->toggleRules(); };
     learnHooks.showExercise = [this] { m_frame->open(u"explore"_s); };
     learnHooks.showLearnTab = [this] { m_frame->open(u"learn"_s); };
     addWorkshops(*this, learnHooks);
-    m_frame->addWorkspace(workspaces::learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
+    m_frame->addWorkspace(tabs::learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
 
-    workspaces::ExploreExtras extras{.recipes = workspaces::recipesView(m_context, recipeHooks)};
+    tabs::ExploreExtras extras{.recipes = tabs::recipesView(m_context, recipeHooks)};
     if (m_info.capabilities.canSaveRuns)
         extras.createSideBySideControl = [this] { return m_branchActions->createSideBySideControl(); };
     // The Debug tab shows the address of a simulation, but is not available without a leader.
@@ -244,12 +243,12 @@ void MainWindow::addWorkspaces() {
         };
     if (lesson() && lesson()->lesson().hasGoal())
         extras.createHeader = [this, learnHooks] {
-            return workspaces::createExerciseHeader(m_context, *lesson(), learnHooks);
+            return tabs::createExerciseHeader(m_context, *lesson(), learnHooks);
         };
-    m_frame->addWorkspace(workspaces::exploreWorkspace(m_context, *m_writer, *m_proposing, extras));
+    m_frame->addWorkspace(tabs::exploreWorkspace(m_context, *m_writer, *m_proposing, extras));
 
-    m_frame->addWorkspace(workspaces::compareWorkspace(
-        m_live, m_info.comparison, [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
+    m_frame->addWorkspace(tabs::compareWorkspace(m_live, m_info.comparison,
+                                                 [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
     addDesktopFeatures(*this, *m_panels);
 
     connect(&m_run.viewState, &model::ViewState::recipeRequested, this, &MainWindow::showAsRecipe);
@@ -284,7 +283,7 @@ void MainWindow::followPage() {
 
     const bool showsDiagram = page != u"recipes" && m_frame->currentView()->findChild<views::BranchPanes*>();
     m_frame->body().setDiagramCount(showsDiagram && m_live.branches().comparison() ? 2 : 1);
-    m_frame->body().setViewColumnWidth(page == u"learn" && m_info.lesson ? workspaces::LessonPanel::PanelWidth : 0);
+    m_frame->body().setViewColumnWidth(page == u"learn" && m_info.lesson ? tabs::LessonPanel::PanelWidth : 0);
     updateRuleBanners();
 }
 
@@ -297,14 +296,14 @@ void MainWindow::updateRuleBanners() {
 
 void MainWindow::showAsRecipe(command::Recipe recipe, const std::string& path) {
     openPage(u"recipes"_s);
-    if (auto* page = m_frame->currentView()->findChild<workspaces::RecipePage*>()) page->showPath(recipe, path);
+    if (auto* page = m_frame->currentView()->findChild<tabs::RecipePage*>()) page->showPath(recipe, path);
 }
 
 QWidget* MainWindow::makeStartTab() {
-    workspaces::StartPage* page = makeStartPage(*m_files, std::bind_front(&MainWindow::exploreCluster, this));
-    connect(page, &workspaces::StartPage::lessonListRequested, this, [this] {
+    tabs::StartPage* page = makeStartPage(*m_files, std::bind_front(&MainWindow::exploreCluster, this));
+    connect(page, &tabs::StartPage::lessonListRequested, this, [this] {
         m_frame->open(u"learn"_s);
-        if (auto* lesson = qobject_cast<workspaces::LessonView*>(m_frame->currentView())) lesson->showList();
+        if (auto* lesson = qobject_cast<tabs::LessonView*>(m_frame->currentView())) lesson->showList();
     });
     const auto updateMotion = [this, page] { page->setReducedMotion(m_live.appearance().reducedMotion); };
     connect(&m_live, &model::LiveStatus::appearanceChanged, page, updateMotion);
@@ -397,6 +396,6 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     });
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_main_window.cpp"

@@ -26,7 +26,7 @@ class PlaybackController;
 class QuickWriteController;
 }  // namespace qs::views
 
-namespace qs::shell {
+namespace qs::window {
 
 class EnsembleActions;
 class EnsembleControls;
@@ -121,4 +121,4 @@ private:
     bool m_isClosing = false;  ///< Set while closed() is emitted, so that close events are accepted.
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

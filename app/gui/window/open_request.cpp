@@ -2,7 +2,7 @@
 
 #include "app/gui/window/rule_switch.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -15,14 +15,14 @@ bool startsInManualDelivery(const ScenarioFile& file) {
     return page.goalOptions && page.goalOptions->isManual && (page.isExercise() || file.attempt.isRetry());
 }
 
-backend_factory::AnyBackendOptions resolveOptions(const OpenRequest& what, backend::SimulatorBackendOptions before) {
+cluster::AnyBackendOptions resolveOptions(const OpenRequest& what, backend::SimulatorBackendOptions before) {
     if (const auto* cluster = std::get_if<ClusterRequest>(&what)) return cluster->backend;
     if (const auto* recording = std::get_if<backend::FileBackendOptions>(&what)) return *recording;
 
     before.speed.paused = before.speed.manualDelivery = false;  // start playing immediately
     if (const auto* file = std::get_if<ScenarioFile>(&what)) return withScenario(std::move(before), *file);
 
-    const auto& wanted = std::get<workspaces::EnsembleOptions>(what);
+    const auto& wanted = std::get<tabs::EnsembleOptions>(what);
     before.config = wanted.simulatorConfig;
     before.scenario.reset();
     before.branches = {};
@@ -59,9 +59,9 @@ backend::SimulatorBackendOptions withScenario(backend::SimulatorBackendOptions o
     return options;
 }
 
-backend_factory::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
-                                                     backend::SimulatorBackendOptions& lastOptions) {
-    backend_factory::AnyBackendOptions out = resolveOptions(request, lastOptions);
+cluster::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
+                                             backend::SimulatorBackendOptions& lastOptions) {
+    cluster::AnyBackendOptions out = resolveOptions(request, lastOptions);
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&out);
     if (!simulator) return out;
     const quint16 port = lastOptions.clientPort;
@@ -72,4 +72,4 @@ backend_factory::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
     return out;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -7,7 +7,7 @@
 #include "app/cluster/backend_factory/any_backend_options.h"
 #include "app/gui/tabs/start/ensemble_options.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 struct ScenarioFile {
     scenario::Scenario scenario;
@@ -20,19 +20,17 @@ struct ScenarioFile {
 
 /// A named cluster to show.
 struct ClusterRequest {
-    backend_factory::AnyBackendOptions backend;
+    cluster::AnyBackendOptions backend;
     QString workspace;  ///< The tab to open.
 };
 
-using OpenRequest =
-    std::variant<workspaces::EnsembleOptions, ClusterRequest, ScenarioFile, backend::FileBackendOptions>;
+using OpenRequest = std::variant<tabs::EnsembleOptions, ClusterRequest, ScenarioFile, backend::FileBackendOptions>;
 
 /// Returns `options` with the scenario of `file`.
 backend::SimulatorBackendOptions withScenario(backend::SimulatorBackendOptions options, const ScenarioFile& file);
 /// Returns the backend options for `request`. The speed and listen address default to those of the previous simulator,
 /// which are in `lastOptions`. A scenario also inherits the client port. If `request` opens a simulator, `lastOptions`
 /// is updated.
-backend_factory::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
-                                                     backend::SimulatorBackendOptions& lastOptions);
+cluster::AnyBackendOptions backendOptionsFor(const OpenRequest& request, backend::SimulatorBackendOptions& lastOptions);
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -7,7 +7,7 @@
 #include "app/common/clients.h"
 #include "app/gui/tabs/start/ensemble_options.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -23,7 +23,7 @@ Preferences::Preferences(QObject* parent) : QObject(parent) {
     const QSettings settings;
     m_reducedMotion = settings.value(MotionKey, false).toBool();
     m_askBeforeStopping = settings.value(AskKey, true).toBool();
-    const quint16 defaultPort = workspaces::EnsembleOptions{}.clientPort;
+    const quint16 defaultPort = tabs::EnsembleOptions{}.clientPort;
     const uint stored = settings.value(PortKey, defaultPort).toUInt();
     m_clientPort = stored >= 1 && stored <= MaxPort ? static_cast<quint16>(stored) : defaultPort;
     const auto readLimit = [&](QLatin1StringView key, int HistoryLimits::*limit) {
@@ -57,6 +57,6 @@ void Preferences::setClientPort(quint16 port) {
     if (std::exchange(m_clientPort, port) != port) saveSetting(PortKey, uint{port});
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_preferences.cpp"

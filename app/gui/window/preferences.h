@@ -6,7 +6,7 @@
 
 #include "app/common/history_extent.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class Preferences : public QObject {
     Q_OBJECT
@@ -40,4 +40,4 @@ private:
     HistoryLimits m_historyLimits;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

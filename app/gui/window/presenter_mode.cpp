@@ -8,7 +8,7 @@
 
 #include "app/gui/ui/frame/window_frame.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -93,6 +93,6 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     return QObject::eventFilter(watched, event);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_presenter_mode.cpp"

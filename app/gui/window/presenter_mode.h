@@ -14,7 +14,7 @@ namespace qs::ui {
 class WindowFrame;
 }
 
-namespace qs::shell {
+namespace qs::window {
 
 class PresenterMode : public QObject {
     Q_OBJECT
@@ -58,4 +58,4 @@ private:
     QPointer<QWidget> m_focus;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

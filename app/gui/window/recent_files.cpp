@@ -7,7 +7,7 @@
 #include <QStandardPaths>
 #include <algorithm>
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -96,4 +96,4 @@ QStringList uniqueDisplayNames(const QStringList& paths) {
     return out;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

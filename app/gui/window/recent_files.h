@@ -5,7 +5,7 @@
 #include <QString>
 #include <QStringList>
 
-namespace qs::shell {
+namespace qs::window {
 
 struct RecentFile {
     QString path;                ///< An absolute path.
@@ -42,4 +42,4 @@ QString newKeptRunPath(const QString& baseName);
 /// Returns each file name with just enough parent folders to make it unique. Requires: all paths differ.
 QStringList uniqueDisplayNames(const QStringList& paths);
 
-}  // namespace qs::shell
+}  // namespace qs::window

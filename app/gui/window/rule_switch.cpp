@@ -7,7 +7,7 @@
 #include "app/model/store/text.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -73,4 +73,4 @@ void switchRule(MainWindow& window, Rule rule, bool isOn) {
     restartEnsemble(window, rule, isOn);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -3,7 +3,7 @@
 
 #include "engine/simulation/simulator/simulator.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class MainWindow;
 
@@ -14,4 +14,4 @@ simulator::SimulatorConfig withRule(const simulator::SimulatorConfig& config, Ru
 /// other change restarts the ensemble.
 void switchRule(MainWindow& window, Rule rule, bool isOn);
 
-}  // namespace qs::shell
+}  // namespace qs::window

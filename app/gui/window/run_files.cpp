@@ -24,7 +24,7 @@
 #include "app/gui/tabs/clusters/data_directory/data_directory_window.h"
 #endif
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -130,7 +130,7 @@ void RunFiles::fillRecent() {
     emit recentFilesChanged();
 }
 
-void RunFiles::setInitialOptions(const workspaces::EnsembleOptions& ensemble) {
+void RunFiles::setInitialOptions(const tabs::EnsembleOptions& ensemble) {
     m_initialOptions = ensemble;
     if (m_export) m_export->setEnabled(traitsOf(ensemble.simulatorConfig.protocol).hasLeader);
 }
@@ -156,20 +156,20 @@ void RunFiles::openRecentFile(const RecentFile& file) {
 
 void RunFiles::promptForNewEnsemble() {
     if (m_dialog) return m_dialog->activateWindow();
-    workspaces::EnsembleOptions defaults = workspaces::loadEnsembleOptions(QSettings());
+    tabs::EnsembleOptions defaults = tabs::loadEnsembleOptions(QSettings());
     // Do not reuse the last settings if they are for a different protocol than the current run.
-    const std::optional<workspaces::EnsembleOptions>& open = m_initialOptions;
+    const std::optional<tabs::EnsembleOptions>& open = m_initialOptions;
     if (open && open->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
         defaults.simulatorConfig = {};
         defaults.simulatorConfig.protocol = open->simulatorConfig.protocol;
     }
     if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
-    m_dialog = new workspaces::NewEnsembleDialog(defaults, &m_window);
+    m_dialog = new tabs::NewEnsembleDialog(defaults, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &QDialog::accepted, this, [this] {
-        const workspaces::EnsembleOptions chosen = m_dialog->options();
+        const tabs::EnsembleOptions chosen = m_dialog->options();
         QSettings settings;
-        workspaces::saveEnsembleOptions(settings, chosen);
+        tabs::saveEnsembleOptions(settings, chosen);
         if (chosen.clientPort != 0 && chosen.clientPort != defaultPort())
             m_preferences.setClientPort(chosen.clientPort);
         confirmEndRun([this, chosen] { emit openRequested(chosen); });
@@ -185,7 +185,7 @@ std::set<quint16> RunFiles::simulatorPorts() const {
 }
 
 void RunFiles::startSimulator(const simulator::SimulatorConfig& config) {
-    workspaces::EnsembleOptions wanted{config, defaultPort()};
+    tabs::EnsembleOptions wanted{config, defaultPort()};
     if (!traitsOf(config.protocol).hasZnodes) wanted.clientPort = 0;
     confirmEndRun([this, wanted] { emit openRequested(wanted); });
 }
@@ -223,9 +223,9 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
     delete m_loader;
 #if QS_LOCAL_CLUSTERS
     if (cluster::isDataDirectoryPath(file))
-        return (new workspaces::DataDirectoryWindow(file, Preferences().historyLimits()))->show();
+        return (new tabs::DataDirectoryWindow(file, Preferences().historyLimits()))->show();
 #endif
-    if (recording::isRecordedTrace(file)) return openRecording(file);
+    if (backend::isRecordedTrace(file)) return openRecording(file);
     const QFileInfo info(file);
     if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(backend::readScenario(file));
     const auto read = [file, onLoaded](const ui::BackgroundTask::Progress& progress) {
@@ -300,6 +300,6 @@ void RunFiles::save(const QString& text) {
     });
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_run_files.cpp"

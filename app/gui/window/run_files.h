@@ -21,11 +21,11 @@ class QAction;
 class QDialog;
 class QWidget;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 class NewEnsembleDialog;
 }
 
-namespace qs::shell {
+namespace qs::window {
 
 class RunFiles : public QObject {
     Q_OBJECT
@@ -39,8 +39,8 @@ public:
     /// Adds the entries that save the run, and returns them.
     QList<QAction*> addSaveActionsTo(QMenu& menu);
     /// Sets the options of the running simulator. Exporting zoo.cfg files is disabled until this is called.
-    void setInitialOptions(const workspaces::EnsembleOptions& ensemble);
-    const std::optional<workspaces::EnsembleOptions>& initialOptions() const { return m_initialOptions; }
+    void setInitialOptions(const tabs::EnsembleOptions& ensemble);
+    const std::optional<tabs::EnsembleOptions>& initialOptions() const { return m_initialOptions; }
     /// Sets the client port from the command line, which replaces the default port.
     void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
@@ -94,7 +94,7 @@ public:
 
 signals:
     void recentFilesChanged();
-    void openRequested(const qs::shell::OpenRequest& request);
+    void openRequested(const qs::window::OpenRequest& request);
     /// Emitted if the current run continues after all, because the user has canceled or the next run is unavailable.
     void openCanceled();
     /// Emitted to request the current run as scenario text. The receiver responds by calling save().
@@ -111,7 +111,7 @@ signals:
     void defaultClusterRequested();
     /// Requests a new connection to a running cluster, which is then shown in `workspace`.
     void clusterRequested(const QString& name, const QString& workspace);
-    void configExportRequested(const qs::workspaces::EnsembleOptions& ensemble);
+    void configExportRequested(const qs::tabs::EnsembleOptions& ensemble);
 
 private:
     void createNewActions();
@@ -129,10 +129,10 @@ private:
     QList<QAction*> m_newActions;  ///< The "New ensemble", "New local cluster" and "New window" menu actions.
     QMenu* m_recent = nullptr;
     QAction* m_export = nullptr;
-    std::optional<workspaces::EnsembleOptions> m_initialOptions;
+    std::optional<tabs::EnsembleOptions> m_initialOptions;
     std::optional<quint16> m_port;
     QList<ReplicaEndpoint> m_endpoints;
-    QPointer<workspaces::NewEnsembleDialog> m_dialog;
+    QPointer<tabs::NewEnsembleDialog> m_dialog;
     std::function<void()> m_afterKeeping;  ///< Set while confirmEndRun() waits for the scenario text.
     std::function<QString()> m_unsavedTexts = [] { return QString(); };
     bool m_savingDisabled = false;
@@ -143,4 +143,4 @@ private:
     Confirmation m_confirmDiscard{m_window, QStringLiteral("discardText")};
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

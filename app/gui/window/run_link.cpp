@@ -13,7 +13,7 @@
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -105,10 +105,10 @@ Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFo
     if (!backend::isLesson(*file)) return ScenarioFile{*file, isEmbedded, 1, file->view ? file->view->branch : 0};
     const auto pageCount = static_cast<int>(scenario::lessonPages(*file).size());
     const QString step = parts.value(isEmbedded ? 3 : 1);
-    const int page = step.isEmpty() ? workspaces::pageToResume(model::toQString(file->file), pageCount) : step.toInt();
+    const int page = step.isEmpty() ? tabs::pageToResume(model::toQString(file->file), pageCount) : step.toInt();
     if (page < 1 || page > pageCount + 1)
         return plainError(RunLink::tr("This lesson has no step \"%1\".").arg(abbreviated(step)));
     return ScenarioFile{*file, false, static_cast<std::size_t>(page)};
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -10,7 +10,7 @@
 
 #include "app/gui/window/open_request.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 /// Browsers accept longer addresses, but few chat or mail programs do.
 inline constexpr qsizetype MaxLinkChars = 32'000;
@@ -25,4 +25,4 @@ Result<QString> encodeLessonLink(const QString& file, std::size_t page);
 /// `lessonFolder`, because the Learn tab reads it again to go back a page.
 Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFolder);
 
-}  // namespace qs::shell
+}  // namespace qs::window

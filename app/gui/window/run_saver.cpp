@@ -18,7 +18,7 @@
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/text.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 RunSaver::RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, model::Run& run,
                    model::LiveStatus& live, BilingualText title)
@@ -88,7 +88,7 @@ void RunSaver::saveRecordingAs(const QString& file) {
         while (future.wait_for(PollInterval) != std::future_status::ready)
             if (!progress(0)) return std::function<void()>();
         const auto& contents = future.get();
-        const auto error = contents ? recording::saveRecording(*contents, file, progress).failure() : contents.error();
+        const auto error = contents ? backend::saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
             if (error) return ui::showWarning(m_window, RunFiles::tr("Not saved"), model::translated(*error));
             m_window->runFiles().addRecentFile(file, false);
@@ -130,6 +130,6 @@ void RunSaver::restoreView(const scenario::SavedView& view) {
             return m_window->frame().open(workspace.name);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_run_saver.cpp"

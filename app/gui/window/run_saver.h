@@ -7,7 +7,7 @@
 #include "app/gui/window/branch_controller.h"
 #include "app/gui/window/history_feed.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class MainWindow;
 
@@ -47,4 +47,4 @@ private:
     std::deque<TextCallback> m_pending;  ///< One for each scenario text that the backend has yet to return.
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -8,7 +8,7 @@
 #include "app/gui/window/ensemble_controls.h"
 #include "app/gui/window/main_window.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -26,7 +26,7 @@ SessionSwitcher::SessionSwitcher(UiSettings& ui, backend::SimulatorBackendOption
                                  std::optional<quint16> port)
     : m_ui(ui), m_simulator(std::move(simulator)), m_port(port) {}
 
-void SessionSwitcher::start(const backend_factory::AnyBackendOptions& options, LiveSession::StartMode mode) {
+void SessionSwitcher::start(const cluster::AnyBackendOptions& options, LiveSession::StartMode mode) {
     if (m_session) {
         m_session->saveLayout();
         m_session->stopEnsemble();  // This frees its ports for the next session.
@@ -36,9 +36,9 @@ void SessionSwitcher::start(const backend_factory::AnyBackendOptions& options, L
 }
 
 void SessionSwitcher::reopen(const OpenRequest& request) {
-    const auto* wanted = std::get_if<workspaces::EnsembleOptions>(&request);
+    const auto* wanted = std::get_if<tabs::EnsembleOptions>(&request);
     if (wanted && wanted->clientPort != 0 && wanted->clientPort != m_port) m_port.reset();
-    const backend_factory::AnyBackendOptions options = backendOptionsFor(request, m_simulator);
+    const cluster::AnyBackendOptions options = backendOptionsFor(request, m_simulator);
     const auto* cluster = std::get_if<ClusterRequest>(&request);
     QTimer::singleShot(0, this, [this, options, workspace = cluster ? cluster->workspace : QString()] {
         const EnsembleControls::Handover handover = m_session->window().ensembleControls().handover();
@@ -49,6 +49,6 @@ void SessionSwitcher::reopen(const OpenRequest& request) {
     });
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_session_switcher.cpp"

@@ -6,7 +6,7 @@
 #include "app/gui/window/live_session.h"
 #include "app/gui/window/theme_manager.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 /// The theme and language. Changes made in the GUI are saved.
 struct UiSettings {
@@ -26,14 +26,14 @@ public:
                              std::optional<quint16> port = {});
 
     /// Ends the current session, if any, and shows a new one. Must not be called from within the current session.
-    void start(const backend_factory::AnyBackendOptions& options, LiveSession::StartMode mode);
+    void start(const cluster::AnyBackendOptions& options, LiveSession::StartMode mode);
     /// Requires: start() has been called.
     LiveSession& session() { return *m_session; }
     HostWindow& hostWindow() { return m_hostWindow; }
 
 signals:
     /// Emitted after the user has opened another ensemble or file.
-    void sessionReplaced(const qs::backend_factory::AnyBackendOptions& options);
+    void sessionReplaced(const qs::cluster::AnyBackendOptions& options);
 
 private:
     void reopen(const OpenRequest& request);
@@ -45,4 +45,4 @@ private:
     std::unique_ptr<LiveSession> m_session;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -15,7 +15,7 @@
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -108,6 +108,6 @@ void SettingsDialog::refresh() {
     if (m_port->value() != m_preferences.clientPort()) m_port->setValue(m_preferences.clientPort());
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_settings_dialog.cpp"

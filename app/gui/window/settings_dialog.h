@@ -12,7 +12,7 @@ namespace qs {
 class LanguageManager;
 }
 
-namespace qs::shell {
+namespace qs::window {
 
 class Preferences;
 class ThemeManager;
@@ -39,4 +39,4 @@ private:
     QSpinBox* m_port;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

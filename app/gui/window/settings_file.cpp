@@ -5,7 +5,7 @@
 #include <QJsonObject>
 #include <QSettings>
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -46,4 +46,4 @@ void useJsonSettings() {
     QSettings::setDefaultFormat(QSettings::registerFormat(u"json"_s, readJsonSettings, writeJsonSettings));
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

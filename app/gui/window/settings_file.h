@@ -5,9 +5,9 @@
 // make the file private, because a profile can contain secrets.
 #pragma once
 
-namespace qs::shell {
+namespace qs::window {
 
 /// Makes every QSettings() use a JSON file with mode 0600. Call it before creating the first QSettings.
 void useJsonSettings();
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -12,7 +12,7 @@
 #include "app/gui/ui/widgets/window_placement.h"
 #include "app/gui/window/presenter_mode.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
     setWindowTitle(tr("Keyboard shortcuts"));
@@ -106,6 +106,6 @@ void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys)
     m_column->addLayout(grid);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_shortcuts_dialog.cpp"

@@ -6,7 +6,7 @@
 
 class QVBoxLayout;
 
-namespace qs::shell {
+namespace qs::window {
 
 class PresenterMode;
 
@@ -27,4 +27,4 @@ private:
     QVBoxLayout* m_column;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

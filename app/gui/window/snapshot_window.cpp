@@ -6,7 +6,7 @@
 #include "engine/base/phrases.h"
 #include "engine/trace/recording/recorder.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& settings) {
     const LessonPosition& lesson = settings.lessonPosition;
@@ -25,7 +25,7 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
     const Capabilities capabilities = settings.clusterName.isEmpty() ? SimulatorCapabilities : Capabilities();
     WindowInfo info{played.name, played.seed, settings.clusterName, capabilities, played.question};
     info.history = [this](VirtualTime from, const auto& receive) {
-        receive(recording::copyHistory(recordedTrace(), from));
+        receive(backend::copyHistory(recordedTrace(), from));
     };
     if (!played.pages.empty())
         info.lesson = std::make_shared<LessonState>(
@@ -65,4 +65,4 @@ void SnapshotWindow::waitForStableLayout() {
         QApplication::processEvents();
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -11,7 +11,7 @@
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/result.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class SnapshotWindow {
 public:
@@ -53,4 +53,4 @@ private:
     std::unique_ptr<MainWindow> m_window;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

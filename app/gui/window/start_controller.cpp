@@ -17,7 +17,7 @@
 #include "app/gui/tabs/clusters/cluster_monitor.h"
 #endif
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -25,14 +25,13 @@ namespace {
 class StartContent : public QObject {
     Q_DECLARE_TR_FUNCTIONS(StartContent)
 public:
-    StartContent(workspaces::StartPage& page, RunFiles& files, std::function<void(const QString&)> showCluster)
+    StartContent(tabs::StartPage& page, RunFiles& files, std::function<void(const QString&)> showCluster)
         : QObject(&page), m_page(page), m_files(files), m_showCluster(std::move(showCluster)) {
         std::erase_if(m_lessons, [](const backend::BuiltInScenario& each) { return each.pageCount == 0; });
-        connect(&page, &workspaces::StartPage::lessonRequested, this,
-                [this] { openLesson(m_lessons.at(nextLesson())); });
+        connect(&page, &tabs::StartPage::lessonRequested, this, [this] { openLesson(m_lessons.at(nextLesson())); });
         connect(&files, &RunFiles::recentFilesChanged, this, [this] { refresh(); });
 #if QS_LOCAL_CLUSTERS
-        connect(new workspaces::ClusterMonitor(page), &workspaces::ClusterMonitor::clustersRead, this,
+        connect(new tabs::ClusterMonitor(page), &tabs::ClusterMonitor::clustersRead, this,
                 [this](const QList<cluster::ClusterStatus>& all) {
                     QStringList running;
                     for (const cluster::ClusterStatus& each : all)
@@ -45,7 +44,7 @@ public:
 
 private:
     static bool isCompleted(const backend::BuiltInScenario& lesson) {
-        return std::cmp_greater_equal(workspaces::completedPageCount(lesson.file), lesson.pageCount);
+        return std::cmp_greater_equal(tabs::completedPageCount(lesson.file), lesson.pageCount);
     }
 
     /// Returns the index of the first unfinished lesson, or 0 if all are complete.
@@ -55,17 +54,16 @@ private:
     }
 
     void openLesson(const backend::BuiltInScenario& lesson) {
-        const int page = workspaces::pageToResume(lesson.file, static_cast<int>(lesson.pageCount));
+        const int page = tabs::pageToResume(lesson.file, static_cast<int>(lesson.pageCount));
         m_files.openScenarioFile(lesson.file, false, static_cast<std::size_t>(page));
     }
 
     void refresh() {
-        QList<workspaces::ContinueEntry> entries;
-        const auto lesson =
-            std::ranges::find(m_lessons, workspaces::lastOpenedLesson(), &backend::BuiltInScenario::file);
+        QList<tabs::ContinueEntry> entries;
+        const auto lesson = std::ranges::find(m_lessons, tabs::lastOpenedLesson(), &backend::BuiltInScenario::file);
         if (lesson != m_lessons.end() && !isCompleted(*lesson)) {
             const QString step =
-                tr("step %1 of %2").arg(workspaces::completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
+                tr("step %1 of %2").arg(tabs::completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
             entries.append(
                 {ui::Icon::Book, model::translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
         }
@@ -89,7 +87,7 @@ private:
         return tr("run, %1").arg(model::durationText(VirtualTime::ofMs(1000 * file.durationSeconds)));
     }
 
-    workspaces::StartPage& m_page;
+    tabs::StartPage& m_page;
     RunFiles& m_files;
     const std::function<void(const QString&)> m_showCluster;
     std::vector<backend::BuiltInScenario> m_lessons = backend::listBuiltInScenarios();
@@ -98,10 +96,10 @@ private:
 
 }  // namespace
 
-workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
-                                      const ui::ViewFactory& lockView) {
+tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
+                                const ui::ViewFactory& lockView) {
     const auto list = [] {
-        QList<workspaces::LessonEntry> out;
+        QList<tabs::LessonEntry> out;
         const QHash<QString, QString> keywords = searchKeywords();
         for (const backend::BuiltInScenario& each : backend::listBuiltInScenarios()) {
             QStringList terms;
@@ -111,7 +109,7 @@ workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidg
             out.append({model::translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter,
                         terms, model::translated(each.name) + u' ' + keywords.value(each.file), each.isExercise});
         }
-        const QList<workspaces::Workshop> workshops = builtInWorkshops();
+        const QList<tabs::Workshop> workshops = builtInWorkshops();
         for (qsizetype index = 0; index < workshops.size(); ++index)
             out.append({.question = workshops[index].title,
                         .chapter = QStringLiteral("workshops"),
@@ -131,19 +129,19 @@ workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidg
     return {list, open, makeView, lockView, openGuide};
 }
 
-workspaces::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {
-    auto* page = new workspaces::StartPage;
+tabs::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {
+    auto* page = new tabs::StartPage;
     new StartContent(*page, files, showCluster);
-    QObject::connect(page, &workspaces::StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
+    QObject::connect(page, &tabs::StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
         simulator::SimulatorConfig config;
         config.protocol = protocol;
         files.startSimulator(config);
     });
-    QObject::connect(page, &workspaces::StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
-    QObject::connect(page, &workspaces::StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);
-    QObject::connect(page, &workspaces::StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
-    QObject::connect(page, &workspaces::StartPage::openFileRequested, &files, &RunFiles::promptForFile);
+    QObject::connect(page, &tabs::StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
+    QObject::connect(page, &tabs::StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);
+    QObject::connect(page, &tabs::StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);
+    QObject::connect(page, &tabs::StartPage::openFileRequested, &files, &RunFiles::promptForFile);
     return page;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

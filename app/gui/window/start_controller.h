@@ -3,19 +3,19 @@
 
 #include "app/gui/tabs/learn/learn.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 class StartPage;
 }
 
-namespace qs::shell {
+namespace qs::window {
 
 class RunFiles;
 
 /// Requires: `files` outlives the page.
-workspaces::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster);
+tabs::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster);
 /// Returns the built-in lessons and the callbacks that the Learn tab needs. `makeView` creates the widget that displays
 /// the run. `lockView` is passed through to LearnHooks.
-workspaces::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
-                                      const ui::ViewFactory& lockView);
+tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
+                                const ui::ViewFactory& lockView);
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -2,7 +2,7 @@
 
 #include <QAction>
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -21,6 +21,6 @@ QList<std::pair<QString, QString>> ThemeManager::availableThemes() {
     return {{u"system"_s, tr("&System default")}, {u"light"_s, tr("&Light")}, {u"dark"_s, tr("&Dark")}};
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_theme_manager.cpp"

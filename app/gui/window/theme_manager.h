@@ -6,7 +6,7 @@
 
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class ThemeManager : public QObject {
     Q_OBJECT
@@ -31,4 +31,4 @@ private:
     Theme m_theme;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -8,7 +8,7 @@
 #include "app/common/net/listen_address.h"
 #endif
 
-namespace qs::shell {
+namespace qs::window {
 
 namespace {
 
@@ -27,11 +27,11 @@ QString WindowInfo::backendSummary() const {
                                    : MainWindow::tr("Local cluster - %1").arg(clusterName);
 }
 
-WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOptions) {
+WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
     WindowInfo out;
-    out.capabilities = backend_factory::capabilitiesOf(backendOptions);
+    out.capabilities = cluster::capabilitiesOf(backendOptions);
 #if QS_LOCAL_CLUSTERS
-    const QHostAddress address(backend_factory::listenAddressOf(backendOptions));
+    const QHostAddress address(cluster::listenAddressOf(backendOptions));
     out.clientHost = net::advertisedHost(address);
     out.exposureWarning = net::exposureWarning(address);
     if (const auto* local = std::get_if<cluster::DaemonBackendOptions>(&backendOptions)) {
@@ -63,4 +63,4 @@ WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOption
     return out;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

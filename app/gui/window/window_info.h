@@ -12,7 +12,7 @@
 #include "app/gui/tabs/learn/workshop_position.h"
 #include "app/gui/window/desktop_features.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 struct WindowInfo {
     BilingualText title;  ///< The scenario name, or empty if no scenario is playing.
@@ -24,15 +24,15 @@ struct WindowInfo {
     QString clientHost = QStringLiteral("127.0.0.1");  ///< The host to which external clients connect.
     QString exposureWarning = {};                      ///< Set if other computers can connect.
     QString recordingFile = {};                        ///< The recording or trace file that is shown, if any.
-    recording::HistorySource history = {};
+    backend::HistorySource history = {};
     /// The state of the Compare tab, which outlives this ensemble.
-    std::shared_ptr<workspaces::SharedComparison> comparison = std::make_shared<workspaces::SharedComparison>();
+    std::shared_ptr<tabs::SharedComparison> comparison = std::make_shared<tabs::SharedComparison>();
     std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();
-    std::shared_ptr<workspaces::WorkshopPosition> workshop = std::make_shared<workspaces::WorkshopPosition>();
+    std::shared_ptr<tabs::WorkshopPosition> workshop = std::make_shared<tabs::WorkshopPosition>();
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };
 
-WindowInfo windowInfoFor(const backend_factory::AnyBackendOptions& backendOptions);
+WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions);
 
-}  // namespace qs::shell
+}  // namespace qs::window

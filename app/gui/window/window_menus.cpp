@@ -33,7 +33,7 @@
 #include "app/model/store/text.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -103,7 +103,7 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
     const ui::FileRequest request{ui::FileRequest::Save, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName};
     ui::chooseFile(&m_window, request, [this, &lesson](const QString& file) {
         const auto scenario = backend::readScenario(lesson.file);
-        const Result<void> saved = scenario ? workspaces::saveWorksheet(*scenario, file) : scenario.error();
+        const Result<void> saved = scenario ? tabs::saveWorksheet(*scenario, file) : scenario.error();
         emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
                                                     : tr("Could not save %1").arg(model::translated(saved.error())));
     });
@@ -209,8 +209,8 @@ void WindowMenus::addHelpMenu() {
 }
 
 void WindowMenus::addComparisonKeys() {
-    using workspaces::ComparisonPage;
-    const auto tab = [this] { return m_window.findChild<workspaces::CompareTab*>(); };
+    using tabs::ComparisonPage;
+    const auto tab = [this] { return m_window.findChild<tabs::CompareTab*>(); };
     const auto switchPage = [tab] {
         const bool showsPartition = tab()->currentPage() == ComparisonPage::Partition;
         tab()->showPage(showsPartition ? ComparisonPage::Deployments : ComparisonPage::Partition);
@@ -218,7 +218,7 @@ void WindowMenus::addComparisonKeys() {
     m_targets.presenter.addShortcut(
         {Qt::Key_D, tr("switch between data centers and partitions"), switchPage, false, u"compare"_s});
 
-    for (const workspaces::ComparePage::PresenterShortcut& key : workspaces::ComparePage::presenterShortcuts()) {
+    for (const tabs::ComparePage::PresenterShortcut& key : tabs::ComparePage::presenterShortcuts()) {
         const auto handle = [tab, key] {
             if (tab()->currentPage() == ComparisonPage::Partition) key.handler(tab()->partitionPage());
         };
@@ -281,8 +281,8 @@ void WindowMenus::togglePresenterMode() {
     if (m_targets.frame.currentWorkspace().name == u"start") m_targets.frame.open(u"explore"_s);
     m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
     QWidget* view = m_targets.frame.currentView();
-    auto* lessons = qobject_cast<workspaces::LessonList*>(view);
-    if (!lessons) lessons = view->findChild<workspaces::LessonList*>();
+    auto* lessons = qobject_cast<tabs::LessonList*>(view);
+    if (!lessons) lessons = view->findChild<tabs::LessonList*>();
     if (m_targets.presenter.isPresenting() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
 }
 
@@ -318,6 +318,6 @@ views::TopologyCanvas* WindowMenus::canvas() const {
     return qobject_cast<views::TopologyCanvas*>(shown);
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_window_menus.cpp"

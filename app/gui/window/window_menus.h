@@ -23,7 +23,7 @@ class CaptionController;
 class TopologyCanvas;
 }  // namespace qs::views
 
-namespace qs::shell {
+namespace qs::window {
 
 class EnsembleActions;
 class PresenterMode;
@@ -82,4 +82,4 @@ private:
     QAction* m_createZnode = nullptr;  ///< Null if the protocol has no znodes.
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

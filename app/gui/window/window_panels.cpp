@@ -13,7 +13,7 @@
 #include "app/gui/views/txn_log/ballot_grid.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -139,6 +139,6 @@ QList<ui::Panel> WindowPanels::describePanels() {
     return panels;
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window
 
 #include "moc_window_panels.cpp"

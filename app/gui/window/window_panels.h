@@ -11,7 +11,7 @@ class EventsPanel;
 class ZnodePanel;
 }  // namespace qs::views
 
-namespace qs::shell {
+namespace qs::window {
 
 class WindowPanels : public QObject {
     Q_OBJECT
@@ -52,4 +52,4 @@ private:
     ui::PanelColumn& m_column;
 };
 
-}  // namespace qs::shell
+}  // namespace qs::window

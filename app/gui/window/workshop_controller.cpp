@@ -11,7 +11,7 @@
 #include "app/gui/window/run_files.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
@@ -30,7 +30,7 @@ void openPageOfTab(MainWindow& window, const QString& tab, const QString& segmen
 void openLabCluster(MainWindow& window, const QString& tab) {
     if (!platform::HasLocalClusters) return window.openPage(u"debug"_s);
     if (!hasLocalCluster(LabCluster)) {
-        const QString notice = workspaces::WorkshopBar::tr("Create the lab's cluster first: %1").arg(CreateLabCluster);
+        const QString notice = tabs::WorkshopBar::tr("Create the lab's cluster first: %1").arg(CreateLabCluster);
         return emit window.runFiles().noticePosted(notice);
     }
     if (window.info().clusterName != LabCluster) return emit window.runFiles().clusterRequested(LabCluster, tab);
@@ -50,21 +50,21 @@ void openWorkshopTarget(MainWindow& window, const QString& target) {
 
 }  // namespace
 
-QList<workspaces::Workshop> builtInWorkshops() {
+QList<tabs::Workshop> builtInWorkshops() {
     QFile page(GuideWindow::directory() + u"/workshops.md"_s);
     if (!page.open(QIODevice::ReadOnly | QIODevice::Text)) return {};
-    return workspaces::parseWorkshops(QString::fromUtf8(page.readAll()));
+    return tabs::parseWorkshops(QString::fromUtf8(page.readAll()));
 }
 
-void addWorkshops(MainWindow& window, workspaces::LearnHooks& hooks) {
-    const std::shared_ptr<workspaces::WorkshopPosition> position = window.info().workshop;
+void addWorkshops(MainWindow& window, tabs::LearnHooks& hooks) {
+    const std::shared_ptr<tabs::WorkshopPosition> position = window.info().workshop;
 
-    auto* bar = new workspaces::WorkshopBar(builtInWorkshops(), position, &window.frame());
+    auto* bar = new tabs::WorkshopBar(builtInWorkshops(), position, &window.frame());
     window.frame().setFooter(bar);
-    QObject::connect(bar, &workspaces::WorkshopBar::openRequested, &window,
+    QObject::connect(bar, &tabs::WorkshopBar::openRequested, &window,
                      [&window](const QString& target) { openWorkshopTarget(window, target); });
 
     hooks.startWorkshop = [position](qsizetype workshop) { position->start(workshop); };
 }
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -4,13 +4,13 @@
 #include "app/gui/tabs/learn/learn.h"
 #include "app/gui/tabs/learn/workshop.h"
 
-namespace qs::shell {
+namespace qs::window {
 
 class MainWindow;
 
 /// Returns the workshops in the UI language.
-QList<workspaces::Workshop> builtInWorkshops();
+QList<tabs::Workshop> builtInWorkshops();
 /// Adds the bar that steps through a workshop to `window`, and lets the Learn tab start a workshop through `hooks`.
-void addWorkshops(MainWindow& window, workspaces::LearnHooks& hooks);
+void addWorkshops(MainWindow& window, tabs::LearnHooks& hooks);
 
-}  // namespace qs::shell
+}  // namespace qs::window

@@ -5,7 +5,7 @@
 #include "app/model/store/text.h"
 #include "engine/base/printable.h"
 
-namespace qs::diagnostics {
+namespace qs::model {
 
 using namespace Qt::StringLiterals;
 using model::toQString;
@@ -92,4 +92,4 @@ std::optional<ClockSpan> parseClockTime(const QString& text, const QDateTime& re
     return ClockSpan{start.toMSecsSinceEpoch(), start.toMSecsSinceEpoch() + lengthMs - 1};
 }
 
-}  // namespace qs::diagnostics
+}  // namespace qs::model

@@ -8,7 +8,7 @@
 #include "engine/analysis/history/wall_clock.h"
 #include "engine/trace/record/ensemble_settings.h"
 
-namespace qs::diagnostics {
+namespace qs::model {
 
 /// What the texts need to know about the run.
 struct RunContext {
@@ -46,4 +46,4 @@ struct ClockSpan {
 /// after `reference`. Returns the span that the text denotes, such as the whole minute for "14:09", or nullopt.
 std::optional<ClockSpan> parseClockTime(const QString& text, const QDateTime& reference);
 
-}  // namespace qs::diagnostics
+}  // namespace qs::model

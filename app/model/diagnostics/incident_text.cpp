@@ -6,7 +6,7 @@
 #include "app/model/diagnostics/request_text.h"
 #include "app/model/store/text.h"
 
-namespace qs::diagnostics {
+namespace qs::model {
 
 using namespace Qt::StringLiterals;
 using namespace analysis;
@@ -731,4 +731,4 @@ QStringList IncidentText::paragraphs() const {
     return out;
 }
 
-}  // namespace qs::diagnostics
+}  // namespace qs::model

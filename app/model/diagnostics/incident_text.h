@@ -4,7 +4,7 @@
 #include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/incidents/incident.h"
 
-namespace qs::diagnostics {
+namespace qs::model {
 
 class IncidentText {
     Q_DECLARE_TR_FUNCTIONS(IncidentText)
@@ -66,4 +66,4 @@ private:
     const RunContext& m_run;
 };
 
-}  // namespace qs::diagnostics
+}  // namespace qs::model

@@ -6,7 +6,7 @@
 #include "app/model/store/txn_notation.h"
 #include "engine/trace/record/multi_operations.h"
 
-namespace qs::diagnostics {
+namespace qs::model {
 
 using namespace Qt::StringLiterals;
 using analysis::StepKind;
@@ -36,8 +36,8 @@ QString RequestText::result(const analysis::TracedRequest& request) {
 
 QString RequestText::txnId(Zxid zxid, const RunContext& run) {
     const ProtocolTraits& protocol = traitsOf(run.settings.protocol);
-    if (!protocol.hasRequestLog) return model::txnIdPhrase(zxid, model::TxnNotation::Zxid);
-    return model::txnIdPhrase(zxid, protocol.hasBallots ? model::TxnNotation::Slot : model::TxnNotation::Entry);
+    if (!protocol.hasRequestLog) return txnIdPhrase(zxid, model::TxnNotation::Zxid);
+    return txnIdPhrase(zxid, protocol.hasBallots ? model::TxnNotation::Slot : model::TxnNotation::Entry);
 }
 
 QString RequestText::labelOf(const analysis::PathStep& step, const RunContext& run) {
@@ -130,4 +130,4 @@ std::vector<WaterfallRow> RequestText::waterfall(const analysis::RequestTimeline
     return out;
 }
 
-}  // namespace qs::diagnostics
+}  // namespace qs::model

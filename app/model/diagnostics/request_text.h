@@ -4,7 +4,7 @@
 #include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/history/critical_path.h"
 
-namespace qs::diagnostics {
+namespace qs::model {
 
 struct WaterfallRow {
     NodeId server;
@@ -36,4 +36,4 @@ private:
     static QString bottleneckOf(const analysis::PathStep& step, const RunContext& run);
 };
 
-}  // namespace qs::diagnostics
+}  // namespace qs::model

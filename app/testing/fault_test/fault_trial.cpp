@@ -206,7 +206,7 @@ QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& hi
 Result<RunResult> FaultTrial::result() const {
     const auto ended = ending();
     QS_TRY(ended);
-    auto opened = recording::openTrace(recordingPath());
+    auto opened = backend::openTrace(recordingPath());
     QS_TRY(opened);
     trace::Recording recording = std::move(opened).value();
     auto history = readProgramHistory(recording);

@@ -94,11 +94,11 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
 
 Result<QString> FindingFiles::keepRecording(const QString& recording, const QString& name,
                                             const std::optional<trace::Verdict>& verdict) {
-    auto opened = recording::openTrace(recording);
+    auto opened = backend::openTrace(recording);
     QS_TRY(opened);
     trace::Recording copy = std::move(opened).value();
     if (verdict) copy.setVerdict(*verdict);
-    return recording::saveFailedRun(copy, pathOf(name + u".qsrec"_s), {});
+    return backend::saveFailedRun(copy, pathOf(name + u".qsrec"_s), {});
 }
 
 void FindingFiles::discard(const FaultRun& run) const {

@@ -81,9 +81,9 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
             return process::failWith(daemon.error().message());
     }
 
-    std::unique_ptr<recording::TraceFile> trace;
+    std::unique_ptr<backend::TraceFile> trace;
     if (!options.recordingFile.isEmpty()) {
-        trace = std::make_unique<recording::TraceFile>(options.recordingFile);
+        trace = std::make_unique<backend::TraceFile>(options.recordingFile);
         if (!trace->error().empty()) return process::failWith(trace->error());
     }
 

@@ -7,18 +7,18 @@
 
 namespace qs::testing {
 
-RunEnsemble::RunEnsemble(const backend_factory::AnyBackendOptions& kind, const backend::RunScope& scope)
+RunEnsemble::RunEnsemble(const cluster::AnyBackendOptions& kind, const backend::RunScope& scope)
     : m_scope(scope),
-      m_listenAddress(backend_factory::listenAddressOf(kind)),
-      m_capabilities(backend_factory::capabilitiesOf(kind)),
-      m_backend(backend_factory::makeBackend(kind)) {
+      m_listenAddress(cluster::listenAddressOf(kind)),
+      m_capabilities(cluster::capabilitiesOf(kind)),
+      m_backend(cluster::makeBackend(kind)) {
     if (const auto* named = std::get_if<cluster::DaemonBackendOptions>(&kind)) {
         for (const auto& [id, server] : named->servers.servers)
             m_endpoints.append({id, server.ports.clientPort});
     }
 
     const backend::Backend* source = &m_backend.backend();
-    const bool hasLeader = traitsOf(backend_factory::settingsOf(kind).protocol).hasLeader;
+    const bool hasLeader = traitsOf(cluster::settingsOf(kind).protocol).hasLeader;
     connect(source, &backend::Backend::endpointsChanged, this,
             [this, hasLeader](const QList<ReplicaEndpoint>& endpoints) {
                 if (!endpoints.isEmpty()) m_endpoints = withLastKnownPorts(endpoints, m_endpoints);

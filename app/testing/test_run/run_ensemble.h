@@ -11,7 +11,7 @@ namespace qs::testing {
 class RunEnsemble : public QObject {
     Q_OBJECT
 public:
-    RunEnsemble(const backend_factory::AnyBackendOptions& kind, const backend::RunScope& scope);
+    RunEnsemble(const cluster::AnyBackendOptions& kind, const backend::RunScope& scope);
 
     backend::BackendHandle& backend() { return m_backend; }
     backend::CommandDispatcher& dispatcher() { return m_dispatcher; }

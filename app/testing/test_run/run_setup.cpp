@@ -147,19 +147,19 @@ Result<void> checkFitsCluster(const scenario::Scenario& play, const std::string&
                     cluster)};
 }
 
-Result<backend_factory::AnyBackendOptions> openNamedCluster(const QString& name,
-                                                            const std::optional<scenario::Scenario>& play) {
+Result<cluster::AnyBackendOptions> openNamedCluster(const QString& name,
+                                                    const std::optional<scenario::Scenario>& play) {
     const auto cluster = cluster::Cluster::open(name);
     const auto servers = serversOf(cluster);
     QS_TRY(servers);
     if (play) QS_TRY(checkFitsCluster(*play, cluster->name().toStdString(), *servers));
-    return backend_factory::AnyBackendOptions(
+    return cluster::AnyBackendOptions(
         cluster::DaemonBackendOptions{.cluster = *cluster, .servers = *servers, .readsHistory = false});
 }
 
-Result<backend_factory::AnyBackendOptions> createTemporaryCluster(cluster::ClusterPlan plan,
-                                                                  const std::optional<scenario::Scenario>& play,
-                                                                  const QString& directory) {
+Result<cluster::AnyBackendOptions> createTemporaryCluster(cluster::ClusterPlan plan,
+                                                          const std::optional<scenario::Scenario>& play,
+                                                          const QString& directory) {
     plan.isTemporary = true;
     if (play) {
         plan.voters = play->config.voterCount;
@@ -175,7 +175,7 @@ Result<backend_factory::AnyBackendOptions> createTemporaryCluster(cluster::Clust
     const auto cluster = cluster::Cluster::create(QStringLiteral("run"), plan, directory);
     const auto servers = serversOf(cluster);
     QS_TRY(servers);
-    return backend_factory::AnyBackendOptions(backend::LocalBackendOptions{*servers});
+    return cluster::AnyBackendOptions(backend::LocalBackendOptions{*servers});
 }
 
 }  // namespace
@@ -206,9 +206,9 @@ Result<void> checkBranches(const RunOptions& options, const std::vector<scenario
     return checkForProcesses(options, branches);
 }
 
-Result<backend_factory::AnyBackendOptions> prepareBackend(const RunOptions& options,
-                                                          const std::optional<scenario::Scenario>& play,
-                                                          const QString& directory) {
+Result<cluster::AnyBackendOptions> prepareBackend(const RunOptions& options,
+                                                  const std::optional<scenario::Scenario>& play,
+                                                  const QString& directory) {
     if (const auto* named = std::get_if<NamedCluster>(&options.ensemble)) return openNamedCluster(named->name, play);
     if (const auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble))
         return createTemporaryCluster(*plan, play, directory);
@@ -218,7 +218,7 @@ Result<backend_factory::AnyBackendOptions> prepareBackend(const RunOptions& opti
     simulator.program = programUnderTest(options);
     simulator.acceptsSteps = !play;
     simulator.logsFailedStep = !play;
-    return backend_factory::AnyBackendOptions(simulator);
+    return cluster::AnyBackendOptions(simulator);
 }
 
 }  // namespace qs::testing

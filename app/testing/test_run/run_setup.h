@@ -13,8 +13,8 @@ ProgramUnderTest programUnderTest(const RunOptions& options);
 Result<void> checkBranches(const RunOptions& options, const std::vector<scenario::Scenario>& branches);
 
 /// Returns the options of the backend. For a temporary cluster, creates its files in `directory`.
-Result<backend_factory::AnyBackendOptions> prepareBackend(const RunOptions& options,
-                                                          const std::optional<scenario::Scenario>& play,
-                                                          const QString& directory);
+Result<cluster::AnyBackendOptions> prepareBackend(const RunOptions& options,
+                                                  const std::optional<scenario::Scenario>& play,
+                                                  const QString& directory);
 
 }  // namespace qs::testing

@@ -21,7 +21,7 @@ constexpr std::uint64_t RecentTraceBytes = std::uint64_t{64} << 20U;
 }  // namespace
 
 RunTrace::RunTrace(const Options& options, backend::BackendHandle& backend, backend::CommandDispatcher& dispatcher,
-                   std::unique_ptr<recording::TraceFile> file)
+                   std::unique_ptr<backend::TraceFile> file)
     : m_keepsRecentTrace(options.keepsRecentTrace),
       m_backend(backend),
       m_dispatcher(dispatcher),
@@ -63,14 +63,14 @@ bool RunTrace::areInvariantsChecked() const {
 }
 
 Result<void> RunTrace::closeFile() {
-    const std::unique_ptr<recording::TraceFile> file = std::move(m_file);
+    const std::unique_ptr<backend::TraceFile> file = std::move(m_file);
     if (!file || !file->hasStarted() || file->close(*m_recording)) return {};
     return Error{{}, file->error()};
 }
 
 void RunTrace::startRecording(const std::shared_ptr<trace::Recording>& recording) {
     m_recording = recording;
-    recording->setFileFactory(recording::temporaryRecordingFiles(findScratchDirectory()));
+    recording->setFileFactory(backend::temporaryRecordingFiles(findScratchDirectory()));
     const std::uint64_t recentBytes = m_keepsRecentTrace ? RecentTraceBytes : 0;
     recording->setMaxDiskBytes(m_file ? m_file->retainedBytes() : recentBytes);
 }

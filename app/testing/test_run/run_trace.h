@@ -23,7 +23,7 @@ public:
 
     /// `backend` and `dispatcher` must outlive this object, and `file` may be null.
     RunTrace(const Options& options, backend::BackendHandle& backend, backend::CommandDispatcher& dispatcher,
-             std::unique_ptr<recording::TraceFile> file);
+             std::unique_ptr<backend::TraceFile> file);
 
     /// Returns the present in the trace's clock. For the simulator, that is the end of the trace so far.
     VirtualTime now() const;
@@ -66,7 +66,7 @@ private:
     const bool m_keepsRecentTrace;
     backend::BackendHandle& m_backend;
     backend::CommandDispatcher& m_dispatcher;
-    std::unique_ptr<recording::TraceFile> m_file;
+    std::unique_ptr<backend::TraceFile> m_file;
     std::shared_ptr<trace::Recording> m_recording;
     std::optional<trace::Recorder> m_recorder;  ///< Unset if a daemon records the trace.
     VirtualTime m_endTime;

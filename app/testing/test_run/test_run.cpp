@@ -30,10 +30,10 @@ constexpr int LeaderTimeoutMs = 5'000;   ///< How long to wait for a leader in a
 constexpr int ExitHintDelayMs = 10'000;  ///< After this time, the run says that it is waiting for the program.
 constexpr int OwnerCheckIntervalMs = 100;
 
-simulator::SimulatorConfig ensembleOf(const backend_factory::AnyBackendOptions& kind) {
+simulator::SimulatorConfig ensembleOf(const cluster::AnyBackendOptions& kind) {
     if (const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&kind)) return simulator->config;
 
-    const trace::EnsembleSettings settings = backend_factory::settingsOf(kind);
+    const trace::EnsembleSettings settings = cluster::settingsOf(kind);
     simulator::SimulatorConfig out;
     out.protocol = settings.protocol;
     out.voterCount = settings.membership.voters.size();
@@ -41,21 +41,21 @@ simulator::SimulatorConfig ensembleOf(const backend_factory::AnyBackendOptions& 
     return out;
 }
 
-backend::RunScope scopeOf(const RunOptions& options, const backend_factory::AnyBackendOptions& kind) {
+backend::RunScope scopeOf(const RunOptions& options, const cluster::AnyBackendOptions& kind) {
     return {.program = programUnderTest(options),
             .isTest = options.isTest(),
-            .needsAllServers = !backend_factory::capabilitiesOf(kind).runsInBackground};
+            .needsAllServers = !cluster::capabilitiesOf(kind).runsInBackground};
 }
 
-RunTrace::Options traceOptionsOf(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
+RunTrace::Options traceOptionsOf(const RunOptions& options, const cluster::AnyBackendOptions& kind,
                                  const backend::Backend& backend) {
-    const Capabilities capabilities = backend_factory::capabilitiesOf(kind);
+    const Capabilities capabilities = cluster::capabilitiesOf(kind);
     // A LocalScenarioRunner reads the recording.
     RunTrace::Options out{.header = {}, .keepsRecentTrace = options.isTest() || !capabilities.canPlayScenarios};
     if (capabilities.runsInBackground) return out;
 
     const auto origin = backend.clockOrigin();
-    out.header = {.settings = backend_factory::settingsOf(kind),
+    out.header = {.settings = cluster::settingsOf(kind),
                   .startUnixMs = origin ? unixMsAt(*origin) : 0,
                   .tracesAllReads = capabilities.tracesAllReads || options.isTest()};
     return out;
@@ -87,9 +87,9 @@ TestedProgram::Setup withOutputKept(TestedProgram::Setup setup, bool keepsOutput
     return setup;
 }
 
-FaultSupport faultSupportOf(const backend_factory::AnyBackendOptions& kind) {
+FaultSupport faultSupportOf(const cluster::AnyBackendOptions& kind) {
     if (std::holds_alternative<backend::SimulatorBackendOptions>(kind)) return FaultSupport::Simulator;
-    return backend::localFaultSupport(backend_factory::settingsOf(kind).coverage);
+    return backend::localFaultSupport(cluster::settingsOf(kind).coverage);
 }
 
 QJsonValue idOrNull(NodeId node) {
@@ -98,8 +98,8 @@ QJsonValue idOrNull(NodeId node) {
 
 }  // namespace
 
-TestRun::TestRun(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
-                 std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play,
+TestRun::TestRun(const RunOptions& options, const cluster::AnyBackendOptions& kind,
+                 std::unique_ptr<backend::TraceFile> traceFile, const std::optional<scenario::Scenario>& play,
                  TestedProgram::Setup setup)
     : m_options(options),
       m_scenario(play),
@@ -108,7 +108,7 @@ TestRun::TestRun(const RunOptions& options, const backend_factory::AnyBackendOpt
       m_ensemble(kind, scopeOf(options, kind)),
       m_trace(traceOptionsOf(options, kind, m_ensemble.backend().backend()), m_ensemble.backend(),
               m_ensemble.dispatcher(), std::move(traceFile)),
-      m_instances(backend_factory::settingsOf(kind).membership.allMembers(), options.stepDownTime),
+      m_instances(cluster::settingsOf(kind).membership.allMembers(), options.stepDownTime),
       m_program(options, withOutputKept(std::move(setup), keepsOutput(options, play)), m_trace, m_instances),
       m_monitor(options, m_trace, m_program, m_instances) {
     if (m_ensemble.isShared()) m_trace.ignoreViolationsBefore(VirtualTime::never());
@@ -151,9 +151,9 @@ void TestRun::connectEnsemble() {
     });
 }
 
-void TestRun::connectLocalRunner(const backend_factory::AnyBackendOptions& kind) {
+void TestRun::connectLocalRunner(const cluster::AnyBackendOptions& kind) {
     m_localRunner = std::make_unique<LocalScenarioRunner>(
-        backend_factory::settingsOf(kind), m_ensemble.backend(), m_ensemble.dispatcher(),
+        cluster::settingsOf(kind), m_ensemble.backend(), m_ensemble.dispatcher(),
         LocalScenarioRunner::ProgramAccess{.holds = std::bind_front(&TestRun::probeProgram, this),
                                            .resolveName = std::bind_front(&TestRun::resolveName, this)},
         std::bind_front(&TestRun::onStepsEnded, this));
@@ -516,7 +516,7 @@ void TestRun::endTest(const QString& recordingPath) {
     QString problem;
     if (outcome.exitCode != 0 && !recordingPath.isEmpty()) {
         m_trace.recording()->setVerdict({outcome.verdict.time, outcome.verdict.message, outcome.faults});
-        if (const auto saved = recording::saveFailedRun(*m_trace.recording(), recordingPath, {})) {
+        if (const auto saved = backend::saveFailedRun(*m_trace.recording(), recordingPath, {})) {
             outcome.recording = *saved;
         } else {
             problem = QString::fromStdString(saved.error().message());
@@ -689,7 +689,7 @@ void TestRun::report(RunOutcome outcome) {
         outcome.recording = m_options.recordingFile;
     } else if (keepsRecording) {
         const QString name = m_scenario ? QFileInfo(m_options.scenarioPath).completeBaseName() : u"run"_s;
-        if (const auto saved = recording::saveFailedRun(*m_trace.recording(), m_options.failureRecordingFile, name)) {
+        if (const auto saved = backend::saveFailedRun(*m_trace.recording(), m_options.failureRecordingFile, name)) {
             outcome.recording = *saved;
         } else {
             process::printError("cannot keep the recording: " + saved.error().message() +

@@ -21,8 +21,8 @@ class TestRun : public QObject {
 public:
     /// `options` must outlive this object, and `traceFile` may be null. If `play` is set, that scenario is played
     /// instead of reading statements. It must have no branches, and the simulator's options must also contain it.
-    TestRun(const RunOptions& options, const backend_factory::AnyBackendOptions& kind,
-            std::unique_ptr<recording::TraceFile> traceFile, const std::optional<scenario::Scenario>& play,
+    TestRun(const RunOptions& options, const cluster::AnyBackendOptions& kind,
+            std::unique_ptr<backend::TraceFile> traceFile, const std::optional<scenario::Scenario>& play,
             TestedProgram::Setup setup);
     ~TestRun() override;
 
@@ -47,7 +47,7 @@ private:
     };
 
     void connectEnsemble();
-    void connectLocalRunner(const backend_factory::AnyBackendOptions& kind);
+    void connectLocalRunner(const cluster::AnyBackendOptions& kind);
     void connectStatements();
 
     void onStartTimeout();

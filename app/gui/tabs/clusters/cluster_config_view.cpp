@@ -7,7 +7,7 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -58,6 +58,6 @@ void ClusterConfigView::updateButtons() {
     m_unset->setEnabled(std::ranges::count(m_settings, typedKey(), &cluster::ConfigEntry::key) > 0);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_cluster_config_view.cpp"

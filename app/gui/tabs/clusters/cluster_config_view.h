@@ -9,7 +9,7 @@ class QLineEdit;
 class QPushButton;
 class QTreeWidget;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClusterConfigView : public QWidget {
     Q_OBJECT
@@ -33,4 +33,4 @@ private:
     QPushButton* m_unset;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -177,6 +177,6 @@ void ClusterList::announceSelection() {
     if (std::exchange(m_selected, key) != key) emit entrySelected(key.first, key.second);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_cluster_list.cpp"

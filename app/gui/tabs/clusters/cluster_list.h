@@ -5,7 +5,7 @@
 
 #include "app/cluster/daemon/daemon_connection.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns a word such as "Running", "Degraded" or "Stopped" in the UI language.
 QString clusterStateText(const cluster::ClusterStatus& status);
@@ -38,4 +38,4 @@ private:
     std::pair<QString, QString> m_wanted;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

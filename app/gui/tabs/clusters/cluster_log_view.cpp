@@ -12,7 +12,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -110,6 +110,6 @@ void ClusterLogView::refilter() {
     showMatching(m_entries);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_cluster_log_view.cpp"

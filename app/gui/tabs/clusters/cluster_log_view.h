@@ -10,7 +10,7 @@ class QComboBox;
 class QLineEdit;
 class QPlainTextEdit;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClusterLogView : public QWidget, public ui::Searchable {
     Q_OBJECT
@@ -39,4 +39,4 @@ private:
     QPlainTextEdit* m_text;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 #include "app/common/handoff.h"
 #include "app/gui/ui/style/event_watcher.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -96,6 +96,6 @@ void ClusterMonitor::onPolled() {
     m_timer.start(isOutdated ? 0 : intervalMs);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_cluster_monitor.cpp"

@@ -9,7 +9,7 @@
 #include "app/cluster/directory/cluster_log.h"
 #include "app/gui/ui/widgets/single_shot_timer.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct ClusterDetails {
     cluster::ClusterStatus status;  ///< The name is empty if no cluster is selected.
@@ -35,7 +35,7 @@ public:
 
 signals:
     void clustersRead(const QList<qs::cluster::ClusterStatus>& clusters);
-    void detailsRead(const qs::workspaces::ClusterDetails& details);
+    void detailsRead(const qs::tabs::ClusterDetails& details);
 
 private:
     /// Only the worker thread may access this while a poll is in progress.
@@ -57,4 +57,4 @@ private:
     std::shared_ptr<Poll> m_running;  ///< Null between polls.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -20,7 +20,7 @@
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -258,6 +258,6 @@ void ClusterPage::updatePrometheusHint() {
                                          : tr("Prometheus: %1").arg(urls.join(u"  ")));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_cluster_page.cpp"

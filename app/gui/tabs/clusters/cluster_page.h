@@ -17,7 +17,7 @@ class Label;
 class PageButton;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClusterConfigView;
 class ClusterLogView;
@@ -76,4 +76,4 @@ private:
     ui::PageButton* m_record;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

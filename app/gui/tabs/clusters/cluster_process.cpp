@@ -10,7 +10,7 @@
 #include "app/common/plain_text.h"
 #include "app/common/process/command_error.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -83,4 +83,4 @@ QStringList clusterStartArguments(const QString& name) {
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

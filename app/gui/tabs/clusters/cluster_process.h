@@ -6,7 +6,7 @@
 #include <QStringList>
 #include <functional>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Runs the command in the background. `arguments` follow the word "cluster", or "history" for `record`. `done`
 /// receives the command's output, or its error message, unless `context` has been deleted. The command then still runs
@@ -22,4 +22,4 @@ void setKeepsClustersRunning(bool on);
 /// Returns the arguments that start the cluster from this window.
 QStringList clusterStartArguments(const QString& name);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

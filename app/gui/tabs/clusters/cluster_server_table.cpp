@@ -12,7 +12,7 @@
 #include "app/gui/views/common/message_style.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -168,6 +168,6 @@ void ClusterServerTable::setStatus(const cluster::ClusterStatus& status, bool is
     updateGeometry();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_cluster_server_table.cpp"

@@ -5,7 +5,7 @@
 
 #include "app/cluster/daemon/daemon_connection.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClusterServerTable : public QTableWidget {
     Q_OBJECT
@@ -33,4 +33,4 @@ private:
     cluster::ClusterStatus m_status;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

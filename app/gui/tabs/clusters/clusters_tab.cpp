@@ -13,7 +13,7 @@
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/unavailable_page.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -177,6 +177,6 @@ void ClustersTab::showResult(bool ok, const QString& message) {
     m_result->show();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_clusters_tab.cpp"

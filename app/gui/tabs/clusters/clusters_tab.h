@@ -15,7 +15,7 @@ class CodeSnippetBox;
 class Label;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClusterList;
 class ClusterPage;
@@ -64,4 +64,4 @@ private:
     QString m_address;  ///< The selected connection, or empty.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

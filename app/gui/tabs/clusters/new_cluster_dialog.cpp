@@ -21,7 +21,7 @@
 #include "engine/server/control/apache_installation.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -233,6 +233,6 @@ void NewClusterDialog::accept() {
     });
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_new_cluster_dialog.cpp"

@@ -17,7 +17,7 @@ class CodeSnippetBox;
 class WrappedLabel;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class NewClusterDialog : public QDialog {
     Q_OBJECT
@@ -61,4 +61,4 @@ private:
     bool m_isCreating = false;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -2,7 +2,7 @@
 
 #include "app/gui/tabs/compare/compare_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -69,4 +69,4 @@ QString latestCapConclusion(const ComparisonState& state) {
                      "CAP is about what a system gives up during a network partition. No partition has occurred.");
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

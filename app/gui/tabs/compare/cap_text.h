@@ -5,7 +5,7 @@
 
 #include "app/gui/tabs/compare/comparison_state.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns a short explanation of the CAP theorem that defines the terms used in the conclusions.
 QString capTheoremExplanation();
@@ -13,4 +13,4 @@ QString capTheoremExplanation();
 /// a note that there has been none.
 QString latestCapConclusion(const ComparisonState& state);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

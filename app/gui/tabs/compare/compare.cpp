@@ -5,7 +5,7 @@
 #include "app/gui/tabs/compare/compare_page.h"
 #include "app/gui/tabs/compare/compare_tab.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                                std::function<void(const scenario::Scenario&)> explore) {
@@ -17,4 +17,4 @@ ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedCo
     return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, createTab, {}, false, false};
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

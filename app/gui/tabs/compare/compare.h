@@ -6,11 +6,11 @@
 #include "app/gui/ui/frame/workspace.h"
 #include "app/model/run/live_status.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Creates the Compare tab's workspace. `live` provides the appearance settings, receives notifications, and must
 /// outlive the workspace. `explore` is called to open one of the compared runs on the Explore tab.
 ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                                std::function<void(const scenario::Scenario&)> explore);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

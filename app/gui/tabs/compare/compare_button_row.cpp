@@ -5,7 +5,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/large_button.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -67,6 +67,6 @@ void CompareButtonRow::refresh(const ComparisonState* state) {
     m_heal->setPrimary(!isFinished && hasFaults);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_compare_button_row.cpp"

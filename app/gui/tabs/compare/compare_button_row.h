@@ -4,7 +4,7 @@
 #include "app/gui/tabs/compare/fault_preset.h"
 #include "app/gui/ui/frame/button_row.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CompareButtonRow : public ui::ButtonRow {
     Q_OBJECT
@@ -18,7 +18,7 @@ public:
 
 signals:
     void startRequested();
-    void presetRequested(qs::workspaces::FaultPreset preset);
+    void presetRequested(qs::tabs::FaultPreset preset);
     void healRequested();
 
 private:
@@ -28,4 +28,4 @@ private:
     ui::LargeButton* m_heal;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

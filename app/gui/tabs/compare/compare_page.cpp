@@ -23,7 +23,7 @@
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -398,6 +398,6 @@ void ComparePage::paintEvent(QPaintEvent*) {
         p.fillRect(m_panes[i]->x() - 1, 0, 1, m_conclusion->y(), theme.border);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_compare_page.cpp"

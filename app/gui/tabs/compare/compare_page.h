@@ -19,7 +19,7 @@ class PlaybackControls;
 class CaptionBar;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CompareTimeline;
 class ComparePane;
@@ -108,4 +108,4 @@ private:
     QTimer m_pollTimer;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -9,7 +9,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/elided_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -72,6 +72,6 @@ void ComparePane::showComparison(const ComparisonState& state, std::size_t syste
     m_metrics->setMetrics(metricRowsOf(state.systems[system], state));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_compare_pane.cpp"

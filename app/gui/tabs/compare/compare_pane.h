@@ -9,7 +9,7 @@ class QLabel;
 class QMenu;
 class QToolButton;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CompareTopologyView;
 class MetricTable;
@@ -41,4 +41,4 @@ private:
     MetricTable* m_metrics;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

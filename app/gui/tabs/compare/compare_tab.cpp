@@ -8,7 +8,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -65,6 +65,6 @@ void CompareTab::setPresenterMode(bool on) {
     m_partitionPage->setPresenterMode(on);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_compare_tab.cpp"

@@ -12,7 +12,7 @@ namespace qs::ui {
 class SegmentedControl;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ComparePage;
 class DeploymentsPage;
@@ -42,4 +42,4 @@ private:
     DeploymentsPage* m_deploymentsPage;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

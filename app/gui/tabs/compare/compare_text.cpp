@@ -6,7 +6,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -504,4 +504,4 @@ ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString
     return {CompareText::tr("No faults."), what, costSentence(state)};
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 #include "app/gui/tabs/compare/system_text.h"
 #include "app/gui/ui/frame/caption_bar.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CompareText {
     Q_DECLARE_TR_FUNCTIONS(CompareText)
@@ -40,4 +40,4 @@ QString activeFaultText(const ComparisonState& state);
 QString anomalyText(const SystemState& system);
 QString operationText(const compare::Operation& op);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

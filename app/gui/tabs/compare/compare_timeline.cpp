@@ -9,7 +9,7 @@
 #include "app/gui/ui/widgets/tooltip_refresh.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -132,6 +132,6 @@ QString CompareTimeline::toolTipAt(QPointF point) const {
     return tip;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_compare_timeline.cpp"

@@ -6,7 +6,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/time_strip.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CompareTimeline : public ui::TimeStrip {
     Q_OBJECT
@@ -41,4 +41,4 @@ private:
     ComparisonStatePtr m_state;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

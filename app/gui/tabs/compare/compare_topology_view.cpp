@@ -14,7 +14,7 @@
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -195,6 +195,6 @@ void CompareTopologyView::focusInEvent(QFocusEvent* event) {
     QWidget::focusInEvent(event);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_compare_topology_view.cpp"

@@ -7,7 +7,7 @@
 
 class QMenu;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CompareTopologyView : public views::TopologyView {
     Q_OBJECT
@@ -49,4 +49,4 @@ private:
     std::map<NodeId, std::vector<views::FaultMenuItem>> m_faultActions;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

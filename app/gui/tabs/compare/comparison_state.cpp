@@ -6,7 +6,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/write_availability_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -295,4 +295,4 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const model::Tr
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -15,7 +15,7 @@
 #include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/comparison.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 inline constexpr std::uint32_t DefaultRegister = 0;  ///< The register shown in the topology views by default.
 
@@ -137,4 +137,4 @@ using ComparisonStatePtr = std::shared_ptr<const ComparisonState>;
 SystemState systemStateOf(const compare::ComparedSystem& system, const model::TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

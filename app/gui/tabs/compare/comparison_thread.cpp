@@ -6,7 +6,7 @@
 
 #include "app/gui/tabs/compare/indexed_run.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -161,4 +161,4 @@ void ComparisonThread::runLoop() {
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

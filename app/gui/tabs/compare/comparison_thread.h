@@ -11,7 +11,7 @@
 #include "app/gui/tabs/compare/comparison_state.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class IndexedRun;
 
@@ -78,4 +78,4 @@ private:
     std::thread m_thread;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

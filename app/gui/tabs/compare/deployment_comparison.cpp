@@ -4,7 +4,7 @@
 
 #include "app/common/async.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -88,6 +88,6 @@ void DeploymentComparison::finishJob() {
     if (isCurrent) emit changed();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_deployment_comparison.cpp"

@@ -9,7 +9,7 @@
 
 #include "engine/simulation/compare/outage.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns the number of outages that apply to the deployment, but have no result yet.
 int missingRunCount(const compare::DeploymentResult& result);
@@ -56,4 +56,4 @@ private:
     QFutureWatcher<bool> m_watcher;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

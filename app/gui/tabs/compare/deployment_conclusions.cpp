@@ -6,7 +6,7 @@
 #include "app/model/store/text.h"
 #include "engine/simulation/compare/deployment_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -38,4 +38,4 @@ void DeploymentConclusions::showStatus(const QString& text) {
     m_details->clear();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 
 class QLabel;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class DeploymentConclusions : public QWidget {
 public:
@@ -24,4 +24,4 @@ private:
     QLabel* m_details;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

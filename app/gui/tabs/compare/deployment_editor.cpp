@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/topology/site_map_editor.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 using views::PlacedNode;
@@ -137,6 +137,6 @@ void DeploymentEditor::fillPresetMenu() {
         addChoice(menu, preset.title, withPreset(m_deployment, preset));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_deployment_editor.cpp"

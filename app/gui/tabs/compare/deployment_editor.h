@@ -14,7 +14,7 @@ class SiteMapEditor;
 struct PlacedNode;
 }  // namespace qs::views
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns the name of the deployment's protocol, such as "Raft" or "ZAB, read-only".
 QString deploymentProtocolName(const compare::Deployment& deployment);
@@ -47,4 +47,4 @@ private:
     views::SiteMapEditor* m_map;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -5,7 +5,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using views::PlacedNode;
 
@@ -119,4 +119,4 @@ compare::Deployment withPreset(const compare::Deployment& deployment, const Depl
     return sameProtocol.problem().empty() ? sameProtocol : out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

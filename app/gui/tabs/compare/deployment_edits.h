@@ -8,7 +8,7 @@
 #include "app/gui/views/topology/site_map.h"
 #include "engine/simulation/compare/deployment.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns the translated name of one of the DefaultSiteNames.
 QString siteTitle(std::size_t site);
@@ -34,4 +34,4 @@ std::vector<DeploymentPreset> deploymentPresets();
 /// Keeps the round-trip times, and also the protocol if it suits the preset.
 compare::Deployment withPreset(const compare::Deployment& deployment, const DeploymentPreset& preset);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

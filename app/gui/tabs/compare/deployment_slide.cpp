@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -84,4 +84,4 @@ Result<bool> measureAndWriteSlide(const std::vector<std::string>& deployments, c
     return std::ranges::any_of(results, &compare::DeploymentResult::hasViolation);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

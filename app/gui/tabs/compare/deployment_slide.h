@@ -6,7 +6,7 @@
 #include "app/gui/views/export/exporters.h"
 #include "engine/simulation/compare/outage.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns the bytes of the file. Requires: the results are complete, and `format` is one of views::PictureFormats.
 QByteArray deploymentSlide(std::span<const compare::DeploymentResult> results, views::ExportFormat format);
@@ -15,4 +15,4 @@ QByteArray deploymentSlide(std::span<const compare::DeploymentResult> results, v
 /// Returns whether an invariant was violated.
 Result<bool> measureAndWriteSlide(const std::vector<std::string>& deployments, const QString& file);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

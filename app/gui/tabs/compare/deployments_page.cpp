@@ -21,7 +21,7 @@
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -206,6 +206,6 @@ void DeploymentsPage::paintEvent(QPaintEvent*) {
         p.fillRect(0, layout()->itemAt(section)->geometry().top() - SectionGap / 2, width(), 1, theme.border);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_deployments_page.cpp"

@@ -20,7 +20,7 @@ namespace qs::views {
 enum class ExportFormat;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class DeploymentComparison;
 class DeploymentConclusions;
@@ -72,4 +72,4 @@ private:
     QPushButton* m_cancelOrResume = nullptr;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

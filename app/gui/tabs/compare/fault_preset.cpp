@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -6,7 +6,7 @@
 
 #include "app/gui/tabs/compare/comparison_state.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 enum class FaultPreset {
     // The first four presets partition the default five-server cluster.
@@ -26,4 +26,4 @@ std::vector<std::pair<FaultPreset, QString>> presetMenuItems();
 /// empty list if the preset is a partition that is already active.
 std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const ComparisonState& state);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

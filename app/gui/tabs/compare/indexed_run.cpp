@@ -4,7 +4,7 @@
 
 #include "app/gui/tabs/compare/compare_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -148,4 +148,4 @@ ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -9,7 +9,7 @@
 #include "app/gui/tabs/compare/comparison_state.h"
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class IndexedRun {
 public:
@@ -59,4 +59,4 @@ private:
     QLocale m_language;                   ///< The language in which the descriptions in m_faultHistory were generated.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -11,7 +11,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/tooltip_refresh.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -134,6 +134,6 @@ bool MetricTable::event(QEvent* event) {
     return true;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_metric_table.cpp"

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct MetricRow {
     /// A gauge that consists of equal segments, some of which are filled.
@@ -56,4 +56,4 @@ private:
     bool m_isBrief = false;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -12,7 +12,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -198,6 +198,6 @@ void OutageTable::changeEvent(QEvent* event) {
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) fill();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_outage_table.cpp"

@@ -7,7 +7,7 @@
 
 #include "engine/simulation/compare/deployment_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class OutageTable : public QTableWidget {
     Q_OBJECT
@@ -45,4 +45,4 @@ private:
     std::vector<compare::Service> m_services;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -5,7 +5,7 @@
 #include "app/gui/tabs/compare/deployment_comparison.h"
 #include "engine/base/check.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -32,4 +32,4 @@ DeploymentComparison& SharedComparison::deployments() {
     return *m_deployments;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -6,7 +6,7 @@
 
 #include "app/gui/tabs/compare/comparison_thread.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct ComparisonSession {
     explicit ComparisonSession(const compare::ComparisonPlan& plan) : thread(plan) {}
@@ -39,4 +39,4 @@ private:
     std::unique_ptr<DeploymentComparison> m_deployments;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -11,7 +11,7 @@ class QBarCategoryAxis;
 class QBarSeries;
 class QValueAxis;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class SiteLatencyChart : public QChartView {
     Q_OBJECT
@@ -45,4 +45,4 @@ private:
     std::vector<BarLabel> m_labels;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

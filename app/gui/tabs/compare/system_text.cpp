@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -105,4 +105,4 @@ QString systemDescription(const compare::SystemPlan& system) {
     return textsOf(system).description;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

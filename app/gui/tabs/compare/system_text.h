@@ -5,7 +5,7 @@
 
 #include "engine/simulation/compare/comparison_plan.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns the display name, such as "ZAB" or "AP store".
 QString systemName(const compare::SystemPlan& system);
@@ -16,4 +16,4 @@ QString systemSummary(const compare::SystemPlan& system);
 /// Returns a few sentences on how the system works and how it relates to CAP.
 QString systemDescription(const compare::SystemPlan& system);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -12,7 +12,7 @@
 #include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -314,4 +314,4 @@ CallText CallFormatter::format(const model::ClientCallEntry& call) {
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

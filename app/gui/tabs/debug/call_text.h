@@ -7,7 +7,7 @@
 #include "app/gui/views/topology/client_cards.h"
 #include "app/model/run/run.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct CallText {
     VirtualTime time;
@@ -58,4 +58,4 @@ private:
     std::optional<tree::Tree> m_tree;  ///< The tree after m_txn was applied.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

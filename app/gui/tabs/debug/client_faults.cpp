@@ -12,7 +12,7 @@
 #include "app/gui/views/faults/active_fault_list.h"
 #include "app/model/clients/gui_client.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -169,6 +169,6 @@ void ClientFaultPanel::refresh() {
     updateEnsembleButtons();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_client_faults.cpp"

@@ -18,7 +18,7 @@ namespace qs::views {
 struct ClientMenuItem;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClientFaultPanel : public QWidget {
     Q_OBJECT
@@ -49,4 +49,4 @@ private:
 /// Returns the named client and its current connection, or nullopt if no such client has a session.
 std::optional<model::PlacedClient> findClientByName(const std::string& name, const model::Run& run);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

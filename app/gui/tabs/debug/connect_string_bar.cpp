@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/views/common/connect_string_field.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -72,6 +72,6 @@ void ConnectStringBar::setOffersCode(bool offersCode) {
     m_code->setVisible(offersCode);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_connect_string_bar.cpp"

@@ -7,7 +7,7 @@
 
 class QToolButton;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ConnectStringBar : public QWidget {
     Q_OBJECT
@@ -27,4 +27,4 @@ private:
     QToolButton* m_code;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

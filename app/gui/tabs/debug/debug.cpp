@@ -16,7 +16,7 @@
 #include "app/gui/ui/widgets/unavailable_page.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -252,6 +252,6 @@ ui::Workspace DebugTab::workspace(const model::ViewContext& context, const Debug
             .showsEnsemble = hasSessions(context)};
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_debug.cpp"

@@ -17,7 +17,7 @@ namespace qs::ui {
 class SegmentedControl;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ConnectStringBar;
 class FaultTestSession;
@@ -33,7 +33,7 @@ struct DebugTabHooks {
     QString host;  ///< The ensemble's listen address for external clients.
     /// Returns the name of the shown cluster if its history has earlier runs, or else an empty string.
     std::function<QString()> clusterWithEarlierRuns;
-    recording::HistorySource history;
+    backend::HistorySource history;
     std::shared_ptr<FaultTestSession> faultTest;
     std::function<void(const QString&)> openFile;
     std::function<void(VirtualTime)> replayFrom;
@@ -96,4 +96,4 @@ struct DebugTabState {
     DebugTab::Page page = DebugTab::Page::Incidents;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -16,7 +16,7 @@
 #include "app/gui/views/sessions/session_view.h"
 #include "app/gui/views/topology/topology_canvas.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -197,6 +197,6 @@ void DebugPage::followPrograms() {
     if (run.index.now() > m_absentSince + ReconnectTime) run.viewState.selectClient(programs.rbegin()->second);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_debug_page.cpp"

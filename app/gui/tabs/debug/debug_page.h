@@ -18,7 +18,7 @@ class TopologyCanvas;
 class SessionView;
 }  // namespace qs::views
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClientFaultPanel;
 class LockStatusBar;
@@ -74,4 +74,4 @@ private:
     NodeId m_replica;  ///< The replica whose sessions are shown, which is the current or most recent leader.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -13,7 +13,7 @@
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -86,6 +86,6 @@ void LockStatusBar::paintEvent(QPaintEvent*) {
     if (m_showsWarning) p.fillRect(0, 0, 4, height(), theme.statusWarning);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_lock_status_bar.cpp"

@@ -15,7 +15,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class LockStatusBar : public QWidget {
     Q_OBJECT
@@ -41,4 +41,4 @@ private:
     bool m_showsWarning = false;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -6,7 +6,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -48,4 +48,4 @@ void ReadTracingBar::refresh() {
     setVisible(!capabilities.tracesAllReads);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -12,7 +12,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ReadTracingBar : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(ReadTracingBar)
@@ -27,4 +27,4 @@ private:
     QCheckBox* m_traceReads;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

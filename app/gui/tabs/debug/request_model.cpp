@@ -5,7 +5,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/time_slice.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 RequestModel::RequestModel(const model::Run& run, QObject* parent)
     : QAbstractTableModel(parent), m_run(run), m_formatter(run), m_owners(run.index) {
@@ -97,7 +97,7 @@ bool RequestModel::matchesFilter(const model::ClientCallEntry& call) {
 
     QStringList texts = QStringList{cells.clientName, cells.requestText(), cells.result} + cells.operations;
     const analysis::ClientProcess& owner = m_owners.ownerOf(cells.session);
-    if (owner.processId != 0) texts << diagnostics::HistoryText::process(owner);
+    if (owner.processId != 0) texts << model::HistoryText::process(owner);
     return std::ranges::any_of(texts,
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
@@ -184,7 +184,7 @@ QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int 
     return QStringList{tr("Time"), tr("Client"), tr("Request"), tr("Result"), tr("Latency")}.value(section);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "app/model/diagnostics/history_text.h"
 #include "moc_request_model.cpp"

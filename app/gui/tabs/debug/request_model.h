@@ -11,7 +11,7 @@
 #include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/gui/views/sessions/session_owners.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class RequestModel : public QAbstractTableModel {
     Q_OBJECT
@@ -76,4 +76,4 @@ private:
     mutable std::int64_t m_cachedCall = -1;  ///< Index of the call in m_cachedText, or -1.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -17,7 +17,7 @@
 #include "app/gui/ui/widgets/elided_label.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -255,6 +255,6 @@ void RequestView::updatePlaceholder() {
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_request_view.cpp"

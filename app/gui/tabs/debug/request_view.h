@@ -12,7 +12,7 @@ class QLabel;
 class QTableView;
 class QToolButton;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class RequestModel;
 
@@ -50,4 +50,4 @@ private:
     bool m_refreshing = false;  ///< True during a refresh, when the current row can change without user input.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -46,4 +46,4 @@ void SimulatorNotice::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(rect(), ui::themeOf(palette()).selectionBackground);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

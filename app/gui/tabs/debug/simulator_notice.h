@@ -10,7 +10,7 @@ class PageButton;
 class WrappedLabel;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// What the main window knows about real clusters.
 struct ClusterHooks {
@@ -39,4 +39,4 @@ private:
     QString m_cluster;  ///< The cluster that the button opens, or empty if it starts one.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -11,7 +11,7 @@
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -63,6 +63,6 @@ void VerdictBar::paintEvent(QPaintEvent*) {
     p.fillRect(12, 6, 4, height() - 12, ui::themeOf(palette()).statusError);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_verdict_bar.cpp"

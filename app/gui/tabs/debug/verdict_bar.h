@@ -9,7 +9,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class VerdictBar : public QWidget {
     Q_OBJECT
@@ -33,4 +33,4 @@ private:
     ui::WrappedLabel* m_faults;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -7,7 +7,7 @@
 #include "app/gui/views/faults/active_fault_list.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -121,6 +121,6 @@ void EnsembleButtonRow::refresh() {
     setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_ensemble_button_row.cpp"

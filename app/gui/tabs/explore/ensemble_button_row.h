@@ -9,7 +9,7 @@
 
 class QMenu;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Formats the commands, one per line.
 QString formatCommands(const std::vector<command::Command>& commands);
@@ -44,4 +44,4 @@ private:
     ui::SingleShotTimer m_refreshTimer{this, &EnsembleButtonRow::refresh};
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

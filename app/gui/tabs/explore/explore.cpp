@@ -7,7 +7,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/topology/topology_canvas.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -81,4 +81,4 @@ ui::Workspace exploreWorkspace(const model::ViewContext& context, views::QuickWr
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,10 +8,10 @@
 #include "app/gui/views/playback/quick_write_controller.h"
 #include "app/model/run/view_context.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// `writer` and `proposing` must outlive the workspace.
 ui::Workspace exploreWorkspace(const model::ViewContext& context, views::QuickWriteController& writer,
                                views::ProposalController& proposing, const ExploreExtras& extras = {});
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

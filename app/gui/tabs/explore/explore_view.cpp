@@ -9,7 +9,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -113,6 +113,6 @@ void ExploreView::showMode() {
     if (hadFocus) setFocus();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_explore_view.cpp"

@@ -15,7 +15,7 @@ class BranchPanes;
 class TopologyCanvas;
 }  // namespace qs::views
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// The optional parts of the view, which lessons leave out.
 struct ExploreExtras {
@@ -48,4 +48,4 @@ private:
     QWidget* m_recipes = nullptr;  ///< Created when it is first shown.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -2,7 +2,7 @@
 
 #include <QTimer>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -57,6 +57,6 @@ bool KeepWritingBox::isWriteDue() const {
     return !isSimulated || index.now() - last->respondedAt >= MinGap;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_keep_writing_box.cpp"

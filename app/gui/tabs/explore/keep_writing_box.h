@@ -5,7 +5,7 @@
 
 #include "app/gui/views/playback/quick_write_controller.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class KeepWritingBox : public QCheckBox {
     Q_OBJECT
@@ -19,4 +19,4 @@ private:
     views::QuickWriteController& m_writer;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

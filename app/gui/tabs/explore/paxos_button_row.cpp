@@ -8,7 +8,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -123,6 +123,6 @@ void PaxosButtonRow::refreshButtons(const QString& historyReason) {
     setButtonState(*m_crash, historyReason.isEmpty() ? noNodeReason : historyReason, tip);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_paxos_button_row.cpp"

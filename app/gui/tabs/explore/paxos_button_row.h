@@ -7,7 +7,7 @@
 
 class QMenu;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class PaxosButtonRow : public EnsembleButtonRow {
     Q_OBJECT
@@ -31,4 +31,4 @@ private:
     ui::LargeButton* m_crash;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -7,7 +7,7 @@
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -72,6 +72,6 @@ void ZabButtonRow::refreshButtons(const QString& historyReason) {
     setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, model::commandText(CrashLeader));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_zab_button_row.cpp"

@@ -6,7 +6,7 @@
 
 class QMenu;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ZabButtonRow : public EnsembleButtonRow {
     Q_OBJECT
@@ -24,4 +24,4 @@ private:
     ui::LargeButton* m_crash;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

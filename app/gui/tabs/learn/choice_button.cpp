@@ -8,7 +8,7 @@
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -100,6 +100,6 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
                   QRectF(textRect.right() + 2, (height() - size) / 2.0, size, size), mark);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_choice_button.cpp"

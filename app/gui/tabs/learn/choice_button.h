@@ -4,7 +4,7 @@
 
 #include <QAbstractButton>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ChoiceButton : public QAbstractButton {
     Q_OBJECT
@@ -28,4 +28,4 @@ private:
     Verdict m_verdict = Verdict::Ungraded;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

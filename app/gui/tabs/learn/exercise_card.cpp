@@ -20,7 +20,7 @@
 #include "app/model/text/rule_text.h"
 #include "app/model/text/site_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 using Attempt = LessonPosition::Attempt;
@@ -322,6 +322,6 @@ void ExerciseCard::paintEvent(QPaintEvent*) {
     ui::paintRoundedBox(painter, contentsRect(), theme.surface, border, border == theme.controlBorder ? 1 : 2);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_exercise_card.cpp"

@@ -18,7 +18,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ExerciseCard : public QWidget {
     Q_OBJECT
@@ -75,4 +75,4 @@ private:
     QToolButton* m_next = nullptr;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

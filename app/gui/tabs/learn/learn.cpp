@@ -6,7 +6,7 @@
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/lesson_view.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -51,4 +51,4 @@ QWidget* createExerciseHeader(const model::ViewContext& context, LessonState& le
     return card;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -9,7 +9,7 @@
 #include "app/gui/ui/frame/workspace.h"
 #include "app/model/run/view_context.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Services that the main window provides to the Learn tab.
 struct LearnHooks {
@@ -30,4 +30,4 @@ ui::Workspace learnWorkspace(const model::ViewContext& context, LessonState* les
 /// Creates the header of the Explore tab for a lesson that has a goal. `lesson` must outlive the header.
 QWidget* createExerciseHeader(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

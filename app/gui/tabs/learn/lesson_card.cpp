@@ -9,7 +9,7 @@
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -91,6 +91,6 @@ void LessonCard::keyPressEvent(QKeyEvent* event) {
     QAbstractButton::keyPressEvent(event);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_lesson_card.cpp"

@@ -3,7 +3,7 @@
 
 #include <QAbstractButton>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// A built-in lesson, a demo, a workshop or a section of the guide, in the UI language.
 struct LessonEntry {
@@ -45,4 +45,4 @@ private:
     const int m_completedPages;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

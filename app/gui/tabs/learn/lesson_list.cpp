@@ -20,7 +20,7 @@
 #include "app/gui/ui/widgets/stable_scroll_area.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -287,6 +287,6 @@ void LessonList::resizeEvent(QResizeEvent*) {
     arrangeCards();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_lesson_list.cpp"

@@ -14,7 +14,7 @@ namespace qs::ui {
 class SearchField;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class LessonList : public QWidget, public ui::Searchable {
     Q_OBJECT
@@ -57,4 +57,4 @@ private:
     std::vector<Chapter> m_chapters;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -25,7 +25,7 @@
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 using Stage = LessonPosition::Stage;
@@ -446,6 +446,6 @@ void LessonPanel::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_lesson_panel.cpp"

@@ -19,7 +19,7 @@ class PageButton;
 class WrappedLabel;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ChoiceButton;
 class ExerciseCard;
@@ -96,4 +96,4 @@ private:
     ui::PageButton* m_next = nullptr;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -3,7 +3,7 @@
 #include <QFileInfo>
 #include <QSettings>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -52,4 +52,4 @@ int correctAnswerCount(const QString& file) {
     return static_cast<int>(QSettings().value(answersKey(file)).toStringList().size());
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns the number of completed pages, or 0 if the lesson has not been started.
 int completedPageCount(const QString& file);
@@ -19,4 +19,4 @@ void saveAnswerResult(const QString& file, int page, bool wasCorrect);
 /// Returns the number of pages whose latest answer was correct.
 int correctAnswerCount(const QString& file);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -11,7 +11,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/topology/topology_canvas.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -128,6 +128,6 @@ void LessonView::showList() {
     list->setFocus();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_lesson_view.cpp"

@@ -6,7 +6,7 @@
 
 #include "app/gui/tabs/learn/learn.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class LessonPanel;
 class TaskHintOverlay;
@@ -40,4 +40,4 @@ private:
     bool m_isAtExercise = false;  ///< LessonState::isAtExercise() at that call.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 #include "app/model/text/site_text.h"
 #include "engine/trace/command/command.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -126,4 +126,4 @@ QString describeAllowedMoves(const TaskOptions& options) {
     return MoveText::tr("Allowed: %1.").arg(names.join(MoveText::tr(", ")));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -9,7 +9,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -127,6 +127,6 @@ void QuorumDiagram::paintEvent(QPaintEvent*) {
         p.drawText(inside.adjusted(0, 0, 0, 2), Qt::AlignBottom | Qt::AlignRight, tr("Outlined: in both quorums"));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_quorum_diagram.cpp"

@@ -5,7 +5,7 @@
 
 #include "app/model/index/trace_index.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct QuorumRow {
     QString label;  ///< What the nodes did, such as "Voted for node 2".
@@ -38,4 +38,4 @@ private:
     std::map<NodeId, QString> m_voters;  ///< The name of each voter or acceptor.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -10,7 +10,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/views/topology/run_picture.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -48,4 +48,4 @@ void ScenarioThumbnail::paintEvent(QPaintEvent*) {
     painter.drawImage(rect().adjusted(6, 3, -6, -3), m_image);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -7,7 +7,7 @@
 
 #include "app/backend/simulator/scenario_file.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ScenarioThumbnail : public QWidget {
 public:
@@ -26,4 +26,4 @@ private:
     QImage m_image;  ///< Null until the scenario has played, and after the theme has changed.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -5,7 +5,7 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 StepBar::StepBar(int steps, QWidget* parent) : QWidget(parent), m_steps(steps) {
     setFixedHeight(ui::scaled(6));
@@ -29,4 +29,4 @@ void StepBar::paintEvent(QPaintEvent*) {
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

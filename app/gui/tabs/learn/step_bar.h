@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class StepBar : public QWidget {
 public:
@@ -19,4 +19,4 @@ private:
     int m_filled = 0;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -9,7 +9,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -55,6 +55,6 @@ void TaskCard::paintEvent(QPaintEvent*) {
     if (m_done) ui::paintIcon(p, ui::Icon::Checkmark, box.adjusted(3, 3, -3, -3), theme.surface);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_task_card.cpp"

@@ -8,7 +8,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class TaskCard : public QWidget {
     Q_OBJECT
@@ -30,4 +30,4 @@ private:
     bool m_done = false;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -15,7 +15,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/site_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -200,6 +200,6 @@ void TaskHintOverlay::paintEvent(QPaintEvent*) {
                  labelText());
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_task_hint_overlay.cpp"

@@ -13,7 +13,7 @@ namespace qs::views {
 class TopologyCanvas;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// The node and context menu item that complete a task.
 struct TaskHintContent {
@@ -54,4 +54,4 @@ private:
     QRect m_paintedLabelRect;  ///< Label rectangle when last painted.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -16,7 +16,7 @@
 #include "app/model/run/branch_state.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -187,4 +187,4 @@ Result<void> savePdf(const QTextDocument& document, const QString& title, const 
     });
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

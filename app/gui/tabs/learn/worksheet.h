@@ -6,7 +6,7 @@
 
 #include "engine/simulation/scenario/scenario.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Fills `document` with the worksheet in the UI language. Plays the lesson to draw the diagrams. Requires a
 /// QApplication. Fails if the lesson does.
@@ -20,4 +20,4 @@ void setPrintFont(QTextDocument& document);
 /// Writes a document as an A4 PDF.
 Result<void> savePdf(const QTextDocument& document, const QString& title, const QString& file);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

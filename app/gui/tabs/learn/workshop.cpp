@@ -10,7 +10,7 @@
 #include "app/gui/tabs/learn/worksheet.h"
 #include "app/gui/tabs/learn/workshop_bar.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -159,4 +159,4 @@ Result<void> saveWorkshopNotes(const Workshop& workshop, const QString& file) {
     return savePdf(document, workshop.title, file);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

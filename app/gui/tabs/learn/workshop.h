@@ -12,7 +12,7 @@
 
 class QTextDocument;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Both texts are Markdown.
 struct DiscussionQuestion {
@@ -54,4 +54,4 @@ Result<void> saveWorkshopNotes(const Workshop& workshop, const QString& file);
 /// Returns the Markdown that saveWorkshopNotes() prints.
 QString printedNotes(const Workshop& workshop);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

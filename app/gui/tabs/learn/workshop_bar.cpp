@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/elided_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -92,6 +92,6 @@ void WorkshopBar::paintEvent(QPaintEvent*) {
     painter.fillRect(0, 0, width(), 1, theme.border);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_workshop_bar.cpp"

@@ -12,7 +12,7 @@
 class QLabel;
 class QToolButton;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class WorkshopBar : public QWidget {
     Q_OBJECT
@@ -41,4 +41,4 @@ private:
     QLabel* m_title;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -12,7 +12,7 @@
 #include "app/gui/ui/widgets/window_placement.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -84,6 +84,6 @@ void WorkshopNotes::promptForPdf() {
     });
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_workshop_notes.cpp"

@@ -14,7 +14,7 @@ namespace qs::ui {
 class SegmentedControl;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class WorkshopNotes : public QDialog {
     Q_OBJECT
@@ -37,4 +37,4 @@ private:
     QTextBrowser* m_text;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

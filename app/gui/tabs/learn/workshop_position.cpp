@@ -1,6 +1,6 @@
 #include "app/gui/tabs/learn/workshop_position.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 void WorkshopPosition::start(qsizetype workshop) {
     if (workshop != m_workshop) m_step = 0;
@@ -19,6 +19,6 @@ void WorkshopPosition::stop() {
     emit changed();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_workshop_position.cpp"

@@ -4,7 +4,7 @@
 
 #include <QObject>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class WorkshopPosition : public QObject {
     Q_OBJECT
@@ -27,4 +27,4 @@ private:
     qsizetype m_step = 0;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

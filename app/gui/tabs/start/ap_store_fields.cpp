@@ -5,7 +5,7 @@
 #include <QSpinBox>
 #include <algorithm>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -70,4 +70,4 @@ void ApStoreFields::readOptionsInto(EnsembleFormResult& out) const {
         out.setError(tr("The read and write quorums cannot exceed the number of nodes."));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

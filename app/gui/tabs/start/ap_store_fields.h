@@ -4,7 +4,7 @@
 #include "app/gui/tabs/start/ensemble_form_result.h"
 #include "app/gui/tabs/start/form_page.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ApStoreFields {
     Q_DECLARE_TR_FUNCTIONS(ApStoreFields)
@@ -26,4 +26,4 @@ private:
     DurationSpinBox* m_grace;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

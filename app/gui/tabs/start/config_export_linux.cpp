@@ -8,7 +8,7 @@
 #include "app/common/save_file.h"
 #include "engine/base/io/trusted_path.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -36,4 +36,4 @@ Result<void> exportServerConfigs(const QString& folder, const EnsembleOptions& o
     return cluster::writeServerFiles(folder, plan);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -4,7 +4,7 @@
 #include <QStyleOptionSpinBox>
 #include <algorithm>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 VirtualTime nextDurationStep(VirtualTime from, bool up) {
     std::int64_t last = 0;
@@ -57,6 +57,6 @@ QSize DurationSpinBox::sizeHint() const {
     return style()->sizeFromContents(QStyle::CT_SpinBox, &option, content, this);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_duration_spin_box.cpp"

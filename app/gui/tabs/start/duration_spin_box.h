@@ -8,7 +8,7 @@
 #include "engine/base/virtual_time.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class DurationSpinBox : public QAbstractSpinBox {
     Q_OBJECT
@@ -38,4 +38,4 @@ private:
 /// `up` is false.
 VirtualTime nextDurationStep(VirtualTime from, bool up);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -14,7 +14,7 @@
 #include "engine/base/platform/platform.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -270,6 +270,6 @@ void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(model::translated(membershipError)));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_ensemble_form.cpp"

@@ -12,7 +12,7 @@
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class EnsembleForm : public QWidget {
     Q_OBJECT
@@ -61,4 +61,4 @@ private:
     ApStoreFields m_store;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -9,7 +9,7 @@
 #include "app/gui/tabs/start/ensemble_options.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct EnsembleFormResult {
     Q_DECLARE_TR_FUNCTIONS(EnsembleFormResult)
@@ -41,4 +41,4 @@ public:
     }
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

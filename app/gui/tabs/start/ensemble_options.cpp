@@ -4,7 +4,7 @@
 
 #include "engine/simulation/scenario/ensemble_line.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -49,4 +49,4 @@ void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options) {
     settings.setValue(u"newEnsemble/paused"_s, options.startsPaused);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

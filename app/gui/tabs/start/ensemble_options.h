@@ -9,7 +9,7 @@
 
 class QSettings;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct EnsembleOptions {
     simulator::SimulatorConfig simulatorConfig;
@@ -28,4 +28,4 @@ std::optional<QString> commandLineOf(const EnsembleOptions& options);
 EnsembleOptions loadEnsembleOptions(const QSettings& settings);
 void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -9,7 +9,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -118,6 +118,6 @@ void FormPage::showFieldsOf(const ProtocolTraits& protocol) {
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_form_page.cpp"

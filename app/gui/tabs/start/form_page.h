@@ -17,7 +17,7 @@ class QFormLayout;
 class QLineEdit;
 class QSpinBox;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class FormPage : public QWidget {
     Q_OBJECT
@@ -68,4 +68,4 @@ private:
     std::array<QList<FieldSpec>, 2> m_specs;  ///< One for each row of each column.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

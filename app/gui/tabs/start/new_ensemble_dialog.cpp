@@ -11,7 +11,7 @@
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/window_placement.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -77,6 +77,6 @@ void NewEnsembleDialog::refresh() {
     m_command->setPlainText(good ? commandLineOf(value).value_or(QString()) : QString());
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_new_ensemble_dialog.cpp"

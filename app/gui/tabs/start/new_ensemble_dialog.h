@@ -11,7 +11,7 @@ class QLabel;
 class QPlainTextEdit;
 class QPushButton;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class EnsembleForm;
 
@@ -35,4 +35,4 @@ private:
     QPushButton* m_start;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

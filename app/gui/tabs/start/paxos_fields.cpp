@@ -5,7 +5,7 @@
 #include <QSpinBox>
 #include <algorithm>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -67,4 +67,4 @@ void PaxosFields::readOptionsInto(EnsembleFormResult& out, int acceptors) const 
     out.readDuration(*m_retry, simulator.paxosSettings.retryInterval);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

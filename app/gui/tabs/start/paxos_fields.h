@@ -4,7 +4,7 @@
 #include "app/gui/tabs/start/ensemble_form_result.h"
 #include "app/gui/tabs/start/form_page.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class PaxosFields {
     Q_DECLARE_TR_FUNCTIONS(PaxosFields)
@@ -24,4 +24,4 @@ private:
     DurationSpinBox* m_retry;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -43,4 +43,4 @@ QList<ProtocolChoice> protocolChoices() {
              {{Peer, {0, -1}}, {Peer, {-1.15, 1}}, {Peer, {1.15, 1}}}}};
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

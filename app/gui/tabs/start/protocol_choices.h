@@ -7,7 +7,7 @@
 
 #include "engine/base/protocol.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// A node in the small diagram of a protocol. The roles determine the shapes, the colors and the links.
 struct SketchNode {
@@ -26,4 +26,4 @@ struct ProtocolChoice {
 /// Returns the protocols in display order, in the UI language.
 QList<ProtocolChoice> protocolChoices();
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

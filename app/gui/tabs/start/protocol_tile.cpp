@@ -5,7 +5,7 @@
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -63,4 +63,4 @@ void ProtocolTile::paintEvent(QPaintEvent*) {
                  ui::elideWords(m_choice.summary, small, inside.width()));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

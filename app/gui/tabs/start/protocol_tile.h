@@ -5,7 +5,7 @@
 
 #include "app/gui/tabs/start/protocol_choices.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ProtocolTile : public QAbstractButton {
 public:
@@ -18,4 +18,4 @@ private:
     const ProtocolChoice m_choice;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

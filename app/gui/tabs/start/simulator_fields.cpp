@@ -8,7 +8,7 @@
 
 #include "app/gui/ui/widgets/builders.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -58,4 +58,4 @@ void SimulatorFields::readOptionsInto(EnsembleFormResult& out) const {
     out.readDuration(*m_fsync, out.options.simulatorConfig.fsyncTime);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

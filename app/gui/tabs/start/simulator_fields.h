@@ -4,7 +4,7 @@
 #include "app/gui/tabs/start/ensemble_form_result.h"
 #include "app/gui/tabs/start/form_page.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class SimulatorFields {
     Q_DECLARE_TR_FUNCTIONS(SimulatorFields)
@@ -22,4 +22,4 @@ private:
     DurationSpinBox* m_fsync;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

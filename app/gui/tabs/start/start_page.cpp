@@ -13,7 +13,7 @@
 #include "app/gui/ui/widgets/page_button.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -211,6 +211,6 @@ void StartPage::updateZoom() {
     updateContinueRow();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_start_page.cpp"

@@ -12,7 +12,7 @@ namespace qs::ui {
 class PageButton;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class StartSimulation;
 
@@ -63,4 +63,4 @@ private:
     QList<ContinueEntry> m_entries;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -7,7 +7,7 @@
 
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -133,6 +133,6 @@ void StartSimulation::paintEvent(QPaintEvent*) {
     QPainter(this).drawImage(area.topLeft(), image);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_start_simulation.cpp"

@@ -9,7 +9,7 @@
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/gui/views/topology/run_picture.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class StartSimulation : public QWidget {
     Q_OBJECT
@@ -55,4 +55,4 @@ private:
     bool m_reducedMotion = false;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -191,7 +191,7 @@ void TimeChart::labelValueAxis() {
 }
 
 QString TimeChart::timeText(VirtualTime time, int decimals) const {
-    if (m_clock.isReal()) return diagnostics::HistoryText::time(time, m_clock);
+    if (m_clock.isReal()) return model::HistoryText::time(time, m_clock);
     return tr("%1 s").arg(inSeconds(time), 0, 'f', decimals);
 }
 

@@ -128,7 +128,7 @@ int SessionModel::connectedProgramCount() const {
 QString SessionModel::processText(const RunSession& session, int role) {
     if (session.owner.processId == 0) return {};
 
-    const QString process = diagnostics::HistoryText::process(session.owner);
+    const QString process = model::HistoryText::process(session.owner);
     if (session.sessionCountOfProcess > 1)
         return tr("%1 ×%2").arg(process, QString::number(session.sessionCountOfProcess));
     return session.sessionCountOfProcess == 1 || role == Qt::ToolTipRole ? process : QString();

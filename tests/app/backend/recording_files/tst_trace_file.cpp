@@ -11,7 +11,7 @@
 namespace tst_trace_file {
 
 using namespace qs;
-using namespace qs::recording;
+using namespace qs::backend;
 
 class TestTraceFile : public QObject {
     Q_OBJECT

@@ -13,7 +13,7 @@ namespace tst_add_caption {
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace Qt::StringLiterals;
 
 class TestAddCaption : public QObject {

@@ -32,7 +32,7 @@ namespace tst_branches {
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
 using namespace qs::views;
 using namespace Qt::StringLiterals;

@@ -5,7 +5,7 @@
 namespace tst_canvas_clock {
 
 using namespace qs;
-using namespace qs::shell;
+using namespace qs::window;
 
 class TestCanvasClock : public QObject {
     Q_OBJECT

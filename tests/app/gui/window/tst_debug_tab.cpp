@@ -20,7 +20,7 @@
 namespace tst_debug_tab {
 
 using namespace qs;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace Qt::StringLiterals;
 
 constexpr int TimeoutMs = 60'000;

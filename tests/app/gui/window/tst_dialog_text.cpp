@@ -32,9 +32,9 @@ namespace tst_dialog_text {
 
 using namespace qs;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TestDialogText : public QObject {

@@ -15,7 +15,7 @@ namespace tst_ensemble_controls {
 
 using namespace qs;
 using namespace qs::backend;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
 

@@ -16,8 +16,8 @@ namespace tst_example_tree {
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::shell;
-using namespace qs::workspaces;
+using namespace qs::window;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TstExampleTree : public QObject {

@@ -21,7 +21,7 @@
 namespace tst_exercises {
 
 using namespace qs;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace Qt::StringLiterals;
 using Attempt = LessonPosition::Attempt;
 using Stage = LessonPosition::Stage;
@@ -187,13 +187,13 @@ private slots:
         QVERIFY(student.find<QWidget>("exerciseSummary").isHidden());
 
         QVERIFY(student.move("kill 3"));
-        QCOMPARE(workspaces::completedPageCount(student.file()), 0);
+        QCOMPARE(tabs::completedPageCount(student.file()), 0);
         QVERIFY(student.move("kill 2"));
         QVERIFY(student.reaches(Attempt::Reached));
         QCOMPARE(student.text("exerciseDetails"), u"explanation"_s);
         QCOMPARE(student.text("exerciseSummary"), u"summary"_s);
         QCOMPARE(student.text("exerciseTerms"), u"Term: definition"_s);
-        QCOMPARE(workspaces::completedPageCount(student.file()), 1);
+        QCOMPARE(tabs::completedPageCount(student.file()), 1);
 
         QVERIFY(student.live().speedSetting().paused);
         student.window().findChild<QAction*>(u"transportPause"_s)->trigger();
@@ -268,7 +268,7 @@ private slots:
         QVERIFY(student.reaches(Attempt::Reached));
         QVERIFY2(shown.contains(u"Solution, move 1: crash node 1"), qPrintable(shown.join(u'\n')));
         QTRY_VERIFY(student.isAlive(3) && !student.isAlive(2));
-        QCOMPARE(workspaces::completedPageCount(student.file()), 0);
+        QCOMPARE(tabs::completedPageCount(student.file()), 0);
     }
 
     void presenterModeKeepsOnlyTheRulesOpen() {
@@ -383,7 +383,7 @@ private slots:
     void worksheetCoversPagesWithoutQuestion() {
         const scenario::Scenario lesson = scenario::parse(QuestionThenExercise, "own").value();
         QTextDocument worksheet;
-        QVERIFY(workspaces::buildWorksheet(lesson, worksheet).ok());
+        QVERIFY(tabs::buildWorksheet(lesson, worksheet).ok());
         QCOMPARE(worksheet.toPlainText().count(u"2. Exercise: crash another node"_s), 2);
     }
 };

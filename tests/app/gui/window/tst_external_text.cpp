@@ -27,9 +27,9 @@ namespace tst_external_text {
 
 using namespace qs;
 using namespace qs::client;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -17,7 +17,7 @@ namespace tst_host_window {
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace Qt::StringLiterals;
 
 class TestHostWindow : public QObject {

@@ -21,8 +21,8 @@ namespace tst_live_session {
 
 using namespace qs;
 using namespace qs::backend;
-using namespace qs::backend_factory;
-using namespace qs::shell;
+using namespace qs::cluster;
+using namespace qs::window;
 using namespace Qt::StringLiterals;
 
 class TestLiveSession : public QObject {

@@ -10,7 +10,7 @@ namespace tst_membership_views {
 
 using namespace qs;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace Qt::StringLiterals;
 
 class TestMembershipViews : public QObject {

@@ -7,8 +7,8 @@ namespace tst_open_request {
 
 using namespace qs;
 using namespace qs::backend;
-using namespace qs::shell;
-using namespace qs::workspaces;
+using namespace qs::window;
+using namespace qs::tabs;
 
 class TestOpenRequest : public QObject {
     Q_OBJECT

@@ -44,7 +44,7 @@ namespace tst_random_events {
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
 using namespace qs::views;
 

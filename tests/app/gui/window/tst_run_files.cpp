@@ -35,9 +35,9 @@ using namespace qs;
 using namespace qs::backend;
 using namespace qs::cluster;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TestRunFiles : public QObject {

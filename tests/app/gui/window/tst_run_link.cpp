@@ -11,8 +11,8 @@ namespace tst_run_link {
 
 using namespace qs;
 using namespace qs::backend;
-using namespace qs::shell;
-using namespace qs::workspaces;
+using namespace qs::window;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 const QString SavedRun = u"ensemble zab replicas=5\nat 1s\nkill leader\nsay \"好\"\nat 3s\nview at 1500ms\n"_s;

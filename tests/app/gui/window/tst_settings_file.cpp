@@ -10,7 +10,7 @@
 namespace tst_settings_file {
 
 using namespace qs;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace Qt::StringLiterals;
 
 class TstSettingsFile : public QObject {

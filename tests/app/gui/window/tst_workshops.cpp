@@ -20,8 +20,8 @@
 namespace tst_workshops {
 
 using namespace qs;
-using namespace qs::shell;
-using namespace qs::workspaces;
+using namespace qs::window;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

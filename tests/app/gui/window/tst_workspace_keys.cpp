@@ -16,7 +16,7 @@ namespace tst_workspace_keys {
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::shell;
+using namespace qs::window;
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
 

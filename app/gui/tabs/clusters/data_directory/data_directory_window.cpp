@@ -21,7 +21,7 @@
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -203,6 +203,6 @@ void DataDirectoryWindow::selectShownTxn() {
     QTimer::singleShot(0, m_txnView, [view = m_txnView] { view->scrollTo(view->currentIndex()); });
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_data_directory_window.cpp"

@@ -21,7 +21,7 @@ namespace qs::ui {
 class BackgroundTask;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class HistoricalTreeView;
 class TxnListModel;
@@ -64,4 +64,4 @@ private:
     QLineEdit* m_filter = nullptr;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

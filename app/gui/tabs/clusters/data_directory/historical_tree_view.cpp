@@ -25,7 +25,7 @@
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/subtree_file.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -188,6 +188,6 @@ void HistoricalTreeView::showDetails() {
     m_history->setPathAndHead(m_path, {static_cast<std::uint32_t>(m_contents->history.txns.size())});
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_historical_tree_view.cpp"

@@ -18,7 +18,7 @@ class TreePage;
 class ZnodeEditor;
 }  // namespace qs::views
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class HistoricalTreeView : public QWidget {
     Q_OBJECT
@@ -61,4 +61,4 @@ private:
     QPushButton* m_export;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

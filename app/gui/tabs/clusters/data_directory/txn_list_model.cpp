@@ -7,7 +7,7 @@
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -86,6 +86,6 @@ QVariant TxnListModel::data(const QModelIndex& index, int role) const {
     return {};
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_txn_list_model.cpp"

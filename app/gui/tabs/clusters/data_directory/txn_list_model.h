@@ -5,7 +5,7 @@
 #include "app/gui/ui/widgets/table_model.h"
 #include "app/gui/views/znodes/editor/latest_async_result.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class TxnListModel : public ui::TableModel {
     Q_OBJECT
@@ -33,4 +33,4 @@ private:
     views::LatestAsyncResult<Rows> m_search;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -11,7 +11,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/znodes/subtree.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -128,6 +128,6 @@ QVariant ClientZnodeSource::data(const std::string& path, int column, int role) 
     return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_client_znode_source.cpp"

@@ -8,7 +8,7 @@
 #include "app/client/remote_client.h"
 #include "app/gui/views/znodes/browser/znode_source.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClientZnodeSource : public views::ZnodeSource {
     Q_OBJECT
@@ -55,4 +55,4 @@ private:
     std::map<std::string, ChildListing> m_folders;  ///< Keyed by path.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -17,7 +17,7 @@
 #include "app/model/store/text.h"
 #include "engine/client/session/connect_string.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -193,6 +193,6 @@ void ConnectDialog::accept() {
     QDialog::accept();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_connect_dialog.cpp"

@@ -18,7 +18,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ConnectDialog : public QDialog {
     Q_OBJECT
@@ -58,4 +58,4 @@ private:
     std::optional<net::TlsOptions> m_tls;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

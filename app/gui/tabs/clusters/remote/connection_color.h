@@ -5,7 +5,7 @@
 
 #include "app/client/saved_connection.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Returns a background for white text, or an invalid color for Color::None.
 inline QColor backgroundColorOf(client::SavedConnection::Color color) {
@@ -15,4 +15,4 @@ inline QColor backgroundColorOf(client::SavedConnection::Color color) {
                                                          : QColor(Shades.at(static_cast<std::size_t>(color)));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

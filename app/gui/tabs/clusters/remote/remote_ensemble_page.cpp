@@ -26,7 +26,7 @@
 #include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -242,6 +242,6 @@ void RemoteEnsemblePage::confirmClose(const std::function<void()>& onClosed) {
     ui::openConfirmation(box);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_remote_ensemble_page.cpp"

@@ -17,7 +17,7 @@ namespace qs::ui {
 class ElidedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class RemoteZnodePanel;
 class ServerTableModel;
@@ -67,4 +67,4 @@ private:
     QTimer m_messageTimer;  ///< Clears the status message after a delay.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -2,7 +2,7 @@
 
 #include "app/gui/tabs/clusters/remote/connect_dialog.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 RemoteEnsembles::~RemoteEnsembles() {
     blockSignals(true);
@@ -64,6 +64,6 @@ void RemoteEnsembles::closeAll(const std::function<void()>& onClosed) {
     close(m_pages.first(), [this, onClosed] { closeAll(onClosed); });
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_remote_ensembles.cpp"

@@ -7,7 +7,7 @@
 
 #include "app/gui/tabs/clusters/remote/remote_ensemble_page.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ConnectDialog;
 
@@ -39,4 +39,4 @@ private:
     QList<QPointer<RemoteEnsemblePage>> m_pages;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -59,4 +59,4 @@ views::TopologyScene remoteSceneOf(const ServerTableModel& servers) {
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

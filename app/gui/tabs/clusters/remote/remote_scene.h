@@ -5,8 +5,8 @@
 #include "app/gui/tabs/clusters/remote/server_table.h"
 #include "app/gui/views/topology/topology_scene.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 views::TopologyScene remoteSceneOf(const ServerTableModel& servers);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

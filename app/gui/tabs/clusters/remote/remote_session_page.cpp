@@ -8,7 +8,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -90,6 +90,6 @@ void RemoteSessionPage::hideEvent(QHideEvent* event) {
     m_timer.stop();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_remote_session_page.cpp"

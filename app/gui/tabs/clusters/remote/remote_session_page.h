@@ -17,7 +17,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class RemoteSessionPage : public QWidget {
     Q_OBJECT
@@ -50,4 +50,4 @@ private:
     QTimer m_timer;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

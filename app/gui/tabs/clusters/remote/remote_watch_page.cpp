@@ -13,7 +13,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -121,6 +121,6 @@ void RemoteWatchPage::query(std::size_t server, const QByteArray& word) {
                                MaxWatchResponseBytes, this, onResponse);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_remote_watch_page.cpp"

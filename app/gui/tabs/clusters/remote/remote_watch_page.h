@@ -16,7 +16,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class RemoteWatchPage : public QWidget {
     Q_OBJECT
@@ -43,4 +43,4 @@ private:
     QStringList m_problems;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -33,7 +33,7 @@
 #include "app/model/clients/gui_client.h"
 #include "engine/client/session/command_adapter.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -534,6 +534,6 @@ void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, cons
     emit statusMessageChanged(text.arg(serverPath(request.path), problem));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_remote_znodes.cpp"

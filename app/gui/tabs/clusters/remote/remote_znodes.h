@@ -32,7 +32,7 @@ class ZnodeBrowser;
 class ZnodeEditor;
 }  // namespace qs::views
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ClientZnodeSource;
 
@@ -125,4 +125,4 @@ private:
     std::string m_targetPath;   ///< The znode to select once its ancestors have been listed.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -5,7 +5,7 @@
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/views/charts/time_chart.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 using model::TimeSeries;
@@ -83,6 +83,6 @@ void ServerCharts::draw() {
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_server_charts.cpp"

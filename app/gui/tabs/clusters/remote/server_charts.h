@@ -15,7 +15,7 @@ namespace qs::views {
 class TimeChart;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ServerCharts : public QWidget {
     Q_OBJECT
@@ -47,4 +47,4 @@ private:
     std::array<views::TimeChart*, MetricCount> m_charts{};
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -7,7 +7,7 @@
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -110,6 +110,6 @@ QString ServerTableModel::cellText(const client::ServerReport& report, int colum
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_server_table.cpp"

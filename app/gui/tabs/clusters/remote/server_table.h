@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/table_model.h"
 #include "engine/client/session/connect_string.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ServerTableModel : public ui::TableModel {
     Q_OBJECT
@@ -53,4 +53,4 @@ private:
     QTimer m_timer;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

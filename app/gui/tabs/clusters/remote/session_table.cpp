@@ -9,7 +9,7 @@
 #include "app/client/four_letter_word.h"
 #include "app/client/saved_connection.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -154,6 +154,6 @@ views::SessionRow SessionTableModel::rowOf(const client::ConnectedClient& client
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_session_table.cpp"

@@ -12,7 +12,7 @@
 #include "app/gui/views/sessions/session_list.h"
 #include "engine/client/session/connect_string.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class SessionTableModel : public ui::RowModel<views::SessionRow> {
     Q_OBJECT
@@ -66,4 +66,4 @@ private:
     SessionId m_ownSession;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

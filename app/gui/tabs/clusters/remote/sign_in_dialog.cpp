@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -73,6 +73,6 @@ QString SignInDialog::password() const {
     return m_password->text();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_sign_in_dialog.cpp"

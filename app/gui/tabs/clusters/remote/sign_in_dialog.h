@@ -6,7 +6,7 @@
 class QComboBox;
 class QLineEdit;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class SignInDialog : public QDialog {
     Q_OBJECT
@@ -27,4 +27,4 @@ private:
     QLineEdit* m_password;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

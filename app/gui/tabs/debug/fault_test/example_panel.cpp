@@ -6,7 +6,7 @@
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/page_button.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -78,6 +78,6 @@ void ExamplePanel::refresh() {
     if (m_commandLine->toPlainText() != line) m_commandLine->setPlainText(line);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_example_panel.cpp"

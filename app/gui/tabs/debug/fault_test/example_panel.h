@@ -13,7 +13,7 @@ class Label;
 class PageButton;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ExamplePanel : public QWidget {
     Q_OBJECT
@@ -36,4 +36,4 @@ private:
     QPlainTextEdit* m_source;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -16,7 +16,7 @@
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/page_button.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -178,6 +178,6 @@ void FaultTestPage::refresh() {
     if (m_equivalent->toPlainText() != line) m_equivalent->setPlainText(line);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_fault_test_page.cpp"

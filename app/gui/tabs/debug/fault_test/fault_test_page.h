@@ -15,7 +15,7 @@ class Label;
 class PageButton;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ExamplePanel;
 class ResultGrid;
@@ -49,4 +49,4 @@ private:
     QWidget* m_equivalentBar;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

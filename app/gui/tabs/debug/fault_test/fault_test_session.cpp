@@ -13,7 +13,7 @@
 #include "app/testing/fault_test/accepted_findings.h"
 #include "engine/base/enum_names.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -185,6 +185,6 @@ Result<QString> FaultTestSession::accept(qsizetype run) {
     return file;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_fault_test_session.cpp"

@@ -9,7 +9,7 @@
 #include "app/gui/tabs/debug/fault_test/lock_example.h"
 #include "app/testing/fault_test/explanation.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// The command and the options that the user has entered, by option name. They are saved in the settings. The names
 /// "command" and "directory" stand for the program and its working directory.
@@ -85,4 +85,4 @@ private:
     QProcess m_process;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -7,7 +7,7 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/views/charts/axis_scale.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using testing::Lane;
 using testing::Lanes;
@@ -270,4 +270,4 @@ QString describeLanes(const Lanes& lanes) {
     return lines.join(u'\n');
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 
 #include "app/testing/test_run/lanes.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// All coordinates are in pixels. All texts use FontSize::Small.
 struct LaneGeometry {
@@ -55,4 +55,4 @@ LaneGeometry layOutLanes(const testing::Lanes& lanes, qreal width);
 /// Returns everything that the drawing shows, with one line for each instance.
 QString describeLanes(const testing::Lanes& lanes);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

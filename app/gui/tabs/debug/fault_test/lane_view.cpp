@@ -8,7 +8,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/time_strip.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -167,6 +167,6 @@ void LaneView::paintEvent(QPaintEvent*) {
     LanePainter(painter, m_geometry, theme).paint();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_lane_view.cpp"

@@ -5,7 +5,7 @@
 
 #include "app/gui/tabs/debug/fault_test/lane_geometry.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class LaneView : public QWidget {
     Q_OBJECT
@@ -25,4 +25,4 @@ private:
     LaneGeometry m_geometry;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -5,7 +5,7 @@
 
 #include "app/common/save_file.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -43,4 +43,4 @@ QStringList exampleArguments(ExampleVariant variant) {
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

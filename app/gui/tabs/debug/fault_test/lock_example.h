@@ -6,7 +6,7 @@
 
 #include "engine/base/result.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 enum class ExampleVariant { WithBug, Corrected };
 
@@ -18,4 +18,4 @@ Result<void> saveExample(const QString& directory);
 /// Returns the arguments of `quorumscope`, which must run in the directory of the program.
 QStringList exampleArguments(ExampleVariant variant);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

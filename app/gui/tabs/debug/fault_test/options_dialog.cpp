@@ -13,7 +13,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -129,6 +129,6 @@ void FaultTestOptionsDialog::addFailuresPage() {
     form->addRow(QString(), allowErrors);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_options_dialog.cpp"

@@ -7,7 +7,7 @@ class QFormLayout;
 class QLineEdit;
 class QTabWidget;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Creates a field that edits the faultTestSetting() with this name.
 QLineEdit* faultTestField(const QString& name, const QString& placeholder);
@@ -27,4 +27,4 @@ private:
     QTabWidget* m_pages;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

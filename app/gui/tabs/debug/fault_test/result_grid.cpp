@@ -13,7 +13,7 @@
 #include "app/gui/ui/widgets/table_model.h"
 #include "engine/base/enum_names.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -255,6 +255,6 @@ void ResultGrid::layoutCells() {
     setMaximumHeight(header->sizeHint().height() + verticalHeader()->length() + scrollBar);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_result_grid.cpp"

@@ -6,7 +6,7 @@
 
 #include "app/gui/tabs/debug/fault_test/fault_test_session.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class ResultGrid : public QTableView {
     Q_OBJECT
@@ -21,4 +21,4 @@ private:
     void layoutCells();
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

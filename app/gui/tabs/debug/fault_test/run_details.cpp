@@ -20,7 +20,7 @@
 #include "app/model/store/text.h"
 #include "engine/base/io/read_file.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -197,6 +197,6 @@ void RunDetails::showResult(const Result<QString>& result) {
     refresh();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_run_details.cpp"

@@ -8,7 +8,7 @@
 class QPushButton;
 class QTextBrowser;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class LaneView;
 
@@ -46,4 +46,4 @@ private:
     qsizetype m_resultRun = -1;  ///< The run to which m_result refers.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -4,7 +4,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -24,12 +24,12 @@ std::optional<Period> parseVirtualTime(const QString& text) {
     return Period{*time, isExact ? *time : *time + OneSecond};
 }
 
-std::optional<Period> parsePeriod(const QString& text, const diagnostics::RunContext& run) {
+std::optional<Period> parsePeriod(const QString& text, const model::RunContext& run) {
     if (!run.clock.isReal()) return parseVirtualTime(text);
 
     // The summary trails the present.
     const QDateTime end = QDateTime::fromMSecsSinceEpoch(run.clock.toUnixMs(run.now + IncidentTimeTolerance));
-    const auto span = diagnostics::parseClockTime(text, end);
+    const auto span = model::parseClockTime(text, end);
     if (!span) return std::nullopt;
     return Period{run.clock.fromUnixMs(span->firstUnixMs), run.clock.fromUnixMs(span->lastUnixMs + 1)};
 }
@@ -113,4 +113,4 @@ QString HistoryQuery::timeProblem(const HistorySummary& history) const {
         .arg(text, history.timeText(history.startTime), history.timeText(history.run.now));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -4,7 +4,7 @@
 #include "app/gui/tabs/debug/incidents/history_summary.h"
 #include "app/model/index/trace_index.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct Period {
     VirtualTime from;
@@ -48,4 +48,4 @@ private:
     bool isIn(const std::string& haystack) const;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -4,7 +4,7 @@
 
 #include "app/model/diagnostics/incident_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -50,10 +50,10 @@ HistorySummaryPtr summarize(const analysis::IncidentLog& log, const trace::Ensem
     out->problem = std::move(problem);
 
     for (const analysis::Incident& incident : log.incidents()) {
-        const diagnostics::IncidentText text(incident, out->run);
+        const model::IncidentText text(incident, out->run);
         out->incidents.push_back({incident, text.title(), text.summary()});
     }
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -6,7 +6,7 @@
 #include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/incidents/incident_log.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct ListedIncident {
     analysis::Incident incident;
@@ -15,13 +15,13 @@ struct ListedIncident {
 };
 
 struct HistorySummary {
-    diagnostics::RunContext run;
+    model::RunContext run;
     VirtualTime startTime;                  ///< Nothing is known about earlier times. The history ends at `run.now`.
     std::vector<ListedIncident> incidents;  ///< Oldest first.
     std::vector<analysis::Sample> samples;
     std::optional<Error> problem;  ///< Why the history could not be read beyond `run.now`.
 
-    QString timeText(VirtualTime time) const { return diagnostics::HistoryText::time(time, run.clock); }
+    QString timeText(VirtualTime time) const { return model::HistoryText::time(time, run.clock); }
     /// Returns null if there is no such incident.
     const ListedIncident* find(const std::string& id) const;
     const ListedIncident* findExpiry(SessionId session) const;
@@ -33,4 +33,4 @@ using HistorySummaryPtr = std::shared_ptr<const HistorySummary>;
 HistorySummaryPtr summarize(const analysis::IncidentLog& log, const trace::EnsembleSettings& settings,
                             std::optional<Error> problem);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -2,7 +2,7 @@
 
 #include "app/common/async.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -10,10 +10,10 @@ constexpr int MinFollowPauseMs = 1000;
 /// The pause between two steps, as a multiple of the duration of the last step.
 constexpr int FollowPauseFactor = 4;
 
-Result<Presenter> runOnCopy(const HistoryTask::Work& work, const Result<recording::HistoryCopy>& copy,
+Result<Presenter> runOnCopy(const HistoryTask::Work& work, const Result<backend::HistoryCopy>& copy,
                             const QPromise<Presenter>& promise) {
     QS_TRY(copy);
-    auto opened = recording::openCopy(*copy, [&promise] { return promise.isCanceled(); });
+    auto opened = backend::openCopy(*copy, [&promise] { return promise.isCanceled(); });
     QS_TRY(opened);
 
     trace::Recording recording = std::move(opened).value();
@@ -22,7 +22,7 @@ Result<Presenter> runOnCopy(const HistoryTask::Work& work, const Result<recordin
 
 }  // namespace
 
-HistoryTask::HistoryTask(recording::HistorySource source, ErrorHandler onError)
+HistoryTask::HistoryTask(backend::HistorySource source, ErrorHandler onError)
     : m_source(std::move(source)), m_onError(std::move(onError)) {
     QObject::connect(&m_watcher, &QFutureWatcherBase::finished, &m_watcher, [this] {
         m_isRunning = false;
@@ -43,7 +43,7 @@ void HistoryTask::start(VirtualTime from, Work work) {
     m_watcher.setFuture(promise->future());
     m_isRunning = true;
 
-    m_source(from, [promise, work = std::move(work), onError = m_onError](const Result<recording::HistoryCopy>& copy) {
+    m_source(from, [promise, work = std::move(work), onError = m_onError](const Result<backend::HistoryCopy>& copy) {
         startTask([=] {
             const Result<Presenter> result = runOnCopy(work, copy, *promise);
             handoff::releaseFence();
@@ -58,7 +58,7 @@ void HistoryTask::cancel() {
     m_isRunning = false;
 }
 
-HistoryFollower::HistoryFollower(const model::TraceIndex& index, recording::HistorySource source, ErrorHandler onError)
+HistoryFollower::HistoryFollower(const model::TraceIndex& index, backend::HistorySource source, ErrorHandler onError)
     : m_index(index), m_task(std::move(source), [this, onError = std::move(onError)](const Error& error) {
           stop();
           onError(error);
@@ -120,4 +120,4 @@ void HistoryFollower::finishStep(const Step& step, int runNumber) {
     step.present();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 #include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/model/index/trace_index.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Shows the result of background work. It runs on the GUI thread, unless the work has been canceled.
 using Presenter = std::function<void()>;
@@ -21,7 +21,7 @@ public:
     using Work = std::function<Result<Presenter>(trace::Recording& recording, int runNumber)>;
 
     /// If `source` is empty, no work ever starts.
-    HistoryTask(recording::HistorySource source, ErrorHandler onError);
+    HistoryTask(backend::HistorySource source, ErrorHandler onError);
     ~HistoryTask() { cancel(); }
 
     /// Cancels the previous work. The recording that `work` receives may lack what precedes `from`.
@@ -30,7 +30,7 @@ public:
     bool isRunning() const { return m_isRunning; }
 
 private:
-    const recording::HistorySource m_source;
+    const backend::HistorySource m_source;
     const ErrorHandler m_onError;
     QFutureWatcher<Presenter> m_watcher;
     bool m_isRunning = false;
@@ -51,7 +51,7 @@ public:
     /// Continues where its last call has stopped. Calls never overlap.
     using Reader = std::function<Result<Step>(trace::Recording& recording)>;
 
-    HistoryFollower(const model::TraceIndex& index, recording::HistorySource source, ErrorHandler onError);
+    HistoryFollower(const model::TraceIndex& index, backend::HistorySource source, ErrorHandler onError);
 
     /// Replaces the reader. The owner must also do so when the run is replaced.
     void restart(Reader reader);
@@ -77,4 +77,4 @@ private:
     ui::SingleShotTimer m_timer{this, &HistoryFollower::startStep};
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -4,9 +4,9 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
-IncidentFeed::IncidentFeed(const model::ViewContext& context, recording::HistorySource source, QObject* parent)
+IncidentFeed::IncidentFeed(const model::ViewContext& context, backend::HistorySource source, QObject* parent)
     : QObject(parent),
       m_index(context.run.index),
       m_source(std::move(source)),
@@ -79,6 +79,6 @@ QStringList IncidentFeed::limitations() const {
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_incident_feed.cpp"

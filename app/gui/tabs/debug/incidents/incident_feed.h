@@ -5,15 +5,15 @@
 #include "app/gui/tabs/debug/incidents/history_task.h"
 #include "app/model/run/view_context.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class IncidentFeed : public QObject {
     Q_OBJECT
 public:
-    IncidentFeed(const model::ViewContext& context, recording::HistorySource source, QObject* parent);
+    IncidentFeed(const model::ViewContext& context, backend::HistorySource source, QObject* parent);
 
     void setActive(bool isActive) { m_follower.setActive(isActive); }
-    const recording::HistorySource& source() const { return m_source; }
+    const backend::HistorySource& source() const { return m_source; }
     /// Returns null until the history has been read to its end once.
     const HistorySummaryPtr& summary() const { return m_summary; }
     /// Returns why there is no summary: the progress, or an error.
@@ -34,11 +34,11 @@ private:
     void publish(HistorySummaryPtr summary, const QString& status);
 
     const model::TraceIndex& m_index;
-    const recording::HistorySource m_source;
+    const backend::HistorySource m_source;
     HistoryFollower m_follower;
     HistorySummaryPtr m_summary;
     QString m_status;
     std::int64_t m_startUnixMs = 0;  ///< See HistoryExtent::startUnixMs. Real servers report it with a delay.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -10,7 +10,7 @@
 #include "app/model/diagnostics/incident_text.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 using analysis::IncidentKind;
@@ -107,7 +107,7 @@ private:
 
         const auto kind = static_cast<IncidentKind>(index.data(KindRole).toInt());
         const auto [color, tint] = colorsOf(kind, theme);
-        const QString label = diagnostics::IncidentText::label(kind);
+        const QString label = model::IncidentText::label(kind);
         const QFont font = ui::uiFont(ui::FontSize::Small);
         const QRect chip(box.left() + QFontMetrics(textFont()).horizontalAdvance(time) + ui::scaled(8), box.top(),
                          QFontMetrics(font).horizontalAdvance(label) + ui::scaled(14), box.height());
@@ -153,7 +153,7 @@ void IncidentList::setIncidents(const std::vector<const ListedIncident*>& incide
     for (int row = 1; const ListedIncident* listed : incidents) {
         const analysis::Incident& incident = listed->incident;
         const QString time = history->timeText(incident.start);
-        const QString kind = diagnostics::IncidentText::label(incident.kind());
+        const QString kind = model::IncidentText::label(incident.kind());
 
         QListWidgetItem& entry = *item(row++);
         entry.setText(listed->title);
@@ -180,6 +180,6 @@ void IncidentList::select(const std::string& id) {
     setCurrentRow(row);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_incident_list.cpp"

@@ -5,7 +5,7 @@
 
 #include "app/gui/tabs/debug/incidents/history_summary.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class IncidentList : public QListWidget {
     Q_OBJECT
@@ -28,4 +28,4 @@ private:
     bool m_isUpdating = false;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -268,6 +268,6 @@ void IncidentsPage::showRequest() {
     m_task.start(m_askedRequest->time, work);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_incidents_page.cpp"

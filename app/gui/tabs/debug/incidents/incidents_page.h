@@ -15,7 +15,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class IncidentList;
 class ReportView;
@@ -70,4 +70,4 @@ private:
     std::optional<std::size_t> m_incidentCountAtLookup;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -6,12 +6,12 @@
 #include "app/model/store/text.h"
 #include "engine/analysis/history/lookup.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
-using diagnostics::HistoryText;
-using diagnostics::IncidentText;
-using diagnostics::RequestText;
+using model::HistoryText;
+using model::IncidentText;
+using model::RequestText;
 
 namespace {
 
@@ -219,4 +219,4 @@ Result<QList<Report>> Reports::failedTest(trace::Recording& recording, const His
     return out << overview(history, history.startTime);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

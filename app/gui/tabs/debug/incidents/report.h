@@ -5,13 +5,13 @@
 #include "app/gui/tabs/debug/incidents/sample_curves.h"
 #include "app/model/diagnostics/request_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct Report {
     QString title;
     QStringList paragraphs = {};
     QString waterfallTitle = {};
-    std::vector<diagnostics::WaterfallRow> waterfall = {};
+    std::vector<model::WaterfallRow> waterfall = {};
     QList<views::ChartContent> charts = {};
     QList<QStringList> table = {};  ///< The first row has the titles. Only an exported page has room for it.
 
@@ -46,4 +46,4 @@ private:
     static Report session(const analysis::TracedSession& session, const HistorySummary& history);
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

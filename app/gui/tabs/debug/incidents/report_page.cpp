@@ -12,7 +12,7 @@
 #include "app/gui/views/charts/time_chart.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -119,7 +119,7 @@ QString ReportPage::sectionOf(const Report& report, bool isFirst) const {
 }
 
 QList<QStringList> ReportPage::environment() const {
-    const diagnostics::RunContext& run = history->run;
+    const model::RunContext& run = history->run;
     const trace::EnsembleSettings& settings = run.settings;
     const auto timeOf = [&run](VirtualTime time) {
         if (!run.clock.isReal()) return model::toQString(time);
@@ -174,4 +174,4 @@ void ReportPage::saveWithDialog(QWidget* parent, const QString& fileName,
     });
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -5,7 +5,7 @@
 
 class QWidget;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct ReportPage {
     Q_DECLARE_TR_FUNCTIONS(ReportPage)
@@ -27,4 +27,4 @@ private:
     QList<QStringList> environment() const;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -11,7 +11,7 @@
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/gui/views/charts/time_chart.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -148,6 +148,6 @@ void ReportView::replay() {
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_report_view.cpp"

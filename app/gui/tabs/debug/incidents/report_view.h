@@ -18,7 +18,7 @@ namespace qs::views {
 class TimeChart;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class WaterfallView;
 
@@ -58,4 +58,4 @@ private:
     QList<views::TimeChart*> m_charts;  ///< Those that the report does not need are hidden.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

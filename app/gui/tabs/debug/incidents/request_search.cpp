@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using analysis::TracedRequest;
 
@@ -43,4 +43,4 @@ Result<std::optional<TracedRequest>> findRequest(trace::Recording& recording, st
     }
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -2,7 +2,7 @@
 
 #include <map>
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using analysis::Sample;
 using model::TimeSeries;
@@ -90,4 +90,4 @@ views::ChartContent SampleCurves::chartOf(Metric metric, const HistorySummary& h
     return chart;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

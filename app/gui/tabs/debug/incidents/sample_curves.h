@@ -4,7 +4,7 @@
 #include "app/gui/tabs/debug/incidents/history_query.h"
 #include "app/gui/views/charts/chart_content.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 enum class Metric { Latency, Fsync, Sessions, Watches };
 
@@ -16,4 +16,4 @@ public:
                                        const std::optional<Period>& incident = {});
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -5,10 +5,10 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
-using diagnostics::WaterfallRow;
+using model::WaterfallRow;
 
 namespace {
 
@@ -161,4 +161,4 @@ void WaterfallView::paintLegend(QPainter& painter, QRectF box) const {
         add(theme.controlBorder, theme.background, tr("In parallel"));
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

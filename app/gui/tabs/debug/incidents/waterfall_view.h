@@ -5,7 +5,7 @@
 
 #include "app/model/diagnostics/request_text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct WaterfallGeometry {
     struct Tick {
@@ -18,7 +18,7 @@ struct WaterfallGeometry {
 };
 
 /// Divides `plot` evenly among the rows. The ticks are at round times, and at least `minTickDistance` apart.
-WaterfallGeometry layoutWaterfall(const std::vector<diagnostics::WaterfallRow>& rows, const QRectF& plot,
+WaterfallGeometry layoutWaterfall(const std::vector<model::WaterfallRow>& rows, const QRectF& plot,
                                   qreal minTickDistance);
 
 class WaterfallView : public QWidget {
@@ -26,21 +26,21 @@ class WaterfallView : public QWidget {
 public:
     explicit WaterfallView(QWidget* parent = nullptr);
 
-    void setRows(const std::vector<diagnostics::WaterfallRow>& rows);
+    void setRows(const std::vector<model::WaterfallRow>& rows);
     QSize sizeHint() const override;
 
     /// Returns one line of text for each row.
-    static QStringList describe(const std::vector<diagnostics::WaterfallRow>& rows);
+    static QStringList describe(const std::vector<model::WaterfallRow>& rows);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    static QString serverOf(const diagnostics::WaterfallRow& row) { return tr("Server %1").arg(row.server.value); }
-    void paintBar(QPainter& painter, const diagnostics::WaterfallRow& row, const QRectF& bar, const QRectF& plot) const;
+    static QString serverOf(const model::WaterfallRow& row) { return tr("Server %1").arg(row.server.value); }
+    void paintBar(QPainter& painter, const model::WaterfallRow& row, const QRectF& bar, const QRectF& plot) const;
     void paintLegend(QPainter& painter, QRectF box) const;
 
-    std::vector<diagnostics::WaterfallRow> m_rows;
+    std::vector<model::WaterfallRow> m_rows;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

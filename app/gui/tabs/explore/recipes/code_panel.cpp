@@ -16,7 +16,7 @@
 #include "app/model/store/text.h"
 #include "engine/base/platform/platform.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -89,6 +89,6 @@ void CodePanel::paintEvent(QPaintEvent*) {
     p.fillRect(0, 0, 1, height(), theme.border);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_code_panel.cpp"

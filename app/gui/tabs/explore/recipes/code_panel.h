@@ -14,7 +14,7 @@ namespace qs::ui {
 class WrappedLabel;
 }
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CodePanel : public QWidget {
     Q_OBJECT
@@ -37,4 +37,4 @@ private:
     ui::WrappedLabel* m_noPorts;  ///< Shown if the ensemble accepts no external clients.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -6,7 +6,7 @@
 #include "app/gui/tabs/explore/recipes/framed_scene_builder.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -96,4 +96,4 @@ RecipeScene configSceneOf(const model::ConfigState& config, QSizeF size, qreal s
     return out.scene();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

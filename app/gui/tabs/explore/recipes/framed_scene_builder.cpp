@@ -4,7 +4,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 FramedSceneBuilder::FramedSceneBuilder(const std::string& path, const QString& subtitle, QSizeF viewSize, qreal scale)
     : m_size(viewSize / scale),
@@ -94,4 +94,4 @@ RecipeScene FramedSceneBuilder::scene() const {
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -8,7 +8,7 @@
 
 #include "app/gui/tabs/explore/recipes/recipe_scene.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class FramedSceneBuilder {
 public:
@@ -62,4 +62,4 @@ private:
     RecipeScene m_out;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -13,7 +13,7 @@
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
@@ -173,6 +173,6 @@ void HerdPanel::paintEvent(QPaintEvent*) {
     p.fillRect(0, 0, 1, height(), theme.border);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_herd_panel.cpp"

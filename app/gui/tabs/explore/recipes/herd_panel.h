@@ -14,7 +14,7 @@ class SegmentedControl;
 class WrappedLabel;
 }  // namespace qs::ui
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class NotificationChart;
 
@@ -60,4 +60,4 @@ private:
     QToolButton* m_many;
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

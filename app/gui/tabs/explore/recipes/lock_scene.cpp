@@ -9,7 +9,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -447,4 +447,4 @@ RecipeScene buildLockScene(const model::LockState& lock, command::Recipe recipe,
     return LockSceneBuilder(lock, recipe, index, size, scale).build();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

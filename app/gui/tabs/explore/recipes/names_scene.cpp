@@ -5,7 +5,7 @@
 #include "app/gui/tabs/explore/recipes/framed_scene_builder.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -57,4 +57,4 @@ RecipeScene namingSceneOf(const model::NamingState& names, QSizeF size, qreal sc
     return out.scene();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

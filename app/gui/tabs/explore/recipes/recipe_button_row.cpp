@@ -9,7 +9,7 @@
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 using command::ClientAction;
@@ -262,6 +262,6 @@ void RecipeButtonRow::addNamingButtons() {
     addButton(Recipe::Names, ui::Icon::Client, u"namesAdd"_s, tr("Add client"), [this] { return addClientState(); });
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_recipe_button_row.cpp"

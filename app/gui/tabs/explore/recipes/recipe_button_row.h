@@ -10,7 +10,7 @@
 #include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/model/run/view_context.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class RecipeButtonRow : public ui::ButtonRow {
     Q_OBJECT
@@ -69,4 +69,4 @@ private:
     ui::SingleShotTimer m_refreshTimer{this, &RecipeButtonRow::refresh};
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -13,7 +13,7 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 RecipeCanvas::RecipeCanvas(QWidget* parent)
     : QWidget(parent),
@@ -133,6 +133,6 @@ void RecipeCanvas::resizeEvent(QResizeEvent*) {
     refresh();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_recipe_canvas.cpp"

@@ -11,7 +11,7 @@
 class QCheckBox;
 class QPushButton;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class RecipeCanvas : public QWidget {
     Q_OBJECT
@@ -57,4 +57,4 @@ private:
     bool m_showsFocusRing = false;  ///< True if the canvas received focus from the Tab key.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -22,7 +22,7 @@
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 using command::Recipe;
@@ -393,6 +393,6 @@ void RecipePage::paintEvent(QPaintEvent*) {
     p.fillRect(0, m_header->height() - 1, width(), 1, theme.border);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs
 
 #include "moc_recipe_page.cpp"

@@ -19,7 +19,7 @@ class QComboBox;
 class QPushButton;
 class QToolButton;
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 class CodePanel;
 class HerdPanel;
@@ -99,4 +99,4 @@ private:
     QDeadlineTimer m_nextRefresh;  ///< The earliest time for the next refresh.
 };
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

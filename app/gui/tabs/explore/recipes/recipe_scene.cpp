@@ -5,7 +5,7 @@
 
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -34,4 +34,4 @@ void RecipeCard::setSessionState(const model::SessionLifetime& session, std::int
             std::clamp(static_cast<qreal>(session.remaining.ms()) / std::max(1, timeoutMs), 0.0, 1.0);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

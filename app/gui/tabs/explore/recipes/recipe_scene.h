@@ -13,7 +13,7 @@
 #include "app/model/recipes/naming_state.h"
 #include "app/model/recipes/registry_state.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct RecipeCard {
     enum class Style {
@@ -107,4 +107,4 @@ RecipeScene registrySceneOf(const model::RegistryState& registry, QSizeF size, q
 RecipeScene configSceneOf(const model::ConfigState& config, QSizeF size, qreal scale);
 RecipeScene namingSceneOf(const model::NamingState& names, QSizeF size, qreal scale);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

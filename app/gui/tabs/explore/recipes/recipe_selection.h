@@ -5,7 +5,7 @@
 
 #include "engine/trace/command/command.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 struct RecipeSelection {
     command::Recipe recipe = command::Recipe::Lock;
@@ -15,4 +15,4 @@ struct RecipeSelection {
 /// Returns the command that starts the recipe with built-in clients and default settings.
 command::RunRecipe defaultRecipeCommand(command::Recipe recipe);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

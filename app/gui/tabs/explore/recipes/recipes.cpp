@@ -4,7 +4,7 @@
 
 #include "app/gui/tabs/explore/recipes/recipe_button_row.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 ui::ViewFactory recipesView(const model::ViewContext& context, const RecipeHooks& hooks) {
     ui::ViewFactory out;
@@ -14,4 +14,4 @@ ui::ViewFactory recipesView(const model::ViewContext& context, const RecipeHooks
     return out;
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -4,8 +4,8 @@
 #include "app/gui/tabs/explore/recipes/recipe_page.h"
 #include "app/gui/ui/frame/workspace.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 ui::ViewFactory recipesView(const model::ViewContext& context, const RecipeHooks& hooks);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

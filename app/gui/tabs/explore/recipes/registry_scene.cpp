@@ -7,7 +7,7 @@
 #include "app/gui/tabs/explore/recipes/framed_scene_builder.h"
 #include "app/model/store/text.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -92,4 +92,4 @@ RecipeScene registrySceneOf(const model::RegistryState& registry, QSizeF size, q
     return out.scene();
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

@@ -4,7 +4,7 @@
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 namespace {
 
@@ -265,4 +265,4 @@ void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme,
         out.drawOverflow(each);
 }
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

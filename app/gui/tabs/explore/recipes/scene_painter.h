@@ -6,9 +6,9 @@
 #include "app/gui/tabs/explore/recipes/recipe_scene.h"
 #include "app/gui/ui/style/theme.h"
 
-namespace qs::workspaces {
+namespace qs::tabs {
 
 /// Paints `scene` into `bounds`. The scene must have been built for the size of `bounds`.
 void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF bounds);
 
-}  // namespace qs::workspaces
+}  // namespace qs::tabs

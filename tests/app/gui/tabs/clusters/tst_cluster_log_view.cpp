@@ -11,7 +11,7 @@ namespace tst_cluster_log_view {
 
 using namespace qs;
 using namespace qs::cluster;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

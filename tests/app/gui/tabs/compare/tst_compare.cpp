@@ -25,7 +25,7 @@ namespace tst_compare {
 using namespace qs;
 using namespace qs::model;
 using namespace qs::ui;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -31,7 +31,7 @@
 namespace tst_deployments_page {
 
 using namespace qs;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -13,7 +13,7 @@
 namespace tst_connect_string_bar {
 
 using namespace qs;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

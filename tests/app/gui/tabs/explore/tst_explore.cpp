@@ -15,7 +15,7 @@ namespace tst_explore {
 using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -9,7 +9,7 @@ namespace tst_keep_writing_box {
 
 using namespace qs;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 struct Fixture : RunFixture {

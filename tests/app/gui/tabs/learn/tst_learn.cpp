@@ -22,7 +22,7 @@ namespace tst_learn {
 
 using namespace qs;
 using namespace qs::model;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 using Stage = LessonPosition::Stage;
 using Verdict = ChoiceButton::Verdict;

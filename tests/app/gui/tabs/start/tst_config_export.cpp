@@ -11,7 +11,7 @@ namespace tst_config_export {
 
 using namespace qs;
 using namespace qs::backend;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TstConfigExport : public QObject {

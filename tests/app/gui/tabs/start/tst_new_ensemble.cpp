@@ -20,7 +20,7 @@
 namespace tst_new_ensemble {
 
 using namespace qs;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TestNewEnsemble : public QObject {

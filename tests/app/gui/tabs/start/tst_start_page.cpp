@@ -13,7 +13,7 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::ui;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TestStartPage : public QObject {

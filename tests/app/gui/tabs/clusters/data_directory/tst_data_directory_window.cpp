@@ -21,7 +21,7 @@ namespace tst_data_directory_window {
 using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TestDataDirectoryWindow : public QObject {

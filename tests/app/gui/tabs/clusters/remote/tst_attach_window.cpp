@@ -36,7 +36,7 @@ using namespace qs;
 using namespace qs::backend;
 using namespace qs::client;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {

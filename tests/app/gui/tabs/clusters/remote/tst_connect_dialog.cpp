@@ -11,7 +11,7 @@ namespace tst_connect_dialog {
 
 using namespace qs;
 using namespace qs::client;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TstConnectDialog : public QObject {

@@ -9,7 +9,7 @@ namespace tst_server_charts {
 using namespace qs;
 using namespace qs::client;
 using namespace qs::views;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 class TstServerCharts : public QObject {

@@ -22,7 +22,7 @@
 namespace tst_fault_test_page {
 
 using namespace qs;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 using Kind = testing::LaneSpan::Kind;
 

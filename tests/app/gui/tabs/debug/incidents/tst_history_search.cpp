@@ -11,7 +11,7 @@
 namespace tst_history_search {
 
 using namespace qs;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -38,7 +38,7 @@ struct RecordedRun {
         recorder.recorder.append(simulator.takeBatch());
     }
     trace::Recording copyFrom(VirtualTime time) const {
-        return recording::openCopy(*recording::copyHistory(recorder.recording, time), [] { return false; }).value();
+        return backend::openCopy(*backend::copyHistory(recorder.recording, time), [] { return false; }).value();
     }
 };
 
@@ -66,8 +66,8 @@ private slots:
     void canceledCopyFailsToRead() {
         const RecordedRun run;
         bool isCanceled = false;
-        const auto copy = recording::copyHistory(run.recorder.recording, {});
-        trace::Recording opened = recording::openCopy(*copy, [&isCanceled] { return isCanceled; }).value();
+        const auto copy = backend::copyHistory(run.recorder.recording, {});
+        trace::Recording opened = backend::openCopy(*copy, [&isCanceled] { return isCanceled; }).value();
         QVERIFY(opened.segment(1).ok());
         isCanceled = true;
         QVERIFY(!opened.segment(0).ok());
@@ -100,7 +100,7 @@ private slots:
 
     void waterfallBarsAreProportionalAndVisible() {
         const auto row = [](int startMs, int endMs) {
-            return diagnostics::WaterfallRow{{}, {}, {}, VirtualTime::ofMs(startMs), VirtualTime::ofMs(endMs)};
+            return model::WaterfallRow{{}, {}, {}, VirtualTime::ofMs(startMs), VirtualTime::ofMs(endMs)};
         };
         const QRectF plot(100, 20, 503, 90);
         const WaterfallGeometry geometry = layoutWaterfall({row(0, 0), row(0, 500), row(1000, 1000)}, plot, 80);

@@ -16,7 +16,7 @@ namespace tst_recipes {
 
 using namespace qs;
 using namespace qs::model;
-using namespace qs::workspaces;
+using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {
