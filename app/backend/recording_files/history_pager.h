@@ -9,7 +9,7 @@
 #include <set>
 
 #include "app/backend/api/backend.h"
-#include "app/backend/recording_files/history_source.h"
+#include "app/backend/recording_files/history_copy.h"
 #include "app/common/history_extent.h"
 #include "engine/trace/recording/recorder.h"
 

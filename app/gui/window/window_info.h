@@ -5,7 +5,7 @@
 #include <map>
 #include <memory>
 
-#include "app/backend/recording_files/history_source.h"
+#include "app/backend/recording_files/history_copy.h"
 #include "app/cluster/backend_factory/any_backend_options.h"
 #include "app/common/lesson_state.h"
 #include "app/gui/tabs/compare/shared_comparison.h"
@@ -24,7 +24,7 @@ struct WindowInfo {
     QString clientHost = QStringLiteral("127.0.0.1");  ///< The host to which external clients connect.
     QString exposureWarning = {};                      ///< Set if other computers can connect.
     QString recordingFile = {};                        ///< The recording or trace file that is shown, if any.
-    backend::HistorySource history = {};
+    backend::HistoryCopier history = {};
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<tabs::SharedComparison> comparison = std::make_shared<tabs::SharedComparison>();
     std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();

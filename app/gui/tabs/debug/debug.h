@@ -33,7 +33,7 @@ struct DebugTabHooks {
     QString host;  ///< The ensemble's listen address for external clients.
     /// Returns the name of the shown cluster if its history has earlier runs, or else an empty string.
     std::function<QString()> clusterWithEarlierRuns;
-    backend::HistorySource history;
+    backend::HistoryCopier history;
     std::shared_ptr<FaultTestSession> faultTest;
     std::function<void(const QString&)> openFile;
     std::function<void(VirtualTime)> replayFrom;

@@ -22,7 +22,7 @@ Result<Presenter> runOnCopy(const HistoryTask::Work& work, const Result<backend:
 
 }  // namespace
 
-HistoryTask::HistoryTask(backend::HistorySource source, ErrorHandler onError)
+HistoryTask::HistoryTask(backend::HistoryCopier source, ErrorHandler onError)
     : m_source(std::move(source)), m_onError(std::move(onError)) {
     QObject::connect(&m_watcher, &QFutureWatcherBase::finished, &m_watcher, [this] {
         m_isRunning = false;
@@ -58,7 +58,7 @@ void HistoryTask::cancel() {
     m_isRunning = false;
 }
 
-HistoryFollower::HistoryFollower(const model::TraceIndex& index, backend::HistorySource source, ErrorHandler onError)
+HistoryFollower::HistoryFollower(const model::TraceIndex& index, backend::HistoryCopier source, ErrorHandler onError)
     : m_index(index), m_task(std::move(source), [this, onError = std::move(onError)](const Error& error) {
           stop();
           onError(error);

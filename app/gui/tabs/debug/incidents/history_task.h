@@ -4,7 +4,7 @@
 #include <QElapsedTimer>
 #include <QFutureWatcher>
 
-#include "app/backend/recording_files/history_source.h"
+#include "app/backend/recording_files/history_copy.h"
 #include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/model/index/trace_index.h"
 
@@ -21,7 +21,7 @@ public:
     using Work = std::function<Result<Presenter>(trace::Recording& recording, int runNumber)>;
 
     /// If `source` is empty, no work ever starts.
-    HistoryTask(backend::HistorySource source, ErrorHandler onError);
+    HistoryTask(backend::HistoryCopier source, ErrorHandler onError);
     ~HistoryTask() { cancel(); }
 
     /// Cancels the previous work. The recording that `work` receives may lack what precedes `from`.
@@ -30,7 +30,7 @@ public:
     bool isRunning() const { return m_isRunning; }
 
 private:
-    const backend::HistorySource m_source;
+    const backend::HistoryCopier m_source;
     const ErrorHandler m_onError;
     QFutureWatcher<Presenter> m_watcher;
     bool m_isRunning = false;
@@ -51,7 +51,7 @@ public:
     /// Continues where its last call has stopped. Calls never overlap.
     using Reader = std::function<Result<Step>(trace::Recording& recording)>;
 
-    HistoryFollower(const model::TraceIndex& index, backend::HistorySource source, ErrorHandler onError);
+    HistoryFollower(const model::TraceIndex& index, backend::HistoryCopier source, ErrorHandler onError);
 
     /// Replaces the reader. The owner must also do so when the run is replaced.
     void restart(Reader reader);

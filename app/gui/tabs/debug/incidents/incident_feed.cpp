@@ -6,7 +6,7 @@
 
 namespace qs::tabs {
 
-IncidentFeed::IncidentFeed(const model::ViewContext& context, backend::HistorySource source, QObject* parent)
+IncidentFeed::IncidentFeed(const model::ViewContext& context, backend::HistoryCopier source, QObject* parent)
     : QObject(parent),
       m_index(context.run.index),
       m_source(std::move(source)),

@@ -10,10 +10,10 @@ namespace qs::tabs {
 class IncidentFeed : public QObject {
     Q_OBJECT
 public:
-    IncidentFeed(const model::ViewContext& context, backend::HistorySource source, QObject* parent);
+    IncidentFeed(const model::ViewContext& context, backend::HistoryCopier source, QObject* parent);
 
     void setActive(bool isActive) { m_follower.setActive(isActive); }
-    const backend::HistorySource& source() const { return m_source; }
+    const backend::HistoryCopier& source() const { return m_source; }
     /// Returns null until the history has been read to its end once.
     const HistorySummaryPtr& summary() const { return m_summary; }
     /// Returns why there is no summary: the progress, or an error.
@@ -34,7 +34,7 @@ private:
     void publish(HistorySummaryPtr summary, const QString& status);
 
     const model::TraceIndex& m_index;
-    const backend::HistorySource m_source;
+    const backend::HistoryCopier m_source;
     HistoryFollower m_follower;
     HistorySummaryPtr m_summary;
     QString m_status;

@@ -1,7 +1,7 @@
 // Tests the parts of the Incidents page that need no window.
 #include <QTest>
 
-#include "app/backend/recording_files/history_source.h"
+#include "app/backend/recording_files/history_copy.h"
 #include "app/gui/tabs/debug/incidents/report_page.h"
 #include "app/gui/tabs/debug/incidents/request_search.h"
 #include "app/gui/tabs/debug/incidents/waterfall_view.h"

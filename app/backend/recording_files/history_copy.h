@@ -12,9 +12,9 @@ struct HistoryCopy {
     int runNumber = 0;                       ///< Changes when a rewind or a branch replaces the run.
 };
 
-/// Requests a copy of the history that starts at or before `from`. The source calls `receive` at most once, on any
+/// Requests a copy of the history that starts at or before `from`. The copier calls `receive` at most once, on any
 /// thread.
-using HistorySource = std::function<void(VirtualTime from, std::function<void(Result<HistoryCopy>)> receive)>;
+using HistoryCopier = std::function<void(VirtualTime from, std::function<void(Result<HistoryCopy>)> receive)>;
 
 /// Returns a copy without the segments that end before `from`. It refers to the files, and does not read them.
 Result<HistoryCopy> copyHistory(const trace::Recording& recording, VirtualTime from, int runNumber = 0);

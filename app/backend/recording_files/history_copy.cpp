@@ -1,4 +1,4 @@
-#include "app/backend/recording_files/history_source.h"
+#include "app/backend/recording_files/history_copy.h"
 
 #include <algorithm>
 
