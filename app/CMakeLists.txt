@@ -35,11 +35,12 @@ if(NOT EMSCRIPTEN)
 endif()
 
 set(precompiled qt_core)
+qs_module(common/strings USES engine/base engine/trace/text LINKS Qt6::Core)
 qs_module(common USES engine/base engine/base/io engine/trace/* LINKS Qt6::Core)
 set_source_files_properties(common/web_site.cpp PROPERTIES COMPILE_DEFINITIONS QS_WEB_URL="${QS_WEB_URL}")
 qs_module(common/net USES engine/base engine/base/platform engine/trace/* engine/client/session common
           LINKS Qt6::Network)
-qs_module(common/process USES engine/base engine/base/platform common/net)
+qs_module(common/process USES engine/base engine/base/platform common/strings common/net)
 qs_module(common/theme LINKS Qt6::Gui fmt::fmt)
 
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
@@ -47,121 +48,129 @@ qs_module(backend/api USES engine/base engine/trace/* engine/server/control engi
 qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command common/net
           backend/api)
 qs_module(backend/simulator USES engine/base engine/base/io engine/trace/* engine/simulation/simulator
-          engine/simulation/scenario common common/net backend/api backend/gateway)
+          engine/simulation/scenario common/strings common common/net backend/api backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
           engine/invariants engine/analysis engine/analysis/incidents engine/client/session engine/client/recipes
-          engine/server/control engine/simulation/executor common common/net backend/api)
-qs_module(backend/recording_files USES engine/base engine/base/io engine/trace/* engine/invariants common backend/api)
+          engine/server/control engine/simulation/executor common/strings common common/net backend/api)
+qs_module(backend/recording_files USES engine/base engine/base/io engine/trace/* engine/invariants common/strings common
+          backend/api)
 
-qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common)
+qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common/strings
+          common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/command engine/trace/record engine/analysis
           engine/protocols/paxos model/store)
 qs_module(model/index USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis common model/store
           model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes
-          model/store model/state model/index)
+          common/strings model/store model/state model/index)
 qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/analysis
-          engine/client/recipes common model/store model/state model/clients)
+          engine/client/recipes common/strings model/store model/state model/clients)
 qs_module(model/znodes USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
-          common model/store model/clients)
-qs_module(model/text USES engine/base engine/trace/* engine/analysis common model/store model/state model/index
+          common/strings common model/store model/clients)
+qs_module(model/text USES engine/base engine/trace/* engine/analysis common/strings model/store model/state model/index
           model/clients)
-qs_module(model/diagnostics USES engine/base engine/trace/record engine/analysis/* model/store)
-qs_module(model/run USES engine/base engine/trace/* common common/theme model/store model/state model/index
-          model/clients model/text)
+qs_module(model/diagnostics USES engine/base engine/trace/record engine/analysis/* common/strings model/store)
+qs_module(model/run USES engine/base engine/trace/* common/strings common common/theme model/store model/state
+          model/index model/clients model/text)
 if(QS_SANITIZE)
   target_compile_options(app_model PRIVATE -O1)
   set_target_properties(app_model PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # They were compiled with -O0.
 endif()
 
 qs_module(client USES engine/base engine/base/io engine/base/platform engine/zookeeper/tree engine/trace/command
-          engine/client/session common common/net model/znodes LINKS PkgConfig::libsasl2)
+          engine/client/session common/strings common common/net model/znodes LINKS PkgConfig::libsasl2)
 
 qs_module(cluster/directory USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
           engine/zookeeper/config engine/trace/recording engine/invariants engine/server/storage engine/server/control
-          common common/net backend/local backend/recording_files)
-qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common)
-qs_module(cluster/daemon USES engine/base engine/base/platform common common/net common/process backend/api
-          backend/local cluster/directory)
-qs_module(cluster/lifecycle USES engine/base common common/process model/store cluster/directory cluster/daemon)
+          common/strings common common/net backend/local backend/recording_files)
+qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common/strings
+          common)
+qs_module(cluster/daemon USES engine/base engine/base/platform common/strings common common/net common/process
+          backend/api backend/local cluster/directory)
+qs_module(cluster/lifecycle USES engine/base common/strings common/process cluster/directory cluster/daemon)
 qs_module(cluster/backend_factory USES engine/base backend/simulator backend/local backend/recording_files
           cluster/daemon)
 
 qs_module(testing/test_run USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
-          engine/invariants engine/analysis engine/simulation/scenario common common/net common/process backend/api
-          backend/simulator backend/local backend/recording_files model/state cluster/directory cluster/daemon
-          cluster/backend_factory)
+          engine/invariants engine/analysis engine/simulation/scenario common/strings common common/net common/process
+          backend/api backend/simulator backend/local backend/recording_files model/state cluster/directory
+          cluster/daemon cluster/backend_factory)
 qs_module(testing/fault_test USES engine/base engine/base/io engine/zookeeper/tree engine/trace/*
-          engine/simulation/scenario common common/net common/process backend/recording_files model/store
+          engine/simulation/scenario common/strings common common/net common/process backend/recording_files
           cluster/directory testing/test_run)
 
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
-          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common
-          common/net common/process backend/simulator backend/recording_files model/store model/znodes model/diagnostics
-          client cluster/* testing/test_run testing/fault_test)
+          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common/strings
+          common common/net common/process backend/simulator backend/recording_files model/store model/znodes
+          model/diagnostics client cluster/* testing/test_run testing/fault_test)
 
 set(precompiled qt_widgets)
-qs_module(gui/ui/style USES common common/theme LINKS Qt6::Widgets)
-qs_module(gui/ui/widgets USES engine/base common gui/ui/style)
+qs_module(gui/ui/style USES common/strings common/theme LINKS Qt6::Widgets)
+qs_module(gui/ui/widgets USES engine/base common/strings common gui/ui/style)
 qs_module(gui/ui/frame USES gui/ui/style gui/ui/widgets)
 
-qs_module(gui/views/common USES engine/base engine/trace/* gui/ui/style gui/ui/widgets model/*)
-qs_module(gui/views/topology USES engine/base engine/trace/command engine/analysis gui/ui/* model/* gui/views/common)
-qs_module(gui/views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common model/* gui/ui/style
-          gui/ui/widgets)
-qs_module(gui/views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/analysis
-          engine/client/session common gui/ui/widgets model/* gui/views/znodes/editor)
-qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common gui/ui/* model/*
-          gui/views/znodes/editor gui/views/znodes/actions)
-qs_module(gui/views/sessions USES engine/base engine/analysis engine/analysis/history common model/* gui/ui/widgets
+qs_module(gui/views/common USES engine/base engine/trace/* common/strings model/* gui/ui/style gui/ui/widgets)
+qs_module(gui/views/topology USES engine/base engine/trace/command engine/analysis common/strings model/* gui/ui/*
           gui/views/common)
-qs_module(gui/views/messages USES engine/trace/command gui/ui/* model/*)
-qs_module(gui/views/faults USES engine/base gui/ui/* model/* gui/views/common gui/views/topology gui/views/messages)
-qs_module(gui/views/playback USES engine/base engine/trace/* engine/analysis common gui/ui/* model/* gui/views/common)
-qs_module(gui/views/charts USES engine/base engine/analysis/history common common/theme gui/ui/* model/*
+qs_module(gui/views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common/strings common model/*
+          gui/ui/style gui/ui/widgets)
+qs_module(gui/views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/analysis
+          engine/client/session common/strings common model/* gui/ui/widgets gui/views/znodes/editor)
+qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common/strings common model/*
+          gui/ui/* gui/views/znodes/editor gui/views/znodes/actions)
+qs_module(gui/views/sessions USES engine/base engine/analysis engine/analysis/history common/strings model/*
+          gui/ui/widgets gui/views/common)
+qs_module(gui/views/messages USES engine/trace/command common/strings model/* gui/ui/*)
+qs_module(gui/views/faults USES engine/base common/strings model/* gui/ui/* gui/views/common gui/views/topology
+          gui/views/messages)
+qs_module(gui/views/playback USES engine/base engine/trace/* engine/analysis common/strings common model/* gui/ui/*
+          gui/views/common)
+qs_module(gui/views/charts USES engine/base engine/analysis/history common/strings common common/theme model/* gui/ui/*
           LINKS Qt6::Charts)
-qs_module(gui/views/events USES engine/base engine/trace/command gui/ui/* model/*)
-qs_module(gui/views/sequence USES engine/trace/record engine/analysis common gui/ui/* model/* gui/views/common)
-qs_module(gui/views/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis gui/ui/* model/*
-          gui/views/common gui/views/charts)
-qs_module(gui/views/txn_log USES engine/base engine/trace/record common gui/ui/* model/* gui/views/common)
-qs_module(gui/views/rules USES engine/base engine/trace/record common gui/ui/* model/*)
-qs_module(gui/views/run_pane USES common gui/ui/* model/* gui/views/topology gui/views/playback gui/views/sequence
-          gui/views/txn_log)
-qs_module(gui/views/branches USES common gui/ui/* model/*)
-qs_module(gui/views/export USES engine/base common gui/ui/* model/* gui/views/playback gui/views/sequence
+qs_module(gui/views/events USES engine/base engine/trace/command common/strings model/* gui/ui/*)
+qs_module(gui/views/sequence USES engine/trace/record engine/analysis common/strings model/* gui/ui/* gui/views/common)
+qs_module(gui/views/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis common/strings
+          model/* gui/ui/* gui/views/common gui/views/charts)
+qs_module(gui/views/txn_log USES engine/base engine/trace/record common/strings common model/* gui/ui/*
+          gui/views/common)
+qs_module(gui/views/rules USES engine/base engine/trace/record common/strings common model/* gui/ui/*)
+qs_module(gui/views/run_pane USES common/strings model/* gui/ui/* gui/views/topology gui/views/playback
+          gui/views/sequence gui/views/txn_log)
+qs_module(gui/views/branches USES common/strings model/* gui/ui/*)
+qs_module(gui/views/export USES engine/base common/strings common model/* gui/ui/* gui/views/playback gui/views/sequence
           gui/views/timeline gui/views/run_pane LINKS Qt6::Svg)
 
 qs_module(gui/tabs/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
-          engine/simulation/scenario common common/net backend/simulator model/* cluster/directory gui/ui/*
+          engine/simulation/scenario common/strings common common/net backend/simulator cluster/directory gui/ui/*
           gui/views/topology)
-qs_module(gui/tabs/learn USES engine/base engine/trace/* engine/simulation/scenario common gui/ui/* backend/simulator
-          model/* gui/views/common gui/views/topology gui/views/playback gui/views/txn_log)
-qs_module(gui/tabs/explore/recipes USES engine/base/platform engine/trace/command common gui/ui/* model/*)
-qs_module(gui/tabs/explore USES common gui/ui/* model/*
-          gui/views/topology gui/views/faults gui/views/playback gui/views/run_pane)
-qs_module(gui/tabs/compare USES engine/base engine/simulation/scenario engine/simulation/compare common
-          gui/ui/* model/* gui/views/topology gui/views/faults gui/views/charts gui/views/export LINKS Qt6::Charts)
-qs_module(gui/tabs/debug/fault_test USES engine/base engine/base/io common gui/ui/* backend/simulator model/store
-          cluster/daemon testing/test_run testing/fault_test gui/views/charts)
-qs_module(gui/tabs/debug/incidents USES engine/analysis/* common backend/recording_files model/* gui/ui/*
+qs_module(gui/tabs/learn USES engine/base engine/trace/* engine/simulation/scenario common/strings common
+          backend/simulator model/* gui/ui/* gui/views/common gui/views/topology gui/views/playback gui/views/txn_log)
+qs_module(gui/tabs/explore/recipes USES engine/base/platform engine/trace/command common/strings model/* gui/ui/*)
+qs_module(gui/tabs/explore USES common/strings model/* gui/ui/* gui/views/topology gui/views/faults gui/views/playback
+          gui/views/run_pane)
+qs_module(gui/tabs/compare USES engine/base engine/simulation/scenario engine/simulation/compare common/strings common
+          model/* gui/ui/* gui/views/topology gui/views/faults gui/views/charts gui/views/export LINKS Qt6::Charts)
+qs_module(gui/tabs/debug/fault_test USES engine/base engine/base/io common/strings common backend/simulator
+          cluster/daemon testing/test_run testing/fault_test gui/ui/* gui/views/charts)
+qs_module(gui/tabs/debug/incidents USES engine/analysis/* common/strings common backend/recording_files model/* gui/ui/*
           gui/views/charts)
-qs_module(gui/tabs/debug USES engine/base engine/zookeeper/codec engine/trace/* common gui/ui/* model/* gui/views/common
-          gui/views/topology gui/views/sessions gui/views/faults gui/tabs/debug/fault_test gui/tabs/debug/incidents)
-qs_module(gui/tabs/clusters/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common
-          common/net model/* client gui/ui/* gui/views/topology gui/views/znodes/editor gui/views/znodes/actions
+qs_module(gui/tabs/debug USES engine/base engine/zookeeper/codec engine/trace/* common/strings model/* gui/ui/*
+          gui/views/common gui/views/topology gui/views/sessions gui/views/faults gui/tabs/debug/fault_test
+          gui/tabs/debug/incidents)
+qs_module(gui/tabs/clusters/remote USES engine/zookeeper/tree engine/trace/command engine/client/session common/strings
+          common common/net model/* client gui/ui/* gui/views/topology gui/views/znodes/editor gui/views/znodes/actions
           gui/views/znodes/browser gui/views/sessions gui/views/charts)
-qs_module(gui/tabs/clusters USES engine/server/control engine/simulation/simulator common common/net common/process
-          gui/ui/* model/store client cluster/directory cluster/daemon gui/views/common gui/tabs/clusters/remote)
-qs_module(gui/tabs/clusters/data_directory USES engine/zookeeper/tree common model/store model/znodes cluster/backup
-          gui/ui/* gui/views/znodes/editor gui/views/znodes/browser)
+qs_module(gui/tabs/clusters USES engine/server/control engine/simulation/simulator common/strings common common/net
+          common/process client cluster/directory cluster/daemon gui/ui/* gui/views/common gui/tabs/clusters/remote)
+qs_module(gui/tabs/clusters/data_directory USES engine/zookeeper/tree common/strings common model/store model/znodes
+          cluster/backup gui/ui/* gui/views/znodes/editor gui/views/znodes/browser)
 
 qs_module(gui/window USES engine/base engine/base/platform engine/trace/command engine/trace/recording
-          engine/server/control engine/simulation/simulator engine/simulation/scenario common common/net common/process
-          backend/* model/* cluster/directory cluster/daemon cluster/backend_factory cli gui/ui/* gui/views/* gui/tabs/*
-          LINKS PkgConfig::libdeflate)
+          engine/server/control engine/simulation/simulator engine/simulation/scenario common/strings common common/net
+          common/process backend/* model/* cluster/directory cluster/daemon cluster/backend_factory cli gui/ui/*
+          gui/views/* gui/tabs/* LINKS PkgConfig::libdeflate)
 
-qs_module(gui/web USES common gui/ui/* backend/simulator model/store gui/window)
+qs_module(gui/web USES common/strings common backend/simulator gui/ui/* gui/window)
 
 if(EMSCRIPTEN)
   include(gui/web/program.cmake)

@@ -5,7 +5,8 @@
 
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::cli {
 
@@ -108,12 +109,12 @@ ParsedArguments ArgumentParser::parse(QStringList arguments) try {
 
     checkFirstWord();
     if (program.lacksSeparator && !m_run.isFast()) throw UsageError{explainMissingSeparator(arguments, program.words)};
-    if (!text) throw UsageError{QString::fromStdString(text.error().message())};
+    if (!text) throw UsageError{toQString(text.error().message())};
     return Invocation{finish(program.words), m_display, m_junitReportPath};
 } catch (const UsageError& error) {
     const cli::Command selected = m_line.selected();
     const std::optional<std::string> report = isGiven(selected, "--help") ? std::nullopt : selected.valueOf("--junit");
-    return BadArguments{error.message, QString::fromStdString(report.value_or(""))};
+    return BadArguments{error.message, toQString(report.value_or(""))};
 }
 
 /// Removes the program from the arguments of `run` and `fault-test`.
@@ -140,7 +141,7 @@ TrailingProgram ArgumentParser::takeProgram(QStringList& arguments) const {
 
 QString ArgumentParser::explainMissingSeparator(QStringList ours, QStringList program) const {
     // In `run python3 app.py`, the word that was taken for the scenario is the program.
-    const QString file = QString::fromStdString(m_run.command().valueOf("FILE").value_or(""));
+    const QString file = toQString(m_run.command().valueOf("FILE").value_or(""));
     const bool isProgram =
         !QStandardPaths::findExecutable(file.contains(u'/') ? QFileInfo(file).absoluteFilePath() : file).isEmpty();
     const bool lacksScenario =
@@ -155,20 +156,19 @@ QString ArgumentParser::explainMissingSeparator(QStringList ours, QStringList pr
 /// A misspelled subcommand is parsed as the file that the window should open.
 void ArgumentParser::checkFirstWord() const {
     const std::string word = m_root.valueOf("FILE").value_or("");
-    const QString path = resolveScenario(QString::fromStdString(word));
+    const QString path = resolveScenario(toQString(word));
     if (!isUnknownWord(path) || cluster::Cluster::names().contains(path)) return;
 
     if (m_root.findCommand(word)) return;  // The word follows "--", so it is a file name.
 
     if (const std::optional<std::string> hint = m_root.suggestCommand(word))
-        throw UsageError{QString::fromStdString("'" + word + "' is neither a file nor a subcommand; " + *hint)};
+        throw UsageError{toQString("'" + word + "' is neither a file nor a subcommand; " + *hint)};
 }
 
 void ArgumentParser::checkEarlyOptions(cli::Command subcommand) const {
     for (const std::string& early : m_root.givenOptions()) {
         requireThat(mayPrecedeSubcommand(early),
-                    u"%1 cannot precede the subcommand '%2'"_s.arg(QString::fromStdString(early),
-                                                                   QString::fromStdString(subcommand.name())));
+                    u"%1 cannot precede the subcommand '%2'"_s.arg(toQString(early), toQString(subcommand.name())));
     }
 }
 
@@ -210,14 +210,14 @@ std::string ArgumentParser::complete(const QStringList& words) const {
     QStringList out;
     if (partial.startsWith(u'-')) {
         for (const std::string& option : command.visibleOptions())
-            out << QString::fromStdString(option);
+            out << toQString(option);
     } else if ((isFirstArgument && takesCluster) || previous == u"--cluster") {
         out = cluster::Cluster::names();
     } else if (isFirstArgument && command == m_root.findCommand("list")) {
         out = {u"scenarios"_s, u"checks"_s};
     } else if (!previous.startsWith(u'-')) {
         for (const cli::Command each : command.visibleCommands())
-            out << QString::fromStdString(each.name());
+            out << toQString(each.name());
         if (words.size() == 1) out << u"help"_s;
     }
 

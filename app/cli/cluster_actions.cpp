@@ -9,7 +9,8 @@
 #include "app/cluster/lifecycle/cluster_lifecycle.h"
 #include "app/common/net/listen_address.h"
 #include "app/common/process/diagnostic.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/store/znode_text.h"
 #include "app/testing/test_run/statement_reader.h"
 #include "engine/base/io/read_file.h"
@@ -22,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 int report(const Error& error, int exitCode) {
-    return process::failWith(model::translated(error).toStdString(), exitCode);
+    return process::failWith(translated(error).toStdString(), exitCode);
 }
 
 /// Replaces "-" with the lines of standard input, without comments.
@@ -31,7 +32,7 @@ Result<QStringList> withStandardInput(QStringList settings) {
     const auto text = io::readStandardInput(io::MaxConfigBytes);
     if (!text) return text.error();
     const qsizetype given = settings.size();
-    for (const QString& line : QString::fromStdString(*text).split(u'\n'))
+    for (const QString& line : toQString(*text).split(u'\n'))
         if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) settings << line.trimmed();
     if (settings.size() == given) return Error{"standard input", "expected KEY=VALUE, found no settings"};
     return settings;
@@ -173,7 +174,7 @@ private:
         }
 
         if (const auto error = startOrRestart(lifecycle).failure()) {
-            cluster::logToCluster(m_cluster, cluster::LogEntry::Level::Warn, model::translated(*error));
+            cluster::logToCluster(m_cluster, cluster::LogEntry::Level::Warn, translated(*error));
             return report(*error, process::ExitRefused);
         }
         if (const auto set = m_cluster.servers(); set && !net::exposureWarning(set->listenAddress).isEmpty()) {
@@ -253,17 +254,17 @@ private:
         const cluster::daemon_protocol::Request request{isStatus ? QString() : m_options.command};
         const auto result = (*daemon)->execute(request);
         if (!result && command && alreadyHolds(*command, result.error().text, **daemon))
-            return succeed(model::translated(result.error()));
+            return succeed(translated(result.error()));
         if (!result) return report(result.error(), exitCodeOfRefusal(result.error().text));
 
         const bool awaitsResponse = command && std::holds_alternative<command::ClientRequest>(*command);
-        if (!awaitsResponse) return succeed(model::translated(*result));
+        if (!awaitsResponse) return succeed(translated(*result));
 
         const auto response = (*daemon)->receive<cluster::daemon_protocol::ClientResponse>();
         if (!response) return refuse(tr("the request was submitted, but has no response yet"));
 
         const bool isOk = response->error == tree::ErrorCode::Ok && !response->connectionLoss && !response->withdrawn;
-        return isOk ? succeed(model::translated(response->summary)) : refuse(model::translated(response->summary));
+        return isOk ? succeed(translated(response->summary)) : refuse(translated(response->summary));
     }
 
     int recordReads() const {
@@ -294,7 +295,7 @@ Result<cluster::Cluster> createCluster(const ClusterOptions& options) {
     if (!out) return out;
 
     for (const Error& warning : backup->warnings)
-        process::printDiagnostic(model::translated(warning));
+        process::printDiagnostic(translated(warning));
     const QString summary =
         ClusterCommand::tr("Restored %n znode(s) as of zxid %1.", nullptr, static_cast<int>(backup->tree.size()))
             .arg(model::longZxidText(backup->tree.lastZxid()));

@@ -4,6 +4,7 @@
 
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::cli {
@@ -28,8 +29,7 @@ constexpr const char* ClusterHelp =
 QString joinedCommand(QStringList words) {
     static const QRegularExpression needsQuotes(uR"(^$|[\s"#])"_s);
     for (QString& word : words)
-        if (words.size() > 1 && word.contains(needsQuotes))
-            word = QString::fromStdString(command::quote(word.toStdString()));
+        if (words.size() > 1 && word.contains(needsQuotes)) word = toQString(command::quote(word.toStdString()));
     return words.join(u' ');
 }
 

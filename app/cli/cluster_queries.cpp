@@ -12,7 +12,8 @@
 #include "app/cluster/directory/cluster_config.h"
 #include "app/cluster/directory/cluster_log.h"
 #include "app/common/process/diagnostic.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"
 #include "engine/base/printable.h"
@@ -62,18 +63,18 @@ QString stateName(const ServerStatus& server, cluster::Cluster::State cluster) {
 }
 
 QString roleName(const ServerStatus& server) {
-    return model::toQString(server.role).toLower();
+    return toQString(server.role).toLower();
 }
 
 QString zxidText(const ServerStatus& server, Protocol protocol) {
-    return QString::fromStdString(formatPosition(protocol, Zxid{server.lastZxid}));
+    return toQString(formatPosition(protocol, Zxid{server.lastZxid}));
 }
 
 QJsonObject summaryJson(const cluster::ClusterStatus& status) {
     QJsonObject out{{u"name"_s, status.name}, {u"state"_s, stateName(status.state)}};
-    if (status.error) out.insert(u"error"_s, QString::fromStdString(status.error->message()));
+    if (status.error) out.insert(u"error"_s, toQString(status.error->message()));
     if (status.report.servers.isEmpty()) return out;
-    out.insert(u"protocol"_s, model::toQString(status.report.protocol));
+    out.insert(u"protocol"_s, toQString(status.report.protocol));
     out.insert(u"implementation"_s, status.isApache ? u"apache"_s : u"quorumscope"_s);
     out.insert(u"serverCount"_s, status.report.servers.size());
     out.insert(u"address"_s, status.report.address());
@@ -107,7 +108,7 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
     const ServersReport& report = status.report;
     QList<QStringList> summary{{u"Cluster:"_s, status.name},
                                {u"State:"_s, stateText(status)},
-                               {u"Protocol:"_s, model::toQString(report.protocol)},
+                               {u"Protocol:"_s, toQString(report.protocol)},
                                {u"Address:"_s, report.address()},
                                {u"Directory:"_s, cluster.directory()}};
     const auto add = [&summary](const QString& label, const QStringList& values) {
@@ -119,7 +120,7 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
             const auto found = control::findApacheInstallation(set->apacheHome.toStdString());
             add(u"Servers:"_s,
                 {found ? u"Apache ZooKeeper %1 in %2"_s.arg(QString::fromLatin1(found->version), set->apacheHome)
-                       : QString::fromStdString(found.error().message())});
+                       : toQString(found.error().message())});
         }
         add(u"Config:"_s, set->ownsData ? QStringList{cluster.directory() + u"/*/zoo.cfg"_s} : set->configPaths());
         add(u"Admin:"_s, set->urls(&backend::ServerEntry::adminUrl));
@@ -152,7 +153,7 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
         if (server.pid == 0) continue;
         rows.last() << QString::number(server.pid) << zxidText(server, report.protocol)
                     << QString::number(server.connectionCount) << u"%1MiB"_s.arg(server.residentBytes >> 20)
-                    << model::durationText(VirtualTime::ofMs(server.uptimeMs), SmallestUnit::Second);
+                    << durationText(VirtualTime::ofMs(server.uptimeMs), SmallestUnit::Second);
     }
     printLine({});
     printTable(rows);
@@ -190,9 +191,9 @@ int printClusterList(bool asJson) {
         json << summaryJson(status);
         rows << QStringList{status.name, stateText(status)};
         if (status.error) {
-            rows.last() << u"-"_s << u"-"_s << QString::fromStdString(status.error->message());
+            rows.last() << u"-"_s << u"-"_s << toQString(status.error->message());
         } else {
-            rows.last() << model::toQString(status.report.protocol) << QString::number(status.report.servers.size())
+            rows.last() << toQString(status.report.protocol) << QString::number(status.report.servers.size())
                         << status.report.address();
         }
     }

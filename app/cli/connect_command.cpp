@@ -2,6 +2,7 @@
 
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::cli {
@@ -23,7 +24,7 @@ ConnectParser::ConnectParser(cli::Command program, DisplayOptions& display)
 ConnectOptions ConnectParser::finish() const {
     const auto address = client::parseConnectString(m_options.connectString.toStdString());
     if (address) return m_options;
-    throw UsageError{u"'%1': %2"_s.arg(m_options.connectString, QString::fromStdString(address.error().message()))};
+    throw UsageError{u"'%1': %2"_s.arg(m_options.connectString, toQString(address.error().message()))};
 }
 
 }  // namespace qs::cli

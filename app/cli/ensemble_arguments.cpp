@@ -3,6 +3,7 @@
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
 #include "app/common/net/port_block.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/server/control/apache_installation.h"
 
 namespace qs::cli {
@@ -70,7 +71,7 @@ void addListenOption(cli::Command command, QHostAddress& address) {
 
 void addServerOptions(cli::Command command, QString& apacheHome, QStringList& settings) {
     const auto home = [&apacheHome](const QString& text) {
-        apacheHome = text.isEmpty() ? QString::fromStdString(control::defaultApacheHome()) : text;
+        apacheHome = text.isEmpty() ? toQString(control::defaultApacheHome()) : text;
         return true;
     };
     command

@@ -13,9 +13,10 @@
 #include "app/cli/znode_actions.h"
 #include "app/cluster/daemon/daemon_main.h"
 #include "app/cluster/directory/cluster_config.h"
-#include "app/common/language_manager.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/reaper.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/campaign.h"
 #include "app/testing/test_run/headless.h"
 #include "engine/base/io/standard_streams.h"
@@ -72,7 +73,7 @@ Result<void> checkInputFile(const Invocation& invocation) {
     if (const auto* run = std::get_if<testing::RunOptions>(&invocation.options)) {
         path = run->scenarioPath;
     } else if (const auto* fastRun = std::get_if<cli::FastRunOptions>(&invocation.options)) {
-        path = QString::fromStdString(fastRun->scenarioFile);
+        path = toQString(fastRun->scenarioFile);
     } else if (const auto* window = std::get_if<WindowOptions>(&invocation.options)) {
         return checkScenarioName(window->path);
     }
@@ -83,7 +84,7 @@ Result<void> checkInputFile(const Invocation& invocation) {
 }
 
 Result<int> playFast(const cli::FastRunOptions& options) {
-    const auto branches = backend::readBranches(QString::fromStdString(options.scenarioFile), options.selection);
+    const auto branches = backend::readBranches(toQString(options.scenarioFile), options.selection);
     if (!branches) return branches.error();
     return cli::playAtFullSpeed(options, *branches);
 }

@@ -9,6 +9,7 @@
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
 #include "app/cluster/directory/cluster.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::cli {
 
@@ -138,7 +139,7 @@ void ExportParser::checkSource(const ExportOptions& options) const {
         return forbid(m_command, {"--window", "--worksheet", "--branch", "--beside"}, u"a recording or a cluster"_s);
 
     if (const auto error = checkScenarioName(options.source, "file, cluster").failure())
-        throw UsageError{QString::fromStdString(error->message())};
+        throw UsageError{toQString(error->message())};
 
     requireThat(!m_wantsWindow || !options.at.isEmpty(), u"--window requires --at"_s);
     requireThat(

@@ -3,6 +3,7 @@
 #include "app/cli/ensemble_arguments.h"
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/enum_names.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -170,7 +171,7 @@ void FaultTestParser::addLimits() {
 
 std::string FaultTestParser::spellOption(const std::string& option) const {
     if (!isGiven(m_command, "--pytest")) return option;
-    return testing::spellOption(QString::fromStdString(option).mid(2), true).toStdString();
+    return testing::spellOption(toQString(option).mid(2), true).toStdString();
 }
 
 testing::FaultTestOptions FaultTestParser::finish(const QStringList& program) const {
@@ -184,8 +185,7 @@ testing::FaultTestOptions FaultTestParser::finish(const QStringList& program) co
     if (out.isDryRun) forbid(m_command, {"--accept", "--junit"}, u"--dry-run"_s);
     for (const std::string& pattern : out.only) {
         const bool isRole = pattern == "leader" || pattern == "standby";
-        requireThat(!isRole || out.hasLeader(),
-                    u"--only %1 requires --is-leader"_s.arg(QString::fromStdString(pattern)));
+        requireThat(!isRole || out.hasLeader(), u"--only %1 requires --is-leader"_s.arg(toQString(pattern)));
     }
     checkInstanceOptions(out.instanceCount, out.probes);
     checkListenAddress(m_command, out.listenAddress);

@@ -9,11 +9,12 @@
 #include "app/cli/history_explanation.h"
 #include "app/cli/history_lists.h"
 #include "app/cli/option_values.h"
-#include "app/common/plain_error.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/diagnostics/incident_text.h"
-#include "app/model/store/text.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/cli/subcommand.h"
@@ -39,7 +40,7 @@ public:
             const auto error = m_source.connect(DaemonTimeoutMs).failure();
             m_lacksDaemon = error && isRunning();
             if (m_lacksDaemon)
-                m_output.warn(plainError(tr("%1; reading only the stored history").arg(model::translated(*error))));
+                m_output.warn(plainError(tr("%1; reading only the stored history").arg(translated(*error))));
         }
         return m_options.action == HistoryAction::Explain ? explain() : list();
     }
@@ -178,8 +179,8 @@ private:
             coverage.update(run);
             list.refresh(run);
             list.endRun(run);
-            m_output.note(tr("The run ended at %1 (%2). Waiting for the cluster to start again.")
-                              .arg(time, model::translated(*error)));
+            m_output.note(
+                tr("The run ended at %1 (%2). Waiting for the cluster to start again.").arg(time, translated(*error)));
             return;
         }
     }
@@ -305,7 +306,7 @@ Result<void> saveRun(trace::Recording& run, const QString& path, HistoryOutput& 
 /// Runs `trace`, `check` or `record`, and returns the exit code.
 int runOnLatestRun(const HistoryOptions& options, HistoryOutput& output) {
     const auto run = openLatestRun(options.source);
-    if (!run) return process::failWith(model::translated(run.error()).toStdString());
+    if (!run) return process::failWith(translated(run.error()).toStdString());
     if (options.action == HistoryAction::Record) return process::exitCodeOf(saveRun(**run, options.outputPath, output));
 
     return runAction("quorumscope", [&]() -> Result<int> {
@@ -347,7 +348,7 @@ QStringList readRecentIncidents(const cluster::Cluster& cluster) {
             if (run.periodOf(incident.start, incident.end).lastMs < since.toMSecsSinceEpoch()) continue;
             if (out.size() == MaxListed) return false;
 
-            out << u"%1  %2  %3"_s.arg(model::toQString(incident.id),
+            out << u"%1  %2  %3"_s.arg(toQString(incident.id),
                                        model::HistoryText::time(incident.start, run.context().clock),
                                        model::IncidentText(incident, run.context()).title());
         }

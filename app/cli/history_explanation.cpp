@@ -4,9 +4,10 @@
 
 #include "app/cli/history_json.h"
 #include "app/cli/history_lists.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/diagnostics/incident_text.h"
 #include "app/model/diagnostics/request_text.h"
-#include "app/model/store/text.h"
 #include "engine/trace/text/describe.h"
 
 namespace qs::cli {
@@ -15,7 +16,6 @@ using namespace Qt::StringLiterals;
 using model::HistoryText;
 using model::IncidentText;
 using model::RequestText;
-using model::toQString;
 
 namespace {
 
@@ -94,7 +94,7 @@ bool HistoryExplanation::findTransaction(const HistoryRun& run, Zxid zxid) {
     const QString time = HistoryText::time(traced.appliedAt, run.context().clock, HistoryText::Precision::Milliseconds);
     QStringList sentences{tr("The transaction with %1 (%2) was first applied at %3: %4")
                               .arg(RequestText::txnId(zxid, run.context()), toQString(toHex(zxid)), time,
-                                   model::translated(trace::describeTxn(traced.txn->body)))};
+                                   translated(trace::describeTxn(traced.txn->body)))};
     if (traced.txn->session) {
         sentences << tr("It belongs to session %1 of %2.")
                          .arg(toQString(traced.txn->session), HistoryText::process(traced.client));

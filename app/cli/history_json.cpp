@@ -3,14 +3,13 @@
 #include <QJsonArray>
 
 #include "app/cli/history_output.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/incident_text.h"
-#include "app/model/store/text.h"
 #include "engine/trace/record/multi_operations.h"
 
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
-using model::toQString;
 
 namespace {
 

@@ -5,16 +5,16 @@
 
 #include "app/cli/history_coverage.h"
 #include "app/cli/history_json.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/incident_text.h"
 #include "app/model/diagnostics/request_text.h"
-#include "app/model/store/text.h"
 #include "engine/trace/record/multi_operations.h"
 
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 using model::HistoryText;
-using model::toQString;
 
 namespace {
 
@@ -84,7 +84,7 @@ private:
 
     static QStringList cellsOf(const analysis::Incident& incident, const HistoryRun& run) {
         const model::IncidentText text(incident, run.context());
-        QString duration = model::durationText(std::min(incident.end, run.context().now) - incident.start);
+        QString duration = durationText(std::min(incident.end, run.context().now) - incident.start);
         if (incident.isOngoing()) {
             duration = run.isLive() ? tr("ongoing") : u">"_s + duration;
         } else if (!text.hasKnownDuration()) {
@@ -172,7 +172,7 @@ private:
         const QString zxid = request.zxid == Zxid{} ? u"-"_s : toQString(toHex(request.zxid));
         m_output.printRow(
             titles, {HistoryText::time(request.receivedAt, run.context().clock, HistoryText::Precision::Milliseconds),
-                     model::durationText(request.latency), toQString(request.server), toQString(request.session),
+                     durationText(request.latency), toQString(request.server), toQString(request.session),
                      orDash(HistoryText::program(request.client)), pidCell(request.client), zxid,
                      model::RequestText::result(request), model::RequestText::operation(request)});
     }
@@ -278,7 +278,7 @@ private:
         const auto time = [this](std::optional<qint64> ms) {
             return ms ? periodTimeText(*ms, m_hasClockTimes) : u"-"_s;
         };
-        const QString timeout = session.timeout == VirtualTime{} ? u"-"_s : model::durationText(session.timeout);
+        const QString timeout = session.timeout == VirtualTime{} ? u"-"_s : durationText(session.timeout);
         return {toQString(session.id),
                 session.state(),
                 time(session.openedMs),

@@ -5,7 +5,7 @@
 
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/translation.h"
 #include "engine/base/printable.h"
 
 namespace qs::cli {
@@ -76,12 +76,12 @@ void HistoryOutput::note(const QString& remark) {
 }
 
 void HistoryOutput::warn(const Error& error) {
-    note(u"quorumscope: warning: "_s + model::translated(error));
+    note(u"quorumscope: warning: "_s + translated(error));
     m_exitCode = std::max(m_exitCode, process::ExitRefused);
 }
 
 void HistoryOutput::fail(const Error& error) {
-    note(u"quorumscope: "_s + model::translated(error));
+    note(u"quorumscope: "_s + translated(error));
     m_exitCode = process::ExitBadInput;
 }
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "app/backend/recording_files/recording_files.h"
-#include "app/common/plain_error.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::cli {
 
@@ -70,7 +70,7 @@ Result<std::shared_ptr<HistorySource>> HistorySource::open(const QString& name) 
     if (!analysis::hasIncidents(protocol)) {
         return plainError(tr("%1: the protocol '%2' has no leader or sessions, and therefore no incidents; use "
                              "'quorumscope history trace' to print its events")
-                              .arg(name, model::toQString(protocol)));
+                              .arg(name, toQString(protocol)));
     }
     return std::make_shared<HistorySource>(cluster::HistoryPart{*saved, {{VirtualTime{}, name}}});
 }

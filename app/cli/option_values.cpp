@@ -1,13 +1,14 @@
 #include "app/cli/option_values.h"
 
 #include "app/cli/usage.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
 cli::OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected) {
-    return {[store = std::move(store)](const std::string& text) { return store(QString::fromStdString(text)); },
+    return {[store = std::move(store)](const std::string& text) { return store(toQString(text)); },
             expected.toStdString()};
 }
 

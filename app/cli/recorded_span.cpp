@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "app/cli/history_coverage.h"
-#include "app/common/plain_error.h"
 #include "app/common/process/diagnostic.h"
+#include "app/common/strings/plain_error.h"
 
 namespace qs::cli {
 

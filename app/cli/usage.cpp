@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "app/common/save_file.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::cli {
 
@@ -27,8 +28,7 @@ void forbidOverwriting(cli::Command command, std::initializer_list<const char*> 
         if (!output) continue;
 
         std::error_code missing;
-        const bool isInput =
-            std::filesystem::equivalent(nativePath(input), nativePath(QString::fromStdString(*output)), missing);
+        const bool isInput = std::filesystem::equivalent(nativePath(input), nativePath(toQString(*output)), missing);
         requireThat(!isInput, u"%1 would overwrite the input file %2"_s.arg(QLatin1String(option), input));
     }
 }

@@ -17,9 +17,10 @@
 #include "app/cli/znode_watch.h"
 #include "app/client/subtree_walk.h"
 #include "app/cluster/daemon/daemon_connection.h"
-#include "app/common/plain_error.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree_import.h"
 #include "engine/base/io/read_file.h"
 #include "engine/client/session/command_adapter.h"
@@ -51,7 +52,7 @@ Result<void> makeRedirectedOutputPrivate() {
 QJsonArray differencesJson(const model::ImportPlan& plan) {
     QJsonArray out;
     for (const auto& [key, difference] : plan.differences) {
-        out.append(QJsonObject{{u"path"_s, QString::fromStdString(difference.path)},
+        out.append(QJsonObject{{u"path"_s, toQString(difference.path)},
                                {u"aspect"_s, QLatin1StringView(model::aspectKey(difference.aspect))},
                                {u"isCertain"_s, model::isCertain(difference)},
                                {u"reason"_s, model::causeText(difference)}});
@@ -112,7 +113,7 @@ Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
     if (!bytes) return bytes.error();
     if (!isImport) return out.data = *bytes, out;
     auto subtree = model::parseSubtree(QByteArray::fromStdString(*bytes));
-    if (!subtree) return backend::fileError(options.file, QString::fromStdString(subtree.error().message()));
+    if (!subtree) return backend::fileError(options.file, toQString(subtree.error().message()));
     out.subtree = std::make_shared<model::SubtreeFile>(std::move(subtree).value());
 
     const auto isRestricted = [](const model::SubtreeZnode& znode) { return znode.acl != tree::openAcl(); };
@@ -239,7 +240,7 @@ private:
             const auto response = send(request);
             if (response) continue;
             const bool isPartial = &request != plan.requests.data();
-            return plainError(QString::fromStdString(response.error().message()) +
+            return plainError(toQString(response.error().message()) +
                               (isPartial ? u"; the earlier changes have been applied"_s : QString()));
         }
         return {};
@@ -252,7 +253,7 @@ private:
     Result<void> access(command::ClientVerb verb) {
         const auto response = send(requestFor(verb));
         if (!response) return response.error();
-        QJsonObject json{{u"path"_s, QString::fromStdString(m_path)}, {u"stat"_s, statJson(response->stat)}};
+        QJsonObject json{{u"path"_s, toQString(m_path)}, {u"stat"_s, statJson(response->stat)}};
         if (verb == command::ClientVerb::Get)
             json.insert(u"data"_s, model::dataJson(response->isDataNull ? tree::Data() : tree::Data(response->data)));
         printJson(QJsonDocument(json));
@@ -272,7 +273,7 @@ private:
             for (std::vector<std::string> pending{m_path}; !pending.empty();) {
                 const std::string path = std::move(pending.back());
                 pending.pop_back();
-                names << QString::fromStdString(path);
+                names << toQString(path);
                 const std::vector<std::string> children = tree->children(path);
                 for (auto child = children.rbegin(); child != children.rend(); ++child)
                     pending.push_back(model::childPath(path, *child));
@@ -281,7 +282,7 @@ private:
             const auto response = send(requestFor(command::ClientVerb::List));
             if (!response) return response.error();
             for (const std::string& name : response->children)
-                names << QString::fromStdString(name);
+                names << toQString(name);
         }
         printJson(QJsonDocument(QJsonArray::fromStringList(names)));
         if (!m_options.printsJson) std::ranges::for_each(names, printLine);
@@ -312,7 +313,7 @@ private:
         request.acl = m_options.acl.toStdString();
         const auto response = send(request);
         if (!response) return response.error();
-        const QString path = QString::fromStdString(response->path);
+        const QString path = toQString(response->path);
         m_options.printsJson ? printJson(QJsonDocument(QJsonObject{{u"path"_s, path}})) : printLine(path);
         return {};
     }

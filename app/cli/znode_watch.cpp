@@ -11,6 +11,7 @@
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/output_stream.h"
 #include "app/common/process/quit_signals.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
 
@@ -45,13 +46,13 @@ QString watchTimeText() {
 
 QByteArray changeLine(const client::WatchEvent& event, bool asJson) {
     if (!asJson) {
-        const QString path = QString::fromStdString(toPrintable(event.path));
+        const QString path = toQString(toPrintable(event.path));
         return u"%1  %2  %3"_s.arg(watchTimeText(), changeKeyword(event.type).leftJustified(8), path).toUtf8();
     }
 
     const QJsonObject json{{u"time"_s, isoTime(QDateTime::currentDateTime())},
                            {u"event"_s, changeKeyword(event.type)},
-                           {u"path"_s, QString::fromStdString(event.path)}};
+                           {u"path"_s, toQString(event.path)}};
     return printableJson(QJsonDocument(json), QJsonDocument::Compact);
 }
 
@@ -71,7 +72,7 @@ public:
     ZnodeWatcher(const client::ConnectString& ensemble, const ZnodeOptions& options)
         : m_options(options), m_socket(watcherConfig(ensemble), [&ensemble](NodeId server) {
               const client::ServerAddress& address = ensemble.servers[server.value - 1U];
-              return net::ServerEndpoint{QString::fromStdString(address.host), address.port};
+              return net::ServerEndpoint{toQString(address.host), address.port};
           }) {}
 
     int run(const std::vector<std::string>& credentials) {

@@ -6,6 +6,7 @@
 #include "app/client/remote_session.h"
 #include "app/client/saved_connection.h"
 #include "app/common/handoff.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/client_text.h"
 #include "engine/base/overload.h"
 
@@ -131,7 +132,7 @@ void RemoteClient::handleEffect(client::Effect& effect) {
                        m_server = session.server;
                        m_isReadOnly = session.readOnly;
                        m_lastError.clear();
-                       if (m_sasl && m_identities.isEmpty()) m_identities << QString::fromStdString(m_sasl->user);
+                       if (m_sasl && m_identities.isEmpty()) m_identities << toQString(m_sasl->user);
                        emit stateChanged();
                        const bool isNew = std::exchange(m_hadSession, true) && !session.isResumed;
                        if (std::exchange(m_hasFailedRequest, false) || isNew) emit resyncNeeded();

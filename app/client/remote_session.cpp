@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/common/handoff.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::client {
 
@@ -133,7 +134,7 @@ void RemoteSession::openSocket(int generation, const std::optional<SaslCredentia
     }
     const auto addressOf = [this](NodeId server) {
         const client::ServerAddress& address = m_ensemble.servers[server.value - 1U];
-        return net::ServerEndpoint{QString::fromStdString(address.host), address.port};
+        return net::ServerEndpoint{toQString(address.host), address.port};
     };
     m_socket = new net::ClientSocket(configFor(m_ensemble, sasl), addressOf, {}, this);
     m_socket->setTls(m_tls);

@@ -7,6 +7,7 @@
 #include <memory>
 #include <mutex>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/platform/installation.h"
 
 namespace qs::client {
@@ -42,7 +43,7 @@ bool isWellFormed(const std::string& challenge, int index) {
         QStringLiteral(R"(\A(?!(?i)rspauth)([a-zA-Z-]+=(?:[\w.-]+|"[^"\\\x00-\x1f]*"))(?:,(?1))*\z)"));
     static const QRegularExpression second(QStringLiteral(R"(\Arspauth=[0-9a-f]{32}\z)"));
     return challenge.size() < MaxSize && index < 2 &&
-           (index == 0 ? first : second).match(QString::fromStdString(challenge)).hasMatch();
+           (index == 0 ? first : second).match(toQString(challenge)).hasMatch();
 }
 
 class DigestMd5 {

@@ -3,6 +3,8 @@
 #include <QSettings>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
+
 namespace qs::client {
 
 using namespace Qt::StringLiterals;
@@ -43,7 +45,7 @@ SavedConnection::Color colorOf(int number) {
 }  // namespace
 
 QString nameOf(const client::ServerAddress& server) {
-    return u"%1:%2"_s.arg(QString::fromStdString(server.host), QString::number(server.port));
+    return u"%1:%2"_s.arg(toQString(server.host), QString::number(server.port));
 }
 
 QList<SavedConnection> savedConnections() {

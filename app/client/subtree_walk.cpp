@@ -5,7 +5,8 @@
 #include <utility>
 
 #include "app/common/async.h"
-#include "app/common/plain_error.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
@@ -41,7 +42,7 @@ private:
             if (response.error == tree::ErrorCode::NoNode) return finish(tree::Tree());
             const QString problem = failureReason(response);
             if (problem.isEmpty() || response.error == tree::ErrorCode::NoAuth) return walkSubtree();
-            finish(plainError(tr("Cannot read %1: %2.").arg(QString::fromStdString(m_query.root), problem)));
+            finish(plainError(tr("Cannot read %1: %2.").arg(toQString(m_query.root), problem)));
         });
     }
 
@@ -183,7 +184,7 @@ void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, Remot
             done(response);
         } else if (response.error != tree::ErrorCode::NoNode) {
             m_isStopped = true;
-            return emit finished(tr("Cannot read %1: %2.").arg(QString::fromStdString(path), problem));
+            return emit finished(tr("Cannot read %1: %2.").arg(toQString(path), problem));
         }
         sendNextRequests();
     });

@@ -5,6 +5,7 @@
 #include <QSslCertificate>
 #include <QSslKey>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/read_file.h"
 
 namespace qs::client {
@@ -45,7 +46,7 @@ private:
     QByteArray contentOf(const QString& name) {
         constexpr std::size_t MaxBytes = std::size_t{4} << 20U;
         const auto content = io::readFile(name.toStdString(), MaxBytes);
-        if (!content) setError(name, QString::fromStdString(content.error().text.english));
+        if (!content) setError(name, toQString(content.error().text.english));
         return content ? QByteArray::fromStdString(*content) : QByteArray();
     }
 

@@ -6,8 +6,8 @@
 #include <QTest>
 #include <thread>
 
-#include "app/common/language_manager.h"
 #include "app/common/net/port_block.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/window/host_window.h"
 #include "app/gui/window/live_session.h"
 #include "app/gui/window/main_window.h"

@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/ui/frame/panel_column.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"

@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
-#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/zookeeper/config/properties.h"
 

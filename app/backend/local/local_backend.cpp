@@ -9,6 +9,7 @@
 
 #include "app/common/monotonic_clock.h"
 #include "app/common/net/listen_address.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
 
@@ -205,7 +206,7 @@ void LocalBackend::setTrigger(const control::SetTrigger& trigger) {
 }
 
 void LocalBackend::respond(const std::string& command, const Result<Text>& result) {
-    const auto finish = [this, text = QString::fromStdString(command)](const Result<Text>& r) {
+    const auto finish = [this, text = toQString(command)](const Result<Text>& r) {
         emit commandFinished(text, r.ok(), r.ok() ? r.value() : r.error().text);
     };
     m_responses.enqueue([finish, result] { finish(result); },
@@ -221,10 +222,10 @@ void LocalBackend::reportServers() {
     if (m_target) report.faults = m_target->activeFaults();
     if (m_target && !m_target->sites().empty()) {
         const std::string definition = command::format(command::SetSites{m_target->sites()});
-        report.sites = QString::fromStdString(definition).section(u' ', 1);
+        report.sites = toQString(definition).section(u' ', 1);
     }
     report.violationCount = m_trace.violationCount();
-    report.uncheckedReason = QString::fromStdString(m_trace.uncheckedReason().english);
+    report.uncheckedReason = toQString(m_trace.uncheckedReason().english);
     emit serverSignals.serversReported(report);
 }
 
@@ -245,8 +246,7 @@ void LocalBackend::reportStatus() {
     m_servers.catchUp();
     m_servers.detectStopSignals();
     const auto report = [this](auto...) {
-        emit statusReported(m_servers.empty() ? u"the cluster is not running"_s
-                                              : QString::fromStdString(m_servers.statusText()));
+        emit statusReported(m_servers.empty() ? u"the cluster is not running"_s : toQString(m_servers.statusText()));
     };
     m_responses.enqueue(report, report);
 }

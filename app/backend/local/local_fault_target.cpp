@@ -1,6 +1,7 @@
 #include "app/backend/local/local_fault_target.h"
 
 #include "app/backend/local/unsupported_commands.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/executor/executor.h"
 
@@ -111,9 +112,8 @@ QStringList LocalFaultTarget::activeFaults() const {
     for (const FaultScope scope : {FaultScope::Link, FaultScope::Node, FaultScope::Client})
         for (const Fault& fault : faults.all())
             if (fault.type().scope == scope && fault.kind != FaultKind::Frozen)
-                out << QString::fromStdString(command::format(command::injectionOf(fault)));
-    if (const command::Inject* armed = m_injector.armedCommand())
-        out << QString::fromStdString(command::format(*armed));
+                out << toQString(command::format(command::injectionOf(fault)));
+    if (const command::Inject* armed = m_injector.armedCommand()) out << toQString(command::format(*armed));
     return out;
 }
 

@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
@@ -84,7 +85,7 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
                        QString::number(m_traceQueue->descriptor()));
     QStringList lines;
     for (const control::ControlCommand& each : commands)
-        lines << QString::fromStdString(control::toLine(each));
+        lines << toQString(control::toLine(each));
     environment.insert(QString::fromLatin1(control::CommandsEnvVar), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
     // Runs in the child between fork and exec, so it must not allocate.

@@ -12,6 +12,7 @@
 #include "app/common/net/listen_address.h"
 #include "app/common/net/port_block.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
@@ -39,7 +40,7 @@ bool isZooConfig(const QFileInfo& file) {
     if (name.startsWith(u"zoo") && name.endsWith(u".cfg")) return true;
     const auto text = file.size() <= MaxBytes ? readConfigFile(file.filePath()) : Error{};
     if (!text) return false;
-    const QStringList lines = QString::fromStdString(*text).split(u'\n');
+    const QStringList lines = toQString(*text).split(u'\n');
     bool hasDataDir = false;
     bool hasPort = false;
     for (const config::Property& each : config::readProperties(*text)) {
@@ -54,7 +55,7 @@ bool isZooConfig(const QFileInfo& file) {
 /// Returns the IPv4 address of this machine on which a server listens, or a null address if there is none.
 QHostAddress localAddress(const std::string& host) {
     const QHostAddress address =
-        host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(QString::fromStdString(host));
+        host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(toQString(host));
     if (address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6) return QHostAddress::AnyIPv4;
     const bool isLocal = address.isLoopback() || QNetworkInterface::allAddresses().contains(address);
     return isLocal && address.protocol() == QAbstractSocket::IPv4Protocol ? address : QHostAddress();
@@ -69,14 +70,14 @@ struct ParsedServer {
 QUrl httpUrl(const std::optional<config::HostPort>& address, const QString& path) {
     if (!address) return {};
     QUrl out(u"http:"_s);
-    out.setHost(QString::fromStdString(address->host));
+    out.setHost(toQString(address->host));
     out.setPort(address->port);
     out.setPath(path);
     return out;
 }
 
 QString resolvedPath(const QDir& directory, const std::string& path) {
-    return QDir::cleanPath(directory.absoluteFilePath(QString::fromStdString(path)));
+    return QDir::cleanPath(directory.absoluteFilePath(toQString(path)));
 }
 
 Result<ParsedServer> parseServer(const QDir& directory, const QString& path, const Result<std::string>& text,
@@ -189,9 +190,9 @@ Result<QHostAddress> locate(ParsedServer& server, const config::ZooConfig& commo
     if (!client) return fileError(entry.configPath, u"clientPort is not set"_s);
     entry.ports.clientPort = client->port;
     if (const QHostAddress address = localAddress(client->host); !address.isNull()) return address;
-    return fileError(entry.configPath,
-                     u"the server listens only on %1, which is not an IPv4 address of this machine"_s.arg(
-                         QString::fromStdString(client->host)));
+    return fileError(
+        entry.configPath,
+        u"the server listens only on %1, which is not an IPv4 address of this machine"_s.arg(toQString(client->host)));
 }
 
 /// Returns an error if `server` uses a port twice, or a port of a server in `set`.
@@ -267,7 +268,7 @@ Result<void> checkRelativeDataDirectories(const QString& directory, const QStrin
     const auto text = readConfigFile(configPath);
     if (!text) return text.error();
     for (const config::Property& each : config::readProperties(*text)) {
-        const QString path = QString::fromStdString(each.value);
+        const QString path = toQString(each.value);
         if ((each.key != "dataDir" && each.key != "dataLogDir") || path.isEmpty() || QDir::isAbsolutePath(path))
             continue;
         const auto hasData = [&each](const QString& base) {
@@ -281,9 +282,9 @@ Result<void> checkRelativeDataDirectories(const QString& directory, const QStrin
         const QString reason = other == others.end()
                                    ? u"does not exist; create it to start with an empty tree, or"_s
                                    : u"has no data, whereas %1 has;"_s.arg(resolvedPath(*other, each.value));
-        return fileError(configPath + u':' + QString::number(each.line),
-                         u"%1 is relative, and %2 %3 use an absolute path"_s.arg(QString::fromStdString(each.key),
-                                                                                 resolved, reason));
+        return fileError(
+            configPath + u':' + QString::number(each.line),
+            u"%1 is relative, and %2 %3 use an absolute path"_s.arg(toQString(each.key), resolved, reason));
     }
     return {};
 }

@@ -5,6 +5,7 @@
 
 #include "app/common/monotonic_clock.h"
 #include "app/common/net/listen_address.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/analysis/leadership.h"
 #include "engine/base/phrases.h"
 
@@ -175,7 +176,7 @@ ServersReport ServerSupervisor::report() const {
         ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
         status.isMember = m_membership.tracker().committed().allMembers().contains(server);
         if (const auto problem = edited ? edited->checkServers(NodeSet::of(server)).failure() : std::nullopt)
-            status.problem = QString::fromStdString(problem->message());
+            status.problem = toQString(problem->message());
         status.hasCrashed = !s.process->isAlive() && m_trace.hasCrashed(server);
         if (!s.process->isAlive()) continue;
         status.pid = s.process->pid();

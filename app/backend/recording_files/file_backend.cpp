@@ -1,6 +1,7 @@
 #include "app/backend/recording_files/file_backend.h"
 
 #include "app/backend/recording_files/recording_files.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {
@@ -27,11 +28,11 @@ Text FileBackend::unsupportedReason(const command::Command&) const {
 }
 
 void FileBackend::execute(const command::Command& command, trace::CommandSource) {
-    emit commandFinished(QString::fromStdString(command::formatRedacted(command)), false, unsupportedReason(command));
+    emit commandFinished(toQString(command::formatRedacted(command)), false, unsupportedReason(command));
 }
 
 void FileBackend::reportStatus() {
-    emit statusReported(QString::fromStdString(makeText<Phrase::RecordingIsReadOnly>().english));
+    emit statusReported(toQString(makeText<Phrase::RecordingIsReadOnly>().english));
 }
 
 }  // namespace qs::backend

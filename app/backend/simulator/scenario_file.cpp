@@ -10,6 +10,7 @@
 #include "app/backend/simulator/simulator_run.h"
 #include "app/common/built_in_scenarios.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/scenario_runner.h"
@@ -161,7 +162,7 @@ trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables
         if (command && isUnsupportedExampleRequest(*command, issued->source, config)) continue;
         if (!command ||
             !other.execute(pattern.equivalentIn(other.simulator(), *command, issued->source), issued->source, false))
-            onRefusal(record.at, QString::fromStdString(tables.text(issued->text)));
+            onRefusal(record.at, toQString(tables.text(issued->text)));
     }
     other.runUntil(run.endTime);
     return other.takeBatch();

@@ -4,6 +4,7 @@
 
 #include "app/backend/simulator/example_tree.h"
 #include "app/backend/simulator/run_caption.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 
 #if QS_LOCAL_CLUSTERS
@@ -80,7 +81,7 @@ void SimulatorBackend::createRun(const std::optional<Cursor>& end, const Simulat
     } else {
         m_parts.run.emplace(m_options.config);
     }
-    const QString file = m_options.scenario ? QString::fromStdString(m_options.scenario->file) : QString();
+    const QString file = m_options.scenario ? toQString(m_options.scenario->file) : QString();
     m_parts.reporter.emplace(*this, *m_parts.run, file, [this](trace::BatchPtr batch) { emitBatch(std::move(batch)); });
     m_parts.reporter->setLogsFailedStep(m_options.logsFailedStep);
 }
@@ -167,7 +168,7 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
             result = m_parts.run->execute(command, source, false);
         });
     }
-    emit commandFinished(QString::fromStdString(command::formatRedacted(command)), result.ok(),
+    emit commandFinished(toQString(command::formatRedacted(command)), result.ok(),
                          result.ok() ? result.value() : result.error().text);
 }
 
@@ -184,7 +185,7 @@ void SimulatorBackend::reportStatus() {
     QString text = QStringLiteral("the cluster is not running");
     guarded([&] {
         m_pacer.flush();
-        text = QString::fromStdString(m_parts.run->simulator().status());
+        text = toQString(m_parts.run->simulator().status());
     });
     emit statusReported(text);
 }
@@ -224,7 +225,7 @@ void SimulatorBackend::requestRunScenario(const SavedRunExtras& extras) {
             all.view = extras.view;
             text = scenario::format(all);
         }
-        emit runSignals.runScenarioReady(QString::fromStdString(text));
+        emit runSignals.runScenarioReady(toQString(text));
     });
 }
 

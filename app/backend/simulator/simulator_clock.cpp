@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "app/common/slow_motion.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/simulator/client_network.h"
 
@@ -124,8 +125,8 @@ qint64 SimulatorClock::readingTimeUs(const BilingualText& text) {
     constexpr qint64 GlanceUs = 2'000'000;
     constexpr qint64 LetterUs = 32'000;
     constexpr qint64 HanziUs = 80'000;
-    const qint64 english = QString::fromStdString(text.text).size() * LetterUs;
-    return GlanceUs + std::max(english, QString::fromStdString(text.chinese).size() * HanziUs);
+    const qint64 english = toQString(text.text).size() * LetterUs;
+    return GlanceUs + std::max(english, toQString(text.chinese).size() * HanziUs);
 }
 
 SimulatorClock::SpeedReport SimulatorClock::speedReport(qint64 wallUs) {

@@ -3,8 +3,8 @@
 #include <QDir>
 #include <algorithm>
 
-#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
 #include "engine/server/files/unlocked_reader.h"
 #include "engine/server/storage/names.h"
 

@@ -7,6 +7,7 @@
 #include "app/cluster/daemon/socket_address.h"
 #include "app/cluster/directory/cluster_history.h"
 #include "app/common/process/command_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
@@ -118,7 +119,7 @@ void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
     if (const std::optional<QString> command = m_pending.dequeue().command) {
         emit commandFinished(*command, ok, text);
     } else {
-        emit statusReported(QString::fromStdString(text.english));
+        emit statusReported(toQString(text.english));
     }
 }
 
@@ -149,8 +150,8 @@ void DaemonBackend::setReadTracing(bool on) {
 /// Sends the command to the daemon with its plaintext password. The command text in commandFinished() is logged, so
 /// that copy contains only the password hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
-    sendRequest({daemon_protocol::Request{QString::fromStdString(command::format(command))},
-                 QString::fromStdString(command::formatRedacted(command))});
+    sendRequest(
+        {daemon_protocol::Request{toQString(command::format(command))}, toQString(command::formatRedacted(command))});
 }
 
 void DaemonBackend::reportStatus() {

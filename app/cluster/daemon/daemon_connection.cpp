@@ -4,7 +4,8 @@
 
 #include "app/cluster/daemon/socket_address.h"
 #include "app/common/net/listen_address.h"
-#include "app/common/plain_error.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {
@@ -108,7 +109,7 @@ ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
     out.report = {set->protocol, net::advertisedHost(set->listenAddress), {}};
     for (const auto& [id, server] : set->servers)
         out.report.servers.append({id, server.ports.clientPort, set->membership.allMembers().contains(id),
-                                   server.problem ? QString::fromStdString(server.problem->message()) : QString()});
+                                   server.problem ? toQString(server.problem->message()) : QString()});
     return out;
 }
 

@@ -16,6 +16,7 @@
 #include "app/common/process/cleanup_process.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {
@@ -88,7 +89,7 @@ public:
 
 private:
     void log(LogEntry::Level level, const std::string& message) const {
-        logToCluster(m_cluster, level, QString::fromStdString(message));
+        logToCluster(m_cluster, level, toQString(message));
     }
     /// Only a daemon that was killed leaves its socket behind.
     void logEarlierCrash() const {
@@ -122,7 +123,7 @@ private:
         m_history.append(*batch);
         const std::string problem = m_history.problem();
         if (std::exchange(m_historyProblem, problem) != problem) {
-            m_server.setHistoryProblem(QString::fromStdString(problem));
+            m_server.setHistoryProblem(toQString(problem));
             if (!problem.empty()) log(LogEntry::Level::Warn, "the history is not being stored: " + problem);
         }
         m_server.publishTrace();

@@ -15,8 +15,9 @@
 
 #include "app/cluster/directory/server_files.h"
 #include "app/common/net/port_block.h"
-#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
@@ -109,8 +110,7 @@ void removeMatching(const QString& directory, const QStringList& patterns, std::
     for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::Hidden | QDir::System)) {
         std::error_code error;
         std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
-        if (error && !failure)
-            failure = backend::fileError(directory + u'/' + entry, QString::fromStdString(error.message()));
+        if (error && !failure) failure = backend::fileError(directory + u'/' + entry, toQString(error.message()));
     }
 }
 
@@ -188,7 +188,7 @@ Error withHomeAdvice(const Error& error) {
     return plainError(QCoreApplication::translate("Cluster",
                                                   "%1; to store clusters elsewhere, set QUORUMSCOPE_HOME to a "
                                                   "directory that only you can write to")
-                          .arg(QString::fromStdString(error.message())));
+                          .arg(toQString(error.message())));
 }
 
 Result<void> prepareRoot(const QString& root) {
@@ -380,7 +380,7 @@ Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::
     line.quorumAddress.port = nextPort(last.ports.electionPort);
     line.electionAddress.port = nextPort(line.quorumAddress.port);
     if (line.clientAddress) line.clientAddress->port = plan.clientPort;
-    if (line.clientAddress) plan.clientHost = QString::fromStdString(line.clientAddress->host);
+    if (line.clientAddress) plan.clientHost = toQString(line.clientAddress->host);
     if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)
         return plainError(tr("there are no free ports"));
     const auto text = configForNewServer(first.configPath, plan);
@@ -519,7 +519,7 @@ std::uint64_t Cluster::maxHistoryBytes() const {
 Result<void> Cluster::checkEntries() const {
     std::error_code error;
     const std::filesystem::path canonical = std::filesystem::canonical(nativePath(m_directory), error);
-    return error ? backend::fileError(m_directory, QString::fromStdString(error.message()))
+    return error ? backend::fileError(m_directory, toQString(error.message()))
                  : io::checkDirectoryTreeOwnership(canonical);
 }
 

@@ -8,8 +8,9 @@
 #include <set>
 
 #include "app/common/net/port_block.h"
-#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/output_file.h"
 #include "engine/server/control/apache_installation.h"
 #include "engine/zookeeper/config/properties.h"
@@ -35,7 +36,7 @@ constexpr std::string_view UnsupportedApacheKeys[] = {
     "readonlymode.",      "metricsProvider.", "client.portUnification", "portUnification"};
 
 QString bareKey(const std::string& key) {
-    return QString::fromStdString(std::string(config::stripZooKeeperPrefix(key)));
+    return toQString(std::string(config::stripZooKeeperPrefix(key)));
 }
 
 /// Replaces the lines that set `key` with `line`, or appends `line` if there are none. An empty `line` removes the key.
@@ -71,8 +72,7 @@ Result<void> checkEdit(const QString& before, const QString& after, bool isApach
     if (isApache) return {};  // The warnings describe quorumscope-replica.
     for (const config::ConfigWarning& warning : edited->warnings)
         if (!old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0)
-            return plainError(
-                ClusterConfig::tr("the setting was not saved: %1").arg(QString::fromStdString(warning.text)));
+            return plainError(ClusterConfig::tr("the setting was not saved: %1").arg(toQString(warning.text)));
     return {};
 }
 
@@ -181,7 +181,7 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
 
 Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& change) {
     const auto read = [&set](const std::string& path) {
-        return backend::readConfigFile(QDir(set.directory).filePath(QString::fromStdString(path)));
+        return backend::readConfigFile(QDir(set.directory).filePath(toQString(path)));
     };
     std::map<QString, std::string> texts;
     int index = 0;
@@ -246,7 +246,7 @@ Result<QList<ConfigEntry>> readConfigEntries(const backend::ServerSet& set) {
         const auto text = backend::readConfigFile(server.configPath);
         if (!text) return text.error();
         for (const config::Property& each : config::readProperties(*text))
-            byKey[bareKey(each.key)].append({bareKey(each.key), QString::fromStdString(each.value), id});
+            byKey[bareKey(each.key)].append({bareKey(each.key), toQString(each.value), id});
     }
     QList<ConfigEntry> out;
     for (const auto& [key, entries] : byKey) {

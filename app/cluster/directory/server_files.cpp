@@ -7,6 +7,7 @@
 
 #include "app/cluster/directory/cluster_config.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/output_file.h"
 #include "engine/server/control/apache_installation.h"
 #include "engine/server/storage/names.h"
@@ -56,7 +57,7 @@ QString serverLines(const ServerFilesConfig& plan) {
         const backend::ServerPorts& at = plan.ports.at(each.value - 1U);
         const std::string host = plan.isApache ? control::ApacheHostPrefix + toString(each) : "127.0.0.1";
         out += u"server.%1=%2:%3:%4%5"_s.arg(each.value)
-                   .arg(QString::fromStdString(host))
+                   .arg(toQString(host))
                    .arg(at.quorumPort)
                    .arg(at.electionPort)
                    .arg(plan.membership.observers.contains(each) ? u":observer"_s : QString());
@@ -88,7 +89,7 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
     out += u"clientPortAddress=%1\n"_s.arg(clientHostOf(plan));
     out += QString::fromLatin1(CommonSettings);
     if (plan.protocol != DefaultProtocol) out += u"consensus=%1\n"_s.arg(QString::fromUtf8(toString(plan.protocol)));
-    out += u"dataDir=%1\nclientPort=%2\n"_s.arg(QString::fromStdString(config::escapedProperty(dataDir.toStdString())),
+    out += u"dataDir=%1\nclientPort=%2\n"_s.arg(toQString(config::escapedProperty(dataDir.toStdString())),
                                                 QString::number(plan.ports.at(server.value - 1U).clientPort));
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
     if (members.allMembers().size() > 1) out += serverLines(plan) + quorumLines(members);

@@ -9,11 +9,12 @@
 #include <algorithm>
 
 #include "app/cluster/daemon/daemon_backend.h"
-#include "app/common/plain_error.h"
 #include "app/common/process/command_error.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {
@@ -62,7 +63,7 @@ Result<ServersReport> ClusterLifecycle::report() {
 
 Result<void> ClusterLifecycle::execute(const command::Command& command) {
     QS_TRY(report());
-    const auto result = m_daemon->execute(daemon_protocol::Request{QString::fromStdString(command::format(command))});
+    const auto result = m_daemon->execute(daemon_protocol::Request{toQString(command::format(command))});
     return result ? Result<void>() : result.error();
 }
 
@@ -142,7 +143,7 @@ Result<void> ClusterLifecycle::launchDaemon() {
     if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0) {
         QS_TRY(waitUntilServing(startable));
         if (!problem) return {};
-        return plainError(tr("%1; the cluster is serving without this server").arg(model::translated(*problem)));
+        return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
     }
     const QString reason = process::readStructuredError(launcher);
     return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
@@ -338,7 +339,7 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
 }
 
 Error ClusterLifecycle::withLoggedErrors(const Error& error) {
-    QString out = model::translated(error);
+    QString out = translated(error);
     std::set<NodeId> reported;
     for (const LogEntry& entry : m_log.read())
         if (entry.level == LogEntry::Level::Error && entry.server && reported.insert(entry.server).second)

@@ -4,6 +4,7 @@
 
 #include "app/common/process/command_error.h"
 #include "app/common/process/output_stream.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/printable.h"
 
 namespace qs::process {
@@ -14,7 +15,7 @@ void printDiagnostic(const QString& line) {
 
 void printError(std::string_view message) {
     const std::string printable = toPrintable(message);
-    const std::optional<QByteArray> structured = encodeStructuredError(QString::fromStdString(printable));
+    const std::optional<QByteArray> structured = encodeStructuredError(toQString(printable));
     standardError().writeLine(structured.value_or(QByteArray::fromStdString("quorumscope: " + printable)));
 }
 

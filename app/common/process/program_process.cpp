@@ -15,6 +15,7 @@
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/output_stream.h"
 #include "app/common/process/reaper.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::process {
 
@@ -66,9 +67,9 @@ QProcessEnvironment environmentWith(const std::map<std::string, QString>& variab
     QProcessEnvironment out = QProcessEnvironment::systemEnvironment();
     for (const auto& [name, value] : variables) {
         if (value.isNull()) {
-            out.remove(QString::fromStdString(name));
+            out.remove(toQString(name));
         } else {
-            out.insert(QString::fromStdString(name), value);
+            out.insert(toQString(name), value);
         }
     }
     out.insert(QLatin1String(net::RunEnvVar), QString::number(net::processKeyOf(::getpid())));

@@ -6,13 +6,14 @@
 #include <QDir>
 #include <QMenuBar>
 
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/common/web_site.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/window/presenter_mode.h"
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/run_link.h"
-#include "app/model/store/text.h"
 
 namespace qs::web {
 
@@ -62,7 +63,7 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
     m_sessions.hostWindow().showFullScreen();
     const auto request = requestAt(address, resume);
     request ? open(address, *request) : open({}, {});
-    if (!request) ui::showWarning(&window(), tr("Cannot open link"), model::translated(request.error()));
+    if (!request) ui::showWarning(&window(), tr("Cannot open link"), translated(request.error()));
     connect(&m_sessions, &window::SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
     connect(&m_pageTimer, &QTimer::timeout, this, &BrowserWindow::updatePage);
     connect(&m_resumeTimer, &QTimer::timeout, this, &BrowserWindow::requestLatestLink);
@@ -72,7 +73,7 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
 
 void BrowserWindow::navigate(const QString& address, const QString& resume) {
     const auto request = requestAt(address, resume);
-    if (!request) return ui::showWarning(&window(), tr("Cannot open link"), model::translated(request.error()));
+    if (!request) return ui::showWarning(&window(), tr("Cannot open link"), translated(request.error()));
     window().runFiles().confirmEndRun([this, address, request] {
         QTimer::singleShot(0, this, [this, address, request] { open(address, *request); });
     });
@@ -96,7 +97,7 @@ void BrowserWindow::open(const QString& address, const std::optional<window::Ope
 void BrowserWindow::addHistoryEntry(const cluster::AnyBackendOptions& options) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&options);
     QString link;
-    if (simulator && simulator->scenario) link = window::builtInNameOf(model::toQString(simulator->scenario->file));
+    if (simulator && simulator->scenario) link = window::builtInNameOf(toQString(simulator->scenario->file));
     // Going back in a lesson replaces the session, but the user stays in the same place.
     val::global("page").call<void>("useHistoryEntry", link.isEmpty() || link != m_link);
     m_link = link;
@@ -135,7 +136,7 @@ void BrowserWindow::requestLatestLink() {
 void BrowserWindow::keepRun() {
     if (!m_latestLink || !window().runFiles().hasUnsaved()) return;
     if (const auto file = window::decodeLink(*m_latestLink, QDir::tempPath()); file && file->shouldReplay)
-        window().runFiles().keepRun(model::toQString(scenario::format(file->scenario)));
+        window().runFiles().keepRun(toQString(scenario::format(file->scenario)));
 }
 
 }  // namespace qs::web

@@ -4,10 +4,11 @@
 #include <QPushButton>
 
 #include "app/backend/simulator/simulator_backend.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/model/run/branch_comparison.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -127,7 +128,7 @@ private:
             if (command) {
                 m_handle.call(&backend::SimulatorBackend::repeat, *command, issued->source, m_pattern);
             } else {
-                m_comparison.noteRefusal(reached, model::toQString(text));
+                m_comparison.noteRefusal(reached, toQString(text));
             }
             m_commandTime = reached;
             hasExecuted = true;
@@ -177,7 +178,7 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
         m_change.reset();
         m_state.setMode(model::BranchState::Mode::Ready);
         emit m_state.replayFinished(false);
-        emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(model::translated(reason)));
+        emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(translated(reason)));
     });
     connect(&live, &model::LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
         if (ok && m_isAwaitingName) nameAfterCommand(command);
@@ -267,7 +268,7 @@ void BranchController::storePrevious(const scenario::Scenario& previous) {
         m_tree.switchTo(*m_change->target, previous);
     } else if (!m_change->target) {
         const VirtualTime time = m_change->position.time;
-        m_tree.fork(previous, time, {tr("from %1").arg(model::toQString(time)).toStdString()});
+        m_tree.fork(previous, time, {tr("from %1").arg(toQString(time)).toStdString()});
         m_run.markModified();
     }
     publish();
@@ -299,7 +300,7 @@ void BranchController::nameAfterCommand(const QString& command) {
     if (parsed && std::holds_alternative<command::StartClient>(*parsed)) return;
     m_isAwaitingName = false;
     const QString name =
-        tr("%1 at %2").arg(abbreviated(command, MaxCommandChars), model::toQString(m_run.index.liveState().now()));
+        tr("%1 at %2").arg(abbreviated(command, MaxCommandChars), toQString(m_run.index.liveState().now()));
     m_tree.rename(m_tree.current(), {name.toStdString()});
     publish();
 }

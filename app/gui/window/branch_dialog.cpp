@@ -5,10 +5,10 @@
 #include <QDialogButtonBox>
 #include <QVBoxLayout>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -24,7 +24,7 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
                      const std::function<void(std::size_t branch)>& play) {
     auto* dialog = ui::named(new QDialog(&window), QStringLiteral("chooseFuture"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(model::translated(scenario.name));
+    dialog->setWindowTitle(translated(scenario.name));
     auto* column = new QVBoxLayout(dialog);
     auto* prompt = new ui::WrappedLabel(dialog);
     prompt->setText(
@@ -32,7 +32,7 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
                              nullptr, static_cast<int>(scenario.branches.size())));
     column->addWidget(prompt);
     for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
-        auto* button = new ui::PageButton(model::translated(scenario.branches[i].name), dialog);
+        auto* button = new ui::PageButton(translated(scenario.branches[i].name), dialog);
         QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, i] {
             dialog->close();
             play(i);

@@ -1,13 +1,14 @@
 #include "app/gui/window/cluster_launcher_linux.h"
 
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/clusters/cluster_process.h"
 #include "app/gui/tabs/clusters/new_cluster_dialog.h"
 #include "app/gui/tabs/start/config_export_linux.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/model/clients/client_info.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -46,7 +47,7 @@ void ClusterLauncher::createCluster(const QString& name, const EnsembleChoice& c
     const quint16 port =
         cluster::Cluster::suggestPort(choice.voterCount + choice.observerCount, firstPort, m_files.simulatorPorts());
     QStringList arguments{u"create"_s, name, u"--port"_s, QString::number(port), u"--skip-port-check"_s};
-    arguments << u"--protocol"_s << model::toQString(choice.protocol.protocol);
+    arguments << u"--protocol"_s << toQString(choice.protocol.protocol);
     arguments << u"--servers"_s << QString::number(choice.voterCount);
     arguments << u"--observers"_s << QString::number(choice.observerCount);
     if (choice.usesApache()) arguments << u"--apache"_s << apacheHome;
@@ -60,7 +61,7 @@ void ClusterLauncher::createCluster(const QString& name, const EnsembleChoice& c
 void ClusterLauncher::openCluster(const QString& name, const QString& workspace, bool starts) {
     const auto cluster = cluster::Cluster::open(name);
     const auto servers = cluster ? cluster->servers() : cluster.error();
-    if (!servers) return emit m_files.noticePosted(model::translated(servers.error()));
+    if (!servers) return emit m_files.noticePosted(translated(servers.error()));
     const QStringList command = starts ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
     m_files.confirmEndRun([this, what = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
                                                        workspace}] { emit m_files.openRequested(what); });
@@ -90,7 +91,7 @@ void ClusterLauncher::exportConfigs(const tabs::EnsembleOptions& ensemble) {
     const ui::FileRequest request{ui::FileRequest::Directory, tr("Select an empty folder for the zoo.cfg files")};
     ui::chooseFile(&m_window, request, [this, ensemble](const QString& folder) {
         if (const auto error = tabs::exportServerConfigs(folder, ensemble).failure())
-            return ui::showWarning(&m_window, tr("Export failed"), model::translated(*error));
+            return ui::showWarning(&m_window, tr("Export failed"), translated(*error));
         emit m_files.noticePosted(
             tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
     });

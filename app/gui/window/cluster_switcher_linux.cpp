@@ -4,9 +4,10 @@
 #include <QTimer>
 
 #include "app/cluster/daemon/daemon_connection.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/clusters/cluster_process.h"
 #include "app/gui/window/ensemble_controls.h"
-#include "app/model/store/text.h"
 #include "engine/server/control/apache_installation.h"
 
 namespace qs::window {
@@ -32,7 +33,7 @@ bool clusterMatches(const QString& name, const EnsembleChoice& choice) {
 QString defaultClusterNameFor(const EnsembleChoice& choice) {
     if (choice == EnsembleChoice{.nodes = EnsembleChoice::Nodes::Processes}) return DefaultClusterName;
 
-    const QString kind = choice.usesApache() ? u"apache"_s : model::toQString(choice.protocol.protocol);
+    const QString kind = choice.usesApache() ? u"apache"_s : toQString(choice.protocol.protocol);
     return u"%1-%2-%3"_s.arg(DefaultClusterName, kind).arg(choice.voterCount + choice.observerCount);
 }
 
@@ -54,7 +55,7 @@ ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
 
     window.ensembleControls().offerApache([this] {
         const auto installation = control::findApacheInstallation(apacheHome().toStdString());
-        return installation ? QString() : model::translated(installation.error());
+        return installation ? QString() : translated(installation.error());
     });
     connect(&window.ensembleControls(), &EnsembleControls::processesRequested, this, &ClusterSwitcher::switchTo);
     connect(&window.runFiles(), &RunFiles::openRequested, this, &ClusterSwitcher::stopReplacedClusters);
@@ -95,7 +96,7 @@ QString ClusterSwitcher::clusterNameFor(const EnsembleChoice& choice) const {
 QString ClusterSwitcher::apacheHome() const {
     for (const QString& shown : std::as_const(m_state->shownClusters))
         if (const auto servers = serversOfCluster(shown); servers && servers->isApache()) return servers->apacheHome;
-    return model::toQString(control::defaultApacheHome());
+    return toQString(control::defaultApacheHome());
 }
 
 void ClusterSwitcher::stopReplacedClusters(const OpenRequest& next) {

@@ -3,13 +3,14 @@
 #include <QMenu>
 #include <QTimer>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/start/protocol_choices.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/window/run_files.h"
-#include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
@@ -52,7 +53,7 @@ void postStartupNotice(model::LiveStatus& live, const QString& notice) {
     emit live.noticePosted(notice);
 
     const auto combine = [&live, notice](const QString& next) {
-        emit live.noticePosted(notice + u' ' + model::asSentence(next));
+        emit live.noticePosted(notice + u' ' + asSentence(next));
     };
     const auto connection =
         QObject::connect(&live, &model::LiveStatus::noticePosted, &live, combine, Qt::SingleShotConnection);
@@ -139,7 +140,7 @@ void EnsembleControls::fillProtocolMenu() {
 
         QAction* action = ui::addCheckableAction(menu, text, other == m_choice, [this, other] { choose(other); });
         action->setObjectName(u"protocol-"_s +
-                              (protocol.variant.isBasic() ? u"basic"_s : model::toQString(protocol.protocol)));
+                              (protocol.variant.isBasic() ? u"basic"_s : toQString(protocol.protocol)));
         setAvailability(*action, reason, summary);
     };
 

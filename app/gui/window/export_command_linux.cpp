@@ -6,9 +6,11 @@
 #include "app/backend/api/branch_tree.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/recorded_span.h"
-#include "app/common/language_manager.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/debug/incidents/report_page.h"
 #include "app/gui/tabs/learn/worksheet.h"
 #include "app/gui/views/export/export_job.h"
@@ -16,7 +18,6 @@
 #include "app/gui/window/snapshot_window.h"
 #include "app/gui/window/theme_manager.h"
 #include "app/model/run/branch_comparison.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -39,7 +40,7 @@ public:
     void show(const scenario::Scenario& file, const scenario::SavedView& view, const trace::Batch& trace) {
         m_live.branches().setBranches(namedHeadersOf(backend::BranchTree(file, view.branch)), view.branch, false);
         m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
-        m_run.viewState.displayZnode(model::toQString(view.znode));
+        m_run.viewState.displayZnode(toQString(view.znode));
         m_run.append(trace);
         if (!view.rival || view.besideBranch) return;
 
@@ -147,8 +148,7 @@ int exportRecording(const cli::ExportOptions& options, const Theme& theme) {
     const std::string source = options.source.toStdString();
     trace::Recording& recording = *span->recording;
     if (const auto& problem = recording.problem(); problem && !recording.isUnfinished())
-        process::printDiagnostic(
-            QString::fromStdString(source + ": the recording is incomplete: " + problem->message()));
+        process::printDiagnostic(toQString(source + ": the recording is incomplete: " + problem->message()));
     if (options.content == cli::ExportContent::BugReport) return exportBugReport(options, recording);
 
     const views::ExportRequest request = requestFor(options, span->from, span->to);
@@ -180,7 +180,7 @@ int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& 
     if (played->failure) return process::failWith(played->failure->message(), process::ExitRefused);
 
     views::ExportRequest request = requestFor(options, from, played->batch.endTime);
-    if (!file.name.text.empty()) request.title = model::translated(file.name);
+    if (!file.name.text.empty()) request.title = translated(file.name);
     if (until.isNever() && request.to < std::max(from, view->time.value_or(VirtualTime())))
         return process::failWith(file.file + ": the requested time is after the end of the run, at " +
                                  toString(request.to));
@@ -204,7 +204,7 @@ int exportWorksheet(const scenario::Scenario& lesson, const QString& path) {
     QTextDocument document;
     const Result<void> built = tabs::buildWorksheet(lesson, document);
     if (!built) return process::failWith(built.error().message(), process::ExitRefused);
-    return process::exitCodeOf(tabs::savePdf(document, model::translated(lesson.name), path));
+    return process::exitCodeOf(tabs::savePdf(document, translated(lesson.name), path));
 }
 
 /// No display, clock or thread is involved, so the image is reproducible.

@@ -1,6 +1,6 @@
 #include "app/gui/window/history_feed.h"
 
-#include "app/model/store/text.h"
+#include "app/common/strings/translation.h"
 
 namespace qs::window {
 
@@ -22,8 +22,8 @@ HistoryFeed::HistoryFeed(backend::BackendHandle& handle, model::Run& run, model:
         m_nextUpdate.start();
     });
     connect(&m_pager, &backend::HistoryPager::problemFound, this, [this](const Text& problem) {
-        m_live.appendConsoleLine(model::translated(problem));
-        emit m_live.noticePosted(model::translated(problem));
+        m_live.appendConsoleLine(translated(problem));
+        emit m_live.noticePosted(translated(problem));
     });
     connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] {
         callPager([cursor = m_run.viewState.cursor()](backend::HistoryPager& pager) { pager.setCursor(cursor); });

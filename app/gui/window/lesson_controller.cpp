@@ -1,10 +1,10 @@
 #include "app/gui/window/lesson_controller.h"
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/move_text.h"
 #include "app/gui/window/main_window.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -105,7 +105,7 @@ QString LessonController::offTaskHint() const {
 
     const LessonPage& page = *m_lesson.page();
     if (!page.goalOptions)
-        return MainWindow::tr("That is not part of this step. Your task is to %1").arg(model::translated(page.task));
+        return MainWindow::tr("That is not part of this step. Your task is to %1").arg(translated(page.task));
     return joinSentences(
         {MainWindow::tr("That move is not allowed here."), tabs::describeAllowedMoves(*page.goalOptions)});
 }

@@ -5,6 +5,8 @@
 #include <QStandardPaths>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/common/temporary_directory.h"
 #include "app/model/run/branch_comparison.h"
 #include "engine/base/phrases.h"
@@ -16,7 +18,6 @@
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/presenter_mode.h"
 #include "app/gui/window/run_files.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -50,7 +51,7 @@ backend::BranchTree branchesOf(const cluster::AnyBackendOptions& backendOptions)
 QString EnsembleSink::disabledReason(const command::Command& command) const {
     const Text reason = m_handle.backend().unsupportedReason(command);
     if (reason.empty()) return {};
-    QString sentence = model::translated(reason);
+    QString sentence = translated(reason);
     sentence[0] = sentence[0].toUpper();  // the reason is shown as a sentence
     return sentence;
 }
@@ -145,7 +146,7 @@ void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulat
     m_live.setSpeedSetting(simulator.speed);
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
-            m_window->runFiles().addRecentFile(QString::fromStdString(simulator.scenario->file), simulator.isReplay);
+            m_window->runFiles().addRecentFile(toQString(simulator.scenario->file), simulator.isReplay);
         m_run.markAsReplay(backend::lastExternalConnection(*simulator.scenario));
     }
     m_isReplaying = simulator.isReplay;
@@ -259,8 +260,8 @@ void LiveSession::rebuild() {
 /// A simulator that has failed cannot save its run, so the other branches are kept in the recent files at once.
 void LiveSession::showFailure(const Text& why) {
     if (const backend::BranchTree& tree = m_branches.tree(); tree.headers().size() > 1 && m_run.hasUnsavedChanges())
-        m_window->runFiles().keepRun(model::toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
-    m_live.setFailureReason(model::translated(why));
+        m_window->runFiles().keepRun(toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
+    m_live.setFailureReason(translated(why));
 }
 
 void LiveSession::connectBackendSignals() {
@@ -274,14 +275,14 @@ void LiveSession::connectBackendSignals() {
     });
     connect(
         &backend, &backend::Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
-            const QString message = model::translated(text);
+            const QString message = translated(text);
             m_live.reportCommandResult(command, ok, message);
             if (ok) return m_run.markModified();
             const bool isOffTask = m_lesson && text.phrase == Phrase::CommandIsOffTask;
             emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
         });
     connect(&backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
-        const QString message = model::translated(line);
+        const QString message = translated(line);
         if (line.phrase == Phrase::ClientResponse && m_live.branches().mode() == model::BranchState::Mode::Replaying)
             return;
         m_live.appendConsoleLine(message);

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "app/cli/entry_point.h"
-#include "app/common/language_manager.h"
 #include "app/common/process/diagnostic.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/tabs/compare/deployment_slide.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"

@@ -5,7 +5,8 @@
 #include <QSettings>
 
 #include "app/common/built_in_scenarios.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/compare/compare.h"
 #include "app/gui/tabs/explore/explore.h"
 #include "app/gui/tabs/explore/recipes/recipe_page.h"
@@ -42,7 +43,6 @@
 #include "app/gui/window/window_menus.h"
 #include "app/gui/window/window_panels.h"
 #include "app/gui/window/workshop_controller.h"
-#include "app/model/store/text.h"
 #include "engine/base/platform/platform.h"
 
 namespace qs::window {
@@ -102,7 +102,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
-    const QString title = info.clusterName.isEmpty() ? model::translated(info.title) : info.clusterName;
+    const QString title = info.clusterName.isEmpty() ? translated(info.title) : info.clusterName;
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
     setMinimumSize(MinSize.boundedTo(ui::maxSizeOnScreen(*this)));
     resize(DefaultSize.boundedTo(ui::maxSizeOnScreen(*this)));
@@ -180,7 +180,7 @@ ui::WindowFrame* MainWindow::makeFrame() {
         // Do not show the scenario's question during a lesson, which asks its own questions.
         const bool showsTopic =
             !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
-        QString topic = showsTopic ? model::translated(m_info.question) : QString();
+        QString topic = showsTopic ? translated(m_info.question) : QString();
 
         // Presenter mode hides the bars that show an armed trigger and a notice.
         if (m_run.viewState.isPresenting()) {
@@ -321,7 +321,7 @@ void MainWindow::showExportDialog() {
     QWidget* view = m_frame->currentView();
     const auto* panes = view->findChild<views::BranchPanes*>();
     const bool showsRun = panes && panes->isVisibleTo(view);
-    const QString title = model::translated(m_info.title);
+    const QString title = translated(m_info.title);
     auto* dialog = new views::ExportDialog(m_context, showsRun ? nullptr : view, title, this);
     dialog->open();
 }
@@ -364,7 +364,7 @@ void MainWindow::applyUpdate(const HistoryUpdate& update) {
     const std::uint64_t newestSeq = m_run.newestSeq();
     m_sink.forwardFollowUps([&] { m_run.apply(update); });
     for (const trace::Narration& narration : update.batch.narrations)
-        if (narration.precedingSeq >= newestSeq) m_live.appendConsoleLine(model::translated(narration.message));
+        if (narration.precedingSeq >= newestSeq) m_live.appendConsoleLine(translated(narration.message));
 }
 
 void MainWindow::restoreLayout() {

@@ -6,7 +6,7 @@
 #include <QMainWindow>
 #include <QPointer>
 
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/window/preferences.h"
 #include "app/gui/window/theme_manager.h"
 #include "app/gui/window/window_info.h"

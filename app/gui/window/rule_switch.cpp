@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
-#include "app/model/store/text.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
 namespace qs::window {
@@ -47,7 +47,7 @@ void restartEnsemble(MainWindow& window, Rule rule, bool isOn) {
 
     const auto config = validatedConfig(withRule(current, rule, isOn));
     if (config) return files.startSimulator(*config);
-    emit files.noticePosted(MainWindow::tr("Failed: %1").arg(model::translated(config.error().text)));
+    emit files.noticePosted(MainWindow::tr("Failed: %1").arg(translated(config.error().text)));
 }
 
 }  // namespace

@@ -11,12 +11,13 @@
 #include "app/backend/recording_files/recording_files.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/window/branch_dialog.h"
-#include "app/model/store/text.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 
@@ -104,7 +105,7 @@ void RunFiles::setSavingDisabled(bool savingDisabled) {
 
 void RunFiles::fillRecent() {
     m_recent->clear();
-    const QStringList names = uniqueDisplayNames(model::toStringList(m_files.files(), &RecentFile::path));
+    const QStringList names = uniqueDisplayNames(toStringList(m_files.files(), &RecentFile::path));
     for (int i = 0; i < names.size(); ++i) {
         const RecentFile& file = m_files.files().at(i);
         const QString name = toButtonText(names.at(i));
@@ -205,12 +206,12 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
     constexpr qint64 LargeFileBytes = 1 << 20;  // larger files would block the UI noticeably
     const auto onLoaded = [this, replay, page](const Result<scenario::Scenario>& scenario) {
         if (!scenario) {
-            ui::showWarning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
+            ui::showWarning(&m_window, tr("Cannot play file"), toQString(scenario.error().message()));
             return;
         }
         // A file that the recent files list as a saved run may since have been edited into a lesson.
         const bool isLesson = backend::isLesson(*scenario);
-        const bool isBuiltIn = model::toQString(scenario->file).startsWith(builtInScenarioDirectory());
+        const bool isBuiltIn = toQString(scenario->file).startsWith(builtInScenarioDirectory());
         const bool isSavedRun = !isLesson && (replay || (scenario->view && !isBuiltIn));
 
         const auto open = [this, file = *scenario, isSavedRun, page](std::size_t branch) {
@@ -238,7 +239,7 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
 
 void RunFiles::openRecording(const QString& file) {
     const auto options = backend::readFileBackendOptions(file);
-    if (!options) return ui::showWarning(&m_window, tr("Cannot open recording"), model::translated(options.error()));
+    if (!options) return ui::showWarning(&m_window, tr("Cannot open recording"), translated(options.error()));
     confirmEndRun([this, what = *options] { emit openRequested(what); });
 }
 
@@ -257,7 +258,7 @@ void RunFiles::keepRun(const QString& text) {
     const std::function<void()> onKept = m_afterKeeping ? std::exchange(m_afterKeeping, {}) : [] {};
     const QString file = newKeptRunPath(defaultFileName());
     if (const auto problem = backend::writeScenario(file, text).failure()) {
-        const QString reason = QString::fromStdString(problem->message());
+        const QString reason = toQString(problem->message());
         return m_confirmLoseRun.ask(tr("Not saved"),
                                     tr("The current run could not be added to the recent files: %1").arg(reason),
                                     tr("&End without saving"), onKept);
@@ -277,7 +278,7 @@ void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
 }
 
 QString RunFiles::defaultFileName() const {
-    QString ensemble = model::toQString(traitsOf(m_run.index.settings().protocol).keyword);
+    QString ensemble = toQString(traitsOf(m_run.index.settings().protocol).keyword);
     if (!hasRoles()) ensemble += u"-%1-nodes"_s.arg(m_run.index.nodes().size());
     return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }
@@ -292,7 +293,7 @@ void RunFiles::save(const QString& text) {
     const qint64 seconds = m_run.index.liveState().now().ms() / 1000;  // The run continues behind the dialog.
     ui::chooseFile(&m_window, request, [this, text, seconds](const QString& file) {
         if (const auto problem = backend::writeScenario(file, text).failure())
-            return ui::showWarning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));
+            return ui::showWarning(&m_window, tr("Not saved"), toQString(problem->message()));
 
         m_run.markSaved();
         addRecentFile(file, true, seconds);

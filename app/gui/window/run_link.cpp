@@ -8,10 +8,11 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
-#include "app/common/plain_error.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -52,13 +53,12 @@ Result<scenario::Scenario> readEmbeddedScenario(const QString& version, const QS
     const auto text = decompressLink(data);
     QS_TRY(text);
     auto out = scenario::parse(*text, {});
-    if (!out)
-        return plainError(RunLink::tr("The scenario in this link is invalid: %1").arg(model::translated(out.error())));
+    if (!out) return plainError(RunLink::tr("The scenario in this link is invalid: %1").arg(translated(out.error())));
     if (!backend::isLesson(*out)) return out;
     // The student's progress is stored under the file name.
     const QByteArray hash = QCryptographicHash::hash(QByteArrayView(*text), QCryptographicHash::Sha256).left(6).toHex();
     const QString file = u"%1/lesson-%2.scenario"_s.arg(lessonFolder, QLatin1String(hash));
-    QS_TRY(backend::writeScenario(file, model::toQString(*text)));
+    QS_TRY(backend::writeScenario(file, toQString(*text)));
     return backend::readScenario(file);
 }
 
@@ -90,7 +90,7 @@ Result<QString> encodeLessonLink(const QString& file, std::size_t page) {
     Result<QString> out = builtInNameOf(file);
     if (out->isEmpty()) {
         const auto lesson = backend::readScenario(file);
-        out = lesson ? encodeLink(model::toQString(scenario::format(*lesson))) : lesson.error();
+        out = lesson ? encodeLink(toQString(scenario::format(*lesson))) : lesson.error();
     }
     QS_TRY(out);
     return u"%1/%2"_s.arg(*out).arg(page);
@@ -105,7 +105,7 @@ Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFo
     if (!backend::isLesson(*file)) return ScenarioFile{*file, isEmbedded, 1, file->view ? file->view->branch : 0};
     const auto pageCount = static_cast<int>(scenario::lessonPages(*file).size());
     const QString step = parts.value(isEmbedded ? 3 : 1);
-    const int page = step.isEmpty() ? tabs::pageToResume(model::toQString(file->file), pageCount) : step.toInt();
+    const int page = step.isEmpty() ? tabs::pageToResume(toQString(file->file), pageCount) : step.toInt();
     if (page < 1 || page > pageCount + 1)
         return plainError(RunLink::tr("This lesson has no step \"%1\".").arg(abbreviated(step)));
     return ScenarioFile{*file, false, static_cast<std::size_t>(page)};

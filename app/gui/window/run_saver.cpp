@@ -7,7 +7,9 @@
 #include <future>
 
 #include "app/backend/recording_files/recording_files.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/common/web_site.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/ui/widgets/background_task.h"
@@ -16,7 +18,6 @@
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/run_link.h"
 #include "app/model/run/branch_comparison.h"
-#include "app/model/store/text.h"
 
 namespace qs::window {
 
@@ -58,8 +59,7 @@ void RunSaver::saveRun() {
 
 void RunSaver::copyLink() {
     requestLink([this](const Result<QString>& fragment) {
-        if (!fragment)
-            return ui::showWarning(m_window, RunFiles::tr("Link not copied"), model::translated(fragment.error()));
+        if (!fragment) return ui::showWarning(m_window, RunFiles::tr("Link not copied"), translated(fragment.error()));
         QGuiApplication::clipboard()->setText(webSiteUrl() + u'#' + *fragment);
         const QString notice = shownLessonPage() != 0 ? RunFiles::tr("Copied a link that opens this step at %1")
                                                       : RunFiles::tr("Copied a link that opens this moment at %1");
@@ -90,7 +90,7 @@ void RunSaver::saveRecordingAs(const QString& file) {
         const auto& contents = future.get();
         const auto error = contents ? backend::saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
-            if (error) return ui::showWarning(m_window, RunFiles::tr("Not saved"), model::translated(*error));
+            if (error) return ui::showWarning(m_window, RunFiles::tr("Not saved"), translated(*error));
             m_window->runFiles().addRecentFile(file, false);
             emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
         });
@@ -121,12 +121,12 @@ scenario::SavedView RunSaver::currentView() const {
 void RunSaver::restoreView(const scenario::SavedView& view) {
     if (view.time) m_run.viewState.setCursor(Cursor{*view.time, view.recordSeq});
     m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
-    m_run.viewState.displayZnode(model::toQString(view.znode));
+    m_run.viewState.displayZnode(toQString(view.znode));
     emit m_live.branches().comparisonRequested(view.besideBranch);
     if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
-    if (view.tab == "recipes") return m_window->openPage(model::toQString(view.tab));
+    if (view.tab == "recipes") return m_window->openPage(toQString(view.tab));
     for (const ui::Workspace& workspace : m_window->frame().workspaces())
-        if (workspace.showsEnsemble && workspace.name == model::toQString(view.tab))
+        if (workspace.showsEnsemble && workspace.name == toQString(view.tab))
             return m_window->frame().open(workspace.name);
 }
 

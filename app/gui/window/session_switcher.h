@@ -1,7 +1,7 @@
 // Owns the top-level window and its LiveSession, and replaces the session when the user opens something else.
 #pragma once
 
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/window/host_window.h"
 #include "app/gui/window/live_session.h"
 #include "app/gui/window/theme_manager.h"

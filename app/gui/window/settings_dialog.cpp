@@ -8,7 +8,7 @@
 #include <QSpinBox>
 #include <limits>
 
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/disconnect_children.h"
 #include "app/gui/window/preferences.h"

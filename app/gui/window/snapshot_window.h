@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/result.h"

@@ -5,13 +5,15 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/start/start_page.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/window/guide_window.h"
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/workshop_controller.h"
-#include "app/model/store/text.h"
 
 #if QS_LOCAL_CLUSTERS
 #include "app/gui/tabs/clusters/cluster_monitor.h"
@@ -64,12 +66,11 @@ private:
         if (lesson != m_lessons.end() && !isCompleted(*lesson)) {
             const QString step =
                 tr("step %1 of %2").arg(tabs::completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
-            entries.append(
-                {ui::Icon::Book, model::translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
+            entries.append({ui::Icon::Book, translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
         }
         for (const QString& name : m_clusters)
             entries.append({ui::Icon::Servers, name, tr("running"), std::bind_front(m_showCluster, name)});
-        QStringList names = uniqueDisplayNames(model::toStringList(m_files.recentFiles(), &RecentFile::path));
+        QStringList names = uniqueDisplayNames(toStringList(m_files.recentFiles(), &RecentFile::path));
         for (const RecentFile& file : m_files.recentFiles()) {
             QString name = names.takeFirst();
             if (name.endsWith(u".scenario")) name.chop(9);
@@ -84,7 +85,7 @@ private:
         if (file.path.endsWith(u".qsrec")) return tr("recording");
         if (!file.isSavedRun) return tr("scenario");
         if (file.durationSeconds == 0) return tr("run");
-        return tr("run, %1").arg(model::durationText(VirtualTime::ofMs(1000 * file.durationSeconds)));
+        return tr("run, %1").arg(durationText(VirtualTime::ofMs(1000 * file.durationSeconds)));
     }
 
     tabs::StartPage& m_page;
@@ -104,10 +105,10 @@ tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>
         for (const backend::BuiltInScenario& each : backend::listBuiltInScenarios()) {
             QStringList terms;
             for (const LessonTerm& term : each.terms)
-                terms << model::translated(term.name);
-            if (terms.isEmpty()) terms << model::translated(each.name);
-            out.append({model::translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter,
-                        terms, model::translated(each.name) + u' ' + keywords.value(each.file), each.isExercise});
+                terms << translated(term.name);
+            if (terms.isEmpty()) terms << translated(each.name);
+            out.append({translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter, terms,
+                        translated(each.name) + u' ' + keywords.value(each.file), each.isExercise});
         }
         const QList<tabs::Workshop> workshops = builtInWorkshops();
         for (qsizetype index = 0; index < workshops.size(); ++index)

@@ -2,6 +2,7 @@
 
 #include <QFileInfo>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/window/main_window.h"
 
 #if QS_LOCAL_CLUSTERS
@@ -16,7 +17,7 @@ namespace {
 /// scenario's name otherwise.
 BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
     if ((!isRun || scenario.file.empty()) && !scenario.name.text.empty()) return scenario.name;
-    return {QFileInfo(QString::fromStdString(scenario.file)).completeBaseName().toStdString()};
+    return {QFileInfo(toQString(scenario.file)).completeBaseName().toStdString()};
 }
 
 }  // namespace
@@ -55,8 +56,7 @@ WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
     // The name of an exercise says which rule is off.
     if (!simulator.attempt.restoredRules.empty()) out.title = scenario.question;
 
-    Lesson lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario),
-                  scenario.recap};
+    Lesson lesson{toQString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario), scenario.recap};
     AttemptStart attempt = simulator.attempt;
     if (simulator.lessonPage > lesson.pages.size()) attempt.usesSolution = true;  // The run skips to the recap.
     out.lesson = std::make_shared<LessonState>(std::move(lesson), std::move(attempt));

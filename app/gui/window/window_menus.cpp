@@ -8,6 +8,7 @@
 #include <QTextEdit>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/compare/compare_page.h"
 #include "app/gui/tabs/compare/compare_tab.h"
 #include "app/gui/tabs/learn/lesson_list.h"
@@ -30,7 +31,6 @@
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/shortcuts_dialog.h"
 #include "app/gui/window/window_panels.h"
-#include "app/model/store/text.h"
 #include "engine/base/platform/platform.h"
 
 namespace qs::window {
@@ -105,7 +105,7 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
         const auto scenario = backend::readScenario(lesson.file);
         const Result<void> saved = scenario ? tabs::saveWorksheet(*scenario, file) : scenario.error();
         emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
-                                                    : tr("Could not save %1").arg(model::translated(saved.error())));
+                                                    : tr("Could not save %1").arg(translated(saved.error())));
     });
 }
 

@@ -5,8 +5,8 @@
 #include <cmath>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/clients/gui_client.h"
-#include "app/model/store/text.h"
 
 namespace qs::model {
 
@@ -168,9 +168,9 @@ QString shortSessionName(SessionId session, const analysis::RequestTracker& requ
 
 QString clientName(SessionId session, const analysis::RequestTracker& requests) {
     const std::string& client = requests.builtInClientNameOf(session);
-    if (isGuiClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
-    if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
-    return QString::fromStdString(requests.externalName(session));
+    if (isGuiClient(client)) return SessionText::tr("client \"%1\"").arg(toQString(client));
+    if (!client.empty()) return SessionText::tr("client %1").arg(toQString(client));
+    return toQString(requests.externalName(session));
 }
 
 QString clientListName(SessionId session, const analysis::RequestTracker& requests) {

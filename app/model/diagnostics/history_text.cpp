@@ -2,13 +2,14 @@
 
 #include <QRegularExpression>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "engine/base/printable.h"
 
 namespace qs::model {
 
 using namespace Qt::StringLiterals;
-using model::toQString;
 
 QString HistoryText::time(VirtualTime time, const analysis::WallClock& clock, Precision precision) {
     if (!clock.isReal()) return toQString(time);
@@ -37,7 +38,7 @@ QString HistoryText::process(const analysis::ClientProcess& client) {
 QStringList HistoryText::session(const analysis::TracedSession& session, const RunContext& run) {
     const auto at = [&run](VirtualTime when) { return time(when, run.clock, Precision::Milliseconds); };
     QStringList out{tr("Session %1 belongs to %2.").arg(toQString(session.id), process(session.client))};
-    if (session.timeout != VirtualTime{}) out << tr("Its timeout is %1.").arg(model::durationText(session.timeout));
+    if (session.timeout != VirtualTime{}) out << tr("Its timeout is %1.").arg(durationText(session.timeout));
     if (!session.openedAt.isNever()) out << tr("It was opened at %1.").arg(at(session.openedAt));
 
     for (const analysis::SessionConnection& connection : session.connections) {
@@ -47,7 +48,7 @@ QStringList HistoryText::session(const analysis::TracedSession& session, const R
             continue;
         }
         const QString reason =
-            connection.closeReason.empty() ? tr("the server exited") : model::translated(connection.closeReason);
+            connection.closeReason.empty() ? tr("the server exited") : translated(connection.closeReason);
         out << tr("It was connected to server %1 from %2 to %3 (%4).")
                    .arg(server, at(connection.openedAt), at(connection.closedAt), reason);
     }

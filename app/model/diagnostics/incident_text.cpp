@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/request_text.h"
-#include "app/model/store/text.h"
 
 namespace qs::model {
 
 using namespace Qt::StringLiterals;
 using namespace analysis;
-using model::toQString;
 
 namespace {
 
@@ -95,7 +95,7 @@ QString IncidentText::label(IncidentKind kind) {
 }
 
 QString IncidentText::durationOf(VirtualTime start, VirtualTime end) const {
-    return model::durationText(std::max(std::min(end, m_run.now) - start, VirtualTime{}));
+    return durationText(std::max(std::min(end, m_run.now) - start, VirtualTime{}));
 }
 
 QString IncidentText::periodOf(VirtualTime start, VirtualTime end) const {
@@ -185,7 +185,7 @@ QString IncidentText::titleOfSlowRequests() const {
     if (slowest.end == RequestEnd::Pending)
         return tr("Requests have been waiting since %1").arg(time(slowest.receivedAt));
 
-    const QString latency = model::durationText(slowest.latency);
+    const QString latency = durationText(slowest.latency);
     const QString count = QString::number(writeCount + otherCount);
     if (writeCount + otherCount == 1)
         return (writeCount == 1 ? tr("One write took %1") : tr("One request took %1")).arg(latency);
@@ -198,7 +198,7 @@ QString IncidentText::titleOfLags() const {
         servers.insert(effect->symptom.node);
 
     const Symptom& symptom = m_incident.mainEffect().symptom;
-    const QString list = model::nodeListPhrase(servers);
+    const QString list = nodeListPhrase(servers);
     if (servers.size() > 1) return tr("Servers %1 fell behind").arg(list);
     if (symptom.isOngoing()) return tr("Server %1 has been behind since %2").arg(list, time(symptom.start));
     return tr("Server %1 was behind for %2").arg(list, durationOf(symptom.start, symptom.end));
@@ -262,8 +262,8 @@ QStringList IncidentText::causesInBrief(const Effect& effect) const {
     if (!links.empty()) out << linksInBrief(links);
     if (slowLinks.size() == 1) out << inBrief(slowLinks.front(), effect);
     if (slowLinks.size() > 1) out << slowLinksInBrief(slowLinks);
-    if (slowDisks.size() == 1) out << tr("Server %1 had a slow disk.").arg(model::nodeListPhrase(slowDisks));
-    if (slowDisks.size() > 1) out << tr("Servers %1 had slow disks.").arg(model::nodeListPhrase(slowDisks));
+    if (slowDisks.size() == 1) out << tr("Server %1 had a slow disk.").arg(nodeListPhrase(slowDisks));
+    if (slowDisks.size() > 1) out << tr("Servers %1 had slow disks.").arg(nodeListPhrase(slowDisks));
     out.removeDuplicates();
     return out;
 }
@@ -296,7 +296,7 @@ QString IncidentText::linksInBrief(const std::vector<Cause>& links) const {
             *std::ranges::max_element(bothWays, {}, [](const auto& each) { return each.second.size(); });
         const QString pattern = peers.size() == 1 ? tr("The link between servers %1 and %2 failed in both directions.")
                                                   : tr("Server %1 was cut off from servers %2.");
-        out << pattern.arg(toQString(server), model::nodeListPhrase(peers));
+        out << pattern.arg(toQString(server), nodeListPhrase(peers));
 
         bothWays.erase(server);
         for (auto& [other, itsPeers] : bothWays)
@@ -306,7 +306,7 @@ QString IncidentText::linksInBrief(const std::vector<Cause>& links) const {
     for (const auto& [sender, receivers] : oneWay) {
         const QString pattern = receivers.size() == 1 ? tr("Messages from server %1 did not reach server %2 in time.")
                                                       : tr("Messages from server %1 did not reach servers %2 in time.");
-        out << pattern.arg(toQString(sender), model::nodeListPhrase(receivers));
+        out << pattern.arg(toQString(sender), nodeListPhrase(receivers));
     }
     return joinSentences(out);
 }
@@ -382,7 +382,7 @@ QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const
     const QString server = toQString(cause.node);
     const QString start = time(cause.start);
     const QString period = periodOf(cause.start, cause.end);
-    const QString longest = model::durationText(cause.longest);
+    const QString longest = durationText(cause.longest);
     const QString restart =
         cause.end.isNever() ? tr("It has not been restarted.") : tr("It was restarted at %1.").arg(time(cause.end));
 
@@ -420,7 +420,7 @@ QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const
             if (cause.usual == VirtualTime{})
                 return tr("%1, an fsync on server %2 took up to %3.").arg(period, server, longest);
             return tr("%1, an fsync on server %2 took up to %3, instead of the usual %4.")
-                .arg(period, server, longest, model::durationText(cause.usual));
+                .arg(period, server, longest, durationText(cause.usual));
         case CauseKind::SlowLink:
             return tr("%1, messages from server %2 to server %3 took up to %4.")
                 .arg(period, server, toQString(cause.peer), longest);
@@ -450,8 +450,8 @@ QString IncidentText::evidenceOfDisks(const std::vector<Cause>& disks) const {
     const auto highest = [&disks](VirtualTime Cause::*time) { return std::ranges::max(disks, {}, time).*time; };
     const QString period = periodOf(std::ranges::min(disks, {}, &Cause::start).start, highest(&Cause::end));
     return tr("%1, an fsync took up to %2 on servers %3, instead of the usual %4.")
-        .arg(period, model::durationText(highest(&Cause::longest)), model::nodeListPhrase(servers),
-             model::durationText(highest(&Cause::usual)));
+        .arg(period, durationText(highest(&Cause::longest)), nodeListPhrase(servers),
+             durationText(highest(&Cause::usual)));
 }
 
 QString IncidentText::evidenceOfClient(const Cause& cause, const Effect& effect) const {
@@ -465,7 +465,7 @@ QString IncidentText::evidenceOfClient(const Cause& cause, const Effect& effect)
                   "ping. No fault of the servers explains that. The process was paused, for example by a signal, a "
                   "debugger or "
                   "garbage collection, or the network cut it off.")
-            .arg(server, model::durationText(expiry.timeout));
+            .arg(server, durationText(expiry.timeout));
     }
 
     if (!effect.symptom.node) return tr("No client has connected with this session since the recording began.");
@@ -474,7 +474,7 @@ QString IncidentText::evidenceOfClient(const Cause& cause, const Effect& effect)
     return joinSentences(
         {pattern.arg(time(expiry.disconnectedAt), server), tr("The client neither closed nor resumed its session. The "
                                                               "timeout of %1 counts from its last request or ping.")
-                                                               .arg(model::durationText(expiry.timeout))});
+                                                               .arg(durationText(expiry.timeout))});
 }
 
 QString IncidentText::doubtOf(const Cause& cause) const {
@@ -551,7 +551,7 @@ QString IncidentText::describeExpiry(const Effect& effect) const {
     const bool isServersFault = !effect.causes.empty() && effect.causes.back().node;
     if (isServersFault) {
         out << tr("Its server, %1, could not renew the session, and the client did not reach another server within %2.")
-                   .arg(toQString(symptom.node), model::durationText(expiry.timeout));
+                   .arg(toQString(symptom.node), durationText(expiry.timeout));
     }
 
     const QString ephemeral = HistoryText::quoted(expiry.firstEphemeral);
@@ -601,10 +601,10 @@ QString IncidentText::describeSlowRequests(const SlowRequests& slow, const QStri
     QStringList out;
     const std::uint64_t count = slow.writeCount + slow.otherCount;
     if (count == 1) {
-        out << tr("%1, %2 from %3 took %4.").arg(period, operation, client, model::durationText(slow.slowest.latency));
+        out << tr("%1, %2 from %3 took %4.").arg(period, operation, client, durationText(slow.slowest.latency));
     } else {
         out << tr("%1, %2 requests took at least %3.")
-                   .arg(period, QString::number(count), model::durationText(SlowRequestTime))
+                   .arg(period, QString::number(count), durationText(SlowRequestTime))
             << tr("The slowest was %1 from %2.").arg(operation, client);
     }
 

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/txn_notation.h"
 #include "engine/trace/record/multi_operations.h"
 
@@ -10,7 +11,6 @@ namespace qs::model {
 
 using namespace Qt::StringLiterals;
 using analysis::StepKind;
-using model::toQString;
 
 namespace {
 
@@ -56,7 +56,7 @@ QString RequestText::labelOf(const analysis::PathStep& step, const RunContext& r
 
 QString RequestText::bottleneckOf(const analysis::PathStep& step, const RunContext& run) {
     const QString server = toQString(step.node);
-    const QString duration = model::durationText(step.duration());
+    const QString duration = durationText(step.duration());
     switch (step.kind) {
         case StepKind::Message:
             return tr("The longest step was the %1 message from server %2 to server %3, which took %4.")
@@ -78,7 +78,7 @@ QString RequestText::bottleneckOf(const analysis::PathStep& step, const RunConte
 
 QStringList RequestText::summary(const analysis::RequestTimeline& timeline, const RunContext& run) {
     const analysis::TracedRequest& request = timeline.request;
-    const QString latency = model::durationText(request.latency);
+    const QString latency = durationText(request.latency);
     QStringList out{tr("Server %1 received %2 from %3 at %4.")
                         .arg(toQString(request.server), operation(request), HistoryText::process(request.client),
                              HistoryText::time(request.receivedAt, run.clock, HistoryText::Precision::Milliseconds))};
@@ -102,7 +102,7 @@ std::vector<WaterfallRow> RequestText::waterfall(const analysis::RequestTimeline
     const auto rowOf = [&](const analysis::PathStep& step, bool isCritical) {
         return WaterfallRow{.server = step.node,
                             .label = labelOf(step, run),
-                            .note = model::durationText(step.duration()),
+                            .note = durationText(step.duration()),
                             .start = step.start - timeline.request.receivedAt,
                             .end = step.end - timeline.request.receivedAt,
                             .isCritical = isCritical,

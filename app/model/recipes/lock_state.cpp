@@ -6,11 +6,12 @@
 #include <map>
 #include <set>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/state/recipe_tracker.h"
-#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "engine/analysis/program_name.h"
 #include "engine/client/recipes/lock_contender.h"

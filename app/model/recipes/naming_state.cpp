@@ -2,9 +2,9 @@
 
 #include <map>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/history_walk.h"
-#include "app/model/store/text.h"
 
 namespace qs::model {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <iterator>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/recipes/lock_state.h"
 #include "app/model/recipes/watched_reads.h"
-#include "app/model/store/text.h"
 
 namespace qs::model {
 

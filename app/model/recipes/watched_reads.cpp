@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::model {

@@ -1,8 +1,8 @@
 #include "app/model/run/branch_comparison.h"
 
-#include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/text/rule_text.h"
 
 namespace qs::model {

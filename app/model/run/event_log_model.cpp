@@ -3,8 +3,8 @@
 #include <QFont>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/state/interval_index.h"
-#include "app/model/store/text.h"
 #include "app/model/store/time_slice.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
@@ -149,7 +149,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         return italic;
     }
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    if (index.column() == Time) return QString::fromStdString(toString(r.at));
+    if (index.column() == Time) return toQString(toString(r.at));
     if (index.column() == Node) return r.node ? nodeDisplayName(r.node, m_records.tables()) : QString();
     if (index.column() == Type) return typeText(r);
     if (index.column() == TxnId) return txnIdOf(r, m_notation);

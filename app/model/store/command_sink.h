@@ -1,18 +1,19 @@
-// The interface through which views send commands. app/gui/window connects it to the backend, so views do not depend on the
-// backend.
+// The interface through which views send commands. app/gui/window connects it to the backend, so views do not depend on
+// the backend.
 #pragma once
 
 #include <QString>
 #include <functional>
 #include <vector>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::model {
 
 /// Returns the command in console syntax.
 inline QString commandText(const command::Command& command) {
-    return QString::fromStdString(command::format(command));
+    return toQString(command::format(command));
 }
 
 /// The maximum number of characters of a command to display. A command can carry a megabyte of data.

@@ -5,8 +5,9 @@
 #include <QTime>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "engine/base/format.h"
 #include "engine/trace/text/describe.h"
 #include "engine/zookeeper/config/server_list.h"

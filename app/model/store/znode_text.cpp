@@ -6,8 +6,9 @@
 #include <algorithm>
 #include <array>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::model {
@@ -105,7 +106,7 @@ namespace {
 /// line.
 QString aclAsRichText(const tree::AclList& acl) {
     if (!acl) return ZnodeText::tr("unknown", "an ACL");
-    QString text = QString::fromStdString(tree::formatAcl(*acl));
+    QString text = toQString(tree::formatAcl(*acl));
     if (text.size() > MaxNameLength) text = toWrappableText(text.replace(u',', u'\n'), MaxAclLength);
     return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
 }
@@ -223,7 +224,7 @@ QString errorReasonText(tree::ErrorCode error) {
     constexpr tree::ErrorCode OperationTimeout{-7};
     if (error == ConnectionLoss) return ZnodeText::tr("the connection was lost");
     if (error == OperationTimeout) return ZnodeText::tr("the request timed out");
-    return QString::fromStdString(tree::toString(error));
+    return toQString(tree::toString(error));
 }
 
 QString watchTypeText(tree::WatchKind kind) {

@@ -4,7 +4,8 @@
 #include <algorithm>
 #include <iterator>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/caption_fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"

@@ -2,9 +2,10 @@
 
 #include <QCoreApplication>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/clients/client_info.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/text/protocol_presenter.h"

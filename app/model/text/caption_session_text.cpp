@@ -2,8 +2,8 @@
 
 #include <QCoreApplication>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/clients/client_info.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/protocol_presenter.h"
 

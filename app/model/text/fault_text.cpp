@@ -2,7 +2,9 @@
 
 #include <QCoreApplication>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::model {

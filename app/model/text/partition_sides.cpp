@@ -3,8 +3,8 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
 #include "app/model/index/caption.h"
-#include "app/model/store/text.h"
 #include "app/model/text/write_availability_text.h"
 
 namespace qs::model {

@@ -2,7 +2,8 @@
 // (app/gui/views/topology/paxos_scene.h).
 #include <QCoreApplication>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/caption_paxos_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"

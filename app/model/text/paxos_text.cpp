@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::model {
 

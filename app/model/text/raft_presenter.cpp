@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <map>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/caption_election_text.h"
 #include "app/model/text/caption_request_text.h"

@@ -1,8 +1,9 @@
 #include "app/model/text/record_text.h"
 
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/clients/client_info.h"
 #include "app/model/store/command_sink.h"
-#include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "engine/trace/text/describe.h"
 

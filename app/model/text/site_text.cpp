@@ -1,6 +1,6 @@
 #include "app/model/text/site_text.h"
 
-#include "app/model/store/text.h"
+#include "app/common/strings/translation.h"
 
 namespace qs::model {
 

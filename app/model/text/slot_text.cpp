@@ -2,8 +2,10 @@
 
 #include <QCoreApplication>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/rule_text.h"
 #include "app/model/text/write_availability_text.h"

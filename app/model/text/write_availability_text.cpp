@@ -3,8 +3,9 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/index/caption.h"
-#include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::model {

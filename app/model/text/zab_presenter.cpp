@@ -2,7 +2,8 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/write_availability_text.h"
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -15,20 +16,20 @@ QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode e
         return QCoreApplication::translate("Rejection", "another client has modified the znode");
     if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
     const std::string parent(tree::parentPath(request.path));
-    return QCoreApplication::translate("Rejection", "the parent %1 does not exist").arg(QString::fromStdString(parent));
+    return QCoreApplication::translate("Rejection", "the parent %1 does not exist").arg(toQString(parent));
 }
 
 bool hasPlainPassword(const tree::Acl& entry) {
     if (entry.scheme != "digest") return false;
 
-    const QByteArray hash = QString::fromStdString(entry.id).section(u':', 1).toUtf8();
+    const QByteArray hash = toQString(entry.id).section(u':', 1).toUtf8();
     const auto bytes = QByteArray::fromBase64Encoding(hash, QByteArray::AbortOnBase64DecodingErrors);
     constexpr std::array Lengths{20, 32, 64};  // The digest lengths in bytes of SHA-1, SHA-256 and SHA-512.
     return !bytes || std::ranges::count(Lengths, bytes.decoded.size()) == 0;
 }
 
 void addIdentity(QStringList& identities, const std::string& userAndPassword) {
-    const QString identity = QString::fromStdString(tree::digestIdentity(userAndPassword));
+    const QString identity = toQString(tree::digestIdentity(userAndPassword));
     identities.removeAll(identity);
     identities << identity;
 }

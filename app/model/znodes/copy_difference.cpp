@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::model {
@@ -110,7 +111,7 @@ QString causeText(const CopyDifference& difference) {
 
 QString differenceText(const CopyDifference& difference) {
     return CopyText::tr("%1 (%2): %3", "a path, what differs, and why")
-        .arg(QString::fromStdString(difference.path), aspectText(difference.aspect), causeText(difference));
+        .arg(toQString(difference.path), aspectText(difference.aspect), causeText(difference));
 }
 
 }  // namespace qs::model

@@ -8,8 +8,9 @@
 #include <charconv>
 #include <map>
 
-#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/io/output_file.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -63,13 +64,12 @@ Result<void> checkExpandedPaths(const SubtreeFile& file) {
 }
 
 QJsonValue aclValue(const std::vector<tree::Acl>& acl) {
-    if (hasTextForm(acl)) return QString::fromStdString(tree::formatAcl(acl));
+    if (hasTextForm(acl)) return toQString(tree::formatAcl(acl));
 
     QJsonArray entries;
     for (const tree::Acl& entry : acl) {
-        entries.append(QJsonObject{{u"scheme"_s, QString::fromStdString(entry.scheme)},
-                                   {u"id"_s, QString::fromStdString(entry.id)},
-                                   {u"perms"_s, entry.perms}});
+        entries.append(QJsonObject{
+            {u"scheme"_s, toQString(entry.scheme)}, {u"id"_s, toQString(entry.id)}, {u"perms"_s, entry.perms}});
     }
     return entries;
 }
@@ -92,14 +92,14 @@ std::optional<std::vector<tree::Acl>> aclOfValue(const QJsonValue& value) {
 }
 
 QJsonObject znodeValue(const SubtreeZnode& znode) {
-    QJsonObject out{{u"path"_s, QString::fromStdString(znode.path)}, {u"data"_s, dataJson(znode.data)}};
+    QJsonObject out{{u"path"_s, toQString(znode.path)}, {u"data"_s, dataJson(znode.data)}};
     if (*znode.acl != *tree::openAcl()) out[u"acl"_s] = aclValue(*znode.acl);
     for (const auto& [kind, name] : Kinds) {
         if (kind == znode.kind && kind != tree::ZnodeKind::Persistent) out[u"kind"_s] = QString::fromLatin1(name);
     }
     if (znode.kind == tree::ZnodeKind::Ttl) out[u"ttlMs"_s] = static_cast<qint64>(znode.ttlMs);
     if (znode.sequence > 0) out[u"sequence"_s] = qint64{znode.sequence};
-    if (znode.quota) out[u"quota"_s] = QString::fromStdString(*znode.quota);
+    if (znode.quota) out[u"quota"_s] = toQString(*znode.quota);
     return out;
 }
 
@@ -197,7 +197,7 @@ Error znodeError(qsizetype index, const std::string& text) {
 /// A larger suffix is more likely a timestamp.
 std::uint32_t sequenceAfter(const std::string& childPath) {
     static const QRegularExpression suffix(uR"(0000\d{6}\z)"_s);
-    const auto match = suffix.match(QString::fromStdString(childPath));
+    const auto match = suffix.match(toQString(childPath));
     return match.hasMatch() ? match.captured().toUInt() + 1 : 0;
 }
 
@@ -231,7 +231,7 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
 }  // namespace
 
 Result<SubtreeFile> exportSubtree(const tree::Tree& tree, const std::string& path, EnsembleAccess access) {
-    const QString shownPath = QString::fromStdString(path);
+    const QString shownPath = toQString(path);
     if (access.reserves(path))
         return plainError(ExportText::tr("%1 belongs to the server, and cannot be exported.").arg(shownPath));
     if (!tree.find(path)) return plainError(ExportText::tr("%1 no longer exists.").arg(shownPath));
@@ -264,7 +264,7 @@ QStringList unreadableLines(const SubtreeFile& file) {
     QStringList out;
     for (const std::string& path : file.unreadablePaths) {
         out << ExportText::tr("%1: this client cannot read the data or the complete ACL")
-                   .arg(QString::fromStdString(resolvePath(file.rootPath, path)));
+                   .arg(toQString(resolvePath(file.rootPath, path)));
     }
     return out;
 }
@@ -307,16 +307,12 @@ Result<QByteArray> serializeSubtree(const SubtreeFile& file) {
     }
     QJsonArray unreadable;
     for (const std::string& path : file.unreadablePaths)
-        unreadable.append(QString::fromStdString(path));
+        unreadable.append(toQString(path));
 
-    const QJsonObject document{{u"format"_s, QString(FormatName)},
-                               {u"version"_s, 1},
-                               {u"root"_s, QString::fromStdString(file.rootPath)},
-                               {u"zxid"_s, QString::fromStdString(toString(file.zxid))},
-                               {u"hasKinds"_s, file.hasKinds},
-                               {u"hasQuotas"_s, file.hasQuotas},
-                               {u"unreadable"_s, unreadable},
-                               {u"znodes"_s, znodes}};
+    const QJsonObject document{{u"format"_s, QString(FormatName)},    {u"version"_s, 1},
+                               {u"root"_s, toQString(file.rootPath)}, {u"zxid"_s, toQString(toString(file.zxid))},
+                               {u"hasKinds"_s, file.hasKinds},        {u"hasQuotas"_s, file.hasQuotas},
+                               {u"unreadable"_s, unreadable},         {u"znodes"_s, znodes}};
     QByteArray bytes = QJsonDocument(document).toJson();
     if (static_cast<std::size_t>(bytes.size()) <= MaxSubtreeFileBytes) return bytes;
     return plainError(ExportText::tr("The export would exceed the limit of %1 MiB. Export smaller subtrees.")

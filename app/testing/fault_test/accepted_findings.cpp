@@ -4,6 +4,7 @@
 #include <QLockFile>
 
 #include "app/common/save_file.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/fault_plan.h"
 #include "app/testing/fault_test/judgment.h"
 #include "engine/base/enum_names.h"
@@ -44,7 +45,7 @@ Result<QStringList> readAcceptedFindings(const QString& file) {
 
         QStringList canonical;
         for (const command::Token& word : *words)
-            canonical << QString::fromStdString(command::quoteIfNeeded(word.text));
+            canonical << toQString(command::quoteIfNeeded(word.text));
         out << canonical.join(u' ');
     }
     return out;

@@ -5,12 +5,13 @@
 #include <QThread>
 
 #include "app/common/net/peer_program.h"
-#include "app/common/plain_error.h"
-#include "app/common/plain_text.h"
 #include "app/common/process/cleanup_process.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/accepted_findings.h"
 #include "app/testing/fault_test/campaign_notes.h"
 #include "app/testing/fault_test/campaign_output.h"
@@ -123,14 +124,14 @@ private:
 int Campaign::exec(JunitFile& junit) {
     m_report.allowsErrors = m_options.allowsErrors;
     m_report.usesFixture = m_options.usesFixture;
-    if (const auto error = runStages().failure()) m_report.error = QString::fromStdString(error->message());
+    if (const auto error = runStages().failure()) m_report.error = toQString(error->message());
     if (m_baseline) {
         m_report.notes << notes().aboutLimits(*m_baseline, m_restarts, m_hasLongOutput);
         m_report.notes << CampaignNotes::aboutAcceptances(m_accepted, m_report.runs);
     }
 
     const auto saved = junit.save(m_report.toJunitXml(shellCommand(m_options.program)).toStdString());
-    if (!saved.ok() && m_report.error.isEmpty()) m_report.error = QString::fromStdString(saved.error().message());
+    if (!saved.ok() && m_report.error.isEmpty()) m_report.error = toQString(saved.error().message());
 
     const bool wasCutShort = m_output.abortCode() != 0 && !m_report.error.isEmpty();
     if (wasCutShort) return m_output.abortCode();
@@ -302,7 +303,7 @@ Result<void> Campaign::learnRestarts(const std::vector<InjectionPoint>& points, 
 Result<void> Campaign::injectFaults() {
     const VirtualTime estimate = m_pool.estimate(tasksFor(openRuns()), m_jobs);
     const QString duration =
-        model::durationText(std::min(estimate, m_options.maxTime.value_or(estimate)), SmallestUnit::Second);
+        durationText(std::min(estimate, m_options.maxTime.value_or(estimate)), SmallestUnit::Second);
     QS_TRY(runWithFaults(tr("Injecting faults (about %1)").arg(duration), openRuns(), m_jobs));
 
     for (FaultRun& run : m_report.runs) {

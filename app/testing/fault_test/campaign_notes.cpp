@@ -2,8 +2,9 @@
 
 #include <QRegularExpression>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::testing {
 
@@ -31,7 +32,7 @@ QString CampaignNotes::aboutFailureWithoutFaults(const RunResult& result, bool i
                                    ? tr("raise timeout=")
                                    : tr("raise --timeout, or test it as a service with --ready or --znode");
         return tr("without faults, the program was still running after %1 and %n request(s); %2", nullptr, requests)
-            .arg(model::durationText(TrialSteps(m_options, m_profile).limitFor(std::nullopt)), advice);
+            .arg(durationText(TrialSteps(m_options, m_profile).limitFor(std::nullopt)), advice);
     }
 
     if (isFirst) return tr("the program fails without faults: %1").arg(result.message);
@@ -108,7 +109,7 @@ QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBa
                                        bool hasLongOutput) const {
     QStringList out;
     if (m_profile.sessionTimeout == m_options.maxSessionTimeout()) {
-        const QString limit = QString::fromStdString(formatDuration(m_options.maxSessionTimeout()));
+        const QString limit = toQString(formatDuration(m_options.maxSessionTimeout()));
         out << (m_options.usesFixture ? tr("Session timeouts were limited to %1.")
                                       : tr("Session timeouts were limited to %1 (--session-timeout)."))
                    .arg(limit);
@@ -116,7 +117,7 @@ QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBa
     if (m_options.hasLeader()) {
         const std::string time = formatDuration(m_options.stepDownTime.value_or(m_profile.sessionTimeout));
         out << tr("After a pause, a restart or a forced expiry, an instance had %1 to step down (--step-down).")
-                   .arg(QString::fromStdString(time));
+                   .arg(toQString(time));
     }
     if (m_options.instanceCount > 1 && !m_options.probes.contains(Probe::Invariant))
         out << tr("Without --invariant, the test cannot show whether a former leader or lock holder is fenced off.");

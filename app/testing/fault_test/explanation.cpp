@@ -5,8 +5,9 @@
 #include <QRegularExpression>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/fault_plan.h"
 #include "app/testing/fault_test/foreign_output.h"
 #include "engine/base/printable.h"
@@ -22,7 +23,7 @@ constexpr qsizetype MaxQuoteLength = 100;
 
 QString shown(std::string_view bytes) {
     constexpr qsizetype MaxLength = 120;
-    return abbreviated(QString::fromStdString(toPrintable(bytes)), MaxLength);
+    return abbreviated(toQString(toPrintable(bytes)), MaxLength);
 }
 
 QString shown(const RequestPattern& request) {
@@ -312,7 +313,7 @@ QStringList Explainer::describeEffect() const {
             "After a restart, the program exited with code 0, but its data matches neither one complete run nor two.")};
     if (m_judgment.symptom == Symptom::Hang) {
         const VirtualTime waited = m_history.endTime - m_history.events[*m_history.fault].time;
-        return {tr("The program was still running %1 later.").arg(model::durationText(waited, SmallestUnit::Second)),
+        return {tr("The program was still running %1 later.").arg(durationText(waited, SmallestUnit::Second)),
                 describeWait()};
     }
 

@@ -3,6 +3,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/test_run/value_pattern.h"
 #include "engine/base/enum_names.h"
 #include "engine/trace/command/keywords.h"
@@ -59,9 +60,8 @@ RequestClasses classifyRequests(const Baseline& baseline, const FaultTestOptions
         }
     }
 
-    mergeLoops(out, MaxNumberedPaths, [](const std::string& path) {
-        return QString::fromStdString(path).replace(number, u"#"_s).toStdString();
-    });
+    mergeLoops(out, MaxNumberedPaths,
+               [](const std::string& path) { return toQString(path).replace(number, u"#"_s).toStdString(); });
     mergeLoops(out, MaxSiblings, [](const std::string& path) { return path.substr(0, path.rfind('/')) + "/*"; });
     return out;
 }

@@ -4,8 +4,9 @@
 #include <QJsonArray>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/junit_xml.h"
 #include "engine/trace/command/tokens.h"
 
@@ -97,7 +98,7 @@ QString FaultRun::place() const {
     const RequestPattern& request = plan.inject.request;
     std::string moment(momentOf(plan.inject));
     if (moment.empty()) moment = request.operation + ' ' + command::quoteIfNeeded(request.path);
-    return keywordOf(plan.inject.fault) + u' ' + QString::fromStdString(moment);
+    return keywordOf(plan.inject.fault) + u' ' + toQString(moment);
 }
 
 QString FaultRun::acceptanceLine() const {
@@ -111,7 +112,7 @@ QString FaultRun::acceptanceLine() const {
         const QByteArray hash = QCryptographicHash::hash(QByteArray::fromStdString(damage), QCryptographicHash::Sha256);
         damage = damage.substr(0, MaxDamageBytes) + "... " + hash.toHex().left(HashDigits).toStdString();
     }
-    return line + u' ' + QString::fromStdString(command::quoteIfNeeded(damage));
+    return line + u' ' + toQString(command::quoteIfNeeded(damage));
 }
 
 bool FaultReport::counts(const FaultRun& run) const {
@@ -167,7 +168,7 @@ QString FaultReport::headline() const {
     if (dryRunEstimate) {
         return tr("%n run(s) would take about %1, or longer if there are findings", nullptr,
                   static_cast<int>(selectedRuns().size()))
-            .arg(model::durationText(*dryRunEstimate, SmallestUnit::Second));
+            .arg(durationText(*dryRunEstimate, SmallestUnit::Second));
     }
 
     const auto findingCount = static_cast<int>(findings().size());
@@ -270,8 +271,7 @@ QString FaultReport::describe(const Finding& finding) {
 QString FaultReport::listPlan() const {
     QStringList lines;
     for (const std::size_t index : selectedRuns())
-        lines << tr("%1, about %2")
-                     .arg(runs[index].title(), model::durationText(runs[index].duration, SmallestUnit::Second));
+        lines << tr("%1, about %2").arg(runs[index].title(), durationText(runs[index].duration, SmallestUnit::Second));
     return (lines << allNotes() << headline()).join(u'\n');
 }
 
@@ -304,7 +304,7 @@ QJsonObject FaultReport::toJson(const FaultRun& run) const {
                     {u"point"_s, static_cast<int>(run.plan.point)},
                     {u"request"_s, requestTitle(run.plan.inject)},
                     {u"fault"_s, keywordOf(run.plan.inject.fault)},
-                    {u"command"_s, QString::fromStdString(command::format(run.plan.inject))},
+                    {u"command"_s, toQString(command::format(run.plan.inject))},
                     {u"outcome"_s, keywordOf(judgment.outcome)}};
     if (!run.plan.isSelected()) out.insert(u"excludedBy", excludingOption(run));
     out.insert(u"seconds", static_cast<double>(run.duration.ms()) / 1000);

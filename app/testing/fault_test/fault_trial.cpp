@@ -7,9 +7,10 @@
 
 #include "app/backend/recording_files/recording_files.h"
 #include "app/cluster/directory/cluster_config.h"
-#include "app/common/plain_error.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/test_run/headless.h"
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/step_evaluator.h"
@@ -24,7 +25,7 @@ namespace {
 /// Removes the line of the temporary scenario, which the user never sees.
 QString withoutLocation(const std::string& message) {
     static const QRegularExpression location(uR"(^.*/run\.scenario:\d+: )"_s);
-    return QString::fromStdString(message).remove(location);
+    return toQString(message).remove(location);
 }
 
 /// Returns the last diagnostic of a run that has ended without a verdict.
@@ -161,7 +162,7 @@ Result<RunResult::Ending> FaultTrial::ending() const {
 /// `quorumscope run` speaks only English, so its usual verdicts are put into the UI language here.
 QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& history) const {
     if (outcome.verdict.kind == VerdictKind::TwoLeaders || outcome.verdict.kind == VerdictKind::InvariantFailed)
-        return QString::fromStdString(outcome.verdict.message);
+        return toQString(outcome.verdict.message);
 
     const std::size_t instance = outcome.instances.failedInstance;
     if (instance != 0 && outcome.programExitCode)
@@ -197,7 +198,7 @@ QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& hi
     const std::size_t count = znode ? scenario::znodesMatching(history.lastTree, znode->path).size() : 0;
     if (!znode || count >= znode->minCount) return withoutLocation(outcome.verdict.message);
 
-    const QString path = QString::fromStdString(znode->path);
+    const QString path = toQString(znode->path);
     if (count == 0) return tr("%1 did not exist at the time limit").arg(path);
     return tr("%n znode(s) matched %1 at the time limit, and %2 without faults", nullptr, static_cast<int>(count))
         .arg(path, QString::number(znode->minCount));

@@ -7,9 +7,10 @@
 #include "app/backend/recording_files/recording_files.h"
 #include "app/backend/recording_files/trace_file.h"
 #include "app/common/net/peer_program.h"
-#include "app/common/plain_text.h"
 #include "app/common/save_file.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/fault_trial.h"
 #include "engine/base/format.h"
 
@@ -34,7 +35,7 @@ void deleteOldDirectories(const QDir& parent) {
 QString baseNameOf(const PlannedRun& plan) {
     const RequestPattern& request = plan.inject.request;
     const std::string operation = request.operation.empty() ? std::string(momentOf(plan.inject)) : request.operation;
-    return QString::fromStdString(fmt::format("{}-{}-{}", plan.point + 1, operation, toString(plan.inject.fault)));
+    return toQString(fmt::format("{}-{}-{}", plan.point + 1, operation, toString(plan.inject.fault)));
 }
 
 std::string scenarioTitleOf(const command::Inject& inject) {
@@ -71,7 +72,7 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     if (m_savedBytes > MaxSavedBytes) return {};
 
     const ProgramHistory& history = result.history;
-    const QString message = model::asSentence(run.explanation.title) + u' ' + run.explanation.description;
+    const QString message = asSentence(run.explanation.title) + u' ' + run.explanation.description;
     trace::Verdict verdict{.time = history.endTime, .message = message.toStdString()};
     if (history.fault) {
         verdict.time = history.events[*history.fault].time;

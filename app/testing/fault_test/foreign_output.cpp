@@ -4,7 +4,7 @@
 #include <QStringList>
 #include <utility>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 
 namespace qs::testing {
 

@@ -5,6 +5,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/foreign_output.h"
 #include "app/testing/fault_test/skipped_numbers.h"
 #include "app/testing/test_run/value_pattern.h"
@@ -301,7 +302,7 @@ Judgment Judge::judgeDifferences(Differences differences) const {
         .outcome = FaultOutcome::Different, .symptom = symptomOf(differences), .damage = damageOf(differences)};
     out.hasDroppedRequest = m_history.hasDroppedFaultedRequest();
     if (differences.data.empty()) {
-        out.cause = causeOf(QString::fromStdString(differences.output.front().expected.pattern));
+        out.cause = causeOf(toQString(differences.output.front().expected.pattern));
     } else {
         out.cause = familyOf(differences.data.front().expected.path);
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/foreign_output.h"
 #include "app/testing/fault_test/vocabulary.h"
 #include "app/testing/test_run/value_pattern.h"
@@ -49,7 +50,7 @@ OutputBaseline::OutputBaseline(const std::vector<ProgramHistory>& runs, std::vec
       m_isTooLong(std::ranges::any_of(runs, [](const ProgramHistory& run) { return !run.printedLines; })) {
     if (m_isTooLong) return;
     for (const auto& [line, count] : *runs.front().printedLines)
-        if (!isIgnored(line) && isLogLine(QString::fromStdString(line))) m_logLines.push_back(line);
+        if (!isIgnored(line) && isLogLine(toQString(line))) m_logLines.push_back(line);
 
     for (const ProgramHistory& run : runs)
         m_outputs.push_back(comparedLinesOf(run));
@@ -89,9 +90,7 @@ bool OutputBaseline::isIgnored(const std::string& line) const {
 
 PrintedLines OutputBaseline::comparedLinesOf(const ProgramHistory& run) const {
     PrintedLines out = *run.printedLines;
-    std::erase_if(out, [this](const auto& each) {
-        return isIgnored(each.first) || isLogLine(QString::fromStdString(each.first));
-    });
+    std::erase_if(out, [this](const auto& each) { return isIgnored(each.first) || isLogLine(toQString(each.first)); });
     return out;
 }
 

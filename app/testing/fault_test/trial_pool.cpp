@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "app/common/plain_error.h"
+#include "app/common/strings/plain_error.h"
 
 namespace qs::testing {
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/enum_names.h"
 
 namespace qs::testing {
@@ -104,7 +105,7 @@ QString Lanes::toText() const {
     mark(faultTime, u'^', tr("fault"));
     mark(violationTime, u'!', tr("violation"));
 
-    const QString length = tr("%1 in total").arg(QString::fromStdString(describeDuration(end - start)));
+    const QString length = tr("%1 in total").arg(toQString(describeDuration(end - start)));
     return (lines << u" %1   %2"_s.arg(axis, length) << u' ' + legend.join(u"   ")).join(u'\n');
 }
 

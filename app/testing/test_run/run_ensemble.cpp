@@ -4,6 +4,7 @@
 
 #include "app/common/net/listen_address.h"
 #include "app/common/process/diagnostic.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::testing {
 
@@ -50,7 +51,7 @@ void RunEnsemble::repeatCall(void (backend::RunControl::*method)(Parameter), con
         if (awaited.empty()) return next();
 
         if (m_waitTime.isValid() && m_waitTime.hasExpired(LongWaitMs)) {
-            process::printDiagnostic(QString::fromStdString("waiting for " + awaited.english));
+            process::printDiagnostic(toQString("waiting for " + awaited.english));
             m_waitTime.invalidate();
         }
         QTimer::singleShot(RepeatIntervalMs, this, [=, this] { repeatCall(method, argument, next); });

@@ -3,6 +3,7 @@
 #include <QFileInfo>
 #include <QJsonArray>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/enum_names.h"
 #include "engine/simulation/scenario/report.h"
 
@@ -38,7 +39,7 @@ InstanceOutcome parseInstances(const QJsonObject& object) {
 QJsonObject RunOutcome::toJson() const {
     QJsonArray commands;
     for (const analysis::InjectedFault& fault : faults)
-        commands.append(QString::fromStdString(fault.command));
+        commands.append(toQString(fault.command));
     const std::string step = failedStep ? scenario::withoutPassword(scenario::format(*failedStep)) : std::string();
     QJsonObject probes;
     for (const auto& [probe, output] : failedProbes)
@@ -52,11 +53,11 @@ QJsonObject RunOutcome::toJson() const {
 
     return {{u"exitCode"_s, exitCode},
             {u"kind"_s, QString::fromUtf8(toString(verdict.kind))},
-            {u"message"_s, QString::fromStdString(verdict.message)},
+            {u"message"_s, toQString(verdict.message)},
             {u"faults"_s, commands},
             {u"programFailed"_s, hasProgramFailed},
             {u"programExitCode"_s, programExitCode ? QJsonValue(*programExitCode) : QJsonValue()},
-            {u"failedStep"_s, QString::fromStdString(step)},
+            {u"failedStep"_s, toQString(step)},
             {u"failedProbes"_s, probes},
             {u"lanes"_s, instances.lanes.toJson()},
             {u"leaders"_s, leaders},

@@ -1,9 +1,10 @@
 #include "app/testing/test_run/run_output.h"
 
-#include "app/common/plain_text.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/output_stream.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {
@@ -83,7 +84,7 @@ void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scen
         if (m_options.isVerbose && holds(check)) print(scenario::formatCheckStatus(check));
     std::erase_if(report.checkerStatuses, holds);
 
-    print(QString::fromStdString(scenario::toText(result->scenario, report)).trimmed().toStdString());
+    print(toQString(scenario::toText(result->scenario, report)).trimmed().toStdString());
     const Lanes& lanes = outcome.instances.lanes;
     if ((outcome.exitCode != 0 || m_options.isVerbose) && !lanes.isEmpty()) print(lanes.toText().toStdString());
     if (hasRecording) print(hint.toStdString());

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "app/common/net/peer_program.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/test_run/local_scenario_runner.h"
 #include "engine/base/format.h"
 
@@ -105,7 +106,7 @@ QStringList settingLinesOf(const simulator::SimulatorConfig& config) {
     const simulator::SimulatorConfig defaults;
     QStringList out;
     const auto add = [&out](const char* key, auto value, auto usual) {
-        if (value != usual) out << QString::fromStdString(fmt::format("{}={}", key, value));
+        if (value != usual) out << toQString(fmt::format("{}={}", key, value));
     };
 
     add("tickTime", config.tickTime.ms(), defaults.tickTime.ms());

@@ -7,6 +7,7 @@
 #include "app/backend/recording_files/recording_files.h"
 #include "app/common/monotonic_clock.h"
 #include "app/common/process/diagnostic.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/common/temporary_directory.h"
 #include "engine/base/format.h"
 
@@ -97,8 +98,8 @@ void RunTrace::readViolations(const trace::Batch& batch) {
         for (trace::CheckerStatus& check : m_checks) {
             std::uint64_t& earlier = m_earlierViolationCounts[std::string(check.id)];
             if (precedesRun && earlier == 0 && check.violationCount > 0) {
-                process::printDiagnostic(QString::fromStdString(
-                    fmt::format("warning: invariant {} was violated before this run", check.id)));
+                process::printDiagnostic(
+                    toQString(fmt::format("warning: invariant {} was violated before this run", check.id)));
             }
             if (precedesRun) earlier = check.violationCount;
             check.violationCount -= std::min(check.violationCount, earlier);
@@ -109,7 +110,7 @@ void RunTrace::readViolations(const trace::Batch& batch) {
     for (const trace::Violation& each : batch.violations) {
         const std::string message =
             fmt::format("invariant {} violated at record {}: {}", each.checkerId, each.recordSeq, each.text.english);
-        process::printDiagnostic(QString::fromStdString(message));
+        process::printDiagnostic(toQString(message));
         if (!m_firstViolation) m_firstViolation = {std::max(m_endTime, batch.endTime), message};
     }
 }

@@ -3,6 +3,7 @@
 #include <QThread>
 
 #include "app/common/process/quit_signals.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {
@@ -194,7 +195,7 @@ std::map<Probe, QString> SafetyMonitor::failedProbes(std::optional<Probe> ofFail
     QStringList lines;
     for (const auto& [instance, command] : m_leaderProbes) {
         if (canAsk(instance) && !command.output().isEmpty())
-            lines << u"instance %1"_s.arg(instance) + QString::fromStdString(quotedEnd(command.output()));
+            lines << u"instance %1"_s.arg(instance) + toQString(quotedEnd(command.output()));
     }
     out[Probe::IsLeader] = lines.join(u'\n');
     return out;

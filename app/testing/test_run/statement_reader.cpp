@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/common/process/diagnostic.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/command/tokens.h"
@@ -56,7 +57,7 @@ std::string argumentOf(const QByteArray& line) {
 QString commandHelp(FaultSupport backend) {
     QStringList usages{u"kill NODES, stop NODES, restart NODES, add-server [observer], remove-server NODE"_s};
     for (const std::string& usage : command::faultUsages(backend))
-        usages << QString::fromStdString(usage);
+        usages << toQString(usage);
     usages << u"heal all, reset LINK, disk NODES wipe"_s;
     if (backend == FaultSupport::Simulator) {
         usages << u"release all, deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK"_s
@@ -177,7 +178,7 @@ void StatementReader::proceed() {
         if (handleDirectly(m_lines.head().trimmed())) continue;
         if (const auto error = play({length}).failure()) {
             m_lines.remove(0, length);
-            respond(process::ExitBadInput, QString::fromStdString(error->text.english));
+            respond(process::ExitBadInput, toQString(error->text.english));
         }
     }
     if (!m_isRunning) return;
@@ -241,12 +242,12 @@ void StatementReader::checkEnsembleLine(const QByteArray& line) {
     const auto wanted = scenario::parseEnsembleLine(line.toStdString());
     const std::string running = scenario::formatEnsembleLine(m_ensemble);
     if (wanted && scenario::formatEnsembleLine(*wanted) == running) return respond(0, {});
-    respond(process::ExitBadInput, QString::fromStdString("this run has " + running));
+    respond(process::ExitBadInput, toQString("this run has " + running));
 }
 
 void StatementReader::onBackendResponse(bool ok, const Text& text) {
     m_isBusy = false;
-    respond(ok ? 0 : process::ExitRefused, QString::fromStdString(text.english));
+    respond(ok ? 0 : process::ExitRefused, toQString(text.english));
     proceed();
 }
 
@@ -303,7 +304,7 @@ void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
         const QByteArrayList lines = m_lines.mid(0, statement.lineCount);
         m_lines.remove(0, statement.lineCount);
         if (report.failure && report.completedStepCount < statement.endStep) {
-            respond(process::ExitRefused, QString::fromStdString(report.failure->text.english));
+            respond(process::ExitRefused, toQString(report.failure->text.english));
             break;
         }
         for (const QByteArray& line : lines)

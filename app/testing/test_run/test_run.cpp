@@ -13,6 +13,7 @@
 #include "app/common/monotonic_clock.h"
 #include "app/common/net/peer_program.h"
 #include "app/common/process/diagnostic.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/test_run/program_history.h"
 #include "app/testing/test_run/run_setup.h"
 #include "engine/base/format.h"
@@ -140,7 +141,7 @@ void TestRun::connectEnsemble() {
     connect(&backend->scenarioSignals, &backend::ScenarioSignals::scenarioEnded, this, &TestRun::onStepsEnded);
     connect(backend, &backend::Backend::messageLogged, this, [](const Text& line) {
         if (process::QuitSignals::lastSignalNumber() != 0) return;  // Ctrl+C also stops the servers.
-        process::printDiagnostic(QString::fromStdString(line.english));
+        process::printDiagnostic(toQString(line.english));
     });
     connect(backend, &backend::Backend::startFailed, this,
             [this](const Text& text) { abort(process::failWith(text.english)); });
@@ -318,9 +319,9 @@ void TestRun::warnOfOtherPrograms(const std::string& fault) const {
 
     const std::set<std::string> others = m_localRunner->otherPrograms();
     if (others.empty()) return;
-    process::printDiagnostic(QString::fromStdString(
-        fmt::format("warning: \"{}\" left out these sessions, which the test has not started: {}", fault,
-                    fmt::join(others, ", "))));
+    process::printDiagnostic(
+        toQString(fmt::format("warning: \"{}\" left out these sessions, which the test has not started: {}", fault,
+                              fmt::join(others, ", "))));
 }
 
 void TestRun::playSteps(const scenario::Scenario& steps) {
@@ -329,7 +330,7 @@ void TestRun::playSteps(const scenario::Scenario& steps) {
     if (!m_localRunner) return m_ensemble.backend().call(&backend::ScenarioControl::playSteps, steps);
 
     if (const auto problem = LocalScenarioRunner::validate(steps, m_localRunner->coverage()).failure())
-        return m_statements->refuseSteps(QString::fromStdString(problem->text.english));
+        return m_statements->refuseSteps(toQString(problem->text.english));
     m_localRunner->play(steps, [] {});
 }
 
@@ -494,14 +495,14 @@ void TestRun::respondToQuery(StatementReader::Query query, const std::string& ar
             m_hasTraceGap = !m_nodesInGap.empty();
             return m_statements->respondToQuery(true, {});
         case StatementReader::Query::End:
-            return endTest(QString::fromStdString(argument));
+            return endTest(toQString(argument));
         case StatementReader::Query::Audit:
             break;
     }
     RunState current = state();
     current.steps.failure.reset();  // The caller has already seen which statements have failed.
     const Verdict verdict = judgeRun(current, *m_audit);
-    m_statements->respondToQuery(verdict.hasPassed(), QString::fromStdString(verdict.message));
+    m_statements->respondToQuery(verdict.hasPassed(), toQString(verdict.message));
 }
 
 void TestRun::endTest(const QString& recordingPath) {
@@ -519,7 +520,7 @@ void TestRun::endTest(const QString& recordingPath) {
         if (const auto saved = backend::saveFailedRun(*m_trace.recording(), recordingPath, {})) {
             outcome.recording = *saved;
         } else {
-            problem = QString::fromStdString(saved.error().message());
+            problem = toQString(saved.error().message());
         }
     }
 
@@ -538,10 +539,9 @@ void TestRun::listSessions() {
     QJsonArray sessions;
     for (const auto& [id, session] : m_audit->sessions().openSessions()) {
         if (session.isSuperseded) continue;
-        names << QString::fromStdString(session.client);
-        sessions << QJsonObject{{u"client"_s, names.last()},
-                                {u"id"_s, QString::fromStdString(toString(id))},
-                                {u"server"_s, idOrNull(session.server)}};
+        names << toQString(session.client);
+        sessions << QJsonObject{
+            {u"client"_s, names.last()}, {u"id"_s, toQString(toString(id))}, {u"server"_s, idOrNull(session.server)}};
     }
 
     const QJsonObject details{{u"sessions"_s, sessions},

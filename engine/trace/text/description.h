@@ -2,7 +2,7 @@
 //
 //     return tr("is leading epoch %1", e.epoch);
 //
-// Transcripts print a Description with english(), and the GUI translates it (app/model/store/text.h).
+// Transcripts print a Description with english(), and the GUI translates it (app/common/strings/translation.h).
 // tests/tidy/translations.py extracts the patterns of tr() and trPlural() from this directory into the translation
 // context "Trace", together with comments for translators, which start with "//:".
 //

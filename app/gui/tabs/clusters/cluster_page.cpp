@@ -8,6 +8,7 @@
 #include <QProgressBar>
 #include <QTabWidget>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/clusters/cluster_config_view.h"
 #include "app/gui/tabs/clusters/cluster_list.h"
 #include "app/gui/tabs/clusters/cluster_log_view.h"
@@ -18,7 +19,6 @@
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/elided_label.h"
 #include "app/gui/ui/widgets/page_button.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -152,7 +152,7 @@ void ClusterPage::setRunsInBackground(bool on) {
     if (m_details.status.state != cluster::Cluster::State::Running) return;
     if (const auto error =
             cluster::Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()).failure())
-        ui::showWarning(this, tr("Not saved"), model::translated(*error));
+        ui::showWarning(this, tr("Not saved"), translated(*error));
 }
 
 void ClusterPage::confirmRemove() {
@@ -206,7 +206,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     m_background->setChecked(isRunning ? details.ownerPid != QCoreApplication::applicationPid()
                                        : keepsClustersRunning());
     const QString fixedReason =
-        isRunning ? model::translated(details.servers.fixedMembershipReason()) : tr("The cluster is not running.");
+        isRunning ? translated(details.servers.fixedMembershipReason()) : tr("The cluster is not running.");
     m_add->setEnabled(!isBusy && fixedReason.isEmpty());
     m_add->setToolTip(fixedReason);
     m_servers->setStatus(details.status, isBusy, fixedReason);
@@ -228,7 +228,7 @@ void ClusterPage::updateBanner() {
                    .arg(progress.total);
         button = tr("Cancel");
     } else if (m_details.status.error) {
-        text = model::translated(*m_details.status.error);
+        text = translated(*m_details.status.error);
     } else if (const auto broken = std::ranges::find_if_not(report.servers, &QString::isEmpty, &ServerStatus::problem);
                broken != report.servers.end()) {
         text = tr("Server %1 cannot start: %2").arg(broken->id.value).arg(broken->problem);

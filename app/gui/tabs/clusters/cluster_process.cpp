@@ -6,9 +6,9 @@
 
 #include "app/cluster/daemon/daemon_backend.h"
 #include "app/cluster/directory/cluster_config.h"
-#include "app/common/language_manager.h"
-#include "app/common/plain_text.h"
 #include "app/common/process/command_error.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/plain_text.h"
 
 namespace qs::tabs {
 

@@ -6,11 +6,12 @@
 #include <QToolButton>
 #include <numeric>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/common/message_style.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -102,13 +103,13 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
 
     return {id,
             state,
-            model::toQString(trace::toString(server.role)),
+            toQString(trace::toString(server.role)),
             port,
             QString::number(server.pid),
-            QString::fromStdString(formatPosition(m_status.report.protocol, Zxid{server.lastZxid})),
+            toQString(formatPosition(m_status.report.protocol, Zxid{server.lastZxid})),
             QString::number(server.connectionCount),
             tr("%1 MiB").arg(server.residentBytes >> 20),
-            model::durationText(VirtualTime::ofMs(server.uptimeMs), SmallestUnit::Second)};
+            durationText(VirtualTime::ofMs(server.uptimeMs), SmallestUnit::Second)};
 }
 
 QWidget* ClusterServerTable::createButtons(int row) {

@@ -11,6 +11,7 @@
 
 #include "app/cluster/directory/cluster.h"
 #include "app/common/net/port_block.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/cluster_process.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
@@ -59,8 +60,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
       m_closing(std::move(closing)),
       m_name(ui::named(new QLineEdit(unusedClusterName()), u"clusterName"_s)),
       m_protocol(ui::named(new QComboBox, u"clusterProtocol"_s)),
-      m_apacheHome(
-          ui::named(new QLineEdit(QString::fromStdString(control::defaultApacheHome())), u"clusterApacheHome"_s)),
+      m_apacheHome(ui::named(new QLineEdit(toQString(control::defaultApacheHome())), u"clusterApacheHome"_s)),
       m_voters(createSpinBox(u"clusterVoters"_s, simulator::bounds::VoterCountRange, cluster::ClusterPlan{}.voters)),
       m_observers(createSpinBox(u"clusterObservers"_s, simulator::bounds::ObserverCountRange, 0)),
       m_port(createSpinBox(

@@ -9,6 +9,8 @@
 #include <set>
 #include <span>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/compare/cap_text.h"
 #include "app/gui/tabs/compare/compare_pane.h"
 #include "app/gui/tabs/compare/compare_text.h"
@@ -21,7 +23,6 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/elided_label.h"
 #include "app/model/store/command_sink.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -223,7 +224,7 @@ void ComparePage::heal() {
     QStringList recoveryCommands;
     // Cancels faults that are scheduled but not yet active.
     if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;
-    recoveryCommands << model::toStringList(views::recoveryCommandsFor(m_displayedState->faults), model::commandText);
+    recoveryCommands << toStringList(views::recoveryCommandsFor(m_displayedState->faults), model::commandText);
     execute(recoveryCommands);
 }
 
@@ -367,11 +368,10 @@ void ComparePage::refresh() {
     m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capTheoremExplanation());
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         if (isReplayPending(i, m_displayedState.get()))
-            return m_caption->setCaption(
-                {tr("Please wait."),
-                 model::asSentence(tr("%1 is replaying the same run", "a system name")
-                                       .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
-                 {}});
+            return m_caption->setCaption({tr("Please wait."),
+                                          asSentence(tr("%1 is replaying the same run", "a system name")
+                                                         .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
+                                          {}});
     m_caption->setCaption(
         comparisonCaption(*m_displayedState, m_displayedState->now == m_eventAt ? m_event : QString()));
     m_playback->showTime(m_displayedState->now.us);

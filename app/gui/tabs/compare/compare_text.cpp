@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::tabs {
 
@@ -141,7 +142,7 @@ MetricRow staleReadsRow(const SystemMetrics& metrics) {
     out.details =
         metrics.staleReads.count == 0
             ? CompareText::tr("no read missed an acknowledged write")
-            : CompareText::tr("in total; max staleness %1").arg(model::durationText(metrics.staleReads.maxStaleness));
+            : CompareText::tr("in total; max staleness %1").arg(durationText(metrics.staleReads.maxStaleness));
     return out;
 }
 
@@ -181,10 +182,10 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
         out.details = CompareText::tr("will be lost when the partition heals");
     } else if (const compare::LostWrite* last = exampleLostWrite(system, state)) {
         const QString text = shortLostWritePattern(*last);
-        out.details = text.arg(last->write.key).arg(model::toQString(last->write.value)).arg(last->write.node.value);
-        if (!last->replacedBy.empty()) out.details = out.details.arg(model::toQString(last->replacedBy));
+        out.details = text.arg(last->write.key).arg(toQString(last->write.value)).arg(last->write.node.value);
+        if (!last->replacedBy.empty()) out.details = out.details.arg(toQString(last->replacedBy));
     } else if (metrics.siblingMergeCount > 0 && !metrics.lastMergedSiblings.empty()) {
-        const QStringList values = model::toStringList(metrics.lastMergedSiblings);
+        const QStringList values = toStringList(metrics.lastMergedSiblings);
         out.details = CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr,
                                       static_cast<int>(metrics.siblingMergeCount))
                           .arg(values.join(u" | "_s));
@@ -202,12 +203,11 @@ MetricRow latencyRow(const SystemMetrics& metrics) {
         "Time from request to response, measured since the last fault was injected or cleared. The first value is the "
         "median write latency.");
     if (metrics.writeLatency.count == 0) return out;
-    out.value = CompareText::tr("%1 per write").arg(model::durationText(metrics.writeLatency.median));
-    out.details =
-        metrics.readLatency.count == 0
-            ? CompareText::tr("p99 %1; no successful reads").arg(model::durationText(metrics.writeLatency.p99))
-            : CompareText::tr("p99 %1; %2 per read")
-                  .arg(model::durationText(metrics.writeLatency.p99), model::durationText(metrics.readLatency.median));
+    out.value = CompareText::tr("%1 per write").arg(durationText(metrics.writeLatency.median));
+    out.details = metrics.readLatency.count == 0
+                      ? CompareText::tr("p99 %1; no successful reads").arg(durationText(metrics.writeLatency.p99))
+                      : CompareText::tr("p99 %1; %2 per read")
+                            .arg(durationText(metrics.writeLatency.p99), durationText(metrics.readLatency.median));
     return out;
 }
 
@@ -252,10 +252,10 @@ QString writeLatencyClause(const SystemState& system) {
     const SystemMetrics& metrics = system.metrics;
     if (metrics.writeLatency.count == 0) return {};
     QString clause = CompareText::tr("a write to %1 takes %2")
-                         .arg(systemNameInSentence(system.plan), model::durationText(metrics.writeLatency.median));
+                         .arg(systemNameInSentence(system.plan), durationText(metrics.writeLatency.median));
     if (metrics.slowServers.empty()) return clause;
     return CompareText::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
-        .arg(clause, model::durationText(metrics.maxMedianWriteLatency), nodesText(metrics.slowServers));
+        .arg(clause, durationText(metrics.maxMedianWriteLatency), nodesText(metrics.slowServers));
 }
 
 QString atRiskClause(const SystemState& system) {
@@ -311,7 +311,7 @@ QString joinClauses(const ComparisonState& state, QString (*part)(const SystemSt
 }
 
 QString joinAsSentence(const ComparisonState& state, QString (*part)(const SystemState&)) {
-    return model::asSentence(joinClauses(state, part));
+    return asSentence(joinClauses(state, part));
 }
 
 /// Describes the lost writes, regardless of their cause. If no writes were lost, describes the write latency instead.
@@ -340,15 +340,15 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
     const QString clauses = isFullyAvailable ? CompareText::tr("both systems were fully available")
                                              : joinClauses(state, availabilityClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
-    return model::asSentence(recentPeriodPattern(state).arg(clauses));
+    return asSentence(recentPeriodPattern(state).arg(clauses));
 }
 
 /// Describes one lost write, or returns an empty string if none was lost.
 QString lostWriteExample(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
         if (const compare::LostWrite* last = exampleLostWrite(system, state))
-            return model::asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) +
-                   u' ' + CompareText::tr("Click \"Why?\" to go to that write.");
+            return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) + u' ' +
+                   CompareText::tr("Click \"Why?\" to go to that write.");
     return {};
 }
 
@@ -374,8 +374,8 @@ QString anomalyPattern(const SystemState& system) {
 }  // namespace
 
 QString nodesText(const NodeSet& nodes) {
-    return nodes.size() == 1 ? CompareText::tr("node %1").arg(model::nodeListPhrase(nodes))
-                             : CompareText::tr("nodes %1").arg(model::nodeListPhrase(nodes));
+    return nodes.size() == 1 ? CompareText::tr("node %1").arg(nodeListPhrase(nodes))
+                             : CompareText::tr("nodes %1").arg(nodeListPhrase(nodes));
 }
 
 const compare::LostWrite* exampleLostWrite(const SystemState& system, const ComparisonState& state) {
@@ -396,8 +396,8 @@ const compare::LostWrite* exampleLostWrite(const SystemState& system, const Comp
 
 QString lostWriteText(const compare::LostWrite& lost) {
     const QString what = lostWritePattern(lost);
-    const QString text = what.arg(lost.write.key).arg(model::toQString(lost.write.value)).arg(lost.write.node.value);
-    return lost.replacedBy.empty() ? text : text.arg(model::toQString(lost.replacedBy));
+    const QString text = what.arg(lost.write.key).arg(toQString(lost.write.value)).arg(lost.write.node.value);
+    return lost.replacedBy.empty() ? text : text.arg(toQString(lost.replacedBy));
 }
 
 QString partitionSizesText(const compare::PartitionPeriod& cut) {
@@ -406,7 +406,7 @@ QString partitionSizesText(const compare::PartitionPeriod& cut) {
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
     std::ranges::sort(sizes, std::greater());
-    return model::toStringList(sizes, [](int size) { return QString::number(size); }).join(QStringLiteral(" | "));
+    return toStringList(sizes, [](int size) { return QString::number(size); }).join(QStringLiteral(" | "));
 }
 
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state) {
@@ -464,7 +464,7 @@ QString anomalyText(const SystemState& system) {
 
 QString operationText(const compare::Operation& op) {
     const auto second = [](VirtualTime time) { return QString::number(static_cast<double>(time.us) / 1e6, 'f', 3); };
-    const QString value = op.value.empty() ? CompareText::tr("(no value)") : model::toQString(op.value);
+    const QString value = op.value.empty() ? CompareText::tr("(no value)") : toQString(op.value);
     const QString what =
         op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
     const QString text = what.arg(op.node.value).arg(op.key).arg(value);
@@ -476,13 +476,12 @@ QString operationText(const compare::Operation& op) {
 ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString& event) {
     const QString what = recentAvailabilitySentence(state);
     if (state.isViewingHistory())
-        return {CompareText::tr("Viewing history at %1.", "a time").arg(model::durationText(state.now)),
-                event.isEmpty() ? what : model::asSentence(event),
-                CompareText::tr("Paused. Click \"Go to live\" to resume.")};
+        return {CompareText::tr("Viewing history at %1.", "a time").arg(durationText(state.now)),
+                event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused. Click \"Go to live\" to resume.")};
     if (state.isFinished)
         return {CompareText::tr("Comparison finished."), what,
                 CompareText::tr("Click \"Start over\" to compare again.")};
-    const QString fault = model::asSentence(activeFaultText(state));
+    const QString fault = asSentence(activeFaultText(state));
     if (state.activePartition()) return {fault, what, joinAsSentence(state, atRiskClause)};
     if (hasOnlyDelayFaults(state)) {
         const QString cost = costSentence(state);
@@ -493,7 +492,7 @@ ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString
     if (!state.nextCommandTime().isNever())
         return {CompareText::tr("No faults for now."), what,
                 CompareText::tr("The next fault is at %1. Click Heal to cancel it.", "a time")
-                    .arg(model::durationText(state.nextCommandTime()))};
+                    .arg(durationText(state.nextCommandTime()))};
     if (isReconciling(state))
         return {CompareText::tr("Healed."), CompareText::tr("The sides are exchanging writes."), what};
     if (state.lastPartition()) {

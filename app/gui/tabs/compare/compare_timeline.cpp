@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/compare/compare_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/widgets/tooltip_refresh.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -55,9 +56,8 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
     if (row == 0) {
         for (const FaultPeriod& fault : m_state->faultHistory) {
             const VirtualTime until = std::min(fault.endTime, m_state->liveTime);
-            const QString text =
-                tr("%1, %2", "fault, duration")
-                    .arg(fault.text, model::durationText(until - fault.startTime, SmallestUnit::Second));
+            const QString text = tr("%1, %2", "fault, duration")
+                                     .arg(fault.text, durationText(until - fault.startTime, SmallestUnit::Second));
             out.push_back({fault.startTime, until, text, fault.text, {theme.statusError, theme.errorTint, true}});
         }
         return out;
@@ -128,7 +128,7 @@ QString CompareTimeline::toolTipAt(QPointF point) const {
     QString tip;
     for (const Bar& bar : barsForRow(row, ui::themeOf(palette())))
         if (timeToX(bar.startTime) <= point.x() && point.x() <= timeToX(bar.endTime))
-            tip = tr("%1, from %2 to %3").arg(bar.text, model::toQString(bar.startTime), model::toQString(bar.endTime));
+            tip = tr("%1, from %2 to %3").arg(bar.text, toQString(bar.startTime), toQString(bar.endTime));
     return tip;
 }
 

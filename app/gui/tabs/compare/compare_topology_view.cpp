@@ -7,12 +7,12 @@
 #include <QToolTip>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/value_mark.h"
 #include "app/gui/ui/widgets/tooltip_refresh.h"
 #include "app/model/store/command_sink.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -49,7 +49,7 @@ void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
 }
 
 QString CompareTopologyView::accessibleText() const {
-    const QStringList out = model::toStringList(m_scene.sides, &views::PartitionSideItem::title);
+    const QStringList out = toStringList(m_scene.sides, &views::PartitionSideItem::title);
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
 
@@ -179,12 +179,11 @@ void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
         for (const views::NodeItem& each : m_scene.nodes)
             fillMenu(*menu->addMenu(tr("Node &%1").arg(each.name)), each.id);
     } else if (node) {
-        views::addMenuTitle(*menu, tr("Node %1 (both systems)").arg(model::toQString(*node)));
+        views::addMenuTitle(*menu, tr("Node %1 (both systems)").arg(toQString(*node)));
         fillMenu(*menu, *node);
     } else {
-        views::addMenuTitle(
-            *menu,
-            tr("Link %1 ↔ %2 (both systems)").arg(model::toQString(link->first), model::toQString(link->second)));
+        views::addMenuTitle(*menu,
+                            tr("Link %1 ↔ %2 (both systems)").arg(toQString(link->first), toQString(link->second)));
         fillMenu(*menu, *link);
     }
     menu->popup(byKey ? mapToGlobal(rect().center()) : event->globalPos());

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/compare/compare_text.h"
-#include "app/model/store/text.h"
 #include "app/model/text/write_availability_text.h"
 
 namespace qs::tabs {
@@ -53,9 +53,9 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
         if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
         if (op->outcome == compare::OperationOutcome::Ok && op->completedAt <= now) {
-            QStringList out{model::toQString(op->value)};
+            QStringList out{toQString(op->value)};
             for (const std::string& value : op->siblings)
-                out << model::toQString(value);
+                out << toQString(value);
             return out;
         }
         if (!isPending(*op, deadline, now) && !isExcluded(*op, deadline)) return QStringList();

@@ -1,9 +1,9 @@
 #include "app/gui/tabs/compare/deployment_conclusions.h"
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/model/store/text.h"
 #include "engine/simulation/compare/deployment_text.h"
 
 namespace qs::tabs {
@@ -27,7 +27,7 @@ DeploymentConclusions::DeploymentConclusions(QWidget* parent)
 void DeploymentConclusions::showResults(std::span<const compare::DeploymentResult> results) {
     QStringList sentences;
     for (const Text& sentence : compare::conclusions(results))
-        sentences << model::translated(sentence);
+        sentences << translated(sentence);
 
     m_headline->setText(joinSentences(sentences.first(std::ssize(results))));
     m_details->setText(joinSentences(sentences.mid(std::ssize(results))));

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/translation.h"
 
 namespace qs::tabs {
 
@@ -42,7 +42,7 @@ int& countOfKind(compare::Deployment& deployment, PlacedNode server) {
 }  // namespace
 
 QString siteTitle(std::size_t site) {
-    return model::translated(siteLabel(DefaultSiteNames.at(site)));
+    return translated(siteLabel(DefaultSiteNames.at(site)));
 }
 
 views::Placement placementOf(const compare::Deployment& deployment) {

@@ -1,6 +1,7 @@
 #include "app/gui/tabs/compare/deployment_slide.h"
 
 #include "app/common/save_file.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/compare/deployment_conclusions.h"
 #include "app/gui/tabs/compare/deployment_editor.h"
 #include "app/gui/tabs/compare/deployment_edits.h"
@@ -8,7 +9,6 @@
 #include "app/gui/tabs/compare/site_latency_chart.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -32,7 +32,7 @@ public:
             const compare::Deployment& deployment = results[i].deployment;
             auto* map = new views::SiteMap;
             map->setPlacement(placementOf(deployment));
-            const QString letter = model::toQString(compare::deploymentLetter(i));
+            const QString letter = toQString(compare::deploymentLetter(i));
             maps->addLayout(titled(tr("%1: %2").arg(letter, deploymentProtocolName(deployment)), map), 1);
         }
 

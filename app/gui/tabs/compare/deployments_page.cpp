@@ -7,6 +7,9 @@
 #include <QProgressBar>
 
 #include "app/common/save_file.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/compare/deployment_comparison.h"
 #include "app/gui/tabs/compare/deployment_conclusions.h"
 #include "app/gui/tabs/compare/deployment_editor.h"
@@ -19,7 +22,6 @@
 #include "app/gui/ui/widgets/elided_label.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/ui/widgets/segmented_control.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -51,7 +53,7 @@ QLayout* DeploymentsPage::createEditors() {
     auto* out = new QHBoxLayout;
     out->setSpacing(DeploymentGap);
     for (std::size_t i = 0; i < m_comparison.results().size(); ++i) {
-        auto* editor = new DeploymentEditor(model::toQString(compare::deploymentLetter(i)), this);
+        auto* editor = new DeploymentEditor(toQString(compare::deploymentLetter(i)), this);
         connect(editor, &DeploymentEditor::changeRequested, this,
                 [this, i](const compare::Deployment& deployment) { changeDeployment(i, deployment); });
         out->addWidget(editor, 1);
@@ -127,16 +129,16 @@ void DeploymentsPage::updateFonts() {
 
 void DeploymentsPage::changeDeployment(std::size_t index, const compare::Deployment& deployment) {
     if (const Text problem = deployment.problem(); !problem.empty()) {
-        emit m_live.noticePosted(model::asSentence(model::translated(problem)));
+        emit m_live.noticePosted(asSentence(translated(problem)));
         return;
     }
     m_comparison.setDeployment(index, deployment);
 }
 
 void DeploymentsPage::openRun(std::size_t deployment, const compare::OutageResult& result) {
-    const QString name = tr("Deployment %1: %2")
-                             .arg(model::toQString(compare::deploymentLetter(deployment)),
-                                  model::translated(compare::outageTitle(result.outage)));
+    const QString name =
+        tr("Deployment %1: %2")
+            .arg(toQString(compare::deploymentLetter(deployment)), translated(compare::outageTitle(result.outage)));
     scenario::Scenario run = result.run;
     run.name = {name.toStdString()};
     run.view = scenario::SavedView{.time = result.startTime - OutageLeadTime, .tab = "explore"};
@@ -158,7 +160,7 @@ void DeploymentsPage::saveSlide(views::ExportFormat format) {
     ui::chooseFile(this, request, [this, bytes = deploymentSlide(m_comparison.results(), format)](const QString& file) {
         const Result<void> saved = saveFile(file, bytes);
         emit m_live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
-                                            : tr("Export failed: %1").arg(model::translated(saved.error())));
+                                            : tr("Export failed: %1").arg(translated(saved.error())));
     });
 }
 

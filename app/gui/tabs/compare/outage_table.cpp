@@ -5,12 +5,13 @@
 #include <algorithm>
 #include <ranges>
 
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/compare/deployment_comparison.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -80,7 +81,7 @@ void OutageTable::showResults(std::span<const compare::DeploymentResult> results
     for (std::size_t i = 0; i < results.size(); ++i) {
         for (const compare::Service service : services) {
             const QString title = service == &compare::SiteService::writeLatency ? tr("%1: writes") : tr("%1: reads");
-            titles << title.arg(model::toQString(compare::deploymentLetter(i)));
+            titles << title.arg(toQString(compare::deploymentLetter(i)));
         }
     }
     setColumnCount(static_cast<int>(titles.size()));
@@ -94,7 +95,7 @@ void OutageTable::fill() {
     horizontalHeader()->setMinimumHeight(ui::scaled(OutageHeaderHeight));
 
     for (int row = 0; row < LostWritesRow; ++row)
-        setCell(row, 0, model::translated(compare::outageTitle(outageOfRow(row))), Tone::Plain);
+        setCell(row, 0, translated(compare::outageTitle(outageOfRow(row))), Tone::Plain);
     setCell(LostWritesRow, 0, tr("Acknowledged writes lost"), Tone::Plain);
 
     for (int column = 1; column < columnCount(); ++column)
@@ -107,7 +108,7 @@ void OutageTable::fillColumn(int column) {
 
     for (int row = 0; row < LostWritesRow; ++row) {
         const compare::OutageResult* run = runOf(row, column);
-        const QString text = model::translated(compare::servedSitesText(result.deployment, run, service));
+        const QString text = translated(compare::servedSitesText(result.deployment, run, service));
         if (!compare::appliesTo(result.deployment, outageOfRow(row))) {
             setCell(row, column, text, Tone::Muted);
         } else if (!run) {

@@ -6,12 +6,12 @@
 #include <QGraphicsLayout>
 #include <QValueAxis>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/compare/deployment_edits.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/views/charts/axis_scale.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -67,7 +67,7 @@ void SiteLatencyChart::showResults(std::span<const compare::DeploymentResult> re
     double highestMs = 0;
 
     for (std::size_t i = 0; i < results.size(); ++i) {
-        const QString letter = model::toQString(compare::deploymentLetter(i));
+        const QString letter = toQString(compare::deploymentLetter(i));
         const compare::OutageResult* healthy = results[i].find({});
         const double offset =
             BarGroupWidth * ((static_cast<double>(i) + 0.5) / static_cast<double>(results.size()) - 0.5);

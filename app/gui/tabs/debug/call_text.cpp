@@ -3,8 +3,10 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/model/store/znode_text.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -23,8 +25,8 @@ struct CallStrings {
 QString verbOfCall(std::int32_t opcode) {
     const auto verb = analysis::verbForOpcode(opcode);
     for (const auto& [word, known] : command::ClientVerbKeywords)
-        if (verb == known) return model::toQString(word);
-    return model::toQString(trace::opcodeName(opcode));
+        if (verb == known) return toQString(word);
+    return toQString(trace::opcodeName(opcode));
 }
 
 QString watchEventText(tree::WatchEventType type) {
@@ -38,7 +40,7 @@ QString watchEventText(tree::WatchEventType type) {
         case tree::WatchEventType::NodeChildrenChanged:
             return CallStrings::tr("children changed");
         default:
-            return model::toQString(type);
+            return toQString(type);
     }
 }
 
@@ -138,7 +140,7 @@ QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& 
     return std::visit(overload{
                           [&path](const tree::CreateTxn& create) {
                               return create.path == path ? CallStrings::tr("created")
-                                                         : model::toQString(tree::baseName(create.path));
+                                                         : toQString(tree::baseName(create.path));
                           },
                           [](const tree::SetDataTxn& set) { return CallStrings::tr("version %1").arg(set.version); },
                           [](const tree::DeleteTxn&) { return CallStrings::tr("deleted"); },
@@ -174,13 +176,13 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
     out.verb = verbOfCall(clientCall.opcode);
     const std::string& path = m_run->index.tables().text(clientCall.path);
     const bool hasOperations = trace::hasOperations(clientCall.opcode);
-    out.target = model::toQString(hasOperations ? trace::summarizeOperations(path) : path);
-    if (hasOperations) out.operations = model::toQString(path).split(u'\n', Qt::SkipEmptyParts);
+    out.target = toQString(hasOperations ? trace::summarizeOperations(path) : path);
+    if (hasOperations) out.operations = toQString(path).split(u'\n', Qt::SkipEmptyParts);
     const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run->index.shownState().seq();
     const VirtualTime receivedAt =
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
     out.latency = std::min(receivedAt, now) - sent;
-    out.latencyText = model::durationText(out.latency);
+    out.latencyText = durationText(out.latency);
     if (receivedAt > now) {
         out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
         return;
@@ -230,8 +232,7 @@ void CallFormatter::formatExpiry(const model::ClientCallEntry& call, const trace
     if (isByCommand) {
         out.result = CallStrings::tr("forced by a command");
     } else if (session) {
-        out.result =
-            CallStrings::tr("last ping over %1 ago").arg(model::durationText(VirtualTime::ofMs(session->timeoutMs)));
+        out.result = CallStrings::tr("last ping over %1 ago").arg(durationText(VirtualTime::ofMs(session->timeoutMs)));
     } else {
         out.result = CallStrings::tr("heartbeat timeout");
     }
@@ -254,13 +255,13 @@ void CallFormatter::formatDisconnect(const model::ClientCallEntry& call, const t
     } else if (isRefused) {
         out.result = why.phrase == Phrase::SessionExpired
                          ? CallStrings::tr("refused: session expired")
-                         : CallStrings::tr("refused (restart the client): %1").arg(model::translated(why));
+                         : CallStrings::tr("refused (restart the client): %1").arg(translated(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionReconnected || why.phrase == Phrase::ClientClosed)) {
         out.result = CallStrings::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
         out.result = CallStrings::tr("closed; session still alive");
     } else {
-        out.result = model::translated(why);
+        out.result = translated(why);
     }
 }
 
@@ -276,9 +277,9 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     } else if (isIsolated) {
         out.result = CallStrings::tr("isolated from all servers");
     } else if (cut.empty()) {
-        out.result = CallStrings::tr("delayed by %1").arg(model::durationText(fault.delay));
+        out.result = CallStrings::tr("delayed by %1").arg(durationText(fault.delay));
     } else {
-        out.result = CallStrings::tr("cannot reach %1").arg(model::nodeListText(cut));
+        out.result = CallStrings::tr("cannot reach %1").arg(nodeListText(cut));
     }
 }
 
@@ -296,7 +297,7 @@ CallText CallFormatter::format(const model::ClientCallEntry& call) {
         formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
-        out.target = model::toQString(tables.text(fired->path));
+        out.target = toQString(tables.text(fired->path));
         out.result = watchEventText(fired->type);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");

@@ -3,6 +3,8 @@
 #include <QComboBox>
 #include <QLineEdit>
 
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/debug/connect_string_bar.h"
 #include "app/gui/tabs/debug/fault_test/fault_test_page.h"
 #include "app/gui/tabs/debug/incidents/incidents_page.h"
@@ -14,7 +16,6 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/gui/ui/widgets/unavailable_page.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -45,9 +46,8 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
       m_address(new ConnectStringBar(context, m_hooks.host)),
       m_notice(new SimulatorNotice(m_hooks.clusters)),
       m_verdict(new VerdictBar(context.run)),
-      m_exportTask(m_hooks.history, [this](const Error& error) {
-          ui::showWarning(this, tr("Export failed"), model::translated(error));
-      }) {
+      m_exportTask(m_hooks.history,
+                   [this](const Error& error) { ui::showWarning(this, tr("Export failed"), translated(error)); }) {
     setObjectName(u"debugTab"_s);
     auto* rule = new QWidget;
     rule->setFixedHeight(1);
@@ -214,7 +214,7 @@ void DebugTab::focusSearchField() {
 
 void DebugTab::explain(const model::CaptionSubject& subject) {
     // A search for a request is kept, so that the user can return to its results.
-    if (subject.callSeq == 0) m_search->setText(subject.session ? model::toQString(subject.session) : QString());
+    if (subject.callSeq == 0) m_search->setText(subject.session ? toQString(subject.session) : QString());
     showPage(Page::Incidents);
     setFocus();
 

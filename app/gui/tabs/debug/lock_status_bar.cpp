@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/recipes/lock_state.h"
 #include "app/model/recipes/watched_reads.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -29,7 +29,7 @@ LockStatusBar::LockStatusBar(const model::ViewContext& context, const std::funct
 
 QString LockStatusBar::holdersText(const model::LockState& lock) {
     constexpr qsizetype MaxListedHolders = 4;
-    const QString path = abbreviated(model::toQString(lock.path));
+    const QString path = abbreviated(toQString(lock.path));
     QStringList holders;
     QString dataText;
     for (const model::LockEntry& entry : lock.queue) {
@@ -64,10 +64,10 @@ void LockStatusBar::refresh() {
         const model::LockState lock = model::lockStateOf(newest->path, run.index, run.clients);
         m_path = lock.path;
         isDeadlocked = std::ranges::any_of(lock.queue, &model::LockEntry::isDeadlocked);
-        QString message = model::newestReplica(run.index)
-                              ? holdersText(lock)
-                              : tr("No server is running, so the holder of lock %1 is unknown.")
-                                    .arg(abbreviated(model::toQString(m_path)));
+        QString message =
+            model::newestReplica(run.index)
+                ? holdersText(lock)
+                : tr("No server is running, so the holder of lock %1 is unknown.").arg(abbreviated(toQString(m_path)));
         if (isLost)
             message += u'\n' + tr("%1 lost the lock earlier. %2", "client name, explanation")
                                    .arg(lost->clientLabel, model::describeLostLock(*lost));

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/time_slice.h"
 
 namespace qs::tabs {
@@ -154,7 +155,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     const bool isNumber = index.column() == Time || index.column() == Latency;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).beginSeq);
-    if (role == ClientNameRole) return model::toQString(m_formatter.clientNameOf(callAt(index.row())));
+    if (role == ClientNameRole) return toQString(m_formatter.clientNameOf(callAt(index.row())));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
     if (!isText && role != StatusRole && role != VerbRole) return {};
     const CallText& cells = textAt(index.row());
@@ -162,7 +163,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     if (role == VerbRole) return cells.verb;
     switch (index.column()) {
         case Time:
-            return model::timeText(cells.time, m_run.index.extent().startUnixMs);
+            return timeText(cells.time, m_run.index.extent().startUnixMs);
         case Client:
             return cells.clientName;
         case Request:

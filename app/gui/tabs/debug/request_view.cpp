@@ -7,6 +7,7 @@
 #include <QTableView>
 #include <QToolButton>
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/tabs/debug/read_tracing_bar.h"
 #include "app/gui/tabs/debug/request_model.h"
 #include "app/gui/ui/style/fonts.h"
@@ -15,7 +16,6 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/elided_label.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -235,8 +235,7 @@ void RequestView::updatePlaceholder() {
     const bool isSearch = !m_filter.isEmpty();
     const bool isPartial = index.records().firstSeq() > 1 && index.records().contains(index.records().firstSeq());
     const QString start =
-        isPartial ? model::timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs)
-                  : QString();
+        isPartial ? timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs) : QString();
     m_title->setText(isPartial ? tr("Activity since %1").arg(start) : tr("Activity"));
     if (!isSearch) {
         m_placeholder->setText(tr("Requests and their results appear here when a program sends them."));

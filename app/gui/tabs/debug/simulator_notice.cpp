@@ -2,7 +2,7 @@
 
 #include <QPainter>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/page_button.h"

@@ -4,12 +4,13 @@
 #include <QToolButton>
 #include <span>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -40,14 +41,14 @@ void VerdictBar::refresh() {
     constexpr qsizetype MaxMessageLength = 240;
     const HistoryExtent& extent = m_run.index.extent();
     const auto& faults = extent.verdict->faults;
-    const QString text = QString::fromStdString(extent.verdict->message);
+    const QString text = toQString(extent.verdict->message);
     m_message->setFont(ui::uiFont(ui::FontSize::Body, true));
     m_message->setWrappedText(tr("Failed: %1").arg(abbreviated(text.simplified(), MaxMessageLength)));
     m_message->setToolTip(text);
     QStringList shown;
     for (const auto& each : std::span(faults).last(std::min(faults.size(), MaxShownFaults)))
         shown << tr("%1 at %2", "a fault and its time")
-                     .arg(abbreviated(model::toQString(each.command)), model::timeText(each.time, extent.startUnixMs));
+                     .arg(abbreviated(toQString(each.command)), timeText(each.time, extent.startUnixMs));
 
     if (faults.empty()) {
         m_faults->setWrappedText(tr("No fault was injected."));

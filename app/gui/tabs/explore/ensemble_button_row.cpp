@@ -3,9 +3,9 @@
 #include <QMenu>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/gui/views/faults/active_fault_list.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -23,7 +23,7 @@ bool hasAnyFault(const model::ClusterState& state) {
 }  // namespace
 
 QString formatCommands(const std::vector<command::Command>& commands) {
-    return model::toStringList(commands, model::commandText).join(u'\n');
+    return toStringList(commands, model::commandText).join(u'\n');
 }
 
 EnsembleButtonRow::EnsembleButtonRow(const model::ViewContext& context, QWidget* parent)

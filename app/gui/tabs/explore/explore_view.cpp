@@ -3,10 +3,10 @@
 #include <QMenu>
 #include <QToolButton>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/run_pane/branch_panes.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 
 namespace qs::tabs {
@@ -91,7 +91,7 @@ void ExploreView::fillShowMenu(QMenu& menu) {
     menu.addSeparator();
     addZnode(tr("Last written znode"), {});
     for (const std::string& path : recentlyWrittenPaths(m_index, MaxZnodeMenuEntries))
-        addZnode(toButtonText(model::TxnText::elidedPath(path)), model::toQString(path));
+        addZnode(toButtonText(model::TxnText::elidedPath(path)), toQString(path));
 }
 
 void ExploreView::showMode() {

@@ -3,9 +3,9 @@
 #include <QMenu>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/run/manual_delivery.h"
-#include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::tabs {
@@ -66,9 +66,9 @@ QString PaxosButtonRow::nextStepText() const {
     if (!next) return {};
     const trace::Tables& tables = m_context.run.index.tables();
     const trace::SentBallot* content = next->message.ballot();
-    const QString ballot = content && content->ballot ? u' ' + model::toQString(content->ballot) : QString();
+    const QString ballot = content && content->ballot ? u' ' + toQString(content->ballot) : QString();
     return QStringLiteral("%1%2, %3 → %4")
-        .arg(model::toQString(next->message.kind), ballot, model::nodeDisplayName(next->from, tables),
+        .arg(toQString(next->message.kind), ballot, model::nodeDisplayName(next->from, tables),
              model::nodeDisplayName(next->message.to, tables));
 }
 

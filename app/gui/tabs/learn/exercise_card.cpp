@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/move_text.h"
 #include "app/gui/tabs/learn/task_card.h"
 #include "app/gui/ui/style/event_watcher.h"
@@ -16,7 +18,6 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/index/trace_index.h"
-#include "app/model/store/text.h"
 #include "app/model/text/rule_text.h"
 #include "app/model/text/site_text.h"
 
@@ -151,7 +152,7 @@ void ExerciseCard::refresh() {
 
     const LessonPage& page = *m_lesson.page();
     const QString title = page.isExercise() ? tr("Exercise: %1") : TaskCard::tr("Try it: %1");
-    m_goal->setWrappedText(title.arg(model::translated(page.task)));
+    m_goal->setWrappedText(title.arg(translated(page.task)));
 
     const QString outcome = outcomeText();
     m_status->setWrappedText(outcome.isEmpty() ? statusText() : outcome);
@@ -178,12 +179,12 @@ void ExerciseCard::refreshRecap() {
     const bool isShown = showsExplanation() && m_lesson.isOnLastPage() && !m_lesson.lesson().hasQuestion();
     const LessonRecap recap = isShown ? m_lesson.lesson().recap : LessonRecap();
     const auto termText = [](const LessonTerm& term) {
-        return tr("%1: %2").arg(model::translated(term.name), model::translated(term.definition));
+        return tr("%1: %2").arg(translated(term.name), translated(term.definition));
     };
 
-    m_summary->setWrappedText(model::translated(recap.summary));
+    m_summary->setWrappedText(translated(recap.summary));
     m_summary->setVisible(!recap.summary.text.empty());
-    m_terms->setWrappedText(model::toStringList(recap.terms, termText).join(u'\n'));
+    m_terms->setWrappedText(toStringList(recap.terms, termText).join(u'\n'));
     m_terms->setVisible(!recap.terms.empty());
 }
 
@@ -200,8 +201,8 @@ void ExerciseCard::refreshRules() {
 
     QString pattern = isOff ? tr("Rule %1 is off") : tr("Rule %1 is on");
     if (rules.size() > 1) pattern = isOff ? tr("Rules %1 are off") : tr("Rules %1 are on");
-    m_rules->setText(pattern.arg(model::toStringList(rules, numberText).join(tr(", "))));
-    m_rules->setToolTip(model::toStringList(rules, ruleText).join(u'\n'));
+    m_rules->setText(pattern.arg(toStringList(rules, numberText).join(tr(", "))));
+    m_rules->setToolTip(toStringList(rules, ruleText).join(u'\n'));
     m_rules->setVisible(!rules.empty());
 }
 
@@ -291,7 +292,7 @@ QString ExerciseCard::detailsText() const {
     const AttemptStart& start = m_lesson.attempt();
     const Attempt attempt = m_lesson.position().attempt;
     if (attempt == Attempt::Missed) return missedReplayText();
-    if (showsExplanation()) return model::translated(page.explanation);
+    if (showsExplanation()) return translated(page.explanation);
 
     // The hints describe the run without the rule.
     if (!start.restoredRules.empty() || attempt == Attempt::Playing || attempt == Attempt::Reached) return {};
@@ -308,7 +309,7 @@ QString ExerciseCard::detailsText() const {
     return tr("Hint %1 of %2: %3")
         .arg(start.hintCount)
         .arg(hints.size())
-        .arg(model::translated(hints.at(start.hintCount - 1)));
+        .arg(translated(hints.at(start.hintCount - 1)));
 }
 
 void ExerciseCard::paintEvent(QPaintEvent*) {

@@ -7,6 +7,7 @@
 #include <QShortcut>
 #include <algorithm>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/scenario_thumbnail.h"
 #include "app/gui/tabs/learn/step_bar.h"
@@ -18,7 +19,6 @@
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/search_field.h"
 #include "app/gui/ui/widgets/stable_scroll_area.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -186,7 +186,7 @@ QWidget* LessonList::createBanner(const QList<LessonEntry>& lessons, const Lesso
     setFocusProxy(button);
     if (current) connect(button, &QPushButton::clicked, this, &LessonList::returnRequested);
     if (!current) connect(button, &QPushButton::clicked, this, [this, lesson = *found] { open(lesson); });
-    const QString title = found != lessons.end() ? found->question : model::translated(current->lesson().name);
+    const QString title = found != lessons.end() ? found->question : translated(current->lesson().name);
     const QString step = isFinished ? LessonCard::tr("Done") : LessonCard::tr("Step %1 of %2").arg(page).arg(pages);
     ui::hbox(banner, {16, 8, 8, 8},
              {{listLabel<ui::ElidedLabel>(title, ui::uiFont(ui::FontSize::Body, true)), 1},

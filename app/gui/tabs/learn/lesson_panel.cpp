@@ -8,7 +8,9 @@
 #include <QToolButton>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/choice_button.h"
 #include "app/gui/tabs/learn/exercise_card.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
@@ -23,7 +25,6 @@
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/stable_scroll_area.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -76,8 +77,8 @@ LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index, QW
 }
 
 void LessonPanel::createHeader(QVBoxLayout& column) {
-    m_name = ui::makeToolButton(u"lessonName"_s, toButtonText(model::translated(m_lesson.lesson().name)),
-                                tr("All lessons"), this);
+    m_name =
+        ui::makeToolButton(u"lessonName"_s, toButtonText(translated(m_lesson.lesson().name)), tr("All lessons"), this);
     m_name->setAutoRaise(true);
     m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_name->setIcon(ui::lineIcon(ui::Icon::Back));
@@ -149,8 +150,8 @@ QWidget* LessonPanel::createRecap() {
         }
     };
     for (const LessonTerm& term : recap.terms)
-        add(model::translated(term.name), model::translated(term.definition));
-    if (!recap.source.text.empty()) add(tr("Further reading"), model::translated(recap.source));
+        add(translated(term.name), translated(term.definition));
+    if (!recap.source.text.empty()) add(tr("Further reading"), translated(recap.source));
     return out;
 }
 
@@ -279,7 +280,7 @@ void LessonPanel::restoreFocus() {
 void LessonPanel::loadPage() {
     m_loadedPage = m_lesson.position().pageNumber;
     const LessonPage& page = *m_lesson.page();
-    const QString question = withNonBreakingPaths(model::translated(page.question));
+    const QString question = withNonBreakingPaths(translated(page.question));
     const qsizetype last = lastSentenceStart(question);
     m_situation->setWrappedText(question.left(last).trimmed());
     m_situation->setVisible(last > 0);
@@ -288,7 +289,7 @@ void LessonPanel::loadPage() {
     m_choices.clear();
     QWidget* before = m_name;  // previous widget in the tab order
     for (const LessonChoice& each : page.choices) {
-        auto* button = new ChoiceButton(model::translated(each.label));
+        auto* button = new ChoiceButton(translated(each.label));
         const auto index = static_cast<int>(m_choices.size());
         button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
         new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
@@ -298,7 +299,7 @@ void LessonPanel::loadPage() {
         setTabOrder(before, button);
         before = button;
     }
-    m_task->setTask(model::translated(page.task));
+    m_task->setTask(translated(page.task));
     const auto count = static_cast<int>(m_lesson.lesson().pages.size());
     m_step->setText(tr("step %1 of %2").arg(m_loadedPage).arg(count));
     m_bar->setFilled(static_cast<int>(m_loadedPage));
@@ -345,13 +346,13 @@ void LessonPanel::refreshText() {
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
     } else if (stage == Stage::Explanation && m_lesson.selectedChoiceIndex() < 0) {
-        text = model::translated(page->explanation);
+        text = translated(page->explanation);
     } else if (stage == Stage::Explanation) {
         const auto guess = static_cast<std::size_t>(m_lesson.selectedChoiceIndex());
         const LessonChoice& chosen = page->choices.at(guess);
         verdict = chosen.isCorrect() ? tr("Correct.") : tr("Not quite.");
-        if (!chosen.isCorrect()) text = model::translated(chosen.feedback) + u"\n\n"_s;
-        text += model::translated(page->explanation);
+        if (!chosen.isCorrect()) text = translated(chosen.feedback) + u"\n\n"_s;
+        text += translated(page->explanation);
     } else if (stage == Stage::Failed) {
         verdict = tr("This step cannot continue. An extra action has probably changed the cluster.");
         text = tr("Click Back to replay the step.");
@@ -361,7 +362,7 @@ void LessonPanel::refreshText() {
         const auto questions = std::ranges::count(m_lesson.lesson().pages, false, &LessonPage::isExercise);
         if (const int correct = correctAnswerCount(m_lesson.lesson().file); correct > 0)
             verdict = tr("You answered %1 of %2 correctly.").arg(correct).arg(questions);
-        text = model::translated(m_lesson.lesson().recap.summary);
+        text = translated(m_lesson.lesson().recap.summary);
         if (text.isEmpty()) text = tr("You have finished this lesson.");
     }
     m_recap->setVisible(stage == Stage::Finished);
@@ -394,7 +395,7 @@ void LessonPanel::refreshButtons() {
     m_back->setEnabled(backPage() > 0);
     m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
     m_doIt->setVisible(stage == Stage::Task && !m_lesson.hasAttempt());
-    m_doIt->setToolTip(model::toStringList(m_lesson.position().taskCommands).join(u'\n'));
+    m_doIt->setToolTip(toStringList(m_lesson.position().taskCommands).join(u'\n'));
 }
 
 /// Hides the parts that the current stage needs least, until the rest fits without scrolling.

@@ -2,8 +2,8 @@
 
 #include <QCoreApplication>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/site_text.h"
 #include "engine/trace/command/command.h"
@@ -28,11 +28,11 @@ public:
     QString operator()(const command::Duplicate& move) const { return tr("duplicate %1").arg(phraseOf(move.messages)); }
 
     QString operator()(const command::FireTimer& move) const {
-        return tr("fire the %1 timer of %2").arg(model::toQString(move.timer), phraseOf(move.nodes));
+        return tr("fire the %1 timer of %2").arg(toQString(move.timer), phraseOf(move.nodes));
     }
 
     QString operator()(const command::Propose& move) const {
-        return tr("propose %1 at %2").arg(abbreviated(model::toQString(move.value)), phraseOf(move.nodes));
+        return tr("propose %1 at %2").arg(abbreviated(toQString(move.value)), phraseOf(move.nodes));
     }
 
     QString operator()(const command::SetFault& move) const {
@@ -49,11 +49,11 @@ public:
     }
 
     QString operator()(const command::ClientRequest& move) const {
-        const QString client = model::toQString(move.client);
-        const QString path = abbreviated(model::toQString(move.path));
+        const QString client = toQString(move.client);
+        const QString path = abbreviated(toQString(move.path));
         if (move.verb == command::ClientVerb::Get) return tr("read %1 as %2").arg(path, client);
         if (move.verb != command::ClientVerb::Set && move.verb != command::ClientVerb::Create) return {};
-        return tr("write \"%1\" to %2 as %3").arg(abbreviated(model::toQString(move.data)), path, client);
+        return tr("write \"%1\" to %2 as %3").arg(abbreviated(toQString(move.data)), path, client);
     }
 
     QString operator()(const command::SetSites& move) const {
@@ -101,7 +101,7 @@ private:
     }
 
     QString phraseOf(const command::MessageSelector& messages) const {
-        const QString kind = messages.kind ? model::toQString(*messages.kind) : tr("messages");
+        const QString kind = messages.kind ? toQString(*messages.kind) : tr("messages");
         const QString pattern = messages.bidirectional ? tr("%1 between %2 and %3") : tr("%1 from %2 to %3");
         return pattern.arg(kind, phraseOf(messages.from), phraseOf(messages.to));
     }
@@ -115,14 +115,14 @@ QString describeMove(const LessonMove& move, const trace::Tables& tables) {
     const auto parsed = command::parse(move.command);
     const QString phrase =
         parsed ? std::visit(MoveText(tables), static_cast<const command::CommandVariant&>(*parsed)) : QString();
-    return phrase.isEmpty() ? abbreviated(model::toQString(move.command)) : phrase;
+    return phrase.isEmpty() ? abbreviated(toQString(move.command)) : phrase;
 }
 
 QString describeAllowedMoves(const TaskOptions& options) {
     if (options.allowedMoves == TaskOptions().allowedMoves)
         return MoveText::tr("Allowed: anything but changing disks, clocks or members.");
 
-    const QStringList names = model::toStringList(options.allowedMoves, MoveText::nameOf);
+    const QStringList names = toStringList(options.allowedMoves, MoveText::nameOf);
     return MoveText::tr("Allowed: %1.").arg(names.join(MoveText::tr(", ")));
 }
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/views/common/message_style.h"
-#include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::tabs {
@@ -33,10 +33,9 @@ QList<QuorumRow> QuorumDiagram::zabQuorums(const model::TraceIndex& index) {
     };
     const auto election = last(captions.rbegin(), model::CaptionKind::LeaderElected);
     if (election == captions.rend()) return {};
-    QList<QuorumRow> out{{tr("Voted for node %1").arg(model::toQString(election->node)), election->nodes}};
+    QList<QuorumRow> out{{tr("Voted for node %1").arg(toQString(election->node)), election->nodes}};
     if (const auto commit = last(election, model::CaptionKind::Committed); commit != captions.rend())
-        out.prepend(
-            {tr("First ACKs for %1").arg(model::toQString(commit->event<trace::Committed>().zxid)), commit->nodes});
+        out.prepend({tr("First ACKs for %1").arg(toQString(commit->event<trace::Committed>().zxid)), commit->nodes});
     return out;
 }
 
@@ -51,12 +50,11 @@ QList<QuorumRow> QuorumDiagram::paxosQuorums(const model::TraceIndex& index) {
             if (chosen && chosen->ballot == ballot.first) nodes = nodes.unite(NodeSet(chosen->acceptors));
         }
         return QuorumRow{
-            tr("Accepted %1 in %2")
-                .arg(model::toQString(index.tables().text(ballot.second.value)), model::toQString(ballot.first)),
+            tr("Accepted %1 in %2").arg(toQString(index.tables().text(ballot.second.value)), toQString(ballot.first)),
             nodes};
     };
     const auto newest = ballots.rbegin();
-    const QuorumRow promised{tr("Promised %1").arg(model::toQString(newest->first)), newest->second.promisedBy};
+    const QuorumRow promised{tr("Promised %1").arg(toQString(newest->first)), newest->second.promisedBy};
     const auto earlier = std::find_if(std::next(newest), ballots.rend(),
                                       [](const auto& each) { return !each.second.acceptedBy.empty(); });
     if (earlier != ballots.rend()) return {accepted(*earlier), promised};

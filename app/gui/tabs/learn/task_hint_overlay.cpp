@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
@@ -11,7 +12,6 @@
 #include "app/gui/views/playback/proposal_controller.h"
 #include "app/gui/views/playback/quick_write_controller.h"
 #include "app/gui/views/topology/topology_canvas.h"
-#include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/site_text.h"
 
@@ -43,7 +43,7 @@ QString menuItemFor(const command::Command& command, const trace::Tables& tables
                                                          : views::QuickWriteController::tr("Write here");
     if (const auto* propose = std::get_if<command::Propose>(&command))
         return views::ProposalController::tr("Propose %1 at %2")
-            .arg(model::toQString(propose->value), model::nodeDisplayName(propose->nodes.set[0].node, tables));
+            .arg(toQString(propose->value), model::nodeDisplayName(propose->nodes.set[0].node, tables));
     return {};
 }
 

@@ -5,6 +5,7 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/exercise_card.h"
 #include "app/gui/tabs/learn/lesson_panel.h"
 #include "app/gui/tabs/learn/move_text.h"
@@ -14,7 +15,6 @@
 #include "app/gui/views/topology/run_picture.h"
 #include "app/gui/views/txn_log/log_pane.h"
 #include "app/model/run/branch_state.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -28,7 +28,7 @@ constexpr int WorksheetDiagramWidth = 560;
 constexpr std::size_t MaxWorksheetDiagrams = 20;  ///< Bounds the memory for the images.
 
 QString toHtml(const BilingualText& text) {
-    return model::translated(text).toHtmlEscaped();
+    return translated(text).toHtmlEscaped();
 }
 
 /// Returns blank ruled lines for handwritten answers.
@@ -169,7 +169,7 @@ Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& doc
 Result<void> saveWorksheet(const scenario::Scenario& lesson, const QString& file) {
     QTextDocument document;
     QS_TRY(buildWorksheet(lesson, document));
-    return savePdf(document, model::translated(lesson.name), file);
+    return savePdf(document, translated(lesson.name), file);
 }
 
 void setPrintFont(QTextDocument& document) {

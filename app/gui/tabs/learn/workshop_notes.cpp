@@ -4,13 +4,13 @@
 #include <QPushButton>
 #include <QTextBrowser>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/gui/ui/widgets/window_placement.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -80,7 +80,7 @@ void WorkshopNotes::promptForPdf() {
     const ui::FileRequest request{ui::FileRequest::Save, tr("Save workshop notes"), tr("PDF (*.pdf)"), name};
     ui::chooseFile(this, request, [this](const QString& file) {
         const Result<void> saved = saveWorkshopNotes(workshop(), file);
-        if (!saved.ok()) ui::showWarning(this, tr("Not saved"), model::translated(saved.error()));
+        if (!saved.ok()) ui::showWarning(this, tr("Not saved"), translated(saved.error()));
     });
 }
 

@@ -4,6 +4,8 @@
 #include <QStyleOptionSpinBox>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
+
 namespace qs::tabs {
 
 VirtualTime nextDurationStep(VirtualTime from, bool up) {
@@ -29,7 +31,7 @@ std::optional<VirtualTime> DurationSpinBox::value() const {
 }
 
 void DurationSpinBox::setValue(VirtualTime value) {
-    lineEdit()->setText(QString::fromStdString(formatDuration(value)));
+    lineEdit()->setText(toQString(formatDuration(value)));
 }
 
 void DurationSpinBox::stepBy(int steps) {

@@ -7,10 +7,11 @@
 #include <QSpinBox>
 
 #include "app/common/clients.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/stable_scroll_area.h"
-#include "app/model/store/text.h"
 #include "engine/base/platform/platform.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
@@ -222,8 +223,8 @@ void EnsembleForm::setOptions(const EnsembleOptions& value) {
     m_commitLogCount->setValue(static_cast<int>(simulator.commitLogCount));
     m_startCounter->setText(QString::number(simulator.zxidCounterAtEpochStart));
     m_firstSequence->setValue(simulator.initialSequenceNumber);
-    m_weights->setText(QString::fromStdString(scenario::formatWeights(simulator.weights)));
-    m_groups->setText(QString::fromStdString(scenario::formatGroups(simulator.groups)));
+    m_weights->setText(toQString(scenario::formatWeights(simulator.weights)));
+    m_groups->setText(toQString(scenario::formatGroups(simulator.groups)));
 }
 
 EnsembleFormResult EnsembleForm::readOptions() const {
@@ -267,7 +268,7 @@ void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     readList(*m_weights, scenario::parseWeights, simulator.weights, out);
     readList(*m_groups, scenario::parseGroups, simulator.groups, out);
     const Text membershipError = simulator.membership().validate();
-    if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(model::translated(membershipError)));
+    if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(translated(membershipError)));
 }
 
 }  // namespace qs::tabs

@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QLineEdit>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/start/duration_spin_box.h"
 #include "app/gui/tabs/start/ensemble_options.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
@@ -35,7 +36,7 @@ public:
         const auto time = field.value();
         to = time.value_or(to);
         if (time) return;
-        const auto format = [](VirtualTime t) { return QString::fromStdString(formatDuration(t)); };
+        const auto format = [](VirtualTime t) { return toQString(formatDuration(t)); };
         setError(tr("%1: enter a duration from %2 to %3, such as 10ms or 2s.")
                      .arg(field.accessibleName(), format(field.bounds().min), format(field.bounds().max)));
     }

@@ -2,6 +2,7 @@
 
 #include <QSettings>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
 namespace qs::tabs {
@@ -9,7 +10,7 @@ namespace qs::tabs {
 using namespace Qt::StringLiterals;
 
 QString scenarioEnsembleLine(const EnsembleOptions& options) {
-    return QString::fromStdString(scenario::formatEnsembleLine(options.simulatorConfig));
+    return toQString(scenario::formatEnsembleLine(options.simulatorConfig));
 }
 
 std::optional<QString> commandLineOf(const EnsembleOptions& options) {

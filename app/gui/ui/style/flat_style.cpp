@@ -13,7 +13,7 @@
 #include <QTabBar>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"

@@ -6,7 +6,7 @@
 #include <QStyle>
 #include <QToolTip>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/style/fonts.h"
 
 namespace qs::ui {

@@ -6,12 +6,12 @@
 #include <QPushButton>
 #include <QToolButton>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/model/run/branch_comparison.h"
-#include "app/model/store/text.h"
 #include "app/model/text/rule_text.h"
 
 namespace qs::views {
@@ -148,7 +148,7 @@ void BranchActions::promptForName(std::size_t branch) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Rename branch"));
     dialog->setLabelText(tr("Name of branch %1:").arg(model::BranchState::letterOf(branch)));
-    dialog->setTextValue(model::translated(m_branches.all()[branch].name));
+    dialog->setTextValue(translated(m_branches.all()[branch].name));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, branch](const QString& name) {
         if (!name.simplified().isEmpty()) emit m_branches.renameRequested(branch, name.simplified());
     });

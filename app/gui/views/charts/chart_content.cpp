@@ -1,7 +1,7 @@
 #include "app/gui/views/charts/chart_content.h"
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/views/charts/axis_scale.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -47,7 +47,7 @@ bool ChartContent::isEmpty() const {
 }
 
 QString ChartContent::formatValue(double value) const {
-    if (hasDurations) return model::durationText(fromSeconds(value / 1000));
+    if (hasDurations) return durationText(fromSeconds(value / 1000));
 
     if (value >= 100) return QString::number(qRound64(value));
     return QString::number(value, 'g', 3);

@@ -6,13 +6,13 @@
 #include <QToolButton>
 
 #include "app/common/save_file.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/views/charts/time_chart.h"
 #include "app/model/index/activity_history.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -156,7 +156,7 @@ void ChartsPanel::seekTo(VirtualTime time) {
 
 void ChartsPanel::savePng(const QString& file) {
     const Result<void> saved = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
-    if (!saved.ok()) return emit m_live.noticePosted(tr("Could not save %1").arg(model::translated(saved.error())));
+    if (!saved.ok()) return emit m_live.noticePosted(tr("Could not save %1").arg(translated(saved.error())));
     emit m_live.noticePosted(tr("Saved the charts to %1").arg(file));
 }
 

@@ -3,8 +3,8 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
 #include "app/model/clients/gui_client.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -18,7 +18,7 @@ struct ClientActions {
 
 ClientMenuItem reconnectAction(const std::string& client, NodeSet cutFrom) {
     return {ui::Icon::Heal, ClientActions::tr("Reconnect"), command::clearOnClient(FaultKind::ClientCut, client),
-            ClientActions::tr("cut off from %1").arg(model::nodeListText(cutFrom))};
+            ClientActions::tr("cut off from %1").arg(nodeListText(cutFrom))};
 }
 
 }  // namespace
@@ -37,7 +37,7 @@ std::vector<ClientMenuItem> clientMenuItems(const std::string& client, Connectio
     const auto addDelayItem = [&](const QString& title, VirtualTime shown, VirtualTime requested) {
         out.push_back({ui::Icon::Slow, title,
                        command::injectOnClient(FaultKind::ClientDelay, client).withAmount(requested.us),
-                       ClientActions::tr("by %1").arg(model::durationText(shown))});
+                       ClientActions::tr("by %1").arg(durationText(shown))});
     };
     if (fault.delay.us == 0) {
         addDelayItem(ClientActions::tr("Delay messages"), DefaultDelay, DefaultDelay);

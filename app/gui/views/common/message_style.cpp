@@ -3,17 +3,17 @@
 #include <QCoreApplication>
 #include <cmath>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/paint_cache.h"
 #include "app/gui/ui/style/painting.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
 namespace {
 
 QString slotMessageLabel(const MessageType& type, const QString& name, const trace::SentSlot& content) {
-    if (type.subject == MessageSubject::Ballot) return name + u' ' + model::toQString(content.ballot);
+    if (type.subject == MessageSubject::Ballot) return name + u' ' + toQString(content.ballot);
 
     if (type.subject == MessageSubject::Entries && content.count == 0)
         return QCoreApplication::translate("MessageLabel", "%1 (empty)").arg(name);
@@ -85,14 +85,14 @@ QString messageName(const trace::MessageSent& message) {
 }
 
 QString messageName(MessageKind kind) {
-    return typeOf(kind).payload == MessagePayload::Vote ? QStringLiteral("VOTE") : model::toQString(kind);
+    return typeOf(kind).payload == MessagePayload::Vote ? QStringLiteral("VOTE") : toQString(kind);
 }
 
 QString messageLabel(const trace::MessageSent& message) {
     const MessageType& type = typeOf(message.kind);
     QString name = messageName(message.kind);
     if (const trace::SentBallot* ballot = message.ballot())
-        return ballot->ballot ? name + u' ' + model::toQString(ballot->ballot) : name;
+        return ballot->ballot ? name + u' ' + toQString(ballot->ballot) : name;
     if (const trace::SentSlot* content = message.slot()) return slotMessageLabel(type, name, *content);
 
     if (const trace::SentVote* vote = message.vote()) {
@@ -103,7 +103,7 @@ QString messageLabel(const trace::MessageSent& message) {
     }
 
     const bool namesZxid = type.subject == MessageSubject::Position || type.subject == MessageSubject::LastZxid;
-    return namesZxid && message.zxid() != Zxid{} ? name + u' ' + model::toQString(message.zxid()) : name;
+    return namesZxid && message.zxid() != Zxid{} ? name + u' ' + toQString(message.zxid()) : name;
 }
 
 QString moreMessagesSuffix(int count) {

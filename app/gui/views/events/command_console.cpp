@@ -12,11 +12,12 @@
 #include <QToolButton>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/long_text.h"
 #include "app/gui/views/events/completion.h"
 #include "app/model/clients/placed_clients.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -35,7 +36,7 @@ void addPaths(const tree::Tree& tree, const std::string& at, QStringList& out) {
     for (const std::string& name : tree.children(at)) {
         if (out.size() >= MaxPaths) return;
         const std::string path = std::string(at).append(at == "/" ? "" : "/").append(name);
-        out.append(QString::fromStdString(path));
+        out.append(toQString(path));
         addPaths(tree, path, out);
     }
 }
@@ -48,7 +49,7 @@ QString withoutPassword(const QString& line) {
     if (!command) return line.left(line.contains(word) ? line.indexOf(word) + word.size() - 1 : line.size());
     const auto* request = std::get_if<command::ClientRequest>(&*command);
     const bool isAuth = request && request->verb == command::ClientVerb::Auth;
-    return isAuth ? QString::fromStdString(command::formatRedacted(*command)) : line;
+    return isAuth ? toQString(command::formatRedacted(*command)) : line;
 }
 
 }  // namespace
@@ -150,7 +151,7 @@ void CommandConsole::run() {
     if (text == u"help") return showResponse(m_line->toolTip());
     if (text == u"status") return showResponse(statusText());
     const auto command = command::parse(text.toStdString());
-    if (!command) return showError(model::translated(command.error()));
+    if (!command) return showError(translated(command.error()));
     m_line->clear();
     m_draft.clear();
     m_response->hide();
@@ -168,7 +169,7 @@ void CommandConsole::showResponse(const QString& response) {
 QString CommandConsole::statusText() const {
     QStringList out;
     for (const auto& [id, node] : m_index.nodes())
-        out << QString::fromStdString(m_index.shownState().statusLine(id));
+        out << toQString(m_index.shownState().statusLine(id));
     return out.join(u'\n');
 }
 
@@ -224,10 +225,10 @@ void CommandConsole::complete() {
     CompletionVocabulary vocabulary;
     vocabulary.protocol = m_index.settings().protocol;
     for (const auto& [id, node] : m_index.nodes())
-        vocabulary.nodes.append(QString::fromStdString(toString(id)));
+        vocabulary.nodes.append(toQString(toString(id)));
     const Sites sites = m_index.shownState().sites();
     for (const Site& site : sites.list)
-        vocabulary.nodes.append(QString::fromStdString("site:" + site.name));
+        vocabulary.nodes.append(toQString("site:" + site.name));
     for (const QString& line : m_history) {
         const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
         if (parts.size() < 2 || parts.first() != u"client") continue;
@@ -236,10 +237,10 @@ void CommandConsole::complete() {
     }
     if (m_requests) {
         for (const model::PlacedClient& client : model::clientsAt(m_index.liveState(), *m_requests))
-            if (command::isValidClientName(client.name)) vocabulary.clients.append(QString::fromStdString(client.name));
+            if (command::isValidClientName(client.name)) vocabulary.clients.append(toQString(client.name));
     }
     for (const Fault& fault : m_index.liveState().faults().all())
-        if (fault.type().scope == FaultScope::Client) vocabulary.clients.append(QString::fromStdString(fault.text));
+        if (fault.type().scope == FaultScope::Client) vocabulary.clients.append(toQString(fault.text));
     vocabulary.clients.removeDuplicates();
     const NodeId shown = m_index.leader() ? m_index.leader() : m_index.nodes().begin()->first;
     addPaths(m_index.node(shown).tree, "/", vocabulary.paths);

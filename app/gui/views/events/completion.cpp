@@ -1,6 +1,6 @@
 #include "app/gui/views/events/completion.h"
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/timer_kind.h"
 #include "engine/trace/command/protocol_keywords.h"
@@ -21,7 +21,7 @@ QStringList verbs() {
                     u"reset"_s,  u"poweroff"_s, u"duplicate"_s,  u"name"_s,          u"recipe"_s, u"propose"_s,
                     u"expire"_s, u"stop"_s,     u"add-server"_s, u"remove-server"_s, u"sites"_s};
     for (const std::string& usage : command::faultUsages())
-        out << model::toQString(usage).section(u' ', 0, 0);
+        out << toQString(usage).section(u' ', 0, 0);
     out.removeDuplicates();
     return out;
 }
@@ -29,14 +29,14 @@ QStringList verbs() {
 QStringList messageKinds() {
     QStringList out;
     for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i)
-        if (static_cast<MessageKind>(i) != MessageKind::End) out.append(model::toQString(static_cast<MessageKind>(i)));
+        if (static_cast<MessageKind>(i) != MessageKind::End) out.append(toQString(static_cast<MessageKind>(i)));
     return out;
 }
 
 QStringList timerKinds() {
     QStringList out;
     for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i)
-        out.append(model::toQString(static_cast<TimerKind>(i)));
+        out.append(toQString(static_cast<TimerKind>(i)));
     return out;
 }
 
@@ -65,8 +65,7 @@ private:
         const QStringList arguments = m_previousWords.mid(isTwoWords ? 2 : 1);
         QStringList out;
         for (const FaultType& type : allFaultTypes()) {
-            for (const QString& keyword :
-                 {model::toQString(type.syntax.keyword), model::toQString(type.syntax.clearKeyword)}) {
+            for (const QString& keyword : {toQString(type.syntax.keyword), toQString(type.syntax.clearKeyword)}) {
                 if (keyword == typed) out += faultArguments(type, arguments);
                 if (arguments.isEmpty() && keyword.startsWith(typed + u' ')) out << keyword.section(u' ', 1);
             }
@@ -83,10 +82,10 @@ private:
             return type.scope == FaultScope::Link ? links() : nodes();
         }
         if (type.parameter.type == Nodes) return typed.size() == 1 ? QStringList{u"at"_s} : nodes();
-        const QString word = model::toQString(type.syntax.word);
+        const QString word = toQString(type.syntax.word);
         if (!word.isEmpty() && typed.size() == 1) return {word};
         if (word.isEmpty() ? typed.size() == 1 : typed.size() == 2 && typed.last() == word)
-            return {model::toQString(type.parameter.example), model::toQString(type.syntax.clearArgument)};
+            return {toQString(type.parameter.example), toQString(type.syntax.clearArgument)};
         return type.parameter.type == Latency && typed.size() == 2 ? QStringList{u"exp"_s, u"pareto"_s} : QStringList();
     }
 
@@ -171,7 +170,7 @@ private:
     }
     QStringList client() const {
         if (m_previousWords.size() == 1) {
-            return model::toStringList(m_vocabulary.clients, [](const QString& name) { return name + u':'; });
+            return toStringList(m_vocabulary.clients, [](const QString& name) { return name + u':'; });
         }
         if (!m_previousWords.at(1).endsWith(u':')) {
             if (m_previousWords.size() == 2) return {u"at"_s};
@@ -188,7 +187,7 @@ private:
                                          : paths({});
     }
     QStringList paths(const QString& pathPrefix) const {
-        return model::toStringList(m_vocabulary.paths, [&](const QString& path) { return pathPrefix + path; });
+        return toStringList(m_vocabulary.paths, [&](const QString& path) { return pathPrefix + path; });
     }
 
     const QStringList& m_previousWords;

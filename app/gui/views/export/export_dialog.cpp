@@ -11,11 +11,11 @@
 #include <QRadioButton>
 #include <cmath>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/disconnect_children.h"
 #include "app/gui/ui/widgets/file_dialog.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -164,9 +164,8 @@ void ExportDialog::addSpans(const TimeBandIndex& timeline) {
             start = std::clamp(electionStart(index, leader, timeline.events()[bars[i].startEventIndex].lastSeq),
                                startOf(previous), start);
         m_spans.push_back({start, leader ? std::min(end, startOf(i) + LastFollowerDelay) : end});
-        m_spanBox->addItem(
-            leader ? tr("Election at %1, won by node %2").arg(model::toQString(start), model::toQString(leader))
-                   : tr("Election at %1, not finished").arg(model::toQString(start)));
+        m_spanBox->addItem(leader ? tr("Election at %1, won by node %2").arg(toQString(start), toQString(leader))
+                                  : tr("Election at %1, not finished").arg(toQString(start)));
         if (bars[previous].leader && start <= index.now()) m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
         previous = i;
     }

@@ -1,8 +1,8 @@
 #include "app/gui/views/export/export_job.h"
 
-#include "app/common/plain_error.h"
 #include "app/common/save_file.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/translation.h"
 
 namespace qs::views {
 
@@ -23,7 +23,7 @@ void ExportJob::step() {
 
     m_timer.stop();
     const std::optional<Error> error = write().failure();
-    emit finished(error ? model::translated(*error) : QString());
+    emit finished(error ? translated(*error) : QString());
 }
 
 Result<void> ExportJob::write() {

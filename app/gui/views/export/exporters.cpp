@@ -8,7 +8,7 @@
 #include <QSvgGenerator>
 #include <functional>
 
-#include "app/common/plain_error.h"
+#include "app/common/strings/plain_error.h"
 #include "app/gui/ui/style/fonts.h"
 
 namespace qs::views {

@@ -3,10 +3,10 @@
 #include <QAbstractScrollArea>
 #include <QPainter>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/views/run_pane/rule_banner.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -61,7 +61,7 @@ ui::CaptionContent Slide::caption() {
     const CaptionController::CaptionParts& text = m_captions.captionText();
     if (!showsFailure(m_context.run.index)) return {text.title, text.description, text.explanation};
 
-    const QString message = model::toQString(m_context.run.index.extent().verdict->message);
+    const QString message = toQString(m_context.run.index.extent().verdict->message);
     return {tr("The test failed."), abbreviated(message.simplified(), MaxFailureLength), {}};
 }
 

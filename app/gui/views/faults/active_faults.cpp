@@ -1,7 +1,8 @@
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/faults/active_fault_list.h"
 #include "app/gui/views/faults/network_shapes.h"
 #include "app/gui/views/messages/inbox.h"
-#include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
@@ -77,7 +78,7 @@ ActiveFault partitionFault(const std::vector<model::PartitionSide>& sides, const
     QStringList members;
     for (const model::PartitionSide& side : sides) {
         sizes << QString::number(std::ranges::count_if(side.nodes.nodes(), isRunning));
-        members << model::nodeListText(side.nodes);
+        members << nodeListText(side.nodes);
     }
     const QString brief = ActiveFaultList::tr("Partition %1").arg(sizes.join(QStringLiteral(" | ")));
     if (sides.size() == 2) {
@@ -156,8 +157,8 @@ QList<ActiveFault> activeFaults(const model::TraceIndex& index) {
         index, [manual](const Fault& each) { return !each.to && !(manual && each.kind == FaultKind::Timers); }, faults);
     for (const auto& [name, client] : index.shownState().recipes().clients()) {
         if (client.state != trace::ClientProcessState::Frozen) continue;
-        faults.append({ActiveFaultList::tr("Client %1 is frozen").arg(model::toQString(name)),
-                       ActiveFaultList::tr("Thaw"), command::ClientAction{command::ClientAction::Kind::Thaw, name}});
+        faults.append({ActiveFaultList::tr("Client %1 is frozen").arg(toQString(name)), ActiveFaultList::tr("Thaw"),
+                       command::ClientAction{command::ClientAction::Kind::Thaw, name}});
     }
     if (manual) {
         faults.append({ActiveFaultList::tr("Manual delivery: all messages and timers are held"),

@@ -11,10 +11,11 @@
 #include <QSpinBox>
 #include <QToolButton>
 
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/disconnect_children.h"
 #include "app/gui/views/common/fault_icon.h"
-#include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "engine/base/result.h"
@@ -194,19 +195,18 @@ void FaultPalette::addEditor(const FaultType& type) {
     if (parameter.type == PerMille) {
         auto* box = new QSpinBox(this);
         box->setRange(static_cast<int>(parameter.min), static_cast<int>(parameter.max));
-        box->setValue(model::toQString(parameter.example).toInt());
+        box->setValue(toQString(parameter.example).toInt());
         connect(box, &QSpinBox::valueChanged, this, &FaultPalette::refresh);
         editor = box;
     } else {
-        auto* line = new QLineEdit(model::toQString(parameter.example), this);
+        auto* line = new QLineEdit(toQString(parameter.example), this);
         line->setToolTip(parameter.type == Offset ? tr("3s sets the clock ahead, -3s sets it back, 0ms resets it")
                                                   : tr("For example 40us, 200ms or 3s"));
         connect(line, &QLineEdit::textChanged, this, &FaultPalette::refresh);
         connect(line, &QLineEdit::returnPressed, this, &FaultPalette::apply);
         editor = line;
     }
-    addRow(model::faultTableText(parameter.label),
-           ui::named(editor, u"faultArgument-"_s + model::toQString(type.name)));
+    addRow(model::faultTableText(parameter.label), ui::named(editor, u"faultArgument-"_s + toQString(type.name)));
 }
 
 void FaultPalette::makeForm() {
@@ -266,8 +266,7 @@ void FaultPalette::syncSelection() {
 std::string FaultPalette::commandLine(const Choice& choice) const {
     const QString link = nodeSelectorOf(m_from) + (m_bothWays->isChecked() ? u"<->"_s : u"->"_s) + nodeSelectorOf(m_to);
     const bool isLink = choice.type && choice.type->scope == FaultScope::Link;
-    QStringList words{model::toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes),
-                      model::toQString(choice.word)};
+    QStringList words{toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes), toQString(choice.word)};
     if (const auto editor = m_editors.find(choice.type ? choice.type->parameter.label : "");
         editor != m_editors.end()) {
         const auto* box = qobject_cast<QSpinBox*>(editor->second);
@@ -282,9 +281,9 @@ std::string FaultPalette::commandLine(const Choice& choice) const {
 void FaultPalette::refresh() {
     if (!m_tools->button(0)) return;
     const auto parsed = command::parse(commandLine(currentChoice()));
-    m_preview->setText(QString::fromStdString(parsed ? command::format(*parsed) : commandLine(currentChoice())));
+    m_preview->setText(toQString(parsed ? command::format(*parsed) : commandLine(currentChoice())));
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
-    const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : model::translated(parsed.error());
+    const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : translated(parsed.error());
     m_apply->setEnabled(disabledReason.isEmpty());
     m_apply->setToolTip(disabledReason.isEmpty() ? m_preview->text() : disabledReason);
 }

@@ -6,9 +6,9 @@
 #include <set>
 #include <tuple>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/run/manual_delivery.h"
 #include "app/model/state/role_timers.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/slot_text.h"
@@ -258,20 +258,20 @@ InboxAction disableIfNotPermitted(const InboxAction& action, const model::Comman
 QString inboxItemText(const InboxItem& item, const model::TraceIndex& index) {
     if (item.isTimer()) {
         if (typeOf(item.timerKind).purpose == TimerPurpose::Retransmission) return Inbox::tr("timer: resend");
-        return Inbox::tr("timer %1").arg(model::toQString(item.timerKind));
+        return Inbox::tr("timer %1").arg(toQString(item.timerKind));
     }
 
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
         if (vote->senderRole != trace::Role::Looking)
             return Inbox::tr("node %1 already leads").arg(vote->voteFor.value);
-        return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(model::toQString(vote->voteFor)).arg(vote->round)
+        return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }
     if (const auto* ballot = m.ballot()) return model::ballotMessageText(m.kind, *ballot, index.tables());
-    QString out = model::toQString(m.kind);
+    QString out = toQString(m.kind);
     if (m.slot()) return (out + u' ' + model::slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
-    if (m.zxid() != Zxid{}) out += u' ' + model::toQString(formatPosition(index.settings().protocol, m.zxid()));
+    if (m.zxid() != Zxid{}) out += u' ' + toQString(formatPosition(index.settings().protocol, m.zxid()));
     if (m.txn()) out += u' ' + model::TxnText::describe(index.tables().txn(m.txn())->body);
     return out;
 }
@@ -287,7 +287,7 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
     switch (item.state) {
         case InFlight:
         case QueuedInFlight:
-            return Inbox::tr("%1 left").arg(model::toQString(left));
+            return Inbox::tr("%1 left").arg(toQString(left));
         case ArrivedAtFrozenNode:
             return Inbox::tr("unread: frozen");
         case Held:
@@ -297,9 +297,9 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
         case OnCutLink:
             return Inbox::tr("link is cut");
         case TimerRunning:
-            return left.us > 0 ? Inbox::tr("%1 left").arg(model::toQString(left)) : Inbox::tr("reset");
+            return left.us > 0 ? Inbox::tr("%1 left").arg(toQString(left)) : Inbox::tr("reset");
         case TimerHeld:
-            return left.us > 0 ? Inbox::tr("held, %1 left").arg(model::toQString(left)) : Inbox::tr("held");
+            return left.us > 0 ? Inbox::tr("held, %1 left").arg(toQString(left)) : Inbox::tr("held");
     }
     return {};
 }

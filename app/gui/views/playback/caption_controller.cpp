@@ -5,8 +5,11 @@
 #include <QKeyEvent>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/views/common/message_style.h"
 #include "app/model/clients/client_info.h"
@@ -14,7 +17,6 @@
 #include "app/model/run/branch_comparison.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/replay.h"
-#include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "engine/base/overload.h"
@@ -188,14 +190,14 @@ const model::Caption* CaptionController::shownCaption(quint64 seq) const {
 CaptionController::CaptionParts CaptionController::currentText() const {
     const quint64 seq = m_index.shownState().seq();
     if (m_index.isLive() && !m_live.failureReason().isEmpty())
-        return {tr("The ensemble has stopped."), model::asSentence(m_live.failureReason()), {}};
+        return {tr("The ensemble has stopped."), asSentence(m_live.failureReason()), {}};
     if (m_state.isReplayingAction()) return replayText(*m_state.replay());
     if (m_scope == Scope::Pane) return eventText(seq);
     const model::BranchComparison* comparison = m_live.branches().comparison();
     CaptionParts event = comparison ? CaptionParts{{}, comparison->outcome(), comparison->summary()} : eventText(seq);
     const QString brief = joinSentences({event.title, event.description}).trimmed();
     if (const trace::Narration* narration = m_index.captions().narrationAt(seq))
-        return {{}, tr("\u201c%1\u201d").arg(model::translated(narration->message)), brief};
+        return {{}, tr("\u201c%1\u201d").arg(translated(narration->message)), brief};
     return event;
 }
 
@@ -250,12 +252,11 @@ CaptionController::CaptionParts CaptionController::describeStep() const {
     const trace::Record& input = records.at(first);
 
     CaptionParts out;
-    const QString node = model::toQString(input.node);
+    const QString node = toQString(input.node);
     if (const auto* received = trace::as<trace::MessageReceived>(input)) {
         const auto* sent = trace::as<trace::MessageSent>(records.at(received->sent));
-        out.title =
-            tr("Node %1 receives %2 from node %3.")
-                .arg(node, sent ? messageLabel(*sent) : messageName(received->kind), model::toQString(received->from));
+        out.title = tr("Node %1 receives %2 from node %3.")
+                        .arg(node, sent ? messageLabel(*sent) : messageName(received->kind), toQString(received->from));
     } else if (isOneOf<trace::Persisted, trace::SlotAccepted, trace::VoteSaved, trace::VersionStored>(input.event)) {
         out.title = tr("Node %1 finishes a disk write.").arg(node);
     } else if (trace::as<trace::ClientCall>(input)) {
@@ -285,9 +286,8 @@ CaptionController::CaptionParts CaptionController::replayText(const model::Repla
 
     const trace::Record& request = m_index.records().at(replay.callSeq);
     if (const auto* call = trace::as<trace::ClientCall>(request); call && out.title.isEmpty()) {
-        out.title = tr("A request is sent to node %1.").arg(model::toQString(request.node));
-        out.description =
-            model::elidedCommandText(model::toQString(trace::opcodeName(call->opcode) + ' ' + replay.path));
+        out.title = tr("A request is sent to node %1.").arg(toQString(request.node));
+        out.description = model::elidedCommandText(toQString(trace::opcodeName(call->opcode) + ' ' + replay.path));
     }
 
     out.explanation = latestViolationText(seq);
@@ -296,7 +296,7 @@ CaptionController::CaptionParts CaptionController::replayText(const model::Repla
 }
 
 QString CaptionController::replayNote(const model::Replay& replay) const {
-    const QString duration = model::durationText(replay.realDuration);
+    const QString duration = durationText(replay.realDuration);
     QString what = tr("This is a slow replay of events that took %1.").arg(duration);
     if (replay.realDuration.isNever()) {
         what = tr("This is a slow replay of a request. No response arrives during the replay.");
@@ -318,8 +318,8 @@ QString CaptionController::latestViolationText(quint64 seq) const {
     if (newest == all.rend()) return {};
     // Paxos lessons refer to the invariants as safety rules.
     const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
-    return model::asSentence(
-        (hasRoles ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(model::translated(newest->text)));
+    return asSentence(
+        (hasRoles ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
 }
 
 /// Describes a command. Commands are the root cause of most events.
@@ -339,7 +339,7 @@ CaptionController::CaptionParts CaptionController::describeCommand(const trace::
     };
     const std::string& text = m_index.tables().text(command.text);
     const QString effect = effectOf(text);
-    const QString brief = model::elidedCommandText(model::toQString(text));
+    const QString brief = model::elidedCommandText(toQString(text));
     if (text.starts_with("inject ") && command.source == trace::CommandSource::ExternalClient)
         return {tr("Fault injected."), brief, {}};
     if (effect.isEmpty()) return {title(), brief, tr("No event in the ensemble caused this command.")};
@@ -358,13 +358,13 @@ QString CaptionController::effectOf(const std::string& text) const {
     auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const model::Caption& c) { return c.record.seq; });
     for (int i = 0; i < MaxLookahead && each != log.captions().end(); ++i, ++each)
         if (model::causeSeqOf(*each, log, m_index.records()) == seq)
-            return model::asSentence(model::captionText(*each, m_index, m_requests).title);
+            return asSentence(model::captionText(*each, m_index, m_requests).title);
     return {};
 }
 
 void CaptionController::showNotice(const QString& notice) {
     const model::Caption* caption = m_index.captions().captionAt(m_index.shownState().seq());
-    m_notice = model::asSentence(notice);
+    m_notice = asSentence(notice);
     m_noticeCaptionSeq = caption ? caption->record.seq : 0;
     m_noticeTimer.start(MinNoticeMs + NoticeMsPerChar * static_cast<int>(m_notice.size()));
     m_sameActionTimer.start(SameActionMs);

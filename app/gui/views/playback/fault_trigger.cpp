@@ -3,7 +3,7 @@
 #include <tuple>
 #include <utility>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::views {
@@ -58,8 +58,7 @@ void FaultTrigger::killLeaderAtNextAck() {
     disarm();
     const QString message =
         tr("Node %1, the leader, will crash when it receives the next %2.")
-            .arg(model::toQString(leader),
-                 model::toQString(model::leaderPresenterOf(m_index.settings().protocol).vocabulary().ack));
+            .arg(toQString(leader), toQString(model::leaderPresenterOf(m_index.settings().protocol).vocabulary().ack));
     emit m_live.noticePosted(message);
     arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message);
 }
@@ -86,12 +85,10 @@ void FaultTrigger::holdBestCandidateVotes() {
     emit m_live.noticePosted(
         leader
             ? tr("Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.")
-                  .arg(model::toQString(leader), model::toQString(best))
-            : tr("Votes from the best candidate, node %1, are held until another node wins.")
-                  .arg(model::toQString(best)));
+                  .arg(toQString(leader), toQString(best))
+            : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(toQString(best)));
     arm(stopAtNextEvent<trace::EpochProposed>(), {command::release(votes)},
-        tr("Votes from node %1 are held until another node wins.").arg(model::toQString(best)),
-        {command::release(votes)});
+        tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), {command::release(votes)});
 }
 
 void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::function<void(NodeId)>& write) {
@@ -106,7 +103,7 @@ void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::
     proposals.kind = model::leaderPresenterOf(m_index.settings().protocol).vocabulary().proposal;
     proposals.path = path;
     const QString message =
-        tr("Node %1, the leader, will be isolated when it proposes the write.").arg(model::toQString(leader));
+        tr("Node %1, the leader, will be isolated when it proposes the write.").arg(toQString(leader));
     m_sink.submit(command::hold(proposals));
     arm({.kind = StopCondition::Kind::BlockedProposal, .node = leader},
         {command::inject(FaultKind::Cut, proposals.from, proposals.to, true), command::release(proposals)}, message,

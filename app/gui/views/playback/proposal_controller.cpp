@@ -3,8 +3,8 @@
 #include <QMenu>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
-#include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::views {
@@ -38,8 +38,7 @@ QString ProposalController::disabledReason() const {
 }
 
 QString ProposalController::labelFor(NodeId node, const std::string& value) const {
-    return tr("Propose %1 at %2")
-        .arg(model::toQString(value), model::nodeDisplayName(node, m_context.run.index.tables()));
+    return tr("Propose %1 at %2").arg(toQString(value), model::nodeDisplayName(node, m_context.run.index.tables()));
 }
 
 void ProposalController::proposeNextValue() {

@@ -10,10 +10,10 @@
 #include <algorithm>
 #include <array>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/common/client_actions.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -274,7 +274,7 @@ void QuickWriteController::showWriteDialog(NodeId at) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Write"));
     auto* path = new QLineEdit(QString::fromLatin1(DefaultPath), dialog);
-    auto* data = new QLineEdit(QString::fromStdString(nextValue()), dialog);
+    auto* data = new QLineEdit(toQString(nextValue()), dialog);
     auto* node = new QComboBox(dialog);
     node->addItem(tr("any node"), 0);
     for (const auto& [id, view] : m_context.run.index.nodes())

@@ -8,6 +8,7 @@
 #include <QPushButton>
 #include <QStackedWidget>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 
@@ -68,7 +69,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, model::TxnNotatio
     m_goalKind->setAccessibleName(tr("Run until"));
     for (const RunUntilEventType& each : runUntilEventTypes())
         m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.eventIndex));
-    m_timeEdit->setText(QString::fromStdString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));
+    m_timeEdit->setText(toQString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));
     m_zxid->setPlaceholderText(txnIdHint(notation));
     const auto page = [this](const QString& title, std::initializer_list<std::pair<QString, QWidget*>> rows) {
         m_goalKind->addItem(title);
@@ -104,7 +105,7 @@ QComboBox* RunUntilDialog::makeNodeComboBox(NodeSet nodes) {
     auto* box = new QComboBox(this);
     box->addItem(tr("any"), 0);
     for (const NodeId node : nodes.nodes())
-        box->addItem(QString::fromStdString(toString(node)), node.value);
+        box->addItem(toQString(toString(node)), node.value);
     return box;
 }
 
@@ -159,7 +160,7 @@ void RunUntilDialog::refresh() {
     if (m_goalKind->currentIndex() == 2) m_errorLabel->setText(tr("Enter %1.").arg(m_zxid->placeholderText()));
     if (m_goalKind->currentIndex() == 3)
         m_errorLabel->setText(tr("Enter a time later than the current time (%1), in a format such as 12s or 2500ms.")
-                                  .arg(QString::fromStdString(toString(m_now))));
+                                  .arg(toQString(toString(m_now))));
 }
 
 }  // namespace qs::views

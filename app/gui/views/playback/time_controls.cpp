@@ -7,10 +7,10 @@
 #include <QToolButton>
 #include <cmath>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/segmented_control.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -105,7 +105,7 @@ void TimeControls::refreshSpeed() {
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
     if (m_live.capabilities().hasTimeControl) {
         const QString now = speedText(speed.currentSpeed);
-        tip << (speed.reason.phrase == Phrase{} ? now : tr("%1, %2").arg(now, model::translated(speed.reason)));
+        tip << (speed.reason.phrase == Phrase{} ? now : tr("%1, %2").arg(now, translated(speed.reason)));
     }
     if (speed.currentSpeed > 0) tip << tr("%1 events/s").arg(QLocale().toString(std::llround(speed.recordsPerSecond)));
     m_speedButton->setToolTip(tip.join(u'\n'));

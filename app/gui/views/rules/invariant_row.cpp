@@ -3,13 +3,13 @@
 #include <QPushButton>
 #include <utility>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "app/model/store/text.h"
 #include "app/model/text/rule_text.h"
 
 namespace qs::views {
@@ -150,7 +150,7 @@ void InvariantRow::refresh() {
     m_stateLabel->setPalette(colored);
 
     const QString description = model::translatedInvariantText(m_status.description);
-    const QString sentence = m_violation ? model::translated(m_violation->text) : description;
+    const QString sentence = m_violation ? translated(m_violation->text) : description;
     m_messageLabel->setWrappedText(sentence);
     m_messageLabel->setVisible(m_violation || m_showsDescription);
     m_jump->setVisible(m_violation.has_value());

@@ -4,12 +4,12 @@
 #include <QPainter>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "app/model/store/text.h"
 #include "app/model/text/rule_text.h"
 
 namespace qs::views {
@@ -24,7 +24,7 @@ RuleRow::RuleRow(Rule rule, const ProtocolVariant& variant, QWidget* parent)
       m_text(ui::named(new ui::WrappedLabel(this), u"ruleText"_s)),
       m_textWhenOff(ui::named(new ui::WrappedLabel(this), u"ruleTextWhenOff"_s)) {
     const RuleType& type = typeOf(rule);
-    setObjectName(u"rule-"_s + model::toQString(rule));
+    setObjectName(u"rule-"_s + toQString(rule));
     m_text->setWrappedText(model::translatedRuleText(type.text));
     if (m_isOff) m_textWhenOff->setWrappedText(model::translatedRuleText(type.textWhenOff));
     m_textWhenOff->setVisible(m_isOff);
@@ -71,7 +71,7 @@ void RuleRow::setInvariant(const QString& name, const QString& description) {
 }
 
 QString RuleRow::sourceText() const {
-    return tr("Source: %1").arg(model::toQString(typeOf(m_rule).source));
+    return tr("Source: %1").arg(toQString(typeOf(m_rule).source));
 }
 
 void RuleRow::updateAppearance() {

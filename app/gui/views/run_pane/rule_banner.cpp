@@ -3,11 +3,11 @@
 #include <QPainter>
 #include <utility>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/model/run/branch_comparison.h"
-#include "app/model/store/text.h"
 #include "app/model/text/rule_text.h"
 
 namespace qs::views {
@@ -30,7 +30,7 @@ QString RuleBanner::descriptionOf(const ProtocolVariant& variant) const {
         if (m_detail == Detail::Full) return model::ruleOffText(rule, variant);
         return tr("Rule %1 is off.").arg(numberOf(rule, variant));
     };
-    return joinSentences(model::toStringList(variant.disabledRules(), describe));
+    return joinSentences(toStringList(variant.disabledRules(), describe));
 }
 
 void RuleBanner::refresh() {

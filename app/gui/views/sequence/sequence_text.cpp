@@ -2,8 +2,8 @@
 
 #include <climits>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
@@ -26,7 +26,7 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Network:
             if (const auto* command =
                     record.cause ? trace::as<trace::CommandIssued>(records.at(record.cause)) : nullptr)
-                return {{}, {}, {}, abbreviated(model::toQString(m_index.tables().text(command->text)), MaxNoteLength)};
+                return {{}, {}, {}, abbreviated(toQString(m_index.tables().text(command->text)), MaxNoteLength)};
             break;
         case SequenceRow::Kind::Note:
             break;
@@ -75,11 +75,10 @@ QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
     if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
         return candidateOf(message) ? tr("for node %1, epoch %2, zxid %3")
-                                          .arg(model::toQString(vote->voteFor), model::toQString(vote->epoch),
-                                               model::toQString(vote->zxid))
+                                          .arg(toQString(vote->voteFor), toQString(vote->epoch), toQString(vote->zxid))
                                     : tr("node %1 already leads").arg(vote->voteFor.value);
     if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
-        return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(model::toQString(tables.text(ballot->value))));
+        return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(toQString(tables.text(ballot->value))));
     if (message.txn()) return brief + u' ' + model::TxnText::summarize(tables.txn(message.txn())->body);
     const trace::SentPacket* packet = message.packet();
     if (!packet) return brief;
@@ -87,7 +86,7 @@ QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     const MessageSubject subject = typeOf(message.kind).subject;
     if (subject == MessageSubject::AcceptedEpoch) return tr("accepted epoch %1").arg(packet->zxid.epoch().value);
     if (subject == MessageSubject::NewEpoch) return tr("new epoch %1").arg(packet->zxid.epoch().value);
-    if (subject == MessageSubject::LastZxid) return tr("last zxid %1").arg(model::toQString(packet->zxid));
+    if (subject == MessageSubject::LastZxid) return tr("last zxid %1").arg(toQString(packet->zxid));
     return message.kind == MessageKind::End ? tr("(connection closed)") : brief;
 }
 
@@ -97,20 +96,17 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
     if (const auto* call = trace::as<trace::ClientCall>(record))
         return {{},
                 record.node,
-                model::toQString(trace::opcodeName(call->opcode)),
+                toQString(trace::opcodeName(call->opcode)),
                 tr("%1 from %2")
                     .arg(trace::hasOperations(call->opcode) ? QString() : pathOf(call->path), nameOf(call->session))
                     .trimmed()};
     if (const auto* fired = trace::as<trace::WatchFired>(record))
-        return {record.node,
-                {},
-                model::toQString(fired->type),
-                tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
+        return {
+            record.node, {}, toQString(fired->type), tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
     const auto& response = std::get<trace::ClientReturn>(record.event);
-    const QString result =
-        response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : model::toQString(response.error);
+    const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);
     // An AP store sends no zxid. That of Multi-Paxos is a slot, which the adjacent rows show.
-    const QString zxid = response.zxid.epoch() == Epoch{0} ? QString() : model::toQString(response.zxid);
+    const QString zxid = response.zxid.epoch() == Epoch{0} ? QString() : toQString(response.zxid);
     return {record.node, {}, result, tr("%1 to %2").arg(zxid, nameOf(response.session)).trimmed()};
 }
 

@@ -4,8 +4,8 @@
 #include <QMenu>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::views {
 
@@ -31,7 +31,7 @@ QVariant SessionRow::data(int column, int role) const {
     if (column != EphemeralsColumn && column != WatchesColumn) {
         if (role == PathsRole) return {};
         if (column == StateColumn) return state;
-        return QStringList{name, server, model::toQString(id)}.value(column);
+        return QStringList{name, server, toQString(id)}.value(column);
     }
 
     // A short path often identifies the client, whereas a lock's path ends in a long sequence number.

@@ -4,8 +4,8 @@
 #include <set>
 #include <tuple>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/history_text.h"
-#include "app/model/store/text.h"
 #include "engine/analysis/program_name.h"
 
 namespace qs::views {
@@ -33,13 +33,13 @@ RunSession SessionModel::makeSession(SessionId id, std::int32_t timeoutMs, const
         if (isRenewed && link == model::ClientLinkState::Delayed) out.state = tr("delayed", "a client");
         if (connection.isExternal && !out.externalConnection) out.externalConnection = each->second;
     }
-    out.ephemerals = model::toStringList(tree.ephemeralsOf(id));
+    out.ephemerals = toStringList(tree.ephemeralsOf(id));
 
     const VirtualTime now = m_index.now();
     const analysis::ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
     if (!span || !span->isOpenAt(now)) return out;
     for (const analysis::WatchSpan& watch : span->watches) {
-        if (watch.isSetAt(now)) out.watches << model::toQString(m_index.tables().text(watch.path));
+        if (watch.isSetAt(now)) out.watches << toQString(m_index.tables().text(watch.path));
     }
     return out;
 }
@@ -167,7 +167,7 @@ QVariant SessionModel::data(const QModelIndex& index, int role) const {
     const bool isExpiring = session.lifetime.state == model::SessionLifetime::State::Expiring;
     if (role == TimeoutFractionRole && isExpiring && session.timeoutMs > 0)
         return static_cast<double>(session.lifetime.remaining.us) / 1000.0 / session.timeoutMs;
-    if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.externalName(session.id));
+    if (role == Qt::EditRole) return toQString(m_clientState.requests.externalName(session.id));
 
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
     if (isText && column == SessionRow::ProcessColumn) return processText(session, role);

@@ -3,11 +3,11 @@
 #include <QKeyEvent>
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -58,7 +58,7 @@ void HistoryBar::refresh() {
 
 QString HistoryBar::startLabel() const {
     const HistoryExtent& extent = m_index.extent();
-    const QString start = model::timeText(extent.startTime, extent.startUnixMs);
+    const QString start = timeText(extent.startTime, extent.startUnixMs);
     if (extent.isIncomplete) return tr("Partial history from %1").arg(start);
     return extent.firstSeq > 1 ? tr("History begins at %1").arg(start) : tr("Whole history");
 }
@@ -188,7 +188,7 @@ QString HistoryBar::toolTipAt(QPointF point) const {
     if (point.x() >= barRect().left())
         return tr("Click to go to %1. The bars show the commit rate, and the symbols show elections and faults. The "
                   "other views show the framed part.")
-            .arg(model::timeText(timeAt(point.x()), m_index.extent().startUnixMs));
+            .arg(timeText(timeAt(point.x()), m_index.extent().startUnixMs));
     if (m_index.extent().isIncomplete) return tr("The recording is damaged, or it could not be written to disk.");
     return m_index.extent().firstSeq > 1
                ? tr("Older history was dropped, because the disk quota was reached or the disk was full.")

@@ -5,7 +5,6 @@
 #include <array>
 
 #include "app/model/recipes/lock_state.h"
-#include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::views {

@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/timeline/time_axis.h"
 #include "app/gui/views/timeline/time_band_painter.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -223,16 +223,15 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 QString TimeBand::toolTipAt(QPointF point) const {
     const TimeBandGeometry geometry = bandGeometry();
     if (const TimeBandEvent* mark = geometry.markAt(point.x()); mark && !geometry.barRowRect().contains(point))
-        return tr("%1 at %2").arg(labelOf(*mark), model::toQString(mark->startTime));
+        return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->startTime));
     for (const model::BranchFork& fork : forks()) {
         if (std::abs(pixelOf(fork.time) - point.x()) < ui::scaled(30) && point.y() > geometry.barRowRect().center().y())
-            return tr("Branch %1 starts at %2.")
-                .arg(model::BranchState::letterOf(fork.branch), model::toQString(fork.time));
+            return tr("Branch %1 starts at %2.").arg(model::BranchState::letterOf(fork.branch), toQString(fork.time));
     }
     for (const TimeAxis::CompressedSpan& each : timeAxisOf(geometry).compressedSpans) {
         const bool isOnAxis = point.y() > geometry.barRowRect().bottom();
         if (isOnAxis && point.x() >= each.left && point.x() < each.right)
-            return tr("The zigzag marks compressed time. This stretch lasts %1.").arg(model::toQString(each.duration));
+            return tr("The zigzag marks compressed time. This stretch lasts %1.").arg(toQString(each.duration));
     }
     if (!holderBars().empty())
         return tr(
@@ -242,7 +241,7 @@ QString TimeBand::toolTipAt(QPointF point) const {
     if (!span) return {};
     const QString label = text().spanLabel(*span);
     const bool isStartKnown = span->startEventIndex > 0 || m_index.records().firstSeq() == 1;
-    const QString start = model::toQString(m_band.events()[span->startEventIndex].startTime);
+    const QString start = toQString(m_band.events()[span->startEventIndex].startTime);
     return (isStartKnown ? tr("%1, since %2").arg(label, start) : label) + u'\n' +
            tr("Click to go to this time, or scroll to zoom. Double-click to open the sequence diagram.");
 }

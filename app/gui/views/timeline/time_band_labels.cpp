@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
@@ -14,9 +15,9 @@ namespace {
 
 /// Returns "nodes 1, 2", or only the numbers for a brief label.
 QString nodeNumbers(NodeSet nodes, bool isBrief) {
-    if (isBrief) return model::nodeListText(nodes);
+    if (isBrief) return nodeListText(nodes);
     return (nodes.size() == 1 ? TimeBandLabels::tr("node %1") : TimeBandLabels::tr("nodes %1"))
-        .arg(model::nodeListText(nodes));
+        .arg(nodeListText(nodes));
 }
 
 }  // namespace
@@ -24,10 +25,10 @@ QString nodeNumbers(NodeSet nodes, bool isBrief) {
 QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
     constexpr std::size_t MaxDataLength = 12;
     if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.lastSeq)))
-        return tr("chosen: %1").arg(model::toQString(m_index.tables().text(chosen->value)));
+        return tr("chosen: %1").arg(toQString(m_index.tables().text(chosen->value)));
     if (event.occurrenceCount > 1) return tr("%n write(s)", nullptr, event.occurrenceCount);
     const tree::TxnBody& body = m_index.tables().txn(event.txn)->body;
-    const QString path = model::toQString(tree::pathOf(body));
+    const QString path = toQString(tree::pathOf(body));
     const auto* created = std::get_if<tree::CreateTxn>(&body);
     const auto* changed = std::get_if<tree::SetDataTxn>(&body);
     if (std::holds_alternative<tree::DeleteTxn>(body)) return tr("%1 deleted").arg(path);
@@ -38,7 +39,7 @@ QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
     if (changed) value = *changed->data;
     const bool isShort = !value.empty() && value.size() <= MaxDataLength &&
                          std::ranges::all_of(value, [](char c) { return c > ' ' && c <= '~'; });
-    return isShort ? QStringLiteral("%1 = %2").arg(path, model::toQString(value)) : path;
+    return isShort ? QStringLiteral("%1 = %2").arg(path, toQString(value)) : path;
 }
 
 QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) const {
@@ -50,7 +51,7 @@ QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) con
         traitsOf(m_index.settings().protocol).hasRoles ? model::nodesPhrase(event.nodes, m_index.tables()) : numbers;
     const bool begins = event.kind == TimeBandEvent::Kind::Fault;
     if (event.fault == FaultKind::Cut && event.sideSizes.size() >= 2) {
-        const QStringList sizes = model::toStringList(event.sideSizes, [](int size) { return QString::number(size); });
+        const QStringList sizes = toStringList(event.sideSizes, [](int size) { return QString::number(size); });
         return (isBrief ? tr("%1 nodes") : tr("partition into %1 nodes")).arg(sizes.join(QStringLiteral(" + ")));
     }
     if (begins && event.fault == FaultKind::Cut && event.nodes.size() > 2) return tr("links cut");
@@ -131,7 +132,7 @@ QString TimeBandLabels::spanLabel(const LeaderSpan& span) const {
 
     const bool isOne = span.otherLeaders.size() == 1;
     return (isOne ? tr("%1; node %2 also believes that it leads") : tr("%1; nodes %2 also believe that they lead"))
-        .arg(label, model::nodeListText(span.otherLeaders));
+        .arg(label, nodeListText(span.otherLeaders));
 }
 
 }  // namespace qs::views

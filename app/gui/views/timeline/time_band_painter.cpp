@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <limits>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/value_mark.h"
 #include "app/gui/views/common/fault_icon.h"
 #include "app/gui/views/timeline/time_axis.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -157,13 +158,13 @@ void TimeBandPainter::paintLeaderSpans(QPainter& p, double stripLeft) const {
         if (!span->leader && span != spans.rbegin()) {
             const VirtualTime length = m_band.events()[std::prev(span)->startEventIndex].startTime -
                                        m_band.events()[span->startEventIndex].startTime;
-            labels = {tr("%1, %2").arg(labels.first(), model::toQString(length)), labels.first()};
+            labels = {tr("%1, %2").arg(labels.first(), toQString(length)), labels.first()};
         }
         if (!span->otherLeaders.empty()) {
-            const QString leaders = model::nodeListText(span->otherLeaders.unite(NodeSet::of(span->leader)));
+            const QString leaders = nodeListText(span->otherLeaders.unite(NodeSet::of(span->leader)));
             labels << tr("leaders %1").arg(leaders) << leaders;
         } else if (span->leader) {
-            labels << tr("node %1").arg(span->leader.value) << model::toQString(span->leader);
+            labels << tr("node %1").arg(span->leader.value) << toQString(span->leader);
         }
 
         const double split = std::clamp(stripLeft, left, right);
@@ -205,7 +206,7 @@ void TimeBandPainter::paintBallots(QPainter& p) const {
         paintThinBar(p, span.lane, m_geometry.toWidgetX(m_band.events()[span.startEventIndex].x),
                      m_geometry.rightEdgeOf(span), isOpen ? m_theme.followerNode : ui::valueColor(number, m_theme),
                      isOpen ? m_theme.followerTint : ui::valueFill(number, m_theme),
-                     {m_text.spanLabel(span), model::toQString(span.ballot)});
+                     {m_text.spanLabel(span), toQString(span.ballot)});
     }
 }
 

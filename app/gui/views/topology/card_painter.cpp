@@ -5,6 +5,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"
@@ -12,7 +13,6 @@
 #include "app/gui/views/topology/client_cards.h"
 #include "app/gui/views/topology/geometry.h"
 #include "app/gui/views/topology/scene_painter.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -239,7 +239,7 @@ void paintCardBody(QPainter& p, const ClientCard& card, const QRectF& body, qrea
 QString fittingTitle(const ClientCard& card, const QFont& font, qreal width) {
     for (const QString& title : {card.title, card.shortTitle})
         if (QFontMetricsF(font).horizontalAdvance(title) <= width) return title;
-    return model::toQString(card.clientName);
+    return toQString(card.clientName);
 }
 
 void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {

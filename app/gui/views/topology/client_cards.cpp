@@ -3,8 +3,9 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/clients/gui_client.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
 
@@ -73,7 +74,7 @@ QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
 
 /// Returns the data of a read as one line. Multi-line data, such as concurrent versions of a value, is joined.
 QString readDataText(const analysis::ReadResult& read) {
-    const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
+    const QString text = toQString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
     return read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
 }
 
@@ -128,7 +129,7 @@ QString responseText(const model::PlacedClient& client, bool isPaused) {
 
 void setCardTitles(ClientCard& card, const model::PlacedClient& client) {
     const bool isYou = !client.isExternal && client.name == model::GuiClient::ClientName;
-    const QString bareName = isYou ? CardText::tr("you") : model::toQString(client.name);
+    const QString bareName = isYou ? CardText::tr("you") : toQString(client.name);
     const QString name = client.isExternal || isYou ? bareName : CardText::tr("client %1").arg(bareName);
     const QString node = QString::number(client.node.value);
     const bool isConnecting = client.isPinned && !client.sessionLostAt;
@@ -196,11 +197,11 @@ ClientCard cardOf(const model::PlacedClient& client, const ClientCardContext& co
     }
     out.responseText = responseText(client, context.isPaused);
     out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
-    if (last.error != tree::ErrorCode::Ok && !last.cancelReason) out.shortResponseText = model::toQString(last.error);
+    if (last.error != tree::ErrorCode::Ok && !last.cancelReason) out.shortResponseText = toQString(last.error);
     if (out.status != CardResponseStatus::Success) return out;
     const VirtualTime start =
         last.receivedAt - last.requestedAt > UsualConnectDuration ? last.requestedAt : last.receivedAt;
-    if (!client.isExternal) out.latencyText = model::durationText(last.respondedAt - start);
+    if (!client.isExternal) out.latencyText = durationText(last.respondedAt - start);
     if (last.getResult && last.getResult->unappliedWriteCount > 0) out.status = CardResponseStatus::StaleRead;
     return out;
 }
@@ -243,7 +244,7 @@ void markPastResponse(ClientCard& card, const model::PlacedClient& client, Virtu
 /// Shows the client's watch, or its last notification, in place of a response that needs no attention.
 void showWatches(ClientCard& card, const model::PlacedClient& client, VirtualTime now) {
     const model::ClientWatches& watches = client.watches;
-    const QString type = watches.lastEvent ? model::toQString(watches.lastEvent->type) : QString();
+    const QString type = watches.lastEvent ? toQString(watches.lastEvent->type) : QString();
     if (client.sessionLostAt || client.isFrozen) return;
     const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
     const bool isMissing = last && hasFoundNoZnode(*last);
@@ -290,7 +291,7 @@ std::optional<ClientMessage> notificationOf(const model::PlacedClient& client, V
     if (!client.connection || !hasFreshNotification(client, now)) return {};
 
     const analysis::WatchEvent& event = *client.watches.lastEvent;
-    return ClientMessage{ClientMessage::Kind::Notification, model::toQString(event.type), event.at};
+    return ClientMessage{ClientMessage::Kind::Notification, toQString(event.type), event.at};
 }
 
 /// Returns true if the client was active recently enough to get a card. An error does not keep an external client's

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/paint_cache.h"
 #include "app/gui/ui/style/painting.h"
@@ -14,7 +15,6 @@
 #include "app/gui/views/topology/scene_painter.h"
 #include "app/model/index/caption_causes.h"
 #include "app/model/store/replay.h"
-#include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::views {
@@ -319,14 +319,8 @@ void MessageCardLayer::placeVoteDots(std::vector<Stack>& stacks, const TopologyL
         const auto box =
             findFreeBox(line, size, progress, [&layout](const QRectF& each) { return !overlapsAnyNode(layout, each); });
         const QRectF plain = boxAt(line, {MessageDotSize, MessageDotSize}, progress);
-        m_cards.push_back({flight.sentSeq,
-                           box && candidate ? *box : plain,
-                           stack.count,
-                           model::toQString(candidate),
-                           false,
-                           0,
-                           {},
-                           true});
+        m_cards.push_back(
+            {flight.sentSeq, box && candidate ? *box : plain, stack.count, toQString(candidate), false, 0, {}, true});
         return true;
     });
 }

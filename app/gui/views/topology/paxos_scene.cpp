@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::views {
@@ -36,9 +36,9 @@ public:
 private:
     ui::IndexedPaxosValue value(trace::TextRef ref) const {
         return ref.index == 0 ? ui::IndexedPaxosValue()
-                              : ui::IndexedPaxosValue{model::toQString(m_tables.text(ref)), m_paxos.indexOf(ref)};
+                              : ui::IndexedPaxosValue{toQString(m_tables.text(ref)), m_paxos.indexOf(ref)};
     }
-    static QString ballotText(Ballot ballot) { return ballot ? model::toQString(ballot) : QString(); }
+    static QString ballotText(Ballot ballot) { return ballot ? toQString(ballot) : QString(); }
 
     PaxosNodeItem nodeItem(NodeId id) const {
         const model::PaxosNodeState& node = m_paxos.node(id);
@@ -71,7 +71,7 @@ private:
 
     BallotTallyItem tally(Ballot ballot, const model::BallotState& view) const {
         BallotTallyItem out;
-        out.title = tr("Ballot %1").arg(model::toQString(ballot));
+        out.title = tr("Ballot %1").arg(toQString(ballot));
         out.value = value(view.value);
         // A ballot also counts as chosen if a quorum accepts a value that an earlier ballot already chose.
         out.isChosen = std::ranges::any_of(m_paxos.chosenValues(), [&](const model::ChosenValue& chosen) {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/views/topology/scene_painter.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -183,7 +183,7 @@ void SiteMap::paintEvent(QPaintEvent*) {
     const SiteMapLayout layout = mapLayout();
     for (std::size_t pair = 0; pair < layout.roundTripCenters.size(); ++pair) {
         const QRectF box = boxAround(layout.roundTripCenters[pair], RoundTripLabelSize * ui::fontScale());
-        const QString time = model::durationText(m_placement.roundTrips[pair]);
+        const QString time = durationText(m_placement.roundTrips[pair]);
         p.fillRect(box, theme.surface);
         ui::drawText(p, ui::uiFont(ui::FontSize::Table), theme.text, box, Qt::AlignCenter, time);
     }

@@ -1,13 +1,13 @@
 #include "app/gui/views/topology/timer_layer.h"
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/views/topology/scene_painter.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
 QString TimerLayer::partitionAgeText(const TopologyScene& scene, VirtualTime now) const {
     if (scene.sides.empty()) return {};
-    return model::durationText(now - m_index.shownState().lastCutTime(), SmallestUnit::Second);
+    return durationText(now - m_index.shownState().lastCutTime(), SmallestUnit::Second);
 }
 
 /// Returns the timer arcs to draw on the node. The selected node shows all its timers. Other nodes show only the timer

@@ -4,6 +4,7 @@
 #include <QMenu>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/views/common/message_style.h"
 #include "app/gui/views/topology/fault_actions.h"
@@ -73,7 +74,7 @@ void TopologyCommands::deliverMessage(const model::InFlightMessage& message) con
 
 void TopologyCommands::fillClientMenu(QMenu& menu, const model::SelectedClient& client) const {
     menu.setToolTipsVisible(true);
-    const QString name = QString::fromStdString(client.name);
+    const QString name = toQString(client.name);
     addMenuTitle(menu, client.externalConnection ? name : tr("Client %1").arg(name));
     clientMenuCallback(menu, client);
 }

@@ -1,10 +1,11 @@
 #include "app/gui/views/topology/topology_scene.h"
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/topology/topology_text.h"
 #include "app/model/clients/client_info.h"
 #include "app/model/index/caption.h"
 #include "app/model/store/replay.h"
-#include "app/model/store/text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
@@ -126,8 +127,8 @@ void addCutOffNotes(std::vector<NodeItem>& nodes, const model::ClusterState& sta
         NodeSet peers = model::reachableVoters(node.id, state);
         peers.erase(node.id);
         if (peers.size() == 1) {
-            node.note = TopologyText::tr("Reaches node %1, but needs a direct link to the leader.")
-                            .arg(model::nodeListPhrase(peers));
+            node.note =
+                TopologyText::tr("Reaches node %1, but needs a direct link to the leader.").arg(nodeListPhrase(peers));
         } else {
             node.note = TopologyText::tr("Needs a direct link to the leader.");
         }
@@ -184,7 +185,7 @@ void addSites(TopologyScene& s, const std::vector<model::PartitionSide>& sides, 
                 focus.canMoveNodes ? TopologyText::tr("Drag a node here") : TopologyText::tr("No nodes");
 
         for (std::size_t other = 0; other < i; ++other) {
-            const QString time = model::durationText(sites.roundTrip(other, i));
+            const QString time = durationText(sites.roundTrip(other, i));
             s.roundTrips.push_back({TopologyText::tr("%1 round trip").arg(time), time,
                                     model::areSeparated(sites.list[other].nodes, item.nodes, index.shownState())});
         }
@@ -243,12 +244,12 @@ ClientMessage clientMessageOf(const model::Replay::ClientFlight& flight, const m
     ClientMessage out{Response, QStringLiteral("RESPONSE"), flight.departure, flight.arrival - flight.departure};
     if (const auto* call = trace::as<trace::ClientCall>(records.at(flight.seq))) {
         out.kind = Request;
-        out.label = model::toQString(trace::opcodeName(call->opcode));
+        out.label = toQString(trace::opcodeName(call->opcode));
         for (const auto& [keyword, verb] : command::ClientVerbKeywords)
-            if (verb == analysis::verbForOpcode(call->opcode)) out.label = model::toQString(keyword).toUpper();
+            if (verb == analysis::verbForOpcode(call->opcode)) out.label = toQString(keyword).toUpper();
     } else if (const auto* fired = trace::as<trace::WatchFired>(records.at(flight.seq))) {
         out.kind = Notification;
-        out.label = model::toQString(fired->type);
+        out.label = toQString(fired->type);
     }
     return out;
 }

@@ -1,9 +1,10 @@
 #include "app/gui/views/topology/topology_text.h"
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/topology/timer_arcs.h"
 #include "app/model/clients/client_info.h"
 #include "app/model/clients/gui_client.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/paxos_text.h"
@@ -20,7 +21,7 @@ QString TopologyText::describeTimer(TimerKind kind) {
 }
 
 QString TopologyText::formatNodes(NodeSet set) {
-    return set.empty() ? tr("none") : model::nodeListText(set);
+    return set.empty() ? tr("none") : nodeListText(set);
 }
 
 QStringList TopologyText::describeState(const model::NodeState& n, const model::TraceIndex& index) {
@@ -44,7 +45,7 @@ QString TopologyText::toolTip(const model::NodeState& n, const model::TraceIndex
     lines << model::faultBadgeTexts(n.id, {}, index);
     for (const TimerArc& arc : timerArcs(n, now)) {
         const VirtualTime remaining = std::max(VirtualTime{}, arc.deadline - now);
-        lines << tr("In %1: %2").arg(model::durationText(remaining), describeTimer(arc.kind));
+        lines << tr("In %1: %2").arg(durationText(remaining), describeTimer(arc.kind));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -57,14 +58,14 @@ QString TopologyText::toolTip(const model::InFlightMessage& f, const model::Trac
     if (const QString suffix = u" -> "_s + receiver; content.endsWith(suffix)) content.chop(suffix.size());
     QStringList lines{tr("%1 → %2: %3").arg(model::nodeDisplayName(f.from, index.tables()), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sentSeq) ? index.records().at(f.sentSeq).at : f.startAt;
-    lines << tr("Sent %1 ago.").arg(model::durationText(now - sent));
+    lines << tr("Sent %1 ago.").arg(durationText(now - sent));
     if (f.isBlocked) {
         lines << tr("This message is held or its link is cut. Delivery resumes when the fault is cleared.");
     } else if (isManual) {
         lines << tr("Waiting for manual delivery.");
     } else {
         const VirtualTime remaining = std::max(VirtualTime{}, f.endAt - now);
-        lines << tr("Arrives in %1.").arg(model::durationText(remaining));
+        lines << tr("Arrives in %1.").arg(durationText(remaining));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -74,13 +75,12 @@ QString TopologyText::toolTip(const model::ProposalState& p, const model::TraceI
     const NodeSet acked = p.ackedBy.intersect(voters);
     const NodeSet durable = p.persistedBy.intersect(voters);
     QStringList lines{
-        tr("Proposal %1: %2").arg(model::toQString(p.zxid), model::TxnText::describe(index.tables().txn(p.txn)->body))};
-    lines
-        << tr("Proposed by node %1, %2 ago.").arg(p.leader.value).arg(model::durationText(index.now() - p.proposedAt));
+        tr("Proposal %1: %2").arg(toQString(p.zxid), model::TxnText::describe(index.tables().txn(p.txn)->body))};
+    lines << tr("Proposed by node %1, %2 ago.").arg(p.leader.value).arg(durationText(index.now() - p.proposedAt));
     lines << tr("Persisted by: %1").arg(formatNodes(durable));
     lines << tr("Leader has ACKs from: %1").arg(formatNodes(acked));
     if (p.isCommitted) {
-        lines << tr("Commit latency: %1").arg(model::durationText(p.committedAt - p.proposedAt));
+        lines << tr("Commit latency: %1").arg(durationText(p.committedAt - p.proposedAt));
     } else if (index.membership().isQuorum(acked)) {
         lines << tr("Acknowledged by a quorum. Waiting for earlier proposals to commit.");
     } else {
@@ -94,8 +94,7 @@ QString TopologyText::toolTip(const model::ClientConnectionState& c, const analy
         tr("%1, on node %2").arg(model::shortSessionName(c.session, requests), QString::number(c.node.value))};
     if (model::isGuiClient(requests.builtInClientNameOf(c.session))) lines << tr("The Write button uses this client.");
     if (c.isExternal) lines << tr("This is an external client.");
-    lines << tr("Session %1, timeout %2.")
-                 .arg(model::toQString(c.session), model::durationText(VirtualTime::ofMs(c.timeoutMs)));
+    lines << tr("Session %1, timeout %2.").arg(toQString(c.session), durationText(VirtualTime::ofMs(c.timeoutMs)));
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -147,9 +146,9 @@ QString TopologyText::toolTip(DirectedLink link, const model::TraceIndex& index)
 }
 
 QString TopologyText::describeTopology(const model::TraceIndex& index, const analysis::RequestTracker& requests) {
-    QStringList parts{tr("At %1:").arg(model::toQString(index.now()))};
+    QStringList parts{tr("At %1:").arg(toQString(index.now()))};
     if (const Sites sites = index.shownState().sites(); !sites.empty())
-        parts << model::toQString(command::format(command::SetSites{sites}));
+        parts << toQString(command::format(command::SetSites{sites}));
     for (const auto& [id, node] : index.nodes())
         parts << toolTip(node, index, index.now());
     for (const auto& [from, a] : index.nodes())

@@ -3,8 +3,8 @@
 #include <QPixmap>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
-#include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 
 namespace qs::views {
@@ -66,7 +66,7 @@ int BallotTable::columnCount(const QModelIndex& parent) const {
 
 ui::IndexedPaxosValue BallotTable::valueOf(const Column& column) const {
     if (column.votes.value.index == 0) return {};
-    return {model::toQString(m_index.tables().text(column.votes.value)),
+    return {toQString(m_index.tables().text(column.votes.value)),
             m_index.shownState().paxos().indexOf(column.votes.value)};
 }
 
@@ -90,10 +90,10 @@ QString BallotTable::cellText(const Column& column, NodeId acceptor) const {
 QString BallotTable::toolTipFor(const Column& column) const {
     const QString proposer = model::nodePhrase(column.ballot.proposer(), m_index.tables());
     const ui::IndexedPaxosValue value = valueOf(column);
-    if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(model::toQString(column.ballot), proposer);
+    if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(toQString(column.ballot), proposer);
     return (column.isChosen ? tr("Ballot %1 from %2: a quorum has accepted %3.")
                             : tr("Ballot %1 from %2: %3 has not been accepted by a quorum."))
-        .arg(model::toQString(column.ballot), proposer, value.name);
+        .arg(toQString(column.ballot), proposer, value.name);
 }
 
 QVariant BallotTable::data(const QModelIndex& cell, int role) const {
@@ -124,8 +124,7 @@ QVariant BallotTable::headerData(int section, Qt::Orientation orientation, int r
         return role == Qt::DisplayRole ? model::nodeDisplayName(acceptorOf(section), m_index.tables()) : QVariant();
     const Column& column = at(section);
     if (role == Qt::DisplayRole)
-        return column.isChosen ? tr("%1 chosen", "a ballot").arg(model::toQString(column.ballot))
-                               : model::toQString(column.ballot);
+        return column.isChosen ? tr("%1 chosen", "a ballot").arg(toQString(column.ballot)) : toQString(column.ballot);
     return role == Qt::ToolTipRole ? toolTipFor(column) : QVariant();
 }
 

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <array>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/paint_cache.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/views/common/message_style.h"
-#include "app/model/store/text.h"
 #include "app/model/text/role_text.h"
 
 namespace qs::views {
@@ -116,7 +116,7 @@ QString mergedRowLabel(NodeSet nodes) {
         while (last + 1 < ids.size() && ids[last + 1].value == ids[last].value + 1)
             ++last;
         if (last == first + 1) last = first;
-        ranges << model::toQString(ids[first]) + (last == first ? QString() : u'–' + model::toQString(ids[last]));
+        ranges << toQString(ids[first]) + (last == first ? QString() : u'–' + toQString(ids[last]));
     }
     return (ids.size() == 1 ? GridPainter::tr("Node %1") : GridPainter::tr("Nodes %1")).arg(ranges.join(u", "));
 }

@@ -11,8 +11,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/views/common/catching_up.h"

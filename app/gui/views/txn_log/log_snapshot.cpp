@@ -1,7 +1,7 @@
 #include "app/gui/views/txn_log/log_snapshot.h"
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/common/message_style.h"
-#include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::views {
@@ -73,7 +73,7 @@ QString LogSnapshot::statusText(std::size_t row) const {
     const auto found = m_traffic.find(replica.id);
     const Traffic traffic = found == m_traffic.end() ? Traffic() : found->second;
     if (traffic.synchronization) return describe(*traffic.synchronization);
-    const QString last = model::toQString(m_index.tables().zxid(replica.lastLoggedTxn));
+    const QString last = toQString(m_index.tables().zxid(replica.lastLoggedTxn));
     const CellState tail = cellState(row, replica.lastLoggedTxn);
     if (replica.isAlive && tail == CellState::Unsynced) return tr("Syncing %1 to disk").arg(last);
     if (traffic.broadcast) return describe(*traffic.broadcast);

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/common/plain_text.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/raft_presenter.h"
 #include "app/model/text/slot_text.h"
 
@@ -111,8 +111,7 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
             LogFrame::Cell& cell =
                 row.cells.emplace_back(LogFrame::Cell{isArriving ? CellState::InFlight : stateAt(node, index)});
             const model::SlotProposal* entry = entryOf(isArriving ? leader : node, index);
-            if (entry && hasText)
-                cell = {cell.state, model::toQString(entry->ballot), cellText(index, cell.state, *entry)};
+            if (entry && hasText) cell = {cell.state, toQString(entry->ballot), cellText(index, cell.state, *entry)};
             if (entry && hasText && m_index.tables().text(entry->label).ends_with("Session") &&
                 !cell.content.contains(u'/') && cell.content == model::slotEntrySummary(entry->label, m_index.tables()))
                 cell.content = tr("session");
@@ -121,8 +120,8 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
             const model::SlotProposal* lost = model::lostEntryAt(index, m_index);
             if (!lost || !showsLostEntry(node, index, *lost, m_index)) continue;
 
-            QString terms = model::toQString(lost->ballot);
-            if (entry && entry != lost) terms += u'\u2192' + model::toQString(entry->ballot);
+            QString terms = toQString(lost->ballot);
+            if (entry && entry != lost) terms += u'\u2192' + toQString(entry->ballot);
             cell = {CellState::Truncated, terms, model::slotEntrySummary(lost->label, m_index.tables())};
         }
     }
@@ -138,23 +137,21 @@ LogCellDetails RaftLogContent::details(GridCell cell) const {
     if (const model::SlotProposal* entry = entryOf(node, index)) {
         out.title = tr("Index %1, term %2: %3")
                         .arg(index)
-                        .arg(model::toQString(entry->ballot),
-                             abbreviated(model::toQString(m_index.tables().text(entry->label)), 80));
+                        .arg(toQString(entry->ballot), abbreviated(toQString(m_index.tables().text(entry->label)), 80));
         out.recordSeq = entry->progressOn(node).acceptedSeq;
         const std::pair<std::uint64_t, QString> steps[] = {
             {entry->proposedSeq, tr("appended by the leader")},
             {out.recordSeq, tr("persisted by node %1").arg(node.value)},
             {entry->entry == info.executedEntry ? info.firstExecutedSeq : 0, tr("committed")}};
         for (const auto& [seq, what] : steps)
-            if (seq != 0)
-                out.history.append({tr("%1 at %2").arg(what, model::toQString(m_index.records().at(seq).at)), seq});
+            if (seq != 0) out.history.append({tr("%1 at %2").arg(what, toQString(m_index.records().at(seq).at)), seq});
         std::ranges::sort(out.history, {}, &LogHistoryLine::seq);
     }
     QStringList lines{out.title};
     if (stateAt(node, index) == CellState::Absent) lines << tr("Node %1 has no entry at this index.").arg(node.value);
     if (const model::SlotProposal* lost = model::lostEntryAt(index, m_index))
         lines << tr("The committed entry of term %1 was overwritten: %2")
-                     .arg(model::toQString(lost->ballot), model::slotEntrySummary(lost->label, m_index.tables()));
+                     .arg(toQString(lost->ballot), model::slotEntrySummary(lost->label, m_index.tables()));
     for (const LogHistoryLine& line : out.history)
         lines << line.text;
     out.toolTip = lines.join(u'\n');

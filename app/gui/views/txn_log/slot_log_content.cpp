@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "app/common/plain_text.h"
 #include "app/common/slow_motion.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/text/slot_text.h"
 
 namespace qs::views {
@@ -172,7 +172,7 @@ LogFrame SlotLogContent::frame(std::size_t first, std::size_t last, bool hasText
                 entry = {CellState::InFlight, shownLog().slot(keyOf(column)).proposalIn(arriving->second)};
             LogFrame::Cell& cell = row.cells.emplace_back(LogFrame::Cell{entry.state});
             if (hasText && entry.proposal)
-                cell = {entry.state, model::toQString(entry.proposal->ballot),
+                cell = {entry.state, toQString(entry.proposal->ballot),
                         cellText(keyOf(column), entry.state, *entry.proposal)};
         }
     }
@@ -184,28 +184,27 @@ LogCellDetails SlotLogContent::details(GridCell cell) const {
     const std::uint64_t slot = keyOf(cell.column);
     const model::SlotInfo& info = shownLog().slot(slot);
     const auto labelOf = [this](const model::SlotProposal& p) {
-        return abbreviated(model::toQString(m_index.tables().text(p.label)), 80);
+        return abbreviated(toQString(m_index.tables().text(p.label)), 80);
     };
     const Entry entry = entryAt(node, slot);
     LogCellDetails out;
     out.title = entry.proposal ? tr("Slot %1: %2").arg(slot).arg(labelOf(*entry.proposal)) : tr("Slot %1").arg(slot);
     const auto add = [&](std::uint64_t seq, const QString& what) {
-        if (seq != 0)
-            out.history.append({tr("%1 at %2").arg(what, model::toQString(m_index.records().at(seq).at)), seq});
+        if (seq != 0) out.history.append({tr("%1 at %2").arg(what, toQString(m_index.records().at(seq).at)), seq});
     };
     for (const model::SlotProposal& each : info.proposals) {
-        const QString ballot = model::toQString(each.ballot);
+        const QString ballot = toQString(each.ballot);
         add(each.proposedSeq, (each.adoptedFrom ? tr("%1 proposed again in ballot %2") : tr("%1 proposed in ballot %2"))
                                   .arg(labelOf(each), ballot));
         const std::uint64_t accepted = each.progressOn(node).acceptedSeq;
-        add(accepted, tr("accepted by node %1 in ballot %2").arg(model::toQString(node), ballot));
+        add(accepted, tr("accepted by node %1 in ballot %2").arg(toQString(node), ballot));
         out.recordSeq = std::max(out.recordSeq, accepted);
     }
     add(info.firstExecutedSeq, info.isSkipped ? tr("chosen and skipped") : tr("chosen and executed"));
     std::ranges::stable_sort(out.history, {}, &LogHistoryLine::seq);
     QStringList lines{out.title, entry.state == CellState::Absent || entry.state == CellState::Gap
-                                     ? tr("Node %1 has no vote in this slot.").arg(model::toQString(node))
-                                     : tr("On node %1: %2").arg(model::toQString(node), stateName(entry.state))};
+                                     ? tr("Node %1 has no vote in this slot.").arg(toQString(node))
+                                     : tr("On node %1: %2").arg(toQString(node), stateName(entry.state))};
     for (const LogHistoryLine& line : out.history)
         lines << line.text;
     out.toolTip = lines.join(u'\n');

@@ -7,7 +7,6 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/views/txn_log/grid_painter.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 
 namespace qs::views {

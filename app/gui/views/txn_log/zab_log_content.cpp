@@ -2,8 +2,9 @@
 
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/state/cluster_state.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/protocol_presenter.h"
 
@@ -56,7 +57,7 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
     std::vector<LogFrame::Cell> cells(last - first);
     for (std::size_t column = first; hasText && column < last; ++column) {
         const tree::Txn& txn = *tables.txn(txnAt(column));
-        cells[column - first] = {{}, model::toQString(txn.zxid), model::TxnText::summarize(txn.body)};
+        cells[column - first] = {{}, toQString(txn.zxid), model::TxnText::summarize(txn.body)};
     }
     LogFrame out{epochHeadings(first, std::min(last, shownColumnCount())), {}};
     for (std::size_t row = 0; row < replicas().size(); ++row) {
@@ -67,7 +68,7 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
         out.rows.push_back({cells, m_logIndex.columnOf(model::knownCommitPoint(node, tables)),
                             shownColumnCount() > 0 ? snapshot.statusText(row) : QString(),
                             lastColumn && *lastColumn < first
-                                ? tr("\u2190 Log ends at %1").arg(model::toQString(tables.zxid(node.lastLoggedTxn)))
+                                ? tr("\u2190 Log ends at %1").arg(toQString(tables.zxid(node.lastLoggedTxn)))
                                 : QString()});
     }
     return out;
@@ -77,11 +78,10 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
 /// has no earlier proposal.
 QString ZabLogContent::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const {
     const VirtualTime at = m_records.at(seq).at;
-    if (seq == m_records.checkpoint().lastSeq)
-        return tr("before %1").arg(model::toQString(m_records.checkpoint().time));
+    if (seq == m_records.checkpoint().lastSeq) return tr("before %1").arg(toQString(m_records.checkpoint().time));
     const std::uint64_t proposed = m_records.proposalSeqOf(txn);
-    if (proposed == 0 || proposed > seq) return tr("at %1").arg(model::toQString(at));
-    return u'+' + model::durationText(at - m_records.at(proposed).at);
+    if (proposed == 0 || proposed > seq) return tr("at %1").arg(toQString(at));
+    return u'+' + durationText(at - m_records.at(proposed).at);
 }
 
 QString ZabLogContent::removalReason(std::uint64_t seq) const {
@@ -117,7 +117,7 @@ LogCellDetails ZabLogContent::details(GridCell cell) const {
     const tree::Txn& content = *m_records.tables().txn(txn);
     const EntryHistory seqs = m_logIndex.entryHistory(shownSeq(), cell.row, txn);
     const auto node = replicas()[cell.row].value;
-    QStringList lines{tr("%1: %2").arg(model::toQString(content.zxid), model::TxnText::describe(content.body))};
+    QStringList lines{tr("%1: %2").arg(toQString(content.zxid), model::TxnText::describe(content.body))};
     if (model::opensSession(txn, m_records.tables()))
         lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
     const QList<LogHistoryLine> events = history(seqs, txn);

@@ -4,7 +4,8 @@
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/remote_ensembles.h"
 #include "app/gui/views/playback/caption_controller.h"
 #include "app/gui/views/playback/history_player.h"
@@ -12,7 +13,6 @@
 #include "app/gui/window/live_session.h"
 #include "app/gui/window/run_files.h"
 #include "app/model/store/replay.h"
-#include "app/model/store/text.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/dialogs.h"
 #include "tests/support/temporary_settings.h"
@@ -67,7 +67,7 @@ class TestDebugTab : public QObject {
     QString sessionOfAmy() {
         for (std::uint64_t seq = 1; seq <= run().index.records().lastSeq(); ++seq)
             if (const auto* call = trace::as<trace::ClientCall>(run().index.records().at(seq)))
-                return model::toQString(call->session);
+                return toQString(call->session);
         return {};
     }
 

@@ -10,8 +10,8 @@
 #include <QTest>
 #include <functional>
 
-#include "app/common/language_manager.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/tabs/clusters/new_cluster_dialog.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
 #include "app/gui/views/playback/run_until_dialog.h"

@@ -4,7 +4,7 @@
 
 #include "app/backend/simulator/example_tree.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/window/host_window.h"
 #include "app/gui/window/live_session.h"
 #include "app/gui/window/main_window.h"

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/window/host_window.h"
 #include "app/gui/window/live_session.h"

@@ -5,8 +5,9 @@
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/language_manager.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/debug/request_view.h"
 #include "app/gui/ui/frame/panel_column.h"
 #include "app/gui/ui/frame/window_frame.h"
@@ -17,7 +18,6 @@
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/theme_manager.h"
 #include "app/model/index/activity_history.h"
-#include "app/model/store/text.h"
 #include "engine/base/format.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/full_disk.h"

@@ -9,7 +9,7 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/tabs/learn/lesson_list.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/start/start_page.h"

@@ -2,7 +2,7 @@
 #include <QTest>
 #include <QTranslator>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/translation.h"
 #include "engine/base/phrases.h"
 
 namespace tst_translated_text {

@@ -5,7 +5,7 @@
 #include <QTest>
 #include <QXmlStreamReader>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/invariants/checker.h"
 
 namespace tst_checker_text {

@@ -10,8 +10,8 @@
 // - z: leading and frozen
 #include <QTest>
 
+#include "app/common/strings/formatting.h"
 #include "app/model/index/trace_index.h"
-#include "app/model/store/text.h"
 #include "app/model/text/partition_sides.h"
 #include "tests/support/batches.h"
 

@@ -3,6 +3,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
+#include "app/common/strings/translation.h"
 #include "engine/base/utf8.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/scenario.h"

@@ -9,7 +9,9 @@
 #include <QTableView>
 #include <QToolTip>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/clusters/data_directory/historical_tree_view.h"
 #include "app/gui/tabs/clusters/data_directory/txn_list_model.h"
 #include "app/gui/ui/widgets/background_task.h"
@@ -17,7 +19,6 @@
 #include "app/gui/ui/widgets/elided_label.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/ui/widgets/window_placement.h"
-#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
@@ -53,7 +54,7 @@ void DataDirectoryWindow::load(const QStringList& paths, Zxid zxid) {
     delete m_task;
     const auto read = [this, paths, zxid, maxBytes = m_maxBytes](const ui::BackgroundTask::Progress& progress) {
         return [this, paths, zxid, contents = cluster::DirectoryContents::read(paths, {maxBytes, zxid, progress})] {
-            if (!contents) return showProblems(QStringList{model::translated(contents.error())} + m_contentProblems);
+            if (!contents) return showProblems(QStringList{translated(contents.error())} + m_contentProblems);
             m_paths = paths;
             showContents(*contents);
             showTxn(m_contents->history.indexOf(zxid));
@@ -95,7 +96,7 @@ void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& cont
     m_addDirectory->setText(lacksLogs ? tr("Add data&LogDir...") : tr("Add dataDi&r..."));
     m_addDirectory->setVisible(lacksLogs || lacksSnapshots);
     for (const Error& problem : contents->history.problems)
-        problems << model::translated(problem);
+        problems << translated(problem);
     if (!problems.isEmpty()) problems.prepend(tr("This history may be partial."));
     m_contentProblems = problems;
     showProblems(problems);
@@ -110,7 +111,7 @@ void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& cont
     // Queued, because the zxid may be in a part of the history that replaces the view.
     connect(m_treeView, &HistoricalTreeView::zxidActivated, this, &DataDirectoryWindow::goToZxid, Qt::QueuedConnection);
     connect(m_treeView, &HistoricalTreeView::sessionActivated, this,
-            [this](SessionId session) { m_filter->setText(model::toQString(session)); });
+            [this](SessionId session) { m_filter->setText(toQString(session)); });
     m_treeView->selectPath(path);
     m_filter->setText(filter);
 }

@@ -9,8 +9,10 @@
 #include <QToolButton>
 #include <QTreeView>
 
-#include "app/common/plain_error.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/clusters/data_directory/txn_list_model.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/background_task.h"
@@ -21,7 +23,6 @@
 #include "app/gui/views/znodes/browser/stat_view.h"
 #include "app/gui/views/znodes/browser/tree_page.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
-#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/subtree_file.h"
 
@@ -160,7 +161,7 @@ void HistoricalTreeView::selectPath(const std::string& path) {
 }
 
 void HistoricalTreeView::promptForExport() {
-    const QString path = QString::fromStdString(m_path);
+    const QString path = toQString(m_path);
     const QString name = path == u"/" ? u"znodes"_s : path.section(u'/', -1);
     ui::chooseFile(
         this, {ui::FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
@@ -171,7 +172,7 @@ void HistoricalTreeView::exportTo(const QString& file) {
     const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const ui::BackgroundTask::Progress&) {
         const Result<void> saved = saveSubtree(file, tree, path);
         return [this, saved] {
-            if (!saved.ok()) ui::showWarning(this, tr("Export failed"), model::translated(saved.error()));
+            if (!saved.ok()) ui::showWarning(this, tr("Export failed"), translated(saved.error()));
         };
     };
     (new ui::BackgroundTask(tr("Export"), tr("Writing %1").arg(abbreviated(file)), *this, save))->setParent(this);
@@ -180,7 +181,7 @@ void HistoricalTreeView::exportTo(const QString& file) {
 void HistoricalTreeView::showDetails() {
     const bool isKnown = m_result.result() && m_result.result()->state;
     const tree::Znode* znode = isKnown ? m_tree->source().find(m_path) : nullptr;
-    m_pathBar->showPath(QString::fromStdString(m_path));
+    m_pathBar->showPath(toQString(m_path));
     m_export->setEnabled(znode && !model::isReservedPath(m_path));
     m_data->setHistoricalZnode(m_path, znode);
     m_details->setTabEnabled(m_details->indexOf(m_data), isKnown || !m_result.result());

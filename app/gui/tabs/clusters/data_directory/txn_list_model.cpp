@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
@@ -28,7 +28,7 @@ QString descriptionOf(const tree::Txn& txn) {
     if (paths.empty() || !tree::pathOf(txn.body).empty()) return model::TxnText::describe(txn.body);
     QStringList listed;
     for (std::size_t i = 0; i < std::min(paths.size(), MaxListedPaths); ++i)
-        listed << model::toQString(paths[i]);
+        listed << toQString(paths[i]);
     if (paths.size() > MaxListedPaths) listed << QStringLiteral("\u2026");
     return model::TxnText::describe(txn.body) + QStringLiteral(": ") + listed.join(u", ");
 }
@@ -79,7 +79,7 @@ QVariant TxnListModel::data(const QModelIndex& index, int role) const {
         case TimeColumn:
             return isSnapshot ? QString() : model::timestampText(txn.timeMs, false);
         case SessionColumn:
-            return txn.session ? model::toQString(txn.session) : QString();
+            return txn.session ? toQString(txn.session) : QString();
         case DescriptionColumn:
             return isSnapshot ? tr("The state in snapshot.%1").arg(txn.zxid.value, 0, 16) : descriptionOf(txn);
     }

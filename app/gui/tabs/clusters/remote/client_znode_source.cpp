@@ -8,7 +8,7 @@
 
 #include "app/client/subtree_walk.h"
 #include "app/common/async.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/model/znodes/subtree.h"
 
 namespace qs::tabs {

@@ -10,11 +10,11 @@
 #include <QPainter>
 #include <QPushButton>
 
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/clusters/remote/connection_color.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "app/model/store/text.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::tabs {
@@ -170,7 +170,7 @@ void ConnectDialog::validate() {
     const QString address = m_address->text().trimmed();
     const auto parsed = client::parseConnectString(address.toStdString());
     m_connect->setEnabled(parsed.ok());
-    m_errorLabel->setWrappedText(parsed.ok() || address.isEmpty() ? QString() : model::translated(parsed.error()));
+    m_errorLabel->setWrappedText(parsed.ok() || address.isEmpty() ? QString() : translated(parsed.error()));
     int row = -1;
     for (int i = 0; i < m_saved->count(); ++i)
         if (m_saved->item(i)->data(Qt::UserRole).toString() == address) row = i;

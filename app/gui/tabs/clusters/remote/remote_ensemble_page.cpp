@@ -9,7 +9,8 @@
 #include <QTableView>
 #include <QToolButton>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/connection_color.h"
 #include "app/gui/tabs/clusters/remote/remote_scene.h"
 #include "app/gui/tabs/clusters/remote/remote_session_page.h"
@@ -24,7 +25,6 @@
 #include "app/gui/ui/widgets/second_click.h"
 #include "app/gui/views/topology/topology_view.h"
 #include "app/gui/views/znodes/actions/acl_dialog.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -37,7 +37,7 @@ constexpr int FrameWidth = 5;         ///< Width of the colored frame, in pixels
 constexpr int MessageTimeoutMs = 20'000;
 
 QStringList namesOf(const client::ConnectString& ensemble) {
-    return model::toStringList(ensemble.servers, [](const client::ServerAddress& server) { return nameOf(server); });
+    return toStringList(ensemble.servers, [](const client::ServerAddress& server) { return nameOf(server); });
 }
 
 /// Returns the window's visible dialogs, children before their parents.

@@ -7,10 +7,10 @@
 #include <QTableView>
 
 #include "app/client/saved_connection.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/table_model.h"
-#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::tabs {
@@ -49,7 +49,7 @@ public:
         constexpr qsizetype MaxPathLength = 1000;
         const auto& [watch, server] = m_rows[static_cast<std::size_t>(index.row())];
         if (index.column() == Path) return abbreviated(watch.path, MaxPathLength);
-        return index.column() == Session ? model::toQString(watch.session) : server;
+        return index.column() == Session ? toQString(watch.session) : server;
     }
 
 private:
@@ -117,7 +117,7 @@ void RemoteWatchPage::query(std::size_t server, const QByteArray& word) {
         }
         query(server + 1, "wchp");
     };
-    client::sendFourLetterWord({QString::fromStdString(m_servers[server].host), m_servers[server].port}, m_tls, word,
+    client::sendFourLetterWord({toQString(m_servers[server].host), m_servers[server].port}, m_tls, word,
                                MaxWatchResponseBytes, this, onResponse);
 }
 

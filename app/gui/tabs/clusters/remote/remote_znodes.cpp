@@ -15,7 +15,8 @@
 #include <utility>
 
 #include "app/client/subtree_walk.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/client_znode_source.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -147,7 +148,7 @@ QWidget* RemoteZnodePanel::createTree() {
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
         selectZnode(m_browser->model().pathOf(now));
-        m_pathEdit->setText(QString::fromStdString(m_path));
+        m_pathEdit->setText(toQString(m_path));
         setSearchRoot(m_path);
         m_browser->showTree();
     });
@@ -229,7 +230,7 @@ void RemoteZnodePanel::setSearchRoot(const std::string& path) {
 
 /// Returns the server-side path, including the chroot.
 QString RemoteZnodePanel::serverPath(const std::string& path) const {
-    return QString::fromStdString(client::withChroot(m_chroot, path));
+    return toQString(client::withChroot(m_chroot, path));
 }
 
 void RemoteZnodePanel::reload() {
@@ -279,7 +280,7 @@ void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
     std::optional<tree::Znode> shown = m_znode;
     if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
-    m_acl->setWrappedText(problem.isEmpty() ? QString::fromStdString(response.data).replace(u',', u'\n') : problem);
+    m_acl->setWrappedText(problem.isEmpty() ? toQString(response.data).replace(u',', u'\n') : problem);
     refresh();
 }
 
@@ -291,7 +292,7 @@ void RemoteZnodePanel::goToServerPath(const QString& path) {
 void RemoteZnodePanel::goTo(const std::string& path) {
     if (const char* problem = tree::validatePathStructure(path))
         return emit statusMessageChanged(
-            tr("%1 is not a valid path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
+            tr("%1 is not a valid path: %2.").arg(toQString(path), QString::fromUtf8(problem)));
     // Limit the depth, because the path may come from an untrusted server and navigation takes time quadratic in the
     // depth.
     constexpr int MaxDepth = 1000;
@@ -315,7 +316,7 @@ void RemoteZnodePanel::goToCreatedZnode(const std::string& path) {
 void RemoteZnodePanel::continueNavigation() {
     if (m_targetPath.empty()) return;
     if (!m_input.isUserIdle()) {
-        if (!m_pathEdit->hasFocus()) m_pathEdit->setText(QString::fromStdString(m_path));
+        if (!m_pathEdit->hasFocus()) m_pathEdit->setText(toQString(m_path));
         return m_targetPath.clear();
     }
     views::ZnodeTreeModel& model = m_browser->model();
@@ -371,7 +372,7 @@ bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {
 void RemoteZnodePanel::selectWithoutRow(const std::string& path) {
     m_view->setCurrentIndex({});
     selectZnode(path);
-    m_pathEdit->setText(QString::fromStdString(path));
+    m_pathEdit->setText(toQString(path));
 }
 
 void RemoteZnodePanel::updateUnsavedList() {
@@ -484,7 +485,7 @@ void RemoteZnodePanel::showAclDialog() {
     auto* dialog = new views::AclDialog(m_path, *m_withAcl, m_client.identities(), this);
     if (m_withAcl->childCount > 0 && !model::isReservedPath(m_path)) dialog->enableRecursiveOption(std::nullopt);
     connect(dialog, &views::AclDialog::signInRequested, this, [this](const std::string& credentials) {
-        const QString both = QString::fromStdString(credentials);
+        const QString both = toQString(credentials);
         m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {
             if (!problem.isEmpty()) emit statusMessageChanged(problem);
         });

@@ -4,7 +4,7 @@
 
 #include "app/client/four_letter_word.h"
 #include "app/client/saved_connection.h"
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::tabs {
@@ -36,7 +36,7 @@ void ServerTableModel::pollAll() {
 void ServerTableModel::poll(std::size_t row) {
     Row& entry = m_rows[row];
     entry.isPolling = true;
-    client::sendFourLetterWord({QString::fromStdString(entry.address.host), entry.address.port}, m_tls, "srvr",
+    client::sendFourLetterWord({toQString(entry.address.host), entry.address.port}, m_tls, "srvr",
                                client::MaxSrvrResponseBytes, this,
                                [this, row](const QByteArray& response, const QString& problem) {
                                    m_rows[row].isPolling = false;
@@ -88,7 +88,7 @@ QString ServerTableModel::cellText(const client::ServerReport& report, int colum
         case Role:
             return report.mode;
         case Zxid:
-            return model::toQString(report.zxid);
+            return toQString(report.zxid);
         case Lag: {
             const int leader = leaderRow();
             if (report.mode == u"leader" || report.mode == u"standalone") return QString(QChar(0x2013));

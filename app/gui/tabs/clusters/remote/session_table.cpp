@@ -8,6 +8,7 @@
 
 #include "app/client/four_letter_word.h"
 #include "app/client/saved_connection.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::tabs {
 
@@ -28,7 +29,7 @@ SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& s
 
 net::ServerEndpoint SessionTableModel::endpointOf(std::size_t server) const {
     const client::ServerAddress& address = m_servers[server].address;
-    return {QString::fromStdString(address.host), address.port};
+    return {toQString(address.host), address.port};
 }
 
 void SessionTableModel::poll() {

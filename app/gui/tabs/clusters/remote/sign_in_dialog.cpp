@@ -6,7 +6,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 

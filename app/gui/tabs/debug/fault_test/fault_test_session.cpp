@@ -7,9 +7,10 @@
 #include <QSettings>
 
 #include "app/cluster/daemon/daemon_backend.h"
-#include "app/common/language_manager.h"
-#include "app/common/plain_error.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/language_manager.h"
+#include "app/common/strings/plain_error.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/accepted_findings.h"
 #include "engine/base/enum_names.h"
 
@@ -77,7 +78,7 @@ void FaultTestSession::start() {
 void FaultTestSession::startExample(ExampleVariant variant) {
     m_example = variant;
     clearResults();
-    if (const auto error = prepareExample().failure()) return fail(QString::fromStdString(error->message()));
+    if (const auto error = prepareExample().failure()) return fail(toQString(error->message()));
     launch(exampleDirectory(), exampleArguments(variant));
 }
 

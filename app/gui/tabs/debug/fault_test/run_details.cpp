@@ -9,15 +9,16 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
-#include "app/common/plain_text.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/debug/fault_test/lane_view.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/ui/widgets/stable_scroll_area.h"
-#include "app/model/store/text.h"
 #include "engine/base/io/read_file.h"
 
 namespace qs::tabs {
@@ -45,7 +46,7 @@ QString lessonLink(const QString& name) {
     const auto lesson = backend::readScenario(builtInScenarioFile(name));
     if (!lesson) return {};
 
-    const QString text = RunDetails::tr("Open the lesson: %1").arg(model::translated(lesson->question));
+    const QString text = RunDetails::tr("Open the lesson: %1").arg(translated(lesson->question));
     return u"<p><a href='%1'>%2</a></p>"_s.arg(name, text.toHtmlEscaped());
 }
 
@@ -192,7 +193,7 @@ void RunDetails::saveAsTest() {
 }
 
 void RunDetails::showResult(const Result<QString>& result) {
-    m_result = result ? *result : tr("Failed: %1").arg(QString::fromStdString(result.error().message()));
+    m_result = result ? *result : tr("Failed: %1").arg(toQString(result.error().message()));
     m_resultRun = m_session.selectedRun();
     refresh();
 }

@@ -2,7 +2,7 @@
 
 #include <QRegularExpression>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::tabs {
 
@@ -67,7 +67,7 @@ HistoryQuery::HistoryQuery(const HistoryFilter& filter, const HistorySummary& hi
 }
 
 bool HistoryQuery::isIn(const std::string& haystack) const {
-    return model::toQString(haystack).contains(text, Qt::CaseInsensitive);
+    return toQString(haystack).contains(text, Qt::CaseInsensitive);
 }
 
 bool HistoryQuery::matches(const analysis::TracedRequest& request) const {

@@ -2,7 +2,7 @@
 
 #include <QDeadlineTimer>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/translation.h"
 
 namespace qs::tabs {
 
@@ -29,7 +29,7 @@ QString IncidentFeed::progressText(VirtualTime readUntil) const {
 }
 
 QString IncidentFeed::errorText(const Error& error) {
-    return tr("The history cannot be read: %1").arg(model::translated(error));
+    return tr("The history cannot be read: %1").arg(translated(error));
 }
 
 void IncidentFeed::restart() {
@@ -72,7 +72,7 @@ QStringList IncidentFeed::limitations() const {
 
     if (m_summary->problem) {
         out << tr("The recording is damaged after %1 (%2). Later incidents are unknown.")
-                   .arg(m_summary->timeText(m_summary->run.now), model::translated(*m_summary->problem));
+                   .arg(m_summary->timeText(m_summary->run.now), translated(*m_summary->problem));
     } else if (m_index.extent().isIncomplete) {
         out << tr("The recording is damaged or incomplete, so incidents may be missing.");
     }

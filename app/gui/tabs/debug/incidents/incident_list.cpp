@@ -3,12 +3,12 @@
 #include <QScopedValueRollback>
 #include <QStyledItemDelegate>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/model/diagnostics/incident_text.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -158,7 +158,7 @@ void IncidentList::setIncidents(const std::vector<const ListedIncident*>& incide
         QListWidgetItem& entry = *item(row++);
         entry.setText(listed->title);
         entry.setData(SummaryRole, listed->summary);
-        entry.setData(IdRole, model::toQString(incident.id));
+        entry.setData(IdRole, toQString(incident.id));
         entry.setData(KindRole, static_cast<int>(incident.kind()));
         entry.setData(TimeRole, time);
         entry.setData(Qt::AccessibleTextRole, QStringList{time, kind, listed->title}.join(tr(", ")));

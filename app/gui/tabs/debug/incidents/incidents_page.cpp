@@ -2,7 +2,7 @@
 
 #include <QSplitter>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/tabs/debug/incidents/incident_list.h"
 #include "app/gui/tabs/debug/incidents/report_view.h"
 #include "app/gui/tabs/debug/incidents/request_search.h"

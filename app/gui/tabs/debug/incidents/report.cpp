@@ -1,9 +1,10 @@
 #include "app/gui/tabs/debug/incidents/report.h"
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/debug/incidents/request_search.h"
 #include "app/model/diagnostics/incident_text.h"
-#include "app/model/store/text.h"
 #include "engine/analysis/history/lookup.h"
 
 namespace qs::tabs {
@@ -64,7 +65,7 @@ Result<QList<QStringList>> requestsBefore(VirtualTime time, trace::Recording& re
         out << QStringList{
             HistoryText::time(request.receivedAt, history.run.clock, HistoryText::Precision::Milliseconds),
             HistoryText::process(request.client), RequestText::operation(request), RequestText::result(request),
-            model::durationText(request.latency)};
+            durationText(request.latency)};
 
     if (!out.isEmpty())
         out.prepend({Reports::tr("Time"), Reports::tr("Program"), Reports::tr("Last requests"), Reports::tr("Result"),
@@ -89,7 +90,7 @@ Report Reports::incident(const ListedIncident& listed, const HistorySummary& his
                .paragraphs = text.paragraphs(),
                .charts = chartsOf(incident, history),
                .replayTime = replayTimeOf(incident.start, history),
-               .fileName = u"incident-"_s + model::toQString(incident.id)};
+               .fileName = u"incident-"_s + toQString(incident.id)};
 
     if (incident.kind() == analysis::IncidentKind::SlowRequests) out.replayCallSeq = text.slowestRequest()->callSeq;
     return out;
@@ -104,7 +105,7 @@ void Reports::addSlowestRequest(Report& report, const analysis::RequestTimeline&
     const analysis::TracedRequest& request = timeline.request;
     QStringList parts{RequestText::operation(request), HistoryText::process(request.client)};
     if (request.zxid != Zxid{}) parts << RequestText::txnId(request.zxid, history.run);
-    parts << model::durationText(request.latency);
+    parts << durationText(request.latency);
 
     report.waterfallTitle = tr("The slowest request: %1").arg(parts.join(tr(", ")));
     report.waterfall = RequestText::waterfall(timeline, history.run);
@@ -127,9 +128,9 @@ Result<Report> Reports::request(const analysis::TracedRequest& request, trace::R
     QS_TRY(timeline);
 
     const QString pattern = request.end == analysis::RequestEnd::Answered ? tr("%1 took %2") : tr("%1 waited %2");
-    Report out{.title = pattern.arg(RequestText::operation(request), model::durationText(request.latency)),
+    Report out{.title = pattern.arg(RequestText::operation(request), durationText(request.latency)),
                .paragraphs = {joinSentences(RequestText::summary(*timeline, history.run)
-                                            << tr("Its session is %1.").arg(model::toQString(request.session)))},
+                                            << tr("Its session is %1.").arg(toQString(request.session)))},
                .waterfall = RequestText::waterfall(*timeline, history.run),
                .replayCallSeq = request.callSeq,
                .fileName = u"request-%1"_s.arg(request.callSeq)};
@@ -143,7 +144,7 @@ Result<Report> Reports::request(const analysis::TracedRequest& request, trace::R
 }
 
 Report Reports::session(const analysis::TracedSession& session, const HistorySummary& history) {
-    const QString id = model::toQString(session.id);
+    const QString id = toQString(session.id);
     Report out{.title = tr("Session %1").arg(id),
                .paragraphs = {joinSentences(HistoryText::session(session, history.run))},
                .fileName = u"session-"_s + id};
@@ -170,7 +171,7 @@ Result<Report> Reports::ofId(const HistoryQuery& query, trace::Recording& record
                 tr("This transaction was applied at %1, and belongs to session %2 of %3. The history "
                    "has no request for it. Search for the session to learn more.");
             return Report{.title = RequestText::txnId(*query.zxid, history.run),
-                          .paragraphs = {text.arg(history.timeText(txn->appliedAt), model::toQString(txn->txn->session),
+                          .paragraphs = {text.arg(history.timeText(txn->appliedAt), toQString(txn->txn->session),
                                                   HistoryText::process(txn->client))},
                           .replayTime = replayTimeOf(txn->appliedAt, history)};
         }
@@ -197,9 +198,9 @@ Result<QList<Report>> Reports::failedTest(trace::Recording& recording, const His
     };
 
     Report failure{.title = tr("The test failed at %1").arg(timeOf(verdict.time)),
-                   .paragraphs = {model::toQString(verdict.message)}};
+                   .paragraphs = {toQString(verdict.message)}};
     for (const trace::Verdict::InjectedFault& fault : verdict.faults)
-        failure.paragraphs << tr("Fault at %1: %2").arg(timeOf(fault.time), model::toQString(fault.command));
+        failure.paragraphs << tr("Fault at %1: %2").arg(timeOf(fault.time), toQString(fault.command));
     if (verdict.faults.empty()) failure.paragraphs << tr("No fault was injected.");
 
     const std::size_t count = std::min(history.incidents.size(), MaxIncidents);

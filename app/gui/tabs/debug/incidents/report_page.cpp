@@ -4,13 +4,15 @@
 #include <QSysInfo>
 
 #include "app/common/save_file.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/tabs/debug/incidents/waterfall_view.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/views/charts/time_chart.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -122,7 +124,7 @@ QList<QStringList> ReportPage::environment() const {
     const model::RunContext& run = history->run;
     const trace::EnsembleSettings& settings = run.settings;
     const auto timeOf = [&run](VirtualTime time) {
-        if (!run.clock.isReal()) return model::toQString(time);
+        if (!run.clock.isReal()) return toQString(time);
         return QDateTime::fromMSecsSinceEpoch(run.clock.toUnixMs(time)).toString(u"yyyy-MM-dd HH:mm:ss t"_s);
     };
 
@@ -137,16 +139,16 @@ QList<QStringList> ReportPage::environment() const {
                                                                QSysInfo::prettyProductName())},
         {tr("History"), tr("%1 to %2").arg(timeOf(history->startTime), timeOf(run.now))},
         {tr("Servers"), servers},
-        {tr("Protocol"), model::toQString(settings.protocol)},
-        {tr("Initial voters"), model::nodeListText(settings.membership.voters)},
+        {tr("Protocol"), toQString(settings.protocol)},
+        {tr("Initial voters"), nodeListText(settings.membership.voters)},
         {u"tickTime"_s, QString::number(settings.timeLimits.tick.ms())},
         {u"initLimit"_s, QString::number(settings.timeLimits.initLimit - extraTicks)},
         {u"syncLimit"_s, QString::number(settings.timeLimits.syncLimit - extraTicks)}};
     if (!settings.membership.observers.empty())
-        out.append({tr("Initial observers"), model::nodeListText(settings.membership.observers)});
+        out.append({tr("Initial observers"), nodeListText(settings.membership.observers)});
     if (!settings.variant.isComplete())
-        out.append({tr("Variant"), model::toQString(formatOptions(settings.variant)).trimmed()});
-    if (history->problem) out.append({tr("The recording is incomplete"), model::translated(*history->problem)});
+        out.append({tr("Variant"), toQString(formatOptions(settings.variant)).trimmed()});
+    if (history->problem) out.append({tr("The recording is incomplete"), translated(*history->problem)});
     return out;
 }
 
@@ -169,7 +171,7 @@ void ReportPage::saveWithDialog(QWidget* parent, const QString& fileName,
                                   fileName + u".html"_s};
     ui::chooseFile(parent, request, [page = *this, parent, notify](const QString& path) {
         if (const auto error = page.save(path).failure())
-            return ui::showWarning(parent, tr("Export failed"), model::translated(*error));
+            return ui::showWarning(parent, tr("Export failed"), translated(*error));
         notify(tr("Saved: %1").arg(path));
     });
 }

@@ -1,9 +1,9 @@
 #include "app/gui/tabs/debug/incidents/waterfall_view.h"
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -99,7 +99,7 @@ void WaterfallView::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     for (const auto& [time, x] : geometry.ticks) {
         painter.fillRect(QRectF(x, plot.top(), 1, plot.height()), theme.gridLine);
-        const QString label = model::durationText(time);
+        const QString label = durationText(time);
         const qreal textWidth = QFontMetricsF(small).horizontalAdvance(label) + 1;
         const QRectF box(std::min(x - textWidth / 2, width() - textWidth), 0, textWidth, rowHeight);
         ui::drawText(painter, small, theme.mutedText, box, Qt::AlignCenter, label);

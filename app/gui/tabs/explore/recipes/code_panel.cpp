@@ -8,12 +8,12 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "app/model/store/text.h"
 #include "engine/base/platform/platform.h"
 
 namespace qs::tabs {
@@ -27,7 +27,7 @@ constexpr QLatin1StringView DefaultConnectString("127.0.0.1:2181,127.0.0.1:2182,
 
 /// Returns the example's file name, such as lock.py, Lock.java or lock.c.
 QString fileOf(command::Recipe recipe, const QString& extension) {
-    QString name = model::toQString(recipe);
+    QString name = toQString(recipe);
     if (extension == u"java") name[0] = name[0].toUpper();
     return name + u'.' + extension;
 }

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "app/gui/tabs/explore/recipes/framed_scene_builder.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::tabs {
 
@@ -11,7 +11,7 @@ FramedSceneBuilder::FramedSceneBuilder(const std::string& path, const QString& s
       m_scale(scale),
       m_isCompact(m_size.height() < CompactHeight),
       m_margin(m_size.width() < 900 ? 24 : 32) {
-    m_out.path = model::toQString(path);
+    m_out.path = toQString(path);
     m_out.subtitle = subtitle;
 }
 
@@ -32,7 +32,7 @@ std::vector<QRectF> FramedSceneBuilder::gridIn(const QRectF& area, QSizeF card) 
 
 RecipeScene FramedSceneBuilder::placeholderScene(const std::string& path, const QString& text) {
     RecipeScene out;
-    out.path = model::toQString(path);
+    out.path = toQString(path);
     out.placeholderText = text;
     return out;
 }

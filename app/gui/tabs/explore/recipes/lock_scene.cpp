@@ -5,8 +5,9 @@
 #include <numeric>
 #include <set>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/explore/recipes/recipe_scene.h"
-#include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::tabs {
@@ -73,7 +74,7 @@ public:
           m_dimensions(size, scale) {}
 
     RecipeScene build() {
-        m_out.path = model::toQString(m_lock.path);
+        m_out.path = toQString(m_lock.path);
         if (m_lock.queue.empty() && !m_lock.recentLosses.empty()) {
             m_out.subtitle = isElection() ? tr("there is no leader") : tr("the lock is free");
             addFormerHolders(m_dimensions.margin, m_dimensions.holderTop);
@@ -175,7 +176,7 @@ private:
         out.box = box;
         if (out.style == RecipeCard::Style::Holder) out.icon = isElection() ? ui::Icon::Checkmark : ui::Icon::Key;
         out.title = entry.clientLabel;
-        out.znodeName = model::toQString(entry.znodeName);
+        out.znodeName = toQString(entry.znodeName);
         out.znodeData = entry.data;
         const bool waitsForTurn = !entry.isHolder && !entry.isUncertain && !entry.isDeadlocked;
         if (i > 0 && waitsForTurn && !isSingleZnode())
@@ -195,8 +196,8 @@ private:
         out.setSessionState(entry.lifetime, entry.timeoutMs);
         if (entry.znodeName.empty()) return out;
         out.toolTip = tr("%1\nsession %2, timeout %3\ntoken (czxid) %4")
-                          .arg(out.znodeName, model::toQString(entry.session),
-                               model::durationText(VirtualTime::ofMs(entry.timeoutMs)), tokenText(entry.token));
+                          .arg(out.znodeName, toQString(entry.session),
+                               durationText(VirtualTime::ofMs(entry.timeoutMs)), tokenText(entry.token));
         if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
     }
@@ -226,9 +227,7 @@ private:
         return entry.watchedEntryIndex ? tr("watching") : tr("tried to create it");
     }
 
-    QString secondsSince(VirtualTime then) const {
-        return model::durationText(m_index.now() - then, SmallestUnit::Second);
-    }
+    QString secondsSince(VirtualTime then) const { return durationText(m_index.now() - then, SmallestUnit::Second); }
 
     /// Adds an arrow for each watch. A watch on the adjacent card gets a short arrow. Any other watch is routed above
     /// the cards.
@@ -373,14 +372,14 @@ private:
             late && (m_lock.recentLosses.empty() || late->writtenAt > m_lock.recentLosses.front().lostAt);
         const bool isLate = isNewest && late->token < first && m_index.now() - late->writtenAt < LateWriteDisplayTime;
         if (hasResource() && isLate) {
-            addFormerHolderCard(box, model::toQString(late->client), late->token, lateWriteText(*late));
+            addFormerHolderCard(box, toQString(late->client), late->token, lateWriteText(*late));
             return addLateWrite(*late, box);
         }
         const auto staleHolder = std::ranges::find_if(m_tracker.clients(), [&](const auto& client) {
             return client.second.recipe == m_recipe && client.second.token != Zxid{} && client.second.token < first;
         });
         if (m_isBuiltIn && staleHolder != m_tracker.clients().end())
-            return addFormerHolderCard(box, model::toQString(staleHolder->first), staleHolder->second.token,
+            return addFormerHolderCard(box, toQString(staleHolder->first), staleHolder->second.token,
                                        staleHolderText(staleHolder->second));
         addFormerHolders(m_dimensions.margin + resourceWidth() + 24, m_dimensions.resourceTop());
     }

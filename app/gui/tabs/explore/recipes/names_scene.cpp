@@ -2,8 +2,8 @@
 // guaranteed to be unique.
 #include <QCoreApplication>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/explore/recipes/framed_scene_builder.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -49,7 +49,7 @@ RecipeScene namingSceneOf(const model::NamingState& names, QSizeF size, qreal sc
             names.path, NamesScene::tr("No persistent sequential znode has been seen in the recent history."));
     const QString subtitle =
         NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
-    FramedSceneBuilder out(names.path, subtitle.arg(model::toQString(names.path)), size, scale);
+    FramedSceneBuilder out(names.path, subtitle.arg(toQString(names.path)), size, scale);
     const auto boxes = out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(),
                                     FramedSceneBuilder::CardFillMode::NewestInGrid);
     for (std::size_t i = 0; i < boxes.size(); ++i)

@@ -4,10 +4,10 @@
 
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -23,7 +23,7 @@ constexpr const char* CleanupClientName = "mop";
 
 /// Returns the number of a value such as "v3", or 0 if it has none.
 int valueNumber(std::string_view value) {
-    return value.starts_with('v') ? model::toQString(value.substr(1)).toUShort() : 0;
+    return value.starts_with('v') ? toQString(value.substr(1)).toUShort() : 0;
 }
 
 }  // namespace
@@ -75,7 +75,7 @@ void RecipeButtonRow::refresh() {
         const ButtonState buttonState = action.getButtonState();
         const QString text = buttonState.text.isEmpty() ? action.text : buttonState.text;
         if (action.button->text() != text) action.button->setText(text);
-        const QStringList commands = model::toStringList(buttonState.commands, model::commandText);
+        const QStringList commands = toStringList(buttonState.commands, model::commandText);
         setButtonState(*action.button, reason.isEmpty() ? buttonState.disabledReason : reason, commands.join(u'\n'));
     }
     setStatusText(index.isLive() ? QString() : reason);
@@ -121,7 +121,7 @@ RecipeButtonRow::ButtonState RecipeButtonRow::freezeButtonState(const std::strin
     if (!frozen.empty())
         return {{ClientAction{ClientAction::Kind::Thaw, frozen}},
                 {},
-                tr("Thaw %1", "a frozen client").arg(model::toQString(frozen))};
+                tr("Thaw %1", "a frozen client").arg(toQString(frozen))};
     if (client.empty()) return {{}, disabledReason};
     return {{ClientAction{ClientAction::Kind::Freeze, client}}};
 }

@@ -11,6 +11,7 @@
 #include <set>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/explore/recipes/code_panel.h"
 #include "app/gui/tabs/explore/recipes/herd_panel.h"
 #include "app/gui/ui/style/fonts.h"
@@ -20,7 +21,6 @@
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -115,7 +115,7 @@ QWidget* RecipePage::createHeader() {
     head->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* recipes = new ui::SegmentedControl(head);
     const auto add = [&](Recipe recipe, const QString& text, const QString& shortText) {
-        QPushButton* button = recipes->addSegment(u"recipe-"_s + model::toQString(recipe), text);
+        QPushButton* button = recipes->addSegment(u"recipe-"_s + toQString(recipe), text);
         button->setAccessibleName(text);
         button->setChecked(recipe == m_shown->recipe);
         connect(button, &QPushButton::clicked, this, [this, recipe] { selectRecipe(recipe); });
@@ -263,7 +263,7 @@ std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
 /// Fills the list of znode paths, unless the user is typing a path.
 void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     if (m_pathBox->hasFocus() && m_pathBox->lineEdit()->isModified()) return;
-    QStringList names = model::toStringList(paths);
+    QStringList names = toStringList(paths);
     names.sort();
     const QSignalBlocker quiet(m_pathBox);
     QStringList listed;
@@ -273,7 +273,7 @@ void RecipePage::updatePathList(const std::vector<std::string>& paths) {
         m_pathBox->clear();
         m_pathBox->addItems(names);
     }
-    const QString shown = model::toQString(m_shown->path);
+    const QString shown = toQString(m_shown->path);
     if (m_pathBox->currentText() == shown) return;
     m_pathBox->setCurrentIndex(static_cast<int>(names.indexOf(shown)));
     m_pathBox->setEditText(shown);
@@ -298,7 +298,7 @@ void RecipePage::refresh() {
     const QString prompt =
         canStart() && m_selectedPaths[m_shown->recipe].empty()
             ? tr("No client has been seen using this recipe. The example adds clients that write under %1.")
-                  .arg(model::toQString(defaultRecipeCommand(m_shown->recipe).path))
+                  .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
             : QString();
     // Other clients may use the recipe elsewhere. The example must not join them at its own path.
     const bool isExamplePathFree = std::ranges::count(paths, defaultRecipeCommand(m_shown->recipe).path) == 0;

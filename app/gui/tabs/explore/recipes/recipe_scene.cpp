@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
 
 namespace qs::tabs {
 
@@ -26,7 +26,7 @@ void RecipeCard::setSessionState(const model::SessionLifetime& session, std::int
     } else if (isKnown) {
         sessionText = RecipeCardText::tr("session");
     } else {
-        sessionText = RecipeCardText::tr("session timeout %1").arg(model::durationText(VirtualTime::ofMs(timeoutMs)));
+        sessionText = RecipeCardText::tr("session timeout %1").arg(durationText(VirtualTime::ofMs(timeoutMs)));
     }
 
     if (isKnown)

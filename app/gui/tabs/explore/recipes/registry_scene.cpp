@@ -3,9 +3,10 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/explore/recipes/framed_scene_builder.h"
-#include "app/model/store/text.h"
 
 namespace qs::tabs {
 
@@ -33,7 +34,7 @@ RecipeCard cardOf(const model::RegisteredService& service, const QRectF& box) {
     out.title = percentDecoded(service.name);
     out.setSessionState(service.lifetime, service.timeoutMs);
     out.style = out.isExpiring ? RecipeCard::Style::Stale : RecipeCard::Style::Good;
-    const QString silent = model::durationText(service.timeSinceHeartbeat, SmallestUnit::Second);
+    const QString silent = durationText(service.timeSinceHeartbeat, SmallestUnit::Second);
 
     if (service.processState == Dead) {
         out.stateText = RegistryScene::tr("crashed, registered");
@@ -47,10 +48,9 @@ RecipeCard cardOf(const model::RegisteredService& service, const QRectF& box) {
 
     if (out.isExpiring) out.badge = silent;
     constexpr qsizetype MaxToolTipName = 200;
-    out.toolTip =
-        abbreviated(out.title, MaxToolTipName) + u'\n' +
-        RegistryScene::tr("session %1, timeout %2")
-            .arg(model::toQString(service.session), model::durationText(VirtualTime::ofMs(service.timeoutMs)));
+    out.toolTip = abbreviated(out.title, MaxToolTipName) + u'\n' +
+                  RegistryScene::tr("session %1, timeout %2")
+                      .arg(toQString(service.session), durationText(VirtualTime::ofMs(service.timeoutMs)));
     return out;
 }
 

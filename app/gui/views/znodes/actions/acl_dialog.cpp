@@ -11,12 +11,12 @@
 #include <QRegularExpression>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/model/clients/gui_client.h"
-#include "app/model/store/text.h"
 #include "app/model/znodes/client_text.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
@@ -47,7 +47,7 @@ bool isStandard(const tree::Acl& entry) {
 }
 
 QString entryText(const tree::Acl& entry) {
-    return QString::fromStdString(tree::formatAcl({entry}));
+    return toQString(tree::formatAcl({entry}));
 }
 
 bool grants(const tree::Acl& entry, tree::AclPermission perm) {
@@ -57,8 +57,7 @@ bool grants(const tree::Acl& entry, tree::AclPermission perm) {
 }  // namespace
 
 QStringList userNamesOf(const QStringList& identities) {
-    QStringList out =
-        model::toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
+    QStringList out = toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
     out.removeDuplicates();
     return out;
 }
@@ -96,14 +95,14 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_hint(ui::named(ui::wrappingLabel(this), u"aclHint"_s)),
       m_errorLabel(ui::named(ui::wrappingLabel(this), u"aclRefusal"_s)),
       m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
-    setWindowTitle(tr("ACL of %1").arg(abbreviated(QString::fromStdString(path))));
+    setWindowTitle(tr("ACL of %1").arg(abbreviated(toQString(path))));
     m_errorLabel->hide();
     m_recursive->hide();
 
     m_text->setAccessibleName(tr("ACL entries"));
     m_text->setTabChangesFocus(true);
     m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_text->setPlainText(QString::fromStdString(m_originalAcl).replace(u',', u'\n'));
+    m_text->setPlainText(toQString(m_originalAcl).replace(u',', u'\n'));
     m_text->moveCursor(QTextCursor::End);
     m_text->setFocus();
 
@@ -230,7 +229,7 @@ void AclDialog::addUser() {
     if (entry.isNull()) {
         m_text->appendPlainText(entryText({tree::AllPermissions, "digest", identity}));
     } else {
-        entry.insertText(QString::fromStdString("digest:" + identity));
+        entry.insertText(toQString("digest:" + identity));
     }
 
     m_password->clear();
@@ -242,7 +241,7 @@ void AclDialog::addUser() {
 bool AclDialog::grantsMe(tree::AclPermission permission) const {
     return std::ranges::any_of(typedAcl().entries, [&](const tree::Acl& entry) {
         const bool namesUser = entry.scheme == "digest" || entry.scheme == "sasl";
-        const bool namesMe = namesUser && m_identities.contains(QString::fromStdString(entry.id));
+        const bool namesMe = namesUser && m_identities.contains(toQString(entry.id));
         return (entry.scheme == "world" || entry.scheme == "auth" || namesMe) && grants(entry, permission);
     });
 }
@@ -335,7 +334,7 @@ void AclDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tr
         m_aversion = current->aversion;
         m_originalAcl = tree::formatAcl(*current->acl);
         message = tr("%1 Saving again will replace the current ACL: %2")
-                      .arg(message, QString::fromStdString(m_originalAcl).replace(u',', u", "_s));
+                      .arg(message, toQString(m_originalAcl).replace(u',', u", "_s));
     }
     m_errorLabel->setText(message);
     m_errorLabel->show();

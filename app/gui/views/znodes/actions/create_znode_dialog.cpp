@@ -9,7 +9,8 @@
 #include <QSpinBox>
 #include <limits>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
@@ -32,7 +33,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
       m_acl(ui::named(new QLineEdit(this), u"newZnodeAcl"_s)),
       m_hint(ui::named(ui::wrappingLabel(this), u"newZnodeHint"_s)),
       m_later(ui::named(new QPushButton(tr("Late&r"), this), u"newZnodeLater"_s)) {
-    setWindowTitle(tr("New znode under %1").arg(abbreviated(QString::fromStdString(parentPath))));
+    setWindowTitle(tr("New znode under %1").arg(abbreviated(toQString(parentPath))));
     m_name->setPlaceholderText(tr("name, or a/b"));
     m_name->setToolTip(tr("Enter a/b to create b under the existing znode a"));
     fillModes();
@@ -138,10 +139,9 @@ void CreateZnodeDialog::validate() {
         m_hint->setText(
             tr("The data is too long to edit, but you can create the znode. Press Ctrl+Z to undo pasting."));
     } else {
-        m_hint->setText(
-            isSequential()
-                ? tr("Creates %1 with a 10-digit sequence number appended.").arg(QString::fromStdString(path()))
-                : tr("Creates %1.").arg(QString::fromStdString(path())));
+        m_hint->setText(isSequential()
+                            ? tr("Creates %1 with a 10-digit sequence number appended.").arg(toQString(path()))
+                            : tr("Creates %1.").arg(toQString(path())));
     }
 }
 

@@ -6,12 +6,13 @@
 #include <QMimeData>
 #include <QPushButton>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/views/znodes/editor/data_format.h"
 #include "app/gui/views/znodes/editor/run_with_progress.h"
-#include "app/model/store/text.h"
 #include "app/model/znodes/subtree_import.h"
 #include "engine/base/io/read_file.h"
 
@@ -123,14 +124,14 @@ void SubtreeActions::refresh() {
 }
 
 QStringList SubtreeActions::selectedPaths() const {
-    return model::toStringList(m_paths);
+    return toStringList(m_paths);
 }
 
 void SubtreeActions::readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead) {
     auto* dialog = new WaitDialog(tr("Reading znodes..."), m_window);
     m_reader({path}, dialog, [this, dialog, onRead](const Result<tree::Tree>& tree) {
         if (!dialog->end()) return;
-        if (!tree) return emit statusMessage(QString::fromStdString(tree.error().message()));
+        if (!tree) return emit statusMessage(toQString(tree.error().message()));
         onRead(*tree);
     });
     if (!dialog->hasEnded()) dialog->open();
@@ -149,7 +150,7 @@ bool SubtreeActions::checkCanStart(const QString& title) {
 
 void SubtreeActions::serialize(const std::string& path, const ExportHandler& onDone) {
     const auto onExported = [this, onDone](const Result<Export>& exported) {
-        if (!exported) return emit statusMessage(QString::fromStdString(exported.error().message()));
+        if (!exported) return emit statusMessage(toQString(exported.error().message()));
         confirmOmissions(*exported, onDone);
     };
 
@@ -196,9 +197,8 @@ void SubtreeActions::applyAclBelow(const std::string& path, const std::string& a
     m_reader({.root = path, .detail = model::TreeDetail::Acls}, this,
              [this, path, acl](const Result<tree::Tree>& tree) {
                  if (!tree)
-                     return emit statusMessage(
-                         tr("The ACLs under %1 were not changed. %2")
-                             .arg(QString::fromStdString(path), QString::fromStdString(tree.error().message())));
+                     return emit statusMessage(tr("The ACLs under %1 were not changed. %2")
+                                                   .arg(toQString(path), toQString(tree.error().message())));
                  m_recursiveAcl.submit(model::isLargeSubtree(*tree, path), [path, tree = *tree, acl] {
                      return std::pair(path, model::recursiveAclRequests(tree, path, acl));
                  });
@@ -207,7 +207,7 @@ void SubtreeActions::applyAclBelow(const std::string& path, const std::string& a
 
 void SubtreeActions::startRecursiveAcl() {
     auto [path, requests] = m_recursiveAcl.takeResult();
-    const QString title = tr("Setting ACLs under %1").arg(QString::fromStdString(path));
+    const QString title = tr("Setting ACLs under %1").arg(toQString(path));
     if (checkCanStart(title)) m_batch.start(title, std::move(requests));
 }
 
@@ -219,23 +219,23 @@ void SubtreeActions::copyData() {
     auto* mime = new QMimeData;
     mime->setData(u"application/octet-stream"_s, QByteArray::fromStdString(bytes));
     const bool text = detectFormat(bytes) != DataFormat::Hex;
-    mime->setText(text ? QString::fromStdString(bytes) : toDisplayText(bytes, {DataFormat::Hex}));
+    mime->setText(text ? toQString(bytes) : toDisplayText(bytes, {DataFormat::Hex}));
     QGuiApplication::clipboard()->setMimeData(mime);
-    emit statusMessage(text ? tr("Copied the data of %1 to the clipboard.").arg(QString::fromStdString(m_path))
-                            : tr("Copied the data of %1 to the clipboard as hex.").arg(QString::fromStdString(m_path)));
+    emit statusMessage(text ? tr("Copied the data of %1 to the clipboard.").arg(toQString(m_path))
+                            : tr("Copied the data of %1 to the clipboard as hex.").arg(toQString(m_path)));
 }
 
 void SubtreeActions::writeDataFile() {
     const std::string path = m_path;
-    const QString name = QString::fromStdString(path.substr(path.rfind('/') + 1));
-    const ui::FileRequest request{ui::FileRequest::Save, tr("Save the data of %1").arg(QString::fromStdString(path)),
+    const QString name = toQString(path.substr(path.rfind('/') + 1));
+    const ui::FileRequest request{ui::FileRequest::Save, tr("Save the data of %1").arg(toQString(path)),
                                   tr("All files (*)"), name.isEmpty() ? u"data"_s : name};
     ui::chooseFile(m_window, request, [this, path](const QString& file) {
         const tree::Znode* node = znode();
         if (!node || path != m_path) return;
         const std::string_view bytes = *node->data;
         if (const auto error = model::saveExport(file, bytes).failure())
-            return ui::showWarning(m_window, tr("Save failed"), model::translated(*error));
+            return ui::showWarning(m_window, tr("Save failed"), translated(*error));
         emit statusMessage(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
     });
 }
@@ -246,7 +246,7 @@ void SubtreeActions::readDataFile() {
     ui::chooseFile(m_window, {ui::FileRequest::Open, tr("Load data from file")}, [this](const QString& file) {
         const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
         if (data) return emit dataImported(*data);
-        ui::showWarning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
+        ui::showWarning(m_window, tr("Could not read file"), toQString(data.error().message()));
     });
 }
 
@@ -278,7 +278,7 @@ void SubtreeActions::pasteSubtree() {
 
 void SubtreeActions::pasteAt(const std::string& target, const std::shared_ptr<const model::SubtreeFile>& subtree) {
     const auto start = [this, target](model::SubtreeImport copy) {
-        const QString path = QString::fromStdString(target);
+        const QString path = toQString(target);
         if (copy.plan().steps.empty() && copy.plan().differences.empty())
             return emit statusMessage(tr("Nothing was pasted, because %1 already has the same znodes.").arg(path));
 
@@ -296,7 +296,7 @@ void SubtreeActions::pasteAt(const std::string& target, const std::shared_ptr<co
 }
 
 void SubtreeActions::promptExport() {
-    const QString path = QString::fromStdString(m_path);
+    const QString path = toQString(m_path);
     const QString name = path == u"/"_s ? u"znodes"_s : path.section(u'/', -1);
     ui::chooseFile(
         m_window, {ui::FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
@@ -308,8 +308,7 @@ void SubtreeActions::exportTo(const QString& file) {
         const QString done = tr("%n znode(s) exported to %1.", nullptr, exported.znodeCount).arg(file);
         const auto report =
             [this, message = joinSentences(QStringList{done} + exported.unchecked)](const Result<void>& saved) {
-                if (!saved.ok())
-                    return ui::showWarning(m_window, tr("Export failed"), model::translated(saved.error()));
+                if (!saved.ok()) return ui::showWarning(m_window, tr("Export failed"), translated(saved.error()));
                 emit statusMessage(message);
             };
         runWithProgress(

@@ -3,7 +3,8 @@
 #include <utility>
 
 #include "app/common/async.h"
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/subtree_import.h"
 #include "engine/client/session/command_adapter.h"
@@ -87,8 +88,7 @@ void WriteBatch::handleRejection(const command::ClientRequest& request, const QS
         return continueImport();
     }
 
-    const QString reason =
-        request.path.empty() ? cause : tr("%1: %2").arg(abbreviated(QString::fromStdString(request.path)), cause);
+    const QString reason = request.path.empty() ? cause : tr("%1: %2").arg(abbreviated(toQString(request.path)), cause);
     stop(false, tr("%1: step %2 of %3 failed (%4).")
                     .arg(m_title, QString::number(m_next), QString::number(m_requests.size()), reason));
 }

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "app/gui/views/znodes/actions/create_znode_dialog.h"
@@ -123,7 +124,7 @@ void ZnodeActions::refresh() {
     updateWriteAction(
         m_delete, canDelete(),
         tr("Delete (Del): %1").arg(model::GuiClient::requestPreviewText(model::deleteRequest(path, version))));
-    m_watchTitle->setText(tr("Watch %1").arg(toButtonText(QString::fromStdString(m_path))));
+    m_watchTitle->setText(tr("Watch %1").arg(toButtonText(toQString(m_path))));
     m_history->setEnabled(!m_path.empty());
     m_recipeMenu.menuAction()->setEnabled(exists);
 }
@@ -204,7 +205,7 @@ void ZnodeActions::finishAcl(const RequestDialog& dialog) {
     const auto* access = qobject_cast<const AclDialog*>(&dialog);
     if (!access) return;
     const std::string path = access->request().path;
-    if (!access->isRecursive()) return emit statusMessage(tr("Saved the ACL of %1.").arg(QString::fromStdString(path)));
+    if (!access->isRecursive()) return emit statusMessage(tr("Saved the ACL of %1.").arg(toQString(path)));
     applyAclBelow(path, access->acl());
 }
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/znodes/editor/data_format.h"
-#include "app/model/store/text.h"
 #include "app/model/store/time_slice.h"
 #include "app/model/store/znode_text.h"
 #include "engine/base/overload.h"
@@ -160,11 +160,10 @@ QString HistoryModel::describe(const ZnodeChange& change) const {
         case ZnodeChange::Kind::Deleted:
             return change.isSessionCleanup ? tr("deleted (session ended)") : tr("deleted");
         case ZnodeChange::Kind::ChildCreated:
-            return tr("child %1 created").arg(QString::fromStdString(change.childName));
+            return tr("child %1 created").arg(toQString(change.childName));
         case ZnodeChange::Kind::ChildDeleted:
-            return change.isSessionCleanup
-                       ? tr("child %1 deleted (session ended)").arg(QString::fromStdString(change.childName))
-                       : tr("child %1 deleted").arg(QString::fromStdString(change.childName));
+            return change.isSessionCleanup ? tr("child %1 deleted (session ended)").arg(toQString(change.childName))
+                                           : tr("child %1 deleted").arg(toQString(change.childName));
     }
     return {};
 }
@@ -172,7 +171,7 @@ QString HistoryModel::describe(const ZnodeChange& change) const {
 QString HistoryModel::actor(const Row& row) const {
     const SessionId session = m_tables.txn(row.txn)->session;
     if (!session) return tr("leader");
-    return m_names ? m_names(session) : model::toQString(session);
+    return m_names ? m_names(session) : toQString(session);
 }
 
 QVariant HistoryModel::data(const QModelIndex& index, int role) const {

@@ -4,6 +4,7 @@
 #include <QKeyEvent>
 #include <QToolTip>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree.h"
 
 namespace qs::views {
@@ -54,7 +55,7 @@ void PathBar::complete(const QString& typed) {
     const std::string prefix = typed.mid(slash + 1).toStdString();
     QStringList names;
     m_tree().forEachChild(folder, [&](std::string_view name, const tree::Znode&) {
-        if (name.starts_with(prefix)) names.append(QString::fromStdString(model::childPath(folder, name)));
+        if (name.starts_with(prefix)) names.append(toQString(model::childPath(folder, name)));
         return names.size() < MaxCompletions;
     });
     m_names.setStringList(names);

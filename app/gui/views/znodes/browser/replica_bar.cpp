@@ -4,9 +4,9 @@
 #include <QComboBox>
 #include <QToolButton>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
-#include "app/model/store/text.h"
 
 namespace qs::views {
 
@@ -48,15 +48,15 @@ QString ReplicaBar::replicaLabel(const model::NodeState& node) const {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:
-            return tr("Node %1 (no leader)").arg(model::toQString(node.id));
+            return tr("Node %1 (no leader)").arg(toQString(node.id));
         case trace::Role::Leading:
-            return tr("Node %1 (leader)").arg(model::toQString(node.id));
+            return tr("Node %1 (leader)").arg(toQString(node.id));
         case trace::Role::Following:
-            return tr("Node %1 (follower)").arg(model::toQString(node.id));
+            return tr("Node %1 (follower)").arg(toQString(node.id));
         case trace::Role::Observing:
-            return tr("Node %1 (observer)").arg(model::toQString(node.id));
+            return tr("Node %1 (observer)").arg(toQString(node.id));
     }
-    return tr("Node %1 (down)").arg(model::toQString(node.id));
+    return tr("Node %1 (down)").arg(toQString(node.id));
 }
 
 void ReplicaBar::refresh() {
@@ -72,7 +72,7 @@ void ReplicaBar::refresh() {
             if (box->itemData(++row).toInt() != id.value) box->insertItem(row, QString(), int(id.value));
     }
     const NodeId leader = m_index.leader();
-    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(model::toQString(leader)) : tr("Leader (none)"));
+    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(toQString(leader)) : tr("Leader (none)"));
     for (int i = 1; i < m_replica->count(); ++i) {
         const model::NodeState& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
         m_replica->setItemText(i, replicaLabel(node));

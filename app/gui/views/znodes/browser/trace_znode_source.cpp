@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/views/znodes/browser/znode_annotations.h"
 #include "app/gui/views/znodes/editor/data_format.h"

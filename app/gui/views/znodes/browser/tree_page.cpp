@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/editor/find_bar.h"
@@ -232,7 +233,7 @@ void TreePage::openFilter() {
     if (m_model->rowCount() == 0) return;
     if (isShowingResults()) closeFind();
     m_folder = folder();
-    m_find->open(FindBar::Mode::Filter, QString::fromStdString(m_folder));
+    m_find->open(FindBar::Mode::Filter, toQString(m_folder));
 }
 
 void TreePage::applyFilter() {

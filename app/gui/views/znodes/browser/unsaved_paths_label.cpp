@@ -4,7 +4,8 @@
 #include <QResizeEvent>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::views {
 
@@ -29,7 +30,7 @@ QString formatPathList(const std::vector<std::string>& paths) {
     QStringList out;
     for (const std::string& path : paths) {
         if (static_cast<std::size_t>(out.size()) == MaxListed) break;
-        out << abbreviated(QString::fromStdString(path));
+        out << abbreviated(toQString(path));
     }
     if (paths.size() > MaxListed)
         out << UnsavedPathsLabel::tr("%n more", nullptr, static_cast<int>(paths.size() - MaxListed));
@@ -59,7 +60,7 @@ void UnsavedPathsLabel::showAllPathsMenu() {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const std::string& path : m_paths)
-        menu->addAction(toButtonText(QString::fromStdString(path)), this, [this, path] { emit pathClicked(path); });
+        menu->addAction(toButtonText(toQString(path)), this, [this, path] { emit pathClicked(path); });
     menu->popup(mapToGlobal(rect().topLeft()));
 }
 
@@ -83,7 +84,7 @@ void UnsavedPathsLabel::showPaths() {
     };
     QStringList links;
     for (std::size_t i = 0; i < count; ++i) {
-        const QString path = QString::fromStdString(m_paths[i]);
+        const QString path = toQString(m_paths[i]);
         const QString label = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
         links << link(path, label);
     }

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/model/store/text.h"
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::views {
@@ -25,7 +26,7 @@ QString watchEventText(tree::WatchEventType type) {
 }
 
 QString clientOnNodeText(const QString& client, NodeId node) {
-    return ActiveWatchModel::tr("%1, on node %2").arg(client, model::toQString(node));
+    return ActiveWatchModel::tr("%1, on node %2").arg(client, toQString(node));
 }
 
 }  // namespace
@@ -88,7 +89,7 @@ QVariant ActiveWatchModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
 
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
-    if (index.column() == Path) return model::toQString(pathOf(row));
+    if (index.column() == Path) return toQString(pathOf(row));
     if (index.column() == Kind) return model::watchTypeText(row.kind);
     return clientOnNodeText(model::clientListName(row.session, m_clients.requests), row.node);
 }
@@ -128,14 +129,14 @@ QVariant FiredWatchModel::data(const QModelIndex& index, int role) const {
     const analysis::WatchEvent& event = eventAt(index.row());
     switch (static_cast<Column>(index.column())) {
         case Path:
-            return model::toQString(m_index.tables().text(event.path));
+            return toQString(m_index.tables().text(event.path));
         case Event:
-            return isToolTip ? model::toQString(tree::toString(event.type)) : watchEventText(event.type);
+            return isToolTip ? toQString(tree::toString(event.type)) : watchEventText(event.type);
         case Client:
             if (isToolTip) return clientOnNodeText(model::sessionName(event.session, m_clients.requests), event.node);
             return model::clientListName(event.session, m_clients.requests);
         case Time:
-            return model::timeText(event.at, m_index.extent().startUnixMs);
+            return timeText(event.at, m_index.extent().startUnixMs);
     }
     return {};
 }

@@ -7,7 +7,7 @@
 #include <QToolButton>
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/znodes/browser/tree_diff.h"
-#include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/protocol_presenter.h"
 
@@ -59,7 +59,7 @@ QList<ZnodeBadge> ZnodeAnnotations::replicaBadges(const std::string& path, const
         const tree::Znode* other = tree.find(path);
         if (other && other->data == znode.data) continue;
 
-        nodes << model::toQString(id);
+        nodes << toQString(id);
         values.push_back(other ? std::optional(other->data) : std::nullopt);
     }
     if (nodes.isEmpty()) return {};
@@ -86,7 +86,7 @@ QList<ZnodeBadge> ZnodeAnnotations::watchBadges(const std::string& path) const {
     };
     const QString count = QString::number(sessions.size());
     const QString text =
-        sessions.size() > MaxNames ? tr("%1 clients").arg(count) : model::toStringList(sessions, nameOf).join(u", "_s);
+        sessions.size() > MaxNames ? tr("%1 clients").arg(count) : toStringList(sessions, nameOf).join(u", "_s);
     return {{.kind = ZnodeBadge::Kind::Watch, .text = text, .shortText = count}};
 }
 

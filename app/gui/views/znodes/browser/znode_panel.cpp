@@ -10,6 +10,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
@@ -26,7 +28,6 @@
 #include "app/gui/views/znodes/browser/watch_view.h"
 #include "app/gui/views/znodes/editor/side_by_side.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
-#include "app/model/store/text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/znodes/client_text.h"
 #include "engine/zookeeper/tree/acl_text.h"
@@ -59,7 +60,7 @@ std::string metadataText(const tree::Znode& znode, model::TxnNotation notation) 
                      .arg(model::txnIdText(znode.czxid, notation), model::txnIdText(znode.mzxid, notation))
                      .arg(znode.version)
                      .arg(znode.aversion)
-                     .arg(model::toQString(znode.owner))
+                     .arg(toQString(znode.owner))
                      .toStdString();
 }
 
@@ -441,7 +442,7 @@ void ZnodePanel::refreshTrees() {
     if (wanted && !m_index.node(wanted).hasStarted) m_shown = {};
     if (!m_shown) {
         m_shownTxn = {};
-        m_tree->clear(wanted ? tr("Node %1 has not started.").arg(model::toQString(wanted))
+        m_tree->clear(wanted ? tr("Node %1 has not started.").arg(toQString(wanted))
                              : tr("No leader yet. Znodes will appear here once a leader is serving."));
         return;
     }
@@ -458,7 +459,7 @@ void ZnodePanel::refreshTrees() {
     // Clear the selection. Otherwise, the tree would select the deleted znode's parent and replace the text that the
     // user is editing.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->clearSelection();
-    m_tree->source().setReplicaNames(model::toQString(m_shown), model::toQString(other));
+    m_tree->source().setReplicaNames(toQString(m_shown), toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
     if (isFirst) m_tree->selectIfVisible(edited.empty() ? "/" : edited);
@@ -470,9 +471,9 @@ void ZnodePanel::showPosition() {
     const NodeId wanted = m_replicas->selectedReplica();
     QString position;
     if (!wanted) {
-        position = tr("No leader. Showing the last state of node %1.").arg(model::toQString(m_shown));
+        position = tr("No leader. Showing the last state of node %1.").arg(toQString(m_shown));
     } else if (!m_index.node(wanted).isAlive) {
-        position = tr("Node %1 is down. Showing its last state.").arg(model::toQString(m_shown));
+        position = tr("Node %1 is down. Showing its last state.").arg(toQString(m_shown));
     } else {
         const Zxid at = m_tree->source().tree().lastZxid();
         const bool isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred;
@@ -482,7 +483,7 @@ void ZnodePanel::showPosition() {
     }
     // In history, the control bar has the read-only notice. Here it would push the tree down.
     const QString notice = m_index.isLive() ? m_readOnly : QString();
-    if (!notice.isEmpty()) position = tr("%1 %2").arg(position, model::asSentence(notice));
+    if (!notice.isEmpty()) position = tr("%1 %2").arg(position, asSentence(notice));
     // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.
     m_position->setText(m_shown ? position : notice);
     showDifferences();
@@ -509,7 +510,7 @@ void ZnodePanel::revealZnode(const std::string& path) {
 /// Shows the user's unsaved edits to a znode that has since been deleted.
 void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
     m_tree->clearSelection();
-    m_state.selectZnode(QString::fromStdString(path));
+    m_state.selectZnode(toQString(path));
     m_editor->setZnode(path, nullptr);
     showSelectedZnode();
 }
@@ -530,9 +531,9 @@ void ZnodePanel::activateZnode() {
     if (!other || kind == DifferenceKind::None) return openDetails(DataTab);
 
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledZnodeData {
-        if (!znode) return {tr("Node %1: znode does not exist").arg(model::toQString(node)), {}};
+        if (!znode) return {tr("Node %1: znode does not exist").arg(toQString(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
-        return {tr("Node %1: version %2").arg(model::toQString(node)).arg(znode->version),
+        return {tr("Node %1: version %2").arg(toQString(node)).arg(znode->version),
                 isOfData ? std::string(*znode->data) : metadataText(*znode, model::presenterOf(m_index).txnNotation())};
     };
     showSideBySide(path, side(other, model::effectiveTreeOf(m_index, m_index.node(other)).find(path)),
@@ -547,14 +548,14 @@ void ZnodePanel::goTo(const std::string& path) {
         showDraftOfDeletedZnode(path);
         openDetails(DataTab);
     } else {
-        m_path->showError(tr("Znode %1 does not exist.").arg(QString::fromStdString(path)));
+        m_path->showError(tr("Znode %1 does not exist.").arg(toQString(path)));
     }
 }
 
 void ZnodePanel::showSelectedZnode() {
     const std::string path = m_tree->currentPath();
     const std::string edited = path.empty() ? m_editor->path() : path;
-    if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
+    if (!path.empty()) m_state.selectZnode(toQString(path));
     // A closed editor follows the znode only to complete a save.
     if (!edited.empty() && (m_editButton->isChecked() || m_editor->isDirty())) {
         // During a replay, the editor shows the same value as the tree until the user starts to edit the live one.
@@ -567,7 +568,7 @@ void ZnodePanel::showSelectedZnode() {
             m_editor->setHistoricalZnode(edited, znode);
         }
     }
-    m_path->showPath(QString::fromStdString(edited));
+    m_path->showPath(toQString(edited));
     showUnsaved();
     m_actions->setSelection(path, m_tree->selectedPaths());
     showDifferences();
@@ -628,7 +629,7 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
     if (!m_client.hasSentRequest()) return;
     if (isSave) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
-        return emit statusMessage(format.arg(QString::fromStdString(path), reason));
+        return emit statusMessage(format.arg(toQString(path), reason));
     }
     const QString what = model::GuiClient::requestPreviewText(response.request).left(120).section(u": "_s, 1);
     emit statusMessage(refused ? tr("%1 failed: %2").arg(what, reason)
@@ -642,9 +643,9 @@ void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     const std::vector<analysis::WatchEvent>& fired = m_clients.sessions.watchEvents();
     for (std::size_t i = firstNew; i < fired.size(); ++i) {
         if (!model::isGuiClient(m_clients.requests.builtInClientNameOf(fired[i].session))) continue;
-        emit statusMessage(tr("Watch fired: %1 on %2.")
-                               .arg(model::toQString(tree::toString(fired[i].type)),
-                                    model::toQString(m_index.tables().text(fired[i].path))));
+        emit statusMessage(
+            tr("Watch fired: %1 on %2.")
+                .arg(toQString(tree::toString(fired[i].type)), toQString(m_index.tables().text(fired[i].path))));
     }
 }
 

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/znodes/editor/data_format.h"
 
 namespace qs::views {
@@ -91,7 +92,7 @@ bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
 void ZnodeSearch::visit(const std::string& path, const tree::Znode& znode) {
     if (path == "/") return;
     ++m_visited;
-    const QString text = QString::fromStdString(path);
+    const QString text = toQString(path);
     if (matches(text, *znode.data)) m_found.push_back({text, dataPreviewText(znode.data)});
     if (m_found.size() == MaxMatches) finish(State::Done);
 }

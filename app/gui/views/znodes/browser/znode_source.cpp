@@ -1,6 +1,7 @@
 #include "app/gui/views/znodes/browser/znode_source.h"
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::views {
 
@@ -11,7 +12,7 @@ std::string_view znodeName(std::string_view path) {
 QString pathToolTip(const std::string& path) {
     const QString name = QString::fromUtf8(znodeName(path));
     const QString decoded = percentDecoded(name);
-    return QString::fromStdString(path) + (decoded == name ? QString() : u'\n' + decoded);
+    return toQString(path) + (decoded == name ? QString() : u'\n' + decoded);
 }
 
 }  // namespace qs::views

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/common/async.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree.h"
 
 namespace qs::views {
@@ -92,7 +93,7 @@ int ZnodeTreeModel::filteredChildCount() const {
 
 bool ZnodeTreeModel::passesFilter(std::string_view folder, const std::string& name) const {
     if (m_filterText.isEmpty() || folder != m_filterFolder) return true;
-    return QString::fromStdString(name).contains(m_filterText, Qt::CaseInsensitive);
+    return toQString(name).contains(m_filterText, Qt::CaseInsensitive);
 }
 
 // --- Incremental updates -------------------------------------------------------------------------------------------

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/znodes/editor/json_text.h"
 #include "app/model/store/znode_text.h"
 
@@ -94,9 +95,9 @@ DataFormat detectFormat(const std::string& bytes) {
 
 QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {
     if (view.format == DataFormat::Hex) return model::toHexText(bytes);
-    if (view.isPrettyPrinted) return QString::fromStdString(formattedJson(bytes));
+    if (view.isPrettyPrinted) return toQString(formattedJson(bytes));
 
-    const QString text = QString::fromStdString(withLfLineEndings(bytes));
+    const QString text = toQString(withLfLineEndings(bytes));
     return view.isLossy ? withPrintableCharacters(text) : text;
 }
 

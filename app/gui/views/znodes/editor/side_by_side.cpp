@@ -5,7 +5,8 @@
 #include <QDialogButtonBox>
 #include <QSplitter>
 
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/editor/znode_data_edit.h"
 
@@ -37,8 +38,7 @@ QWidget* makeValuePane(const TitledZnodeData& value, const DataDisplayOptions& v
 void showSideBySide(const std::string& path, const TitledZnodeData& left, const TitledZnodeData& right,
                     QWidget* parent) {
     auto* dialog = new QDialog(parent);
-    dialog->setWindowTitle(
-        QCoreApplication::translate("SideBySide", "Compare %1").arg(abbreviated(QString::fromStdString(path))));
+    dialog->setWindowTitle(QCoreApplication::translate("SideBySide", "Compare %1").arg(abbreviated(toQString(path))));
 
     const DataDisplayOptions view = commonDisplayOptions(left.bytes, right.bytes);
     auto* panes = new QSplitter(dialog);

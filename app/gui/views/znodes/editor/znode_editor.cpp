@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/gui/views/znodes/editor/side_by_side.h"
@@ -360,7 +361,7 @@ void ZnodeEditor::editBytesWithConfirmation(const std::string& bytes) {
 
 void ZnodeEditor::confirmDiscard(const QString& consequence, const std::function<void()>& onConfirmed) {
     askToDiscard(*this, tr("Discard your changes?"),
-                 tr("Your changes to %1 have not been saved. %2").arg(QString::fromStdString(path()), consequence),
+                 tr("Your changes to %1 have not been saved. %2").arg(toQString(path()), consequence),
                  [this, promptedPath = path(), onConfirmed] {
                      if (promptedPath == path()) onConfirmed();
                  });

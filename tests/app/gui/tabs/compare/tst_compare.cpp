@@ -10,6 +10,7 @@
 #include <QToolButton>
 #include <QToolTip>
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/tabs/compare/cap_text.h"
 #include "app/gui/tabs/compare/compare_page.h"
 #include "app/gui/tabs/compare/compare_text.h"
@@ -18,7 +19,6 @@
 #include "app/gui/tabs/compare/indexed_run.h"
 #include "app/gui/ui/frame/caption_bar.h"
 #include "app/gui/ui/style/theme.h"
-#include "app/model/store/text.h"
 
 namespace tst_compare {
 

@@ -10,13 +10,13 @@
 #include <QTreeView>
 #include <map>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/debug/debug_page.h"
 #include "app/gui/tabs/debug/request_model.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/views/sessions/session_model.h"
 #include "app/gui/views/topology/topology_canvas.h"
-#include "app/model/store/text.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/run_fixture.h"

@@ -5,6 +5,7 @@
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/views/topology/card_layout.h"
 #include "app/gui/views/topology/client_card_layer.h"
 #include "app/gui/views/topology/message_card_layer.h"
@@ -16,7 +17,6 @@
 #include "app/gui/views/txn_log/raft_log_content.h"
 #include "app/gui/views/txn_log/slot_log_content.h"
 #include "app/model/run/run.h"
-#include "app/model/store/text.h"
 #include "app/model/text/caption_text.h"
 #include "tests/support/random_run.h"
 

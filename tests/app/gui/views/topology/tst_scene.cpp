@@ -6,7 +6,6 @@
 #include "app/gui/views/topology/scene_painter.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/model/run/run.h"
-#include "app/model/store/text.h"
 #include "tests/support/run_fixture.h"
 #include "tests/support/simulator_fixture.h"
 

@@ -8,8 +8,8 @@
 #include <QTextBrowser>
 
 #include "app/common/built_in_scenarios.h"
-#include "app/common/language_manager.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/language_manager.h"
 #include "app/gui/tabs/debug/fault_test/fault_test_page.h"
 #include "app/gui/tabs/debug/fault_test/lane_view.h"
 #include "app/gui/ui/style/fonts.h"

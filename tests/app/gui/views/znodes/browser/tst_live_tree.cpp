@@ -9,10 +9,10 @@
 #include <QTest>
 #include <QToolButton>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/views/znodes/browser/tree_page.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
-#include "app/model/store/text.h"
 #include "tests/support/run_fixture.h"
 
 namespace tst_live_tree {

@@ -1,4 +1,4 @@
-#include "app/common/language_manager.h"
+#include "app/common/strings/language_manager.h"
 
 #include <QCoreApplication>
 #include <QLibraryInfo>

@@ -1,4 +1,4 @@
-#include "app/common/plain_text.h"
+#include "app/common/strings/plain_text.h"
 
 #include <QRegularExpression>
 #include <QTextBoundaryFinder>
