@@ -51,14 +51,13 @@ struct SimulatorConfig {
     ProtocolVariant variant = {};
     /// Used only by Protocol::Paxos, which also uses `seed`, `latency` and `fsyncTime`. `paxosSettings.rules.variant`
     /// must equal `variant`.
-    PaxosSettings paxosSettings;
-    EventualStoreSettings
-        /// Used only by Protocol::Eventual, which also uses `voters`, `seed`, `latency` and `fsyncTime`.
-        eventualSettings;
-    int voterCount = 3;                       ///< The number of voting replicas, 1 to 9.
-    int observerCount = 0;                    ///< The number of observers, 0 to 9.
-    std::map<NodeId, std::uint32_t> weights;  ///< Unlisted voters have weight 1.
-    std::vector<NodeSet> groups;              ///< Disjoint groups of voters for a hierarchical quorum. May be empty.
+    PaxosSettings paxosSettings = {};
+    /// Used only by Protocol::Eventual, which also uses `voterCount`, `seed`, `latency` and `fsyncTime`.
+    EventualStoreSettings eventualSettings = {};
+    int voterCount = 3;                            ///< The number of voting replicas, 1 to 9.
+    int observerCount = 0;                         ///< The number of observers, 0 to 9.
+    std::map<NodeId, std::uint32_t> weights = {};  ///< Unlisted voters have weight 1.
+    std::vector<NodeSet> groups = {};              ///< Disjoint groups of voters for a hierarchical quorum, or none.
     std::uint64_t seed = 1;
     /// The mean one-way latency. Each message takes 80% to 120% of this time.
     VirtualTime latency = VirtualTime::ofMs(10);
