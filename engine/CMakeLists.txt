@@ -64,7 +64,7 @@ qs_module(zookeeper/config USES base)
 
 qs_module(trace/command USES base zookeeper/tree)
 set(precompiled trace)
-qs_module(trace/record USES base zookeeper/tree)
+qs_module(trace/record USES base zookeeper/tree trace/command)
 qs_module(trace/stream USES base zookeeper/codec trace/record LINKS PkgConfig::libdeflate)
 qs_module(trace/recording USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream LINKS
           PkgConfig::libdeflate)

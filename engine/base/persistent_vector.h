@@ -26,6 +26,12 @@ public:
     }
     const T& back() const { return (*this)[m_size - 1]; }
 
+    /// Returns an element for modification, without affecting the copies of the sequence. Requires: index < size().
+    T& modify(std::size_t index) {
+        QS_CHECK(index < m_size);
+        const std::size_t at = m_offset + index;
+        return detach(detachChunkList()[at / ChunkSize])[at % ChunkSize];
+    }
     void push_back(T value) {
         Chunks& list = detachChunkList();
         if ((m_offset + m_size) % ChunkSize == 0) {

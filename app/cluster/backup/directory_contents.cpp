@@ -7,6 +7,7 @@
 #include "app/common/strings/plain_error.h"
 #include "engine/server/files/unlocked_reader.h"
 #include "engine/server/storage/names.h"
+#include "engine/trace/record/batch.h"
 
 namespace qs::cluster {
 
@@ -119,11 +120,11 @@ Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
     auto history = storage::readHistory(*files, options);
     if (!history) return history.error();
     out->history = std::move(history).value();
-    std::vector<trace::TxnEntry> entries;
-    entries.reserve(out->history.txns.size());
+    trace::Batch batch;
+    batch.txns.reserve(out->history.txns.size());
     for (const tree::TxnPtr& txn : out->history.txns)
-        entries.push_back({txn, {static_cast<std::uint32_t>(entries.size())}});
-    out->tables.append({}, entries);
+        batch.txns.push_back({txn, {static_cast<std::uint32_t>(batch.txns.size())}});
+    out->tables.append(batch);
     return DirectoryContentsPtr(out);
 }
 

@@ -14,10 +14,13 @@ RecordStore::RecordStore(const PaxosRules& roles, trace::Checkpoint checkpoint)
 
 void RecordStore::append(const trace::Batch& batch) {
     const bool isFirst = m_txns.size() == 1;
-    m_tables.append(batch.texts, batch.txns);
+    m_tables.append(batch);
     for (const trace::TxnEntry& entry : batch.txns)
         m_txns.push_back({0, positionOf(entry.previous) + static_cast<std::int64_t>(entry.omittedTxnCount) + 1});
-    if (isFirst) indexProposals(m_checkpoint.retained);
+    if (isFirst) {
+        m_tables.parseCommands(m_checkpoint.retained);
+        indexProposals(m_checkpoint.retained);
+    }
     indexProposals(batch.records);
     for (const trace::Record& r : batch.records) {
         QS_CHECK(r.seq == lastSeq() + 1 && r.cause < r.seq);

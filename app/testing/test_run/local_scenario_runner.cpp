@@ -351,7 +351,7 @@ void LocalScenarioRunner::follow(trace::Recording& recording, const std::vector<
 void LocalScenarioRunner::readUpTo(std::size_t segment) {
     const trace::WindowPart part = m_model->window.read(SIZE_MAX, segment);
     const trace::Batch& batch = part.batch;
-    m_model->tables.append(batch.texts, batch.txns);
+    m_model->tables.append(batch);
     if (part.checkpoint) restore(*part.checkpoint);
 
     for (const trace::Record& record : batch.records) {
@@ -365,6 +365,8 @@ void LocalScenarioRunner::readUpTo(std::size_t segment) {
 }
 
 void LocalScenarioRunner::restore(const trace::Checkpoint& checkpoint) {
+    m_model->tables.parseCommands(checkpoint.retained);
+
     const std::array<analysis::Projection*, 3> projections{&m_model->state, &m_model->clients, &m_model->requests};
     for (const trace::Record& record : checkpoint.retained)
         for (analysis::Projection* projection : projections)

@@ -105,7 +105,7 @@ bool isWork(const ProgramEvent& event) {
 }
 
 void HistoryReader::read(const trace::Batch& batch) {
-    m_tables.append(batch.texts, batch.txns);
+    m_tables.append(batch);
     for (const trace::Record& record : batch.records)
         observe(record);
     m_out.endTime = std::max(m_out.endTime, batch.endTime);

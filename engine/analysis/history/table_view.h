@@ -15,6 +15,9 @@ public:
     const Text& text(trace::TextRef ref) const {
         return m_live ? m_live->translatableText(ref) : m_segment->translatableText(ref);
     }
+    const command::Command* command(const trace::CommandIssued& issued) const {
+        return m_live ? m_live->command(issued) : m_segment->command(issued);
+    }
     /// Returns null if the tables no longer have the transaction.
     const tree::Txn* txn(trace::TxnRef ref) const {
         return m_live ? m_live->txn(ref).get() : m_segment->txn(ref).get();

@@ -73,7 +73,7 @@ Result<int> playBranch(const FastRunOptions& options, const scenario::Scenario& 
         const trace::Batch batch = runner.takeBatch();
         trace::Tables tables;
         tables.setPaxosRoles(settings.paxosRules);
-        tables.append(batch.texts, batch.txns);
+        tables.append(batch);
         audit.follow(batch.records, tables);
         QS_TRY(saveTrace(options, settings, batch, tables));
     }

@@ -38,7 +38,7 @@ Result<void> readAll(trace::Recording& recording, const BatchHandler& handle) {
     trace::TraceWindow window(recording, recording.firstSegment());
     while (!window.isAtEnd() && !window.error()) {
         trace::Batch batch = window.read(RecordsPerBatch).batch;
-        tables.append(batch.texts, batch.txns);
+        tables.append(batch);
         if (!handle(batch, tables)) return {};
     }
     return window.error() || recording.isUnfinished() ? window.error() : recording.problem();

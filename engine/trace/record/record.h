@@ -77,6 +77,7 @@ enum class AbandonReason : std::uint8_t {
 
 // --- Events written by the driver ----------------------------------------------------------------------------------
 
+/// The trace stores a command as text, which is only for display. commandOf() in tables.h returns the command itself.
 struct CommandIssued {
     CommandSource source;
     TextRef text;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/trace/command/command.h"
+#include "engine/trace/record/batch.h"
 #include "engine/zookeeper/tree/content_hash.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
@@ -13,17 +15,33 @@ constexpr std::uint32_t EvictionBatchSize = 4'096;
 
 }  // namespace
 
+void TextEntry::parseCommand() {
+    if (command) return;
+
+    if (auto parsed = command::parse(text.english))
+        command = std::make_shared<const command::Command>(std::move(parsed).value());
+}
+
 Tables::Tables() : m_txns(1) {}
 
-const Text& Tables::emptyText() {
-    static const Text none;
+const TextEntry& Tables::emptyText() {
+    static const TextEntry none;
     return none;
 }
 
-void Tables::append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns) {
-    for (const Text& each : texts)
-        m_texts.push_back(each);
-    m_txns.insert(m_txns.end(), txns.begin(), txns.end());
+void Tables::append(const Batch& batch) {
+    for (const Text& each : batch.texts)
+        m_texts.push_back({each});
+    m_txns.insert(m_txns.end(), batch.txns.begin(), batch.txns.end());
+    parseCommands(batch.records);
+}
+
+void Tables::parseCommands(std::span<const Record> records) {
+    for (const Record& record : records) {
+        const auto* issued = as<CommandIssued>(record);
+        if (issued && issued->text.index > m_evictedTextCount)
+            m_texts.modify(issued->text.index - m_evictedTextCount - 1).parseCommand();
+    }
 }
 
 const TxnEntry& Tables::evictedEntry(TxnRef ref) const {
@@ -52,7 +70,7 @@ TextRef Interner::intern(const Text& text) {
     if (text.empty()) return {};
     if (const std::uint32_t* known = m_textIndex.find(text)) return {*known};
     const auto index = static_cast<std::uint32_t>(textCount());
-    m_texts.push_back(text);
+    m_texts.push_back({text});
     m_textIndex.insertNew(text, index);
     m_textBytes += text.english.size();
     if (m_textIndex.size() > MaxIndexedTexts || m_textBytes > MaxIndexedTextBytes) retireTexts();

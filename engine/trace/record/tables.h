@@ -1,9 +1,13 @@
 // The texts and transactions that records refer to. The producer interns them, and each batch carries the new entries
 // so that consumers can build identical tables. The producer evicts old entries to bound its memory use.
+//
+// A table parses the text of a command once, when it sees the record. Everything else reads the result with
+// commandOf() or commandAs().
 #pragma once
 
 #include <map>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,13 +19,28 @@
 #include "engine/trace/record/evicted_txn_table.h"
 #include "engine/trace/record/record.h"
 
+namespace qs::command {
+struct Command;
+}
+
 namespace qs::tree {
 class Tree;
 }
 
 namespace qs::trace {
 
+struct Batch;
+
 using TreePtr = std::shared_ptr<const tree::Tree>;
+using CommandPtr = std::shared_ptr<const command::Command>;
+
+struct TextEntry {
+    /// Sets `command` unless it is set already, or the text is not a valid command.
+    void parseCommand();
+
+    Text text;
+    CommandPtr command = nullptr;  ///< Set only if a CommandIssued record refers to the text.
+};
 
 /// A transaction and its predecessor in the log of the leader that proposed it.
 struct TxnEntry {
@@ -41,9 +60,9 @@ public:
     /// Returns the text in English.
     const std::string& text(TextRef ref) const { return translatableText(ref).english; }
     /// Returns the translatable text. It is empty if `ref` is 0 or the text was evicted.
-    const Text& translatableText(TextRef ref) const {
-        return ref.index > m_evictedTextCount ? m_texts[ref.index - m_evictedTextCount - 1] : emptyText();
-    }
+    const Text& translatableText(TextRef ref) const { return entry(ref).text; }
+    /// Returns the command, or null if its text is invalid or was evicted.
+    const command::Command* command(const CommandIssued& issued) const { return entry(issued.text).command.get(); }
     /// Returns the transaction, or null if `ref` is 0 or the transaction was evicted.
     const tree::TxnPtr& txn(TxnRef ref) const { return entry(ref).txn; }
     const TreePtr& treeAfter(TxnRef ref) const { return entry(ref).treeAfterTxn; }
@@ -60,10 +79,13 @@ public:
     /// Returns the number of texts. Like txnCount(), this includes evicted entries and the reserved entry 0.
     std::size_t textCount() const { return 1 + m_evictedTextCount + m_texts.size(); }
     std::size_t txnCount() const { return m_evicted.size() + m_txns.size(); }
-    void append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns);
+    /// Adds the batch's texts and transactions, and parses its commands.
+    void append(const Batch& batch);
+    /// Parses the commands among records that were not in a batch, such as those of a checkpoint.
+    void parseCommands(std::span<const Record> records);
 
 protected:
-    PersistentVector<Text> m_texts;  ///< Element i has index m_evictedTextCount + 1 + i.
+    PersistentVector<TextEntry> m_texts;  ///< Element i has index m_evictedTextCount + 1 + i.
     std::uint32_t m_evictedTextCount = 0;
     std::vector<TxnEntry> m_txns;  ///< Element 0 is the empty history. Element i has index m_evicted.size() + i.
     EvictedTxnTable m_evicted;
@@ -77,7 +99,10 @@ protected:
     PaxosRules m_roles;  ///< The node roles. Empty unless the ensemble runs Paxos.
 
 private:
-    static const Text& emptyText();
+    static const TextEntry& emptyText();
+    const TextEntry& entry(TextRef ref) const {
+        return ref.index > m_evictedTextCount ? m_texts[ref.index - m_evictedTextCount - 1] : emptyText();
+    }
     const TxnEntry& entry(TxnRef ref) const {
         return ref.index > m_evicted.size() ? m_txns.at(ref.index - m_evicted.size()) : evictedEntry(ref);
     }
@@ -85,6 +110,17 @@ private:
     TxnRef evictedPrevious(TxnRef ref) const { return ref ? m_evicted.previous(ref) : TxnRef{}; }
     Zxid evictedZxid(TxnRef ref) const { return ref ? m_evicted.zxid(ref) : Zxid{}; }
 };
+
+/// Returns the command that the record issues, or null. `tables` is a Tables or a SegmentTables.
+const command::Command* commandOf(const Record& record, const auto& tables) {
+    const auto* issued = as<CommandIssued>(record);
+    return issued ? tables.command(*issued) : nullptr;
+}
+/// Returns the command that the record issues if it has type C, or null otherwise.
+template <class C>
+const C* commandAs(const Record& record, const auto& tables) {
+    return std::get_if<C>(commandOf(record, tables));
+}
 
 /// Returns the last transaction that the records commit, or 0. The checkers need the content of a transaction only
 /// until it is committed.

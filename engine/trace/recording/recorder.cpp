@@ -114,6 +114,7 @@ std::size_t Recorder::minContentBytes() const {
 void Recorder::appendRecord(const Record& record) {
     Segment& current = m_recording.currentSegment();
     QS_CHECK(record.seq == current.summary.lastSeq + 1);
+    current.tables.parseCommand(record);
     current.records.push_back(record);
     // The previous batch may have ended later than this record, and the format requires ascending times.
     current.records.back().at = std::max(record.at, current.summary.startTime);
@@ -133,9 +134,11 @@ void Recorder::startSegment() {
     m_bytes = checkpoint.retained.size() * EncodedRecordBytes;
     // Import the oldest transactions first, so that newer ones can link to them.
     std::vector<TxnRef> txns;
-    for (Record record : checkpoint.retained)
+    for (Record record : checkpoint.retained) {
         forEachReference(
             record.event, [&](TextRef ref) { import(ref, *next); }, [&](TxnRef ref) { txns.push_back(ref); });
+        next->tables.parseCommand(record);
+    }
     for (const auto& [node, log] : checkpoint.logs)
         txns.insert(txns.end(), {log.lastLoggedTxn, log.lastDurableTxn, log.lastAppliedTxn, log.lastCommittedTxn});
     std::ranges::sort(txns);
@@ -193,7 +196,7 @@ bool Recorder::truncate(const Mark& mark) {
 
 void Recorder::defineNextText(const Batch& batch) {
     const Text& text = batch.texts.at(m_defined.texts - m_beforeBatch.texts);
-    m_recording.currentSegment().tables.add(TextDefinition{{++m_defined.texts}, text});
+    m_recording.currentSegment().tables.add(TextDefinition{{++m_defined.texts}, {text}});
     m_bytes += text.english.size();
     m_recentTextBytes += m_recentTexts.emplace_back(text).english.size();
     for (;
@@ -231,10 +234,10 @@ SegmentPtr Recorder::findSource(Ref ref, std::uint32_t TableSizes::*size) {
 void Recorder::import(TextRef ref, Segment& to) {
     if (ref.index == 0 || to.tables.find(ref)) return;
     if (const std::size_t age = m_defined.texts - ref.index; age < m_recentTexts.size()) {
-        to.tables.add(TextDefinition{ref, m_recentTexts[m_recentTexts.size() - 1 - age]});
+        to.tables.add(TextDefinition{ref, {m_recentTexts[m_recentTexts.size() - 1 - age]}});
     } else {
         const SegmentPtr source = findSource(ref, &TableSizes::texts);
-        to.tables.add(source ? *source->tables.find(ref) : TextDefinition{ref, "?"});
+        to.tables.add(source ? *source->tables.find(ref) : TextDefinition{ref, {"?"}});
     }
     m_bytes += to.tables.text(ref).size();
 }

@@ -111,7 +111,7 @@ std::string encodePayload(const Segment& segment, const std::optional<SegmentPos
     Encoder out(bytes);
     encodeList(out, tailOf(segment.tables.texts(), from.texts), [&out](const TextDefinition& text) {
         out.field(text.ref);
-        encodeText(out, text.text);
+        encodeText(out, text.entry.text);
     });
     encodeList(out, tailOf(segment.tables.txns(), from.txns), [&out](const TxnDefinition& txn) {
         out.field(txn.ref);
@@ -246,7 +246,7 @@ private:
     void readText() {
         const TextRef ref{m_in.integer<std::uint32_t>()};
         if (ref.index == 0 || m_out.tables.find(ref)) m_in.fail("invalid text number");
-        m_out.tables.add(TextDefinition{ref, decodeText(m_in)});
+        m_out.tables.add(TextDefinition{ref, {decodeText(m_in)}});
     }
 
     void readTxn() {
@@ -284,6 +284,7 @@ private:
             in.event(record, m_limits);
             const auto check = [this](auto ref) { checkDefined(ref); };
             forEachReference(record.event, check, check);
+            m_out.tables.parseCommand(record);
             out.push_back(record);
         };
 

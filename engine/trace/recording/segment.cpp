@@ -14,6 +14,12 @@ void SegmentTables::add(TxnDefinition txn) {
     m_txns.push_back(std::move(txn));
 }
 
+void SegmentTables::parseCommand(const Record& record) {
+    const auto* issued = as<CommandIssued>(record);
+    const auto position = issued ? m_textPositions.find(issued->text.index) : m_textPositions.end();
+    if (position != m_textPositions.end()) m_texts[position->second].entry.parseCommand();
+}
+
 const TextDefinition* SegmentTables::find(TextRef ref) const {
     const auto found = m_textPositions.find(ref.index);
     return found == m_textPositions.end() ? nullptr : &m_texts[found->second];
@@ -30,7 +36,12 @@ const TxnDefinition* SegmentTables::find(TxnRef ref) const {
 const Text& SegmentTables::translatableText(TextRef ref) const {
     static const Text none;
     const TextDefinition* found = find(ref);
-    return found ? found->text : none;
+    return found ? found->entry.text : none;
+}
+
+const command::Command* SegmentTables::command(const CommandIssued& issued) const {
+    const TextDefinition* found = find(issued.text);
+    return found ? found->entry.command.get() : nullptr;
 }
 
 tree::TxnPtr SegmentTables::txn(TxnRef ref) const {

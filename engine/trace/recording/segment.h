@@ -38,7 +38,7 @@ struct SegmentSummary {
 
 struct TextDefinition {
     TextRef ref;
-    Text text;
+    TextEntry entry;
 };
 
 struct TxnDefinition {
@@ -54,6 +54,8 @@ public:
     void add(TextDefinition text);
     /// Requires: the transaction has no predecessor, has a tree, or its predecessor has been added.
     void add(TxnDefinition txn);
+    /// Parses the record's command, if it has one. Call it for each record of the segment and of its checkpoint.
+    void parseCommand(const Record& record);
 
     /// The following functions return the definitions in the order in which they were added.
     const std::vector<TextDefinition>& texts() const { return m_texts; }
@@ -65,6 +67,7 @@ public:
     /// The following functions return an empty value if the segment does not define the entry.
     const Text& translatableText(TextRef ref) const;
     const std::string& text(TextRef ref) const { return translatableText(ref).english; }
+    const command::Command* command(const CommandIssued& issued) const;
     tree::TxnPtr txn(TxnRef ref) const;
     Zxid zxid(TxnRef ref) const;
     TxnRef previous(TxnRef ref) const;

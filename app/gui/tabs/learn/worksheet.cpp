@@ -83,7 +83,7 @@ Result<QStringList> drawQuestions(const scenario::Scenario& lesson, QList<QImage
     trace::Batch history;
     trace::Tables tables;
     const auto drawQuestion = [&](const trace::Batch& batch) {
-        tables.append(batch.texts, batch.txns);
+        tables.append(batch);
         append(history, trace::Batch(batch));
         if (const LessonPage& page = pages[static_cast<std::size_t>(out.size())]; page.rival) rival = page.rival;
         QString cells = cellOf(lesson.config, history);
