@@ -112,7 +112,8 @@ void FaultAudit::observe(const trace::Record& record, const AnyTables& tables) {
     const auto changes = m_options.hasProgram ? m_sessions.observe(record, tables) : std::vector<SessionChange>();
 
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
-        onCommand(record, issued->source, tables.text(issued->text));
+        if (const command::Command* command = tables.command(*issued))
+            onCommand(record, issued->source, *command, tables.text(issued->text));
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
         onConnectionClosed(gone->session, tables.translatableText(gone->reason).phrase);
     } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
@@ -147,12 +148,9 @@ bool FaultAudit::isPending(Need need) const {
 
 // --- Faults
 
-void FaultAudit::onCommand(const trace::Record& record, trace::CommandSource source, const std::string& text) {
-    if (text.starts_with("conn ") || text.starts_with("client ")) return;  // Requests are frequent, and can be large.
-    const auto parsed = command::parse(text);
-    if (!parsed) return;
-
-    if (const auto* named = std::get_if<command::NameClient>(&*parsed); named && m_options.hasProgram) {
+void FaultAudit::onCommand(const trace::Record& record, trace::CommandSource source, const command::Command& command,
+                           const std::string& text) {
+    if (const auto* named = std::get_if<command::NameClient>(&command); named && m_options.hasProgram) {
         if (command::isProgramName(named->name)) {
             onContact(named->name);
         } else {
@@ -161,8 +159,8 @@ void FaultAudit::onCommand(const trace::Record& record, trace::CommandSource sou
     }
 
     const bool isOwn = !m_options.sharedSince || source == trace::CommandSource::Scenario;
-    if (!isOneOf<command::Inject>(*parsed)) {
-        if (isOwn && command::injectsFault(*parsed)) onFault(record, *parsed, text);
+    if (!isOneOf<command::Inject>(command)) {
+        if (isOwn && command::injectsFault(command)) onFault(record, command, text);
         return;
     }
 
@@ -171,7 +169,7 @@ void FaultAudit::onCommand(const trace::Record& record, trace::CommandSource sou
         const auto hasFired = [&text](const PendingFault& each) {
             return each.need == Need::Trigger && each.fault.command == text;
         };
-        if (std::erase_if(m_pending, hasFired) > 0) onFault(record, *parsed, text);
+        if (std::erase_if(m_pending, hasFired) > 0) onFault(record, command, text);
     } else if (isOwn) {
         m_pending.push_back({.fault = {record.at, text}, .seq = record.seq, .need = Need::Trigger});
     }

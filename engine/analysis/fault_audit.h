@@ -121,7 +121,8 @@ private:
     bool isPending(Need need) const;
     std::optional<MissedFault> explain(const PendingFault& pending, VirtualTime now) const;
 
-    void onCommand(const trace::Record& record, trace::CommandSource source, const std::string& text);
+    void onCommand(const trace::Record& record, trace::CommandSource source, const command::Command& command,
+                   const std::string& text);
     void onFault(const trace::Record& record, const command::Command& command, const std::string& text);
     /// Adds a need of the fault that `record` has issued.
     PendingFault& require(Need need, const trace::Record& record);

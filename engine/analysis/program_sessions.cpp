@@ -25,8 +25,8 @@ void disconnect(ProgramSession& session, ConnectionState state) {
 
 template <class AnyTables>
 ProgramSessions::Changes ProgramSessions::observeWith(const trace::Record& record, const AnyTables& tables) {
-    if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
-        onCommand(record.seq, tables.text(issued->text));
+    if (const command::Command* command = trace::commandOf(record, tables)) {
+        onCommand(record.seq, *command);
     } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
         const std::string& client = tables.text(link->text);
         if (command::isProgramName(client)) m_unreachableServers[client] = link->clientFault().unreachableNodes;
@@ -60,21 +60,18 @@ std::vector<SessionChange> ProgramSessions::observe(const trace::Record& record,
     return observeWith(record, tables);
 }
 
-void ProgramSessions::onCommand(std::uint64_t seq, const std::string& text) {
-    // Requests are frequent, and can be large, so only the relevant commands are parsed.
-    if (!text.starts_with("name ") && !text.starts_with("expire ") && !text.starts_with("reset ")) return;
-    const auto parsed = command::parse(text);
-    if (!parsed) return;
+void ProgramSessions::onCommand(std::uint64_t seq, const command::Command& command) {
+    if (!isOneOf<command::NameClient, command::ExpireSession, command::ResetClient>(command)) return;
 
-    const auto* named = std::get_if<command::NameClient>(&*parsed);
-    const std::string client = named ? named->name : command::faultedClientOf(*parsed);
+    const auto* named = std::get_if<command::NameClient>(&command);
+    const std::string client = named ? named->name : command::faultedClientOf(command);
     if (!command::isProgramName(client)) return;
     m_hasAppeared = true;
 
     if (named) {
         m_connecting[named->connection] = client;
         m_expiries.erase(client);
-    } else if (const auto* reset = std::get_if<command::ResetClient>(&*parsed)) {
+    } else if (const auto* reset = std::get_if<command::ResetClient>(&command)) {
         using enum ProgramSession::PendingReset;
         for (auto& [id, session] : m_open)
             if (session.client == client) session.pendingReset = reset->afterBytes == 0 ? Immediate : AfterMoreBytes;

@@ -91,7 +91,7 @@ private:
 
     template <class AnyTables>
     Changes observeWith(const trace::Record& record, const AnyTables& tables);
-    void onCommand(std::uint64_t seq, const std::string& text);
+    void onCommand(std::uint64_t seq, const command::Command& command);
     Changes onOpened(NodeId server, const trace::SessionOpened& opened);
     Changes onDisconnected(const trace::ClientDisconnected& gone, Phrase reason);
     Changes onServerKilled(NodeId server);

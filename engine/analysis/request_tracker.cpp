@@ -138,8 +138,8 @@ void RequestTracker::apply(const trace::Record& record) {
     for (const SessionId expired : m_index->commits().committedExpiries())
         onExpired(expired, record.at);
 
-    if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
-        onCommand(record, tables.text(issued->text));
+    if (const command::Command* command = trace::commandOf(record, tables)) {
+        onCommand(record, *command);
     } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
         m_connectionNames.erase(connected->connection);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
@@ -241,16 +241,12 @@ void RequestTracker::onExpired(SessionId session, VirtualTime at) {
     if (client != m_clients.end()) client->second.lostSessions.push_back({session, at});
 }
 
-void RequestTracker::onCommand(const trace::Record& record, const std::string& text) {
-    if (!text.starts_with("client ") && !text.starts_with("name ")) return;  // Faster than parsing.
-    const auto parsed = command::parse(text);
-    if (!parsed) return;
-
-    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) {
+void RequestTracker::onCommand(const trace::Record& record, const command::Command& command) {
+    if (const auto* named = std::get_if<command::NameClient>(&command)) {
         onNamed(record, *named);
-    } else if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
+    } else if (const auto* start = std::get_if<command::StartClient>(&command)) {
         onStarted(record, *start);
-    } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
+    } else if (const auto* request = std::get_if<command::ClientRequest>(&command)) {
         onRequested(record, *request);
     }
 }

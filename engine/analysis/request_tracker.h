@@ -109,7 +109,7 @@ private:
     /// Returns a sort key for guessing which client opened a session. Clients that have never had a session come first,
     /// and ties are broken by start order.
     std::pair<bool, std::uint64_t> rankOf(const std::string& client) const;
-    void onCommand(const trace::Record& record, const std::string& text);
+    void onCommand(const trace::Record& record, const command::Command& command);
     void onStarted(const trace::Record& record, const command::StartClient& start);
     void onRequested(const trace::Record& record, const command::ClientRequest& request);
     void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/trace/command/command.h"
 #include "engine/trace/command/sites_text.h"
 
 namespace qs::invariants {
@@ -28,10 +29,13 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
     return isFault;
 }
 
-/// Returns true if the command counts as a fault. This applies to every command except `client ...` commands and those
-/// from external clients.
-bool HealthyCore::onCommand(const trace::CommandIssued& command, const trace::Tables& tables) {
-    return command.source != trace::CommandSource::ExternalClient && !tables.text(command.text).starts_with("client ");
+/// Returns true if the command counts as a fault. This applies to every command except those of built-in clients and
+/// those from external clients.
+bool HealthyCore::onCommand(const trace::CommandIssued& issued, const trace::Tables& tables) {
+    if (issued.source == trace::CommandSource::ExternalClient) return false;
+
+    const command::Command* command = tables.command(issued);
+    return !command || !command::drivesBuiltInClient(*command);
 }
 
 VirtualTime HealthyCore::longestOneWayTime(NodeSet among) const {

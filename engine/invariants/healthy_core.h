@@ -29,7 +29,7 @@ public:
     VirtualTime longestOneWayTime(NodeSet among) const;
 
 private:
-    bool onCommand(const trace::CommandIssued& command, const trace::Tables& tables);
+    bool onCommand(const trace::CommandIssued& issued, const trace::Tables& tables);
     bool isLinkHealthy(NodeId a, NodeId b) const;
     NodeSet reachableFrom(NodeId node) const;
     bool isClosed(NodeSet core) const;

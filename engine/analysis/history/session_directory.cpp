@@ -68,25 +68,20 @@ void SessionDirectory::apply(const trace::Record& record, TableView tables) {
     } else if (trace::as<trace::NodeKilled>(record)) {
         for (const auto& [id, connection] : std::map(m_connections))
             if (connection.server == record.node) close(id, record.at, {});
-    } else if (const auto* command = trace::as<trace::CommandIssued>(record)) {
-        onCommand(record, tables.text(command->text).english);
+    } else if (const command::Command* command = trace::commandOf(record, tables)) {
+        onCommand(record, *command);
     } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
         const auto session = m_open.find(named->session);
         if (session != m_open.end()) session->second.client = {tables.text(named->client).english};
     }
 }
 
-void SessionDirectory::onCommand(const trace::Record& record, const std::string& text) {
-    const bool mayNameClient = text.starts_with("client ") || text.starts_with("name ");
-    if (!mayNameClient) return;
-    const auto parsed = command::parse(text);
-    if (!parsed) return;
-
-    if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) m_requesters[record.seq] = request->client;
-    if (const auto* start = std::get_if<command::StartClient>(&*parsed)) m_requesters[record.seq] = start->name;
+void SessionDirectory::onCommand(const trace::Record& record, const command::Command& command) {
+    if (const auto* request = std::get_if<command::ClientRequest>(&command)) m_requesters[record.seq] = request->client;
+    if (const auto* start = std::get_if<command::StartClient>(&command)) m_requesters[record.seq] = start->name;
     if (m_requesters.size() > MaxRequesters) m_requesters.erase(m_requesters.begin());
 
-    const auto* named = std::get_if<command::NameClient>(&*parsed);
+    const auto* named = std::get_if<command::NameClient>(&command);
     const auto connection = named ? m_connections.find(named->connection) : m_connections.end();
     if (connection == m_connections.end()) return;
 

@@ -83,7 +83,7 @@ private:
         ClientProcess client = {};  ///< The name that arrived before the handshake was complete.
     };
 
-    void onCommand(const trace::Record& record, const std::string& text);
+    void onCommand(const trace::Record& record, const command::Command& command);
     void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
     void onCall(const trace::Record& record, const trace::ClientCall& call);
     void onApplied(const trace::Record& record, const tree::Txn& txn);

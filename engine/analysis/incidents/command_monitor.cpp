@@ -24,8 +24,9 @@ trace::EventTypeSet CommandMonitor::eventTypes() {
 
 void CommandMonitor::apply(const trace::Record& record, TableView tables) {
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
-        if (issued->source != trace::CommandSource::ExternalClient)
-            onCommand(record, tables.text(issued->text).english);
+        const command::Command* command = tables.command(*issued);
+        if (command && issued->source != trace::CommandSource::ExternalClient)
+            onCommand(record, *command, tables.text(issued->text).english);
     } else if (const auto* fault = trace::as<trace::FaultChanged>(record)) {
         const NodeId from = fault->from ? fault->from : record.node;
         const bool isOn = fault->kind == FaultKind::ClientLink ? fault->clientFault().isActive() : fault->on;
@@ -38,17 +39,15 @@ void CommandMonitor::apply(const trace::Record& record, TableView tables) {
     }
 }
 
-void CommandMonitor::onCommand(const trace::Record& record, const std::string& text) {
-    const bool isFrequent = text.starts_with("client ") || text.starts_with("name ");
-    if (isFrequent) return;
+void CommandMonitor::onCommand(const trace::Record& record, const command::Command& command, const std::string& text) {
+    using namespace command;
+    if (drivesBuiltInClient(command) || isOneOf<NameClient>(command)) return;
 
     m_commandSeq = record.seq;
     m_command = text;
-    const auto parsed = command::parse(text);
-    if (!parsed || !isInstantFault(*parsed)) return;
+    if (!isInstantFault(command)) return;
 
-    using namespace command;
-    const bool targetsClient = isOneOf<ClientAction, ResetClient, ExpireSession, DropResponse, Inject>(*parsed);
+    const bool targetsClient = isOneOf<ClientAction, ResetClient, ExpireSession, DropResponse, Inject>(command);
     m_sink.report({.start = record.at, .end = record.at, .detail = FaultCommand{text, targetsClient}});
 }
 

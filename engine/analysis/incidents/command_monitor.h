@@ -20,7 +20,7 @@ private:
     /// The kind, the nodes and the client of a fault.
     using Target = std::tuple<FaultKind, NodeId, NodeId, std::string>;
 
-    void onCommand(const trace::Record& record, const std::string& text);
+    void onCommand(const trace::Record& record, const command::Command& command, const std::string& text);
     void onFault(const trace::Record& record, const Target& target, bool isOn);
     void finish(const std::function<bool(const Target&)>& isOver, VirtualTime at);
 

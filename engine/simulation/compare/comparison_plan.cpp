@@ -90,7 +90,8 @@ private:
                 return fail(step, "a run cannot be longer than " + formatDuration(simulator::bounds::MaxRunDuration));
             m_out.endTime = next;
         } else if (const auto* command = std::get_if<scenario::RunCommand>(&step.action)) {
-            if (command->text.starts_with("add-server") || command->text.starts_with("remove-server"))
+            const auto parsed = command::parse(command->text);
+            if (parsed && isOneOf<command::AddServer, command::RemoveServer>(*parsed))
                 return fail(step, "a comparison cannot change the membership, because all systems have the same nodes");
             for (int i = 0; i < command->repeatCount; ++i)
                 m_out.script.push_back({m_out.endTime, command->text});

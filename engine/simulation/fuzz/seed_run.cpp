@@ -336,14 +336,23 @@ private:
         ++m_result.totals.faultCommandCount;
     }
 
+    static bool powersOff(const std::string& line) {
+        const auto parsed = command::parse(line);
+        if (!parsed) return false;
+
+        const auto* disk = std::get_if<command::DiskFault>(&*parsed);
+        return disk ? disk->kind == command::DiskFault::Kind::PowerOff : isOneOf<command::PowerOff>(*parsed);
+    }
+
     /// Injects a fault. Sometimes the load pauses soon after, so that an epoch may begin without new transactions.
     void injectFault() {
         // True if the fault phase is running overtime because the run has had too little activity.
         const bool late = m_simulator.now() >= FaultPhase;
         const std::string command = late ? drawLeaderChange(m_rng) : drawAnyFault();
         // While a disk ignores fsync, only damageDisk() may power a machine off.
-        const bool power = command.find("poweroff") != std::string::npos;
-        if ((power && m_outOfModelFaults.isIgnoringFsync()) || !execute(command)) return;
+        if (m_outOfModelFaults.isIgnoringFsync() && powersOff(command)) return;
+        if (!execute(command)) return;
+
         ++m_result.totals.faultCommandCount;
         if (!m_rng.withProbability(1, 4)) return;
         m_pauseFrom = m_simulator.now() + VirtualTime::ofMs(200);

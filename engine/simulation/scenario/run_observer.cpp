@@ -22,10 +22,9 @@ void RunObserver::recordCommitted(trace::TxnRef txn, const trace::Tables& tables
     }
 }
 
-void RunObserver::observeCommand(const std::string& text) {
-    if (m_checkedPaths.empty() || text.starts_with("conn ")) return;  // Requests are frequent, and can be large.
-    const auto parsed = command::parse(text);
-    if (!parsed || !command::injectsFault(*parsed)) return;
+void RunObserver::observeCommand(const command::Command& command) {
+    if (!command::injectsFault(command)) return;
+
     for (const std::string& pattern : std::exchange(m_checkedPaths, {}))
         std::erase_if(m_committed, [&](const std::string& path) { return tree::matchesPattern(path, pattern); });
 }
@@ -51,8 +50,8 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
             // Record the transaction explicitly, because after a fault outside the fault model it may not extend the
             // committed history.
             recordCommitted(decided->txn, tables);
-        } else if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
-            observeCommand(tables.text(issued->text));
+        } else if (const command::Command* command = trace::commandOf(r, tables)) {
+            observeCommand(*command);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed.insert_or_assign(proposed->zxid, proposed->txn);
         } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {

@@ -88,7 +88,7 @@ private:
         return it == map.end() ? Value{} : it->second;
     }
     void recordCommitted(trace::TxnRef txn, const trace::Tables& tables);
-    void observeCommand(const std::string& text);
+    void observeCommand(const command::Command& command);
 
     analysis::ProgramSessions m_program;
     StaleReadDetector m_staleReads;

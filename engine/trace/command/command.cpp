@@ -85,6 +85,10 @@ bool clears(const Command& command, FaultKind kind) {
     return set && set->fault.kind == kind && !set->fault.on;
 }
 
+bool drivesBuiltInClient(const Command& command) {
+    return isOneOf<StartClient, ClientRequest>(command);
+}
+
 std::string faultedClientOf(const Command& command) {
     if (const auto* reset = std::get_if<ResetClient>(&command)) return reset->client;
     if (const auto* drop = std::get_if<DropResponse>(&command)) return drop->client;

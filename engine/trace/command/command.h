@@ -486,6 +486,8 @@ bool isProgramName(std::string_view word);
 std::size_t instanceOf(std::string_view word);
 /// Returns the name of the client whose fault the command injects or clears, or an empty string if there is none.
 std::string faultedClientOf(const Command& command);
+/// Whether the command starts a built-in client, or sends one of its requests.
+bool drivesBuiltInClient(const Command& command);
 /// Whether the command injects a lasting or one-time fault into a server, a link or a client's connection.
 bool injectsFault(const Command& command);
 

@@ -272,20 +272,17 @@ void Compactor::endLeadership() {
 // --- Clients ---------------------------------------------------------------------------------------------------------
 
 void Compactor::onCommand(const CommandIssued& e) {
-    const std::string& text = textOf(e.text);
-    if (!text.starts_with("client ") && !text.starts_with("name ")) return;
-    const auto parsed = command::parse(text);
-    if (!parsed) return;
-    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) {
+    const command::Command* command = m_segment.tables.command(e);
+    if (const auto* named = std::get_if<command::NameClient>(command)) {
         ConnectionRecords* connection = openConnection(named->connection);
         if (!connection) return;
 
         connection->name = m_record;
         if (named->processId != 0) connection->process = m_record;
-    } else if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
+    } else if (const auto* start = std::get_if<command::StartClient>(command)) {
         const Record*& known = m_clientStarts[start->name];
-        if (!known || textOf(std::get<CommandIssued>(known->event).text) != text) known = m_record;
-    } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
+        if (!known || *commandOf(*known, m_segment.tables) != *command) known = m_record;
+    } else if (const auto* request = std::get_if<command::ClientRequest>(command)) {
         ++m_clients[request->client].requestCount;
         m_requesters[m_record->seq] = request->client;
         if (request->verb != command::ClientVerb::Close) return;
