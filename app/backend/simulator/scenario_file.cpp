@@ -158,7 +158,7 @@ trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables
         const auto* issued = trace::as<trace::CommandIssued>(record);
         if (!issued) continue;
         other.runUntil(record.at);
-        const auto command = command::parse(tables.text(issued->text));
+        const command::Command* command = tables.command(*issued);
         if (command && isUnsupportedExampleRequest(*command, issued->source, config)) continue;
         if (!command ||
             !other.execute(pattern.equivalentIn(other.simulator(), *command, issued->source), issued->source, false))

@@ -28,7 +28,8 @@ ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
     ConnectionId last;
     for (const scenario::ScenarioStep& step : scenario.steps) {
         const auto* done = std::get_if<scenario::RunCommand>(&step.action);
-        if (!done || !done->text.starts_with("conn ") || done->text.find(" open ") == std::string::npos) continue;
+        if (!done) continue;
+
         const auto command = command::parse(done->text);
         const auto* open = command ? std::get_if<command::OpenClientConnection>(&*command) : nullptr;
         if (open) last = std::max(last, open->connection);

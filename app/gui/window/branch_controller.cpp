@@ -123,12 +123,10 @@ private:
                 until = record.at;
                 break;
             }
-            const std::string& text = index.tables().text(issued->text);
-            const auto command = command::parse(text);
-            if (command) {
+            if (const command::Command* command = index.tables().command(*issued)) {
                 m_handle.call(&backend::SimulatorBackend::repeat, *command, issued->source, m_pattern);
             } else {
-                m_comparison.noteRefusal(reached, toQString(text));
+                m_comparison.noteRefusal(reached, toQString(index.tables().text(issued->text)));
             }
             m_commandTime = reached;
             hasExecuted = true;

@@ -24,10 +24,9 @@ void CallList::apply(const trace::Record& record) {
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
         endAbortedCalls(record);
         onDisconnected(record, *disconnected);
-    } else if (const auto command = connectionResetOf(record, m_index->tables())) {
-        if (const auto* reset = std::get_if<command::ResetClient>(&*command))
-            m_resetCommands[reset->client] = record.seq;
-        if (const auto* close = std::get_if<command::CloseClientConnection>(&*command))
+    } else if (const command::Command* command = connectionResetOf(record, m_index->tables())) {
+        if (const auto* reset = std::get_if<command::ResetClient>(command)) m_resetCommands[reset->client] = record.seq;
+        if (const auto* close = std::get_if<command::CloseClientConnection>(command))
             m_closeCommands[close->connection] = record.seq;
     } else if (trace::as<trace::NodeKilled>(record)) {
         endAbortedCalls(record);

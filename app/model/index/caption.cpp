@@ -400,13 +400,12 @@ private:
     std::optional<Caption> clientAdded() const {
         const trace::Tables& tables = m_context.records.tables();
         const trace::CommandIssued* userCommand = this->userCommand();
-        const auto command = userCommand ? command::parse(tables.text(userCommand->text)) : command::Command();
-        const auto* start = command ? std::get_if<command::StartClient>(&*command) : nullptr;
+        const auto* start = userCommand ? std::get_if<command::StartClient>(tables.command(*userCommand)) : nullptr;
         if (!start) return none();
         for (std::uint64_t seq = m_r.seq - 1; seq > m_r.cause && m_context.records.contains(seq); --seq) {
             const trace::Record& earlier = m_context.records.at(seq);
-            const auto* issued = trace::as<trace::CommandIssued>(earlier);
-            const bool hasRequest = issued && tables.text(issued->text).starts_with("client " + start->name + ": ");
+            const auto* request = trace::commandAs<command::ClientRequest>(earlier, tables);
+            const bool hasRequest = request && request->client == start->name;
             if (hasRequest || (earlier.cause == m_r.cause && trace::as<trace::ClientConnected>(earlier))) return none();
         }
         std::optional<Caption> out = make(CaptionKind::ClientAdded);
@@ -456,8 +455,9 @@ private:
         out->pendingWriteCount = m_context.clients.pendingRequests().writeCountOf(e.connection);
         if (out->pendingWriteCount > 0) return out;
         const trace::CommandIssued* userCommand = this->userCommand();
-        const std::string text = userCommand ? m_context.records.tables().text(userCommand->text) : std::string();
-        const bool isReset = text.starts_with("reset client ") || text.starts_with("conn ");
+        const command::Command* command = userCommand ? m_context.records.tables().command(*userCommand) : nullptr;
+        const bool isReset = command && isOneOf<command::ResetClient, command::OpenClientConnection,
+                                                command::SendClientBytes, command::CloseClientConnection>(*command);
         const Phrase reason = m_context.records.tables().translatableText(e.reason).phrase;
         const bool hadSession = e.session && reason != Phrase::SessionExpired;
         return isReset && hadSession ? forSession(CaptionKind::ClientReset, e.session) : none();

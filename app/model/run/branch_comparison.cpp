@@ -47,8 +47,7 @@ QString nextStepText(const Run& run, std::size_t branch, std::uint64_t seq, Virt
         const trace::Record& record = records.at(seq);
         if (const std::string* command = issuedCommandAt(records, seq)) {
             // The GUI starts a client on its own before that client's first request.
-            const auto parsed = command::parse(*command);
-            const bool startsClient = parsed && std::holds_alternative<command::StartClient>(*parsed);
+            const bool startsClient = trace::commandAs<command::StartClient>(record, records.tables()) != nullptr;
             for (std::uint64_t next = records.lastSeqAt(record.at); startsClient && next > seq; --next)
                 if (const std::string* request = issuedCommandAt(records, next)) command = request;
             const QString pattern = record.at == time ? BranchComparison::tr("%1 runs \"%2\"")
@@ -218,7 +217,7 @@ void BranchComparison::findUnrepeatableCommand() {
         if (issued && issued->source == trace::CommandSource::ExternalClient)
             stopComparing(record->at, tr("An external client uses only one of them."));
         if (!issued || issued->source == trace::CommandSource::ExternalClient) continue;
-        const auto command = command::parse(records.tables().text(issued->text));
+        const command::Command* command = records.tables().command(*issued);
         if (command && isOneOf<command::Inject>(*command))
             stopComparing(record->at, tr("The inject command applies to only one of them."));
         if (issued->source != trace::CommandSource::User) continue;

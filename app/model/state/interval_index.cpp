@@ -6,28 +6,17 @@
 
 namespace qs::model {
 
-namespace {
-
-/// Returns the command that directly caused the record, or null.
-const trace::CommandIssued* commandBehind(const trace::Record& r, const RecordStore& records) {
-    return trace::as<trace::CommandIssued>(records.at(r.cause));
-}
-
-}  // namespace
-
 bool isCausedByRename(const trace::Record& r, const RecordStore& records) {
-    const auto* issued = commandBehind(r, records);
-    return issued && records.tables().text(issued->text).starts_with("name ");
+    return trace::commandAs<command::NameClient>(records.at(r.cause), records.tables()) != nullptr;
 }
 
-std::optional<command::Command> connectionResetOf(const trace::Record& r, const trace::Tables& tables) {
+const command::Command* connectionResetOf(const trace::Record& r, const trace::Tables& tables) {
     const auto* issued = trace::as<trace::CommandIssued>(r);
-    if (!issued || issued->source == trace::CommandSource::ExternalClient) return std::nullopt;
-    const std::string& text = tables.text(issued->text);
-    if (!text.starts_with("reset client ") && !text.ends_with(" close")) return std::nullopt;  // Faster than parsing.
-    const auto parsed = command::parse(text);
-    const bool resets = parsed && isOneOf<command::ResetClient, command::CloseClientConnection>(*parsed);
-    return resets ? std::optional(*parsed) : std::nullopt;
+    if (!issued || issued->source == trace::CommandSource::ExternalClient) return nullptr;
+
+    const command::Command* command = tables.command(*issued);
+    const bool resets = command && isOneOf<command::ResetClient, command::CloseClientConnection>(*command);
+    return resets ? command : nullptr;
 }
 
 IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membership)
@@ -82,7 +71,7 @@ void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from
         m_faults.push_back({kind, from, to, r.seq, 0, r.at, until});
     }
     FaultSpan& fault = m_faults[history.back()];
-    const auto* issued = commandBehind(r, *m_records);
+    const auto* issued = trace::as<trace::CommandIssued>(m_records->at(r.cause));
     const bool isStaged = kind == FaultKind::Hold && issued && issued->source == trace::CommandSource::Scenario;
     if (!active) {
         fault.endSeq = r.seq;

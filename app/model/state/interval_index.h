@@ -76,8 +76,8 @@ private:
 /// faults to the new name.
 bool isCausedByRename(const trace::Record& r, const RecordStore& records);
 
-/// Returns the ResetClient or CloseClientConnection command in the record. Returns nullopt for any other record, or if
+/// Returns the ResetClient or CloseClientConnection command in the record. Returns null for any other record, or if
 /// an external client closed its own connection.
-std::optional<command::Command> connectionResetOf(const trace::Record& r, const trace::Tables& tables);
+const command::Command* connectionResetOf(const trace::Record& r, const trace::Tables& tables);
 
 }  // namespace qs::model

@@ -26,15 +26,16 @@ public:
     std::string currentClientName(const std::string& client) const override {
         return m_clients ? m_clients->requests.currentName(client, m_seq) : client;
     }
-    std::string commandDisplayText(const std::string& text) const override {
-        QString brief = elidedCommandText(toQString(text));
-        if (m_clients && brief.startsWith(u"name conn ")) {
-            const QString name = brief.section(u' ', 3, 3);
-            const QString before =
-                toQString(m_clients->requests.nameAt(currentClientName(name.toStdString()), m_seq - 1));
-            if (before != name) brief = RecordText::tr("%1 (%2 renamed to %3)").arg(brief, before, name);
-        }
-        return brief.toStdString();
+    std::string commandDisplayText(const trace::CommandIssued& issued, const trace::Tables& tables) const override {
+        const QString brief = elidedCommandText(toQString(tables.text(issued.text)));
+        const auto* named = std::get_if<command::NameClient>(tables.command(issued));
+        if (!named || !m_clients) return brief.toStdString();
+
+        const std::string before = m_clients->requests.nameAt(currentClientName(named->name), m_seq - 1);
+        if (before == named->name) return brief.toStdString();
+        return RecordText::tr("%1 (%2 renamed to %3)")
+            .arg(brief, toQString(before), toQString(named->name))
+            .toStdString();
     }
     bool hasSessions() const override { return !m_clients || m_clients->hasSessions(); }
     bool explainsDiskFaultKeywords() const override { return true; }

@@ -45,8 +45,8 @@ std::optional<command::Command> InstanceTracker::observe(const trace::Record& re
     for (const analysis::SessionChange& change : m_sessions.observe(record, tables))
         onSessionChanged(record.at, change);
 
-    if (const auto* issued = trace::as<trace::CommandIssued>(record))
-        return onCommand(record.at, issued->source, tables.text(issued->text));
+    if (const command::Command* command = trace::commandOf(record, tables))
+        return onCommand(record.at, std::get<trace::CommandIssued>(record.event).source, *command);
 
     if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
         onClientFault(record.at, tables.text(link->text), link->clientFault());
@@ -60,29 +60,25 @@ template std::optional<command::Command> InstanceTracker::observe(const trace::R
 template std::optional<command::Command> InstanceTracker::observe(const trace::Record&, const trace::SegmentTables&);
 
 std::optional<command::Command> InstanceTracker::onCommand(VirtualTime time, trace::CommandSource source,
-                                                           const std::string& text) {
-    if (text.starts_with("conn ") || text.starts_with("client ")) return std::nullopt;  // Requests can be large.
-    const auto parsed = command::parse(text);
-    if (!parsed) return std::nullopt;
-
-    if (const auto* named = std::get_if<command::NameClient>(&*parsed); named && command::isProgramName(named->name))
-        return *parsed;
-    const auto* inject = std::get_if<command::Inject>(&*parsed);
+                                                           const command::Command& command) {
+    if (const auto* named = std::get_if<command::NameClient>(&command); named && command::isProgramName(named->name))
+        return command;
+    const auto* inject = std::get_if<command::Inject>(&command);
     if (inject && source == trace::CommandSource::ExternalClient && disablesInstance(inject->fault)) {
         m_injectedFault = inject->fault;
         m_victim.reset();
     }
 
-    const auto* expiry = std::get_if<command::ExpireSession>(&*parsed);
+    const auto* expiry = std::get_if<command::ExpireSession>(&command);
     const analysis::ProgramSession* session = expiry ? m_sessions.find(expiry->session) : nullptr;
-    const std::string client = session ? session->client : command::faultedClientOf(*parsed);
+    const std::string client = session ? session->client : command::faultedClientOf(command);
     if (!command::isProgramName(client)) return std::nullopt;
     if (expiry) excuse(m_instances[command::instanceOf(client)], time);
 
-    const auto* action = std::get_if<command::ClientAction>(&*parsed);
+    const auto* action = std::get_if<command::ClientAction>(&command);
     if (!action) return std::nullopt;
     onAction(time, *action);
-    return *parsed;
+    return command;
 }
 
 void InstanceTracker::onAction(VirtualTime time, const command::ClientAction& action) {

@@ -71,7 +71,8 @@ private:
         std::map<LaneSpan::Row, LaneSpan> openSpans;
     };
 
-    std::optional<command::Command> onCommand(VirtualTime time, trace::CommandSource source, const std::string& text);
+    std::optional<command::Command> onCommand(VirtualTime time, trace::CommandSource source,
+                                              const command::Command& command);
     void onAction(VirtualTime time, const command::ClientAction& action);
     void onClientFault(VirtualTime time, const std::string& client, const ClientFault& fault);
     void onSessionChanged(VirtualTime time, const analysis::SessionChange& change);

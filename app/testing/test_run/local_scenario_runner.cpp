@@ -643,8 +643,13 @@ Result<command::Command> LocalScenarioRunner::parseCommand(const std::string& te
     QS_TRY(client);
     if (*client == name) return parsed;
 
-    std::string resolved = command::format(*parsed);
-    return command::parse(resolved.replace(resolved.find(name), name.size(), *client));
+    const auto rename = [&client](auto& each) {
+        if constexpr (requires { each.client; }) each.client = *client;
+        if constexpr (requires { each.fault.text; }) each.fault.text = *client;
+    };
+    command::Command renamed = *parsed;
+    std::visit(rename, static_cast<command::CommandVariant&>(renamed));
+    return renamed;
 }
 
 void LocalScenarioRunner::fail(const std::string& reason) {

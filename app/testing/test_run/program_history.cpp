@@ -272,13 +272,13 @@ bool HistoryReader::endsSessionOf(const command::Command& command, const std::st
 }
 
 void HistoryReader::onCommand(VirtualTime time, const trace::CommandIssued& issued) {
-    const auto parsed = command::parse(m_tables.text(issued.text));
-    if (!parsed) return;
+    const command::Command* command = m_tables.command(issued);
+    if (!command) return;
 
     for (auto& [id, log] : m_logs)
-        if (endsSessionOf(*parsed, log.client) && (isInUse(id) || log.cutOffAt)) log.isLost = true;
+        if (endsSessionOf(*command, log.client) && (isInUse(id) || log.cutOffAt)) log.isLost = true;
 
-    const auto* inject = std::get_if<command::Inject>(&*parsed);
+    const auto* inject = std::get_if<command::Inject>(command);
     if (!inject || m_out.fault) return;
     const bool hasFired = issued.source == trace::CommandSource::ExternalClient;
     if (!hasFired) {

@@ -28,6 +28,11 @@ bool isTrigger(const QByteArray& line) {
     return QString::fromUtf8(line).contains(pattern);
 }
 
+bool dropsResponse(const QByteArray& line) {
+    const auto command = command::parse(line.toStdString());
+    return command && isOneOf<command::DropResponse>(*command);
+}
+
 /// Returns true for a line that is neither a command nor a step.
 bool isReaderCommand(const QByteArray& line) {
     static const QByteArrayList statements{
@@ -152,8 +157,7 @@ QList<qsizetype> StatementReader::statementsWithTriggers() const {
         lengths << statementLength(next);
         if (lengths.last() == 0) break;
 
-        const bool targetsFirstWrite =
-            line.startsWith("wait client ") && m_lines.value(next + 1).startsWith("drop response ");
+        const bool targetsFirstWrite = line.startsWith("wait client ") && dropsResponse(m_lines.value(next + 1));
         const bool armsTrigger = isTrigger(line) || targetsFirstWrite;
         if (!needsCommand && !armsTrigger) continue;
 

@@ -66,7 +66,7 @@ public:
     // --- Commands, processes and clocks ----------------------------------------------------------------------------
 
     Description operator()(const CommandIssued& e) const {
-        const std::string command = m_presentation.commandDisplayText(text(e.text));
+        const std::string command = m_presentation.commandDisplayText(e, m_tables);
         switch (e.source) {
             case CommandSource::User:
                 return tr("command (user): %1", command);

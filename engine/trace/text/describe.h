@@ -26,7 +26,9 @@ public:
     /// Returns false if a session ID only identifies a client, as in basic Raft.
     virtual bool hasSessions() const { return true; }
     /// Returns the text to show for a command.
-    virtual std::string commandDisplayText(const std::string& text) const { return text; }
+    virtual std::string commandDisplayText(const CommandIssued& issued, const Tables& tables) const {
+        return tables.text(issued.text);
+    }
     /// Returns true if the disk faults "nofiles" and "short" should be described in plain language instead of by their
     /// keywords.
     virtual bool explainsDiskFaultKeywords() const { return false; }

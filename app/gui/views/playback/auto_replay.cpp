@@ -84,8 +84,8 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
         m_waiting = {.kind = model::Replay::Kind::Request, .seq = record.seq};
     } else if (issued && issued->source == trace::CommandSource::User) {
         // A client's command is replayed when its request reaches a node.
-        const auto command = command::parse(records.tables().text(issued->text));
-        if (command && isOneOf<command::StartClient, command::ClientRequest>(*command)) return;
+        const command::Command* command = records.tables().command(*issued);
+        if (command && command::drivesBuiltInClient(*command)) return;
 
         m_waiting = {.kind = model::Replay::Kind::Change, .seq = record.seq};
         m_shownSeq = std::max(m_shownSeq, record.seq);

@@ -337,20 +337,20 @@ CaptionController::CaptionParts CaptionController::describeCommand(const trace::
         }
         return tr("Fuzzer command.");
     };
-    const std::string& text = m_index.tables().text(command.text);
-    const QString effect = effectOf(text);
-    const QString brief = model::elidedCommandText(toQString(text));
-    if (text.starts_with("inject ") && command.source == trace::CommandSource::ExternalClient)
+    const QString brief = model::elidedCommandText(toQString(m_index.tables().text(command.text)));
+    const bool isInjection = std::get_if<command::Inject>(m_index.tables().command(command)) != nullptr;
+    if (isInjection && command.source == trace::CommandSource::ExternalClient)
         return {tr("Fault injected."), brief, {}};
+
+    const QString effect = effectOf(command);
     if (effect.isEmpty()) return {title(), brief, tr("No event in the ensemble caused this command.")};
     return {title(), effect, tr("Command: %1").arg(brief)};
 }
 
-/// Describes the effect of the command `text`: a client request, or the first event that the command caused. Returns an
+/// Describes the effect of the command: a client request, or the first event that the command caused. Returns an
 /// empty string if the command caused no event with a caption.
-QString CaptionController::effectOf(const std::string& text) const {
-    const Result<command::Command> parsed = command::parse(text);
-    const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+QString CaptionController::effectOf(const trace::CommandIssued& command) const {
+    const auto* request = std::get_if<command::ClientRequest>(m_index.tables().command(command));
     if (request) return tr("%1 sent this request.").arg(model::capitalizedClientName(request->client));
     constexpr int MaxLookahead = 8;  // a command takes effect within a few captions
     const model::CaptionLog& log = m_index.captions();

@@ -76,7 +76,7 @@ private:
     QString replayNote(const model::Replay& replay) const;
     QString latestViolationText(quint64 seq) const;
     CaptionParts describeCommand(const trace::CommandIssued& command) const;
-    QString effectOf(const std::string& text) const;
+    QString effectOf(const trace::CommandIssued& command) const;
     /// Returns the command at the history cursor, or null if the cursor is not on a command.
     const trace::CommandIssued* displayedCommand() const;
     /// Returns the seq of the record that caused the displayed event, or 0 if there is none.

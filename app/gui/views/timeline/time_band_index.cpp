@@ -262,8 +262,8 @@ void TimeBandIndex::trackClientFault(const trace::Record& r) {
         const bool runs = changed->state == trace::ClientProcessState::Running;
         const auto activeFault = changed->state == trace::ClientProcessState::Frozen ? Frozen : Dead;
         mark(runs ? Recovered : activeFault, tables.text(changed->client));
-    } else if (const auto command = model::connectionResetOf(r, tables)) {
-        const auto* reset = std::get_if<command::ResetClient>(&*command);
+    } else if (const command::Command* command = model::connectionResetOf(r, tables)) {
+        const auto* reset = std::get_if<command::ResetClient>(command);
         mark(ConnectionReset, reset ? reset->client : std::string());
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
         if (tables.translatableText(gone->reason).phrase == Phrase::ResponseDropped) mark(ResponseDropped, {});
