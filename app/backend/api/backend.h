@@ -137,7 +137,8 @@ signals:
     /// Delivers the next batch of trace records, usually at most once per frame (16 ms). Exactly one consumer must call
     /// acknowledge() for each batch.
     void batchReady(qs::trace::BatchPtr batch);
-    void commandFinished(const QString& command, bool ok, const qs::Text& text);
+    /// `command` has the hash instead of a password, so it may be logged. It is null for the responses of controls.h.
+    void commandFinished(qs::trace::CommandPtr command, bool ok, const qs::Text& text);
     void statusReported(const QString& text);
     void endpointsChanged(const QList<qs::ReplicaEndpoint>& endpoints);
     void clientsChanged(const QList<qs::ExternalClient>& clients);
@@ -159,6 +160,13 @@ signals:
     void blockReceived(const QByteArray& block);
 
 protected:
+    /// Returns the first argument of commandFinished().
+    static trace::CommandPtr redacted(command::Command command) {
+        if (auto* request = std::get_if<command::ClientRequest>(&command))
+            *request = command::withoutPassword(std::move(*request));
+        return std::make_shared<const command::Command>(std::move(command));
+    }
+
     int unackedBatchCount() const { return m_unackedBatches.load(std::memory_order_relaxed); }
     bool isConsumerBehind() const { return unackedBatchCount() > MaxUnackedBatches; }
     void emitBatch(trace::BatchPtr batch) {
@@ -191,3 +199,4 @@ private:
 
 Q_DECLARE_METATYPE(qs::command::Command)
 Q_DECLARE_METATYPE(qs::trace::BatchPtr)
+Q_DECLARE_METATYPE(qs::trace::CommandPtr)

@@ -6,7 +6,7 @@ namespace qs::backend {
 
 CommandDispatcher::CommandDispatcher(BackendHandle& backend) : m_backend(backend) {
     connect(&backend.backend(), &Backend::commandFinished, this,
-            [this](const QString&, bool ok, const Text& text) { dispatchResponse(ok, text); });
+            [this](const trace::CommandPtr&, bool ok, const Text& text) { dispatchResponse(ok, text); });
     connect(&backend.backend(), &Backend::statusReported, this,
             [this](const QString& text) { dispatchResponse(true, text.toStdString()); });
 }

@@ -173,7 +173,7 @@ bool LocalBackend::canPublish() {
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
-    respond(command::formatRedacted(command), m_target ? m_target->execute(command, source) : notRunningError());
+    respond(redacted(command), m_target ? m_target->execute(command, source) : notRunningError());
 }
 
 void LocalBackend::beginRun(const RunScope& scope) {
@@ -183,7 +183,7 @@ void LocalBackend::beginRun(const RunScope& scope) {
 }
 
 void LocalBackend::executeInRun(const ScopedCommand& scoped) {
-    respond(command::formatRedacted(scoped.command), m_runs ? m_runs->execute(scoped) : notRunningError());
+    respond(redacted(scoped.command), m_runs ? m_runs->execute(scoped) : notRunningError());
 }
 
 void LocalBackend::awaitServers() {
@@ -205,9 +205,9 @@ void LocalBackend::setTrigger(const control::SetTrigger& trigger) {
     respond({}, Text());
 }
 
-void LocalBackend::respond(const std::string& command, const Result<Text>& result) {
-    const auto finish = [this, text = toQString(command)](const Result<Text>& r) {
-        emit commandFinished(text, r.ok(), r.ok() ? r.value() : r.error().text);
+void LocalBackend::respond(const trace::CommandPtr& command, const Result<Text>& result) {
+    const auto finish = [this, command](const Result<Text>& r) {
+        emit commandFinished(command, r.ok(), r.ok() ? r.value() : r.error().text);
     };
     m_responses.enqueue([finish, result] { finish(result); },
                         [finish](NodeId late) {

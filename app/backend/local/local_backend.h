@@ -57,7 +57,7 @@ public:
 
 private:
     /// Emits commandFinished() once the servers have executed all control commands.
-    void respond(const std::string& command, const Result<Text>& result);
+    void respond(const trace::CommandPtr& command, const Result<Text>& result);
     void startClients();
     void updateReadTracing();
     void onBatch(trace::BatchPtr batch);

@@ -28,7 +28,7 @@ Text FileBackend::unsupportedReason(const command::Command&) const {
 }
 
 void FileBackend::execute(const command::Command& command, trace::CommandSource) {
-    emit commandFinished(toQString(command::formatRedacted(command)), false, unsupportedReason(command));
+    emit commandFinished(redacted(command), false, unsupportedReason(command));
 }
 
 void FileBackend::reportStatus() {

@@ -168,8 +168,7 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
             result = m_parts.run->execute(command, source, false);
         });
     }
-    emit commandFinished(toQString(command::formatRedacted(command)), result.ok(),
-                         result.ok() ? result.value() : result.error().text);
+    emit commandFinished(redacted(command), result.ok(), result.ok() ? result.value() : result.error().text);
 }
 
 void SimulatorBackend::repeat(const command::Command& command, trace::CommandSource source,

@@ -116,10 +116,12 @@ void DaemonBackend::failWithReason(const Text& reason) {
 
 void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
     if (m_pending.isEmpty()) return;
-    if (const std::optional<QString> command = m_pending.dequeue().command) {
-        emit commandFinished(*command, ok, text);
-    } else {
+
+    const PendingRequest request = m_pending.dequeue();
+    if (request.asksForStatus) {
         emit statusReported(toQString(text.english));
+    } else {
+        emit commandFinished(request.command, ok, text);
     }
 }
 
@@ -147,15 +149,13 @@ void DaemonBackend::setReadTracing(bool on) {
     if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(daemon_protocol::ReadTracing{on}));
 }
 
-/// Sends the command to the daemon with its plaintext password. The command text in commandFinished() is logged, so
-/// that copy contains only the password hash.
+/// Sends the command to the daemon with its plaintext password.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
-    sendRequest(
-        {daemon_protocol::Request{toQString(command::format(command))}, toQString(command::formatRedacted(command))});
+    sendRequest({daemon_protocol::Request{toQString(command::format(command))}, redacted(command)});
 }
 
 void DaemonBackend::reportStatus() {
-    sendRequest({daemon_protocol::Request{}, std::nullopt});
+    sendRequest({.message = daemon_protocol::Request{}, .asksForStatus = true});
 }
 
 /// Sends the request, or queues it until the daemon's Hello arrives. A request sent earlier could be lost, because a

@@ -45,10 +45,10 @@ public:
     void start() override;
     /// Disconnects and leaves the cluster running.
     void stop() override;
-    void setTrigger(const control::SetTrigger& trigger) override { sendRequest({trigger, QString()}); }
-    void beginRun(const backend::RunScope& scope) override { sendRequest({scope, QString()}); }
-    void awaitServers() override { sendRequest({daemon_protocol::AwaitServers{}, QString()}); }
-    void endRun(qint64) override { sendRequest({daemon_protocol::EndRun{}, QString()}); }
+    void setTrigger(const control::SetTrigger& trigger) override { sendRequest({trigger}); }
+    void beginRun(const backend::RunScope& scope) override { sendRequest({scope}); }
+    void awaitServers() override { sendRequest({daemon_protocol::AwaitServers{}}); }
+    void endRun(qint64) override { sendRequest({daemon_protocol::EndRun{}}); }
     void resumeServer(NodeId server) override;
     void setReadTracing(bool on) override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
@@ -78,7 +78,8 @@ private:
     void handleBlock(const QByteArray& block);
     struct PendingRequest {
         daemon_protocol::Message message;
-        std::optional<QString> command;  ///< the command with any password hashed, or nullopt for a status request
+        trace::CommandPtr command = nullptr;  ///< See commandFinished().
+        bool asksForStatus = false;
     };
 
     void sendRequest(const PendingRequest& request);

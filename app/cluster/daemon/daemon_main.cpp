@@ -60,10 +60,10 @@ public:
             if (line.phrase != Phrase::ClientResponse) log(LogEntry::Level::Warn, line.english);
         });
         connect(backend, &backend::Backend::commandFinished, this,
-                [this](const QString& command, bool ok, const Text& text) {
+                [this](const trace::CommandPtr& command, bool ok, const Text& text) {
                     // Client requests are left out, because they contain znode data.
-                    if (ok && !command.isEmpty() && !command.startsWith(u"client "))
-                        log(LogEntry::Level::Info, command.toStdString() + ": " + text.english);
+                    if (ok && command && !command::drivesBuiltInClient(*command))
+                        log(LogEntry::Level::Info, command::format(*command) + ": " + text.english);
                 });
         connect(&m_quit, &process::QuitSignals::quitRequested, this, [] { QCoreApplication::exit(0); });
         connect(&m_ownerTimer, &QTimer::timeout, this, &Daemon::checkOwner);

@@ -35,7 +35,7 @@ DaemonServer::DaemonServer(const Cluster& cluster, trace::Recording& recording, 
 
 void DaemonServer::forwardSignals(const backend::Backend* from) {
     // A new built-in client can have the name of one that an earlier run has removed.
-    connect(from, &backend::Backend::commandFinished, this, [this](const QString&, bool, const Text& text) {
+    connect(from, &backend::Backend::commandFinished, this, [this](const trace::CommandPtr&, bool, const Text& text) {
         if (text.phrase == Phrase::ClientStarted) m_requestCounts.erase(text.parts.front().english);
     });
     connect(from, &backend::Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {

@@ -55,8 +55,8 @@ public:
             mirrorCommands();
         });
         connect(&m_handle.backend(), &backend::Backend::commandFinished, &m_comparison,
-                [this](const QString& command, bool ok) {
-                    if (!ok) m_comparison.noteRefusal(m_commandTime, command);
+                [this](const trace::CommandPtr& command, bool ok) {
+                    if (!ok) m_comparison.noteRefusal(m_commandTime, model::commandText(*command));
                 });
         start(&ComparedRun::mirrorCommands);
     }
@@ -178,7 +178,7 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
         emit m_state.replayFinished(false);
         emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(translated(reason)));
     });
-    connect(&live, &model::LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
+    connect(&live, &model::LiveStatus::commandFinished, this, [this](const command::Command& command, bool ok) {
         if (ok && m_isAwaitingName) nameAfterCommand(command);
     });
     // Painting the states that a short replay passes through would flicker, and would triple the replay's duration.
@@ -291,14 +291,15 @@ bool BranchController::finishReplay() {
     return true;
 }
 
-void BranchController::nameAfterCommand(const QString& command) {
+void BranchController::nameAfterCommand(const command::Command& command) {
     constexpr qsizetype MaxCommandChars = 32;
     // The GUI starts a client on its own before that client's first request.
-    const auto parsed = command::parse(command.toStdString());
-    if (parsed && std::holds_alternative<command::StartClient>(*parsed)) return;
+    if (isOneOf<command::StartClient>(command)) return;
+
     m_isAwaitingName = false;
     const QString name =
-        tr("%1 at %2").arg(abbreviated(command, MaxCommandChars), toQString(m_run.index.liveState().now()));
+        tr("%1 at %2")
+            .arg(abbreviated(model::commandText(command), MaxCommandChars), toQString(m_run.index.liveState().now()));
     m_tree.rename(m_tree.current(), {name.toStdString()});
     publish();
 }

@@ -53,7 +53,7 @@ private:
     void compareWith(std::optional<std::size_t> index);
     void compareWithRival(RivalProtocol rival);
     void show(std::unique_ptr<ComparedRun> next);
-    void nameAfterCommand(const QString& command);
+    void nameAfterCommand(const command::Command& command);
     void publish();
     void setPainting(bool on);
 

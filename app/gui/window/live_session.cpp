@@ -274,9 +274,10 @@ void LiveSession::connectBackendSignals() {
                                "button to run in real time."));
     });
     connect(
-        &backend, &backend::Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
+        &backend, &backend::Backend::commandFinished, this,
+        [this](const trace::CommandPtr& command, bool ok, const Text& text) {
             const QString message = translated(text);
-            m_live.reportCommandResult(command, ok, message);
+            if (command) m_live.reportCommandResult(*command, ok, message);
             if (ok) return m_run.markModified();
             const bool isOffTask = m_lesson && text.phrase == Phrase::CommandIsOffTask;
             emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));

@@ -64,8 +64,9 @@ void LiveStatus::appendConsoleLine(const QString& line) {
     emit consoleLineAppended();
 }
 
-void LiveStatus::reportCommandResult(const QString& command, bool ok, const QString& text) {
-    appendConsoleLine((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(elidedCommandText(command), text));
+void LiveStatus::reportCommandResult(const command::Command& command, bool ok, const QString& text) {
+    appendConsoleLine(
+        (ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(elidedCommandText(commandText(command)), text));
     emit commandFinished(command, ok, text);
 }
 

@@ -15,6 +15,7 @@
 #include "engine/base/rule.h"
 #include "engine/base/text.h"
 #include "engine/base/virtual_time.h"
+#include "engine/trace/command/command.h"
 
 namespace qs::model {
 
@@ -81,7 +82,7 @@ public:
     /// Appends a line that is not a command result, such as scenario narration or a port error.
     void appendConsoleLine(const QString& line);
     /// Appends a command and its result. `ok` is true if the command succeeded.
-    void reportCommandResult(const QString& command, bool ok, const QString& text);
+    void reportCommandResult(const command::Command& command, bool ok, const QString& text);
 
 signals:
     void playbackChanged();  ///< The speed, capabilities or isExternalClientWaiting() changed.
@@ -108,7 +109,7 @@ signals:
     /// Emitted to add narration text from the user to the run.
     void narrationRequested(const QString& text);
     void consoleLineAppended();
-    void commandFinished(const QString& command, bool ok, const QString& text);
+    void commandFinished(const qs::command::Command& command, bool ok, const QString& text);
     /// Emitted to show the user a notice that is unrelated to events in the run. Views may also emit this signal.
     void noticePosted(const QString& text);
     /// Requests an immediate refresh of views that normally update a few times per second.

@@ -44,8 +44,8 @@ ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context, QWidget* p
     }
     m_column->addStretch(1);
     // This fault has no visible effect until the client writes.
-    connect(&context.live, &model::LiveStatus::commandFinished, this, [this](const QString& command, bool ok) {
-        if (ok && m_commands[DropResponse] && command == model::commandText(*m_commands[DropResponse]))
+    connect(&context.live, &model::LiveStatus::commandFinished, this, [this](const command::Command& command, bool ok) {
+        if (ok && m_commands[DropResponse] == command)
             emit m_context.live.noticePosted(
                 tr("The client's next write will be committed, and its response will be "
                    "dropped. To cancel, break its connection."));

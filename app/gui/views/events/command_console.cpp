@@ -73,9 +73,10 @@ CommandConsole::CommandConsole(const model::TraceIndex& index, model::CommandSin
     ui::vbox(this, {16, 0, 16, 16}, {m_log, ui::hbox({m_more, {m_line, 1}}), m_response})->setSpacing(4);
     connect(&m_live, &model::LiveStatus::consoleLineAppended, this,
             [this] { m_flushTimer.startIfIdle(FlushIntervalMs); });
-    connect(&m_live, &model::LiveStatus::commandFinished, this, [this](const QString&, bool ok, const QString& text) {
-        if (!ok) showError(text);
-    });
+    connect(&m_live, &model::LiveStatus::commandFinished, this,
+            [this](const command::Command&, bool ok, const QString& text) {
+                if (!ok) showError(text);
+            });
     flushLog();
 }
 

@@ -21,7 +21,7 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, model::CommandSink& sin
         disarm();
     });
     // If the write of isolateLeaderDuringWrite() is refused, the trigger must not wait for some other write.
-    connect(&live, &model::LiveStatus::commandFinished, this, [this](const QString&, bool ok) {
+    connect(&live, &model::LiveStatus::commandFinished, this, [this](const command::Command&, bool ok) {
         if (!ok && m_goal.kind == StopCondition::Kind::BlockedProposal) disarm();
     });
     connect(&index, &model::TraceIndex::updated, this, &FaultTrigger::checkGoal);

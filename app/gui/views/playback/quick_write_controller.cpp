@@ -51,7 +51,7 @@ QuickWriteController::QuickWriteController(const model::ViewContext& context, QW
         m_created = {};
     };
     // A refused write does not use up its value.
-    connect(&context.live, &model::LiveStatus::commandFinished, this, [forgetWrites](const QString&, bool ok) {
+    connect(&context.live, &model::LiveStatus::commandFinished, this, [forgetWrites](const command::Command&, bool ok) {
         if (!ok) forgetWrites();
     });
     connect(&context.live.branches(), &model::BranchState::runReplaced, this, forgetWrites);

@@ -594,10 +594,9 @@ void ZnodePanel::setTimeControl(bool isSimulated, bool isPaused) {
         isSimulated && isPaused ? tr("The run is paused. Your changes will be saved when you resume.") : QString());
 }
 
-void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QString& text) {
+void ZnodePanel::handleCommandResult(const command::Command& command, bool ok, const QString& text) {
     if (ok) return;  // The outcome of an accepted command arrives later through the trace.
-    const auto parsed = command::parse(command.toStdString());
-    const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+    const auto* request = std::get_if<command::ClientRequest>(&command);
     if (!request || !model::isGuiClient(request->client)) return;
     m_batch.handleRejection(*request, text);
     m_editor->handleResponse(request->path, request->data, text);

@@ -54,7 +54,7 @@ public:
     void setTimeControl(bool isSimulated, bool isPaused);
     /// Handles the ensemble's response to a command. If `ok` is false, the command was not executed and `text` is the
     /// reason.
-    void handleCommandResult(const QString& command, bool ok, const QString& text);
+    void handleCommandResult(const command::Command& command, bool ok, const QString& text);
 
 signals:
     /// Requests that the owner session of an ephemeral znode be shown.
