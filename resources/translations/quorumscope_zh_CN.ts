@@ -20867,20 +20867,20 @@ token (czxid) %4</source>
         <translation>与 %1 的连接已关闭</translation>
     </message>
     <message>
-        <source>leader query -&gt; %1</source>
-        <translation>查询 Leader -&gt; %1</translation>
+        <source>leader query</source>
+        <translation>查询 Leader</translation>
     </message>
     <message>
-        <source>leader query (sender is %1) -&gt; %2</source>
-        <translation>查询 Leader（发送方状态 %1）-&gt; %2</translation>
+        <source>leader query (sender is %1)</source>
+        <translation>查询 Leader（发送方状态 %1）</translation>
     </message>
     <message>
-        <source>vote for %1 (zxid %2, epoch %3, round %4) -&gt; %5</source>
-        <translation>投票给 %1（zxid %2，epoch %3，第 %4 轮）-&gt; %5</translation>
+        <source>vote for %1 (zxid %2, epoch %3, round %4)</source>
+        <translation>投票给 %1（zxid %2，epoch %3，第 %4 轮）</translation>
     </message>
     <message>
-        <source>vote for %1 (zxid %2, epoch %3, round %4, sender is %5) -&gt; %6</source>
-        <translation>投票给 %1（zxid %2，epoch %3，第 %4 轮，发送方状态 %5）-&gt; %6</translation>
+        <source>vote for %1 (zxid %2, epoch %3, round %4, sender is %5)</source>
+        <translation>投票给 %1（zxid %2，epoch %3，第 %4 轮，发送方状态 %5）</translation>
     </message>
     <message>
         <source>%1 for a new ballot</source>

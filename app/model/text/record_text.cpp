@@ -57,6 +57,10 @@ QString RecordText::describe(const trace::Record& record, const trace::Tables& t
     return translated(trace::describe(record, tables, GuiPresentation(clients, record.seq)));
 }
 
+QString RecordText::describe(const trace::MessageSent& message, const trace::Tables& tables) {
+    return translated(trace::describeMessage(message, tables, GuiPresentation(nullptr, 0)));
+}
+
 QString RecordText::describeLine(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients) {
     return translated(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
 }

@@ -17,6 +17,8 @@ public:
     /// sessions appear as numbers instead of client names.
     static QString describe(const trace::Record& record, const trace::Tables& tables,
                             const ClientInfo* clients = nullptr);
+    /// Returns the translated description of a message without its receiver.
+    static QString describe(const trace::MessageSent& message, const trace::Tables& tables);
     /// Returns the translated description of a record with its time and node, such as "12.345 s node 3 leads epoch 2".
     static QString describeLine(const trace::Record& record, const trace::Tables& tables,
                                 const ClientInfo* clients = nullptr);

@@ -469,6 +469,8 @@ Result<Command> parse(std::string_view text, const NodeBindings& bindings = {});
 std::string format(const Command& command);
 /// Like format(), but replaces a password with its hash. Use this for traces, logs and files.
 std::string formatRedacted(const Command& command);
+/// Returns the text of a request without its client, such as `set /hello "c"`.
+std::string formatOperation(const ClientRequest& request);
 /// Returns the request with its password, if any, replaced by the hash.
 ClientRequest withoutPassword(ClientRequest request);
 /// Parses a standalone node selection, as used in scenario steps.

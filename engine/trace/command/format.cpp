@@ -1,5 +1,5 @@
-#include "engine/base/format.h"
 #include "engine/base/enum_names.h"
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/keywords.h"
@@ -88,8 +88,8 @@ std::string partsText(const ClientRequest& r) {
     return out;
 }
 
-std::string requestText(const ClientRequest& r) {
-    std::string out = fmt::format("client {}: {}", r.client, verbKeyword(r.verb));
+std::string operationText(const ClientRequest& r) {
+    std::string out(verbKeyword(r.verb));
     if (r.verb == ClientVerb::Close) return out;
     if (r.verb == ClientVerb::Multi) return out + partsText(r);
     if (r.verb == ClientVerb::Auth) return out + (r.isPasswordHashed ? " hashed " : " digest ") + quote(r.data);
@@ -223,7 +223,7 @@ std::string format(const Command& command) {
             [](const CloseClientConnection& c) { return fmt::format("conn {} close", c.connection.value); },
             [](const NameClient& c) { return nameText(c); },
             [](const StartClient& c) { return startText(c); },
-            [](const ClientRequest& c) { return requestText(c); },
+            [](const ClientRequest& c) { return fmt::format("client {}: {}", c.client, operationText(c)); },
             [](const ReleaseAll&) { return std::string("release all"); },
             [](const Deliver& c) { return "deliver " + messageText(c.messages); },
             [](const Duplicate& c) { return "duplicate " + messageText(c.messages); },
@@ -278,6 +278,10 @@ std::vector<std::string> faultUsages(FaultSupport backend) {
             if (!keyword.empty()) out.push_back(joinWords({keyword, target, type.syntax.word, argument}));
     }
     return out;
+}
+
+std::string formatOperation(const ClientRequest& request) {
+    return operationText(request);
 }
 
 ClientRequest withoutPassword(ClientRequest request) {

@@ -149,34 +149,28 @@ public:
     Description operator()(const ConnectionOpened& e) const { return tr("connected to %1", e.peer); }
     Description operator()(const ConnectionClosed& e) const { return tr("connection to %1 closed", e.peer); }
 
-    Description operator()(const MessageSent& e) const {
-        return std::visit([&](const auto& content) { return sent(e.kind, content, name(e.to)); }, e.content);
+    Description operator()(const MessageSent& e) const { return concat(message(e), " -> ", name(e.to)); }
+    Description message(const MessageSent& e) const {
+        return std::visit([&](const auto& content) { return message(e.kind, content); }, e.content);
     }
-    Description sent(MessageKind, const SentVote& v, const std::string& to) const {
+    Description message(MessageKind, const SentVote& v) const {
         const bool looking = v.senderRole == Role::Looking;
-        if (!v.voteFor && looking) return tr("leader query -> %1", to);
-        if (!v.voteFor) return tr("leader query (sender is %1) -> %2", v.senderRole, to);
-        if (looking)
-            return tr("vote for %1 (zxid %2, epoch %3, round %4) -> %5", v.voteFor, v.zxid, v.epoch, v.round, to);
-        return tr("vote for %1 (zxid %2, epoch %3, round %4, sender is %5) -> %6", v.voteFor, v.zxid, v.epoch, v.round,
-                  v.senderRole, to);
+        if (!v.voteFor && looking) return tr("leader query");
+        if (!v.voteFor) return tr("leader query (sender is %1)", v.senderRole);
+        if (looking) return tr("vote for %1 (zxid %2, epoch %3, round %4)", v.voteFor, v.zxid, v.epoch, v.round);
+        return tr("vote for %1 (zxid %2, epoch %3, round %4, sender is %5)", v.voteFor, v.zxid, v.epoch, v.round,
+                  v.senderRole);
     }
-    Description sent(MessageKind kind, const SentPacket& packet, const std::string& to) const {
-        if (packet.txn) return concat(kind, " ", txn(packet.txn), " -> ", to);
-        return packet.zxid == Zxid{} ? concat(kind, " -> ", to) : concat(kind, " ", packet.zxid, " -> ", to);
+    Description message(MessageKind kind, const SentPacket& packet) const {
+        if (packet.txn) return concat(kind, " ", txn(packet.txn));
+        return packet.zxid == Zxid{} ? concat(kind) : concat(kind, " ", packet.zxid);
     }
-    Description sent(MessageKind kind, const SentVersion& version, const std::string& to) const {
-        if (version.txn) return concat(kind, " ", txn(version.txn), " -> ", to);
+    Description message(MessageKind kind, const SentVersion& version) const {
+        if (version.txn) return concat(kind, " ", txn(version.txn));
         const std::string path = version.path.index == 0 ? "" : " " + text(version.path);
-        return concat(kind, path, version.zxid == Zxid{} ? "" : " " + toString(version.zxid), " -> ", to);
+        return concat(kind, path, version.zxid == Zxid{} ? "" : " " + toString(version.zxid));
     }
-    Description sent(MessageKind kind, const SentBallot& b, const std::string& to) const {
-        return concat(ballotMessage(kind, b), " -> ", to);
-    }
-    Description sent(MessageKind kind, const SentSlot& content, const std::string& to) const {
-        return concat(slotMessage(kind, content), " -> ", to);
-    }
-    Description slotMessage(MessageKind kind, const SentSlot& s) const {
+    Description message(MessageKind kind, const SentSlot& s) const {
         using enum MessageKind;
         if (m_tables.translatableText(s.label).phrase != Phrase{}) return concat(kind, " [", phrase(s.label), "]");
         const Description head = s.ballot && kind != PreVote ? concat(kind, " ", s.ballot) : concat(kind);
@@ -188,7 +182,7 @@ public:
         if (kind == Prepare || kind == Ask) return tr("%1 from slot %2 on", head, s.slot);
         return s.slot == 0 || kind == PreVote ? head : tr("%1 up to slot %2", head, s.slot);
     }
-    Description ballotMessage(MessageKind kind, const SentBallot& b) const {
+    Description message(MessageKind kind, const SentBallot& b) const {
         if (b.requestsBallot) return tr("%1 for a new ballot", kind);
         if (!b.ballot) return concat(kind);
         const Description head = concat(kind, " ", b.ballot);
@@ -655,6 +649,10 @@ private:
 
 Description describe(const Record& record, const Tables& tables, const DescriptionContext& presentation) {
     return std::visit(EventDescriber(tables, presentation), record.event);
+}
+
+Description describeMessage(const MessageSent& message, const Tables& tables, const DescriptionContext& presentation) {
+    return EventDescriber(tables, presentation).message(message);
 }
 
 Description describeLine(const Record& record, const Tables& tables, const DescriptionContext& presentation) {

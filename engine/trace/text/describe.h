@@ -36,6 +36,8 @@ public:
 
 /// Describes a record's event, such as "PROPOSAL 1:5 create /x (3 bytes) -> 2" or "is leading epoch 2".
 Description describe(const Record& record, const Tables& tables, const DescriptionContext& presentation = {});
+/// Describes a message without its receiver, such as "PROPOSAL 1:5 create /x (3 bytes)".
+Description describeMessage(const MessageSent& message, const Tables& tables, const DescriptionContext& presentation);
 /// Describes a record with its time and node, such as "12.345 s  node 3  is leading epoch 2". The node is "-" if there
 /// is none.
 Description describeLine(const Record& record, const Tables& tables, const DescriptionContext& presentation = {});

@@ -6,8 +6,10 @@
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/clients/gui_client.h"
+#include "app/model/store/command_sink.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
+#include "engine/trace/command/tokens.h"
 
 namespace qs::views {
 
@@ -49,10 +51,11 @@ VirtualTime lastActivityAt(const model::PlacedClient& client) {
 
 /// Returns the request's command without the client name, such as `set /hello "c"`.
 QString requestText(const analysis::RequestOutcome& response, bool external) {
-    QString text = model::GuiClient::requestPreviewText(response.request).section(QStringLiteral(": "), 1);
-    // The data written by an external client is not known.
-    if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
-    return text;
+    const command::ClientRequest& request = response.request;
+    const bool isDataUnknown = external && request.verb == command::ClientVerb::Set && request.data.empty();
+    const std::string text =
+        isDataUnknown ? "set " + command::quoteIfNeeded(request.path) : command::formatOperation(request);
+    return model::elidedCommandText(toQString(text));
 }
 
 /// Returns the text for a refused request. The text uses the past tense if `hasRecovered` is true, which means that the

@@ -52,10 +52,8 @@ QString TopologyText::toolTip(const model::NodeState& n, const model::TraceIndex
 
 QString TopologyText::toolTip(const model::InFlightMessage& f, const model::TraceIndex& index, VirtualTime now,
                               bool isManual) {
-    const trace::Record record{f.sentSeq, f.startAt, 0, f.from, f.message};
     const QString receiver = model::nodeDisplayName(f.message.to, index.tables());
-    QString content = model::RecordText::describe(record, index.tables());
-    if (const QString suffix = u" -> "_s + receiver; content.endsWith(suffix)) content.chop(suffix.size());
+    const QString content = model::RecordText::describe(f.message, index.tables());
     QStringList lines{tr("%1 → %2: %3").arg(model::nodeDisplayName(f.from, index.tables()), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sentSeq) ? index.records().at(f.sentSeq).at : f.startAt;
     lines << tr("Sent %1 ago.").arg(durationText(now - sent));

@@ -630,7 +630,8 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit statusMessage(format.arg(toQString(path), reason));
     }
-    const QString what = model::GuiClient::requestPreviewText(response.request).left(120).section(u": "_s, 1);
+    constexpr qsizetype MaxOperationLength = 108;
+    const QString what = toQString(command::formatOperation(response.request)).left(MaxOperationLength);
     emit statusMessage(refused ? tr("%1 failed: %2").arg(what, reason)
                                : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
