@@ -23,9 +23,9 @@ struct RequestOutcome {
     NodeId node = {};                          ///< The node that received the request or failed to serve the client.
     VirtualTime requestedAt = {};
     VirtualTime receivedAt = {};  ///< When the node received the request, which may have waited for a connection.
-    VirtualTime respondedAt =
-        VirtualTime::never();  ///< The time of the response, or never() while the request is pending.
-    Zxid zxid = {};            ///< The zxid in the response. For a write, this is the zxid of its transaction.
+    /// The time of the response, or never() while the request is pending.
+    VirtualTime respondedAt = VirtualTime::never();
+    Zxid zxid = {};  ///< The zxid in the response. For a write, this is the zxid of its transaction.
 };
 
 class RequestHistory {

@@ -5,10 +5,9 @@
 namespace qs {
 
 struct StoreRules {
-    int readQuorum =
-        /// Dynamo's R: the number of servers that a read consults, including the client's own server. The newest
-        /// version is returned.
-        1;
+    /// Dynamo's R: the number of servers that a read consults, including the client's own server. The newest
+    /// version is returned.
+    int readQuorum = 1;
     /// Dynamo's W: the number of servers that must persist a write before it is acknowledged.
     int writeQuorum = 1;
     bool keepsSiblings = false;  ///< Keep concurrent writes as siblings instead of using last-writer-wins.

@@ -217,6 +217,12 @@ class Files(Tree):
             self.assertEqual(self.findings(**{"tests/bench/a.cpp": call}), [])
         self.assertEqual(self.findings(**{"tests/app/a.cpp": "QTest::qWaitFor(isDone);  // not qWait(1)"}), [])
 
+    def test_doc_comment_inside_declaration(self):
+        for text in ("bool isOpen =\n    /// Why.\n    false;", "int count =\n    0;  ///< Why.",
+                     "std::vector<int>\n    counts;  ///< Why."):
+            self.assert_one_finding(self.findings(**{"app/model/a.h": text}), "app/model/a.h:1: put the doc comment")
+        self.assertEqual(self.findings(**{"app/model/a.h": "/// Why.\nint a = 0;\nint b = 0;  ///< Why."}), [])
+
     def test_machine_path_in_any_text(self):
         for folder in ("home", "root", "work"):
             text = "first\nsee /%s/somebody/checkout\n" % folder

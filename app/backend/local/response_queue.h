@@ -35,8 +35,8 @@ public:
     void deliverReady();
 
 private:
-    using SequenceNumbers =
-        std::map<NodeId, std::uint64_t>;  ///< sequence number of each process's last control command
+    /// Sequence number of each process's last control command.
+    using SequenceNumbers = std::map<NodeId, std::uint64_t>;
     struct PendingResponse {
         SequenceNumbers awaited;
         QDeadlineTimer deadline;

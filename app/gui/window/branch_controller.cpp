@@ -137,8 +137,8 @@ private:
     }
 
     BranchController& m_owner;
-    std::unique_ptr<backend::HistoryPager>
-        m_pager;  ///< Declared before m_handle, whose destructor stops the pager's thread.
+    /// Declared before m_handle, whose destructor stops the pager's thread.
+    std::unique_ptr<backend::HistoryPager> m_pager;
     backend::BackendHandle m_handle;
     model::BranchComparison m_comparison;
     StopCondition m_goal;

@@ -19,8 +19,8 @@ QString shownPattern(const std::string& pattern);
 struct Explanation {
     QString title = {};        ///< Empty unless the run has failed.
     QString description = {};  ///< Full sentences.
-    QList<QStringList> data =
-        {};  ///< The differences as rows: the znode or the output, without faults, and with this fault.
+    /// The differences as rows: the znode or the output, without faults, and with this fault.
+    QList<QStringList> data = {};
     QList<QStringList> events = {};  ///< The events around the fault as rows: the time, the client, what, the result.
     qsizetype faultRow = -1;         ///< The row of `events` that is the fault.
     Lanes lanes = {};

@@ -46,8 +46,8 @@ struct ProgramState {
     bool hasProcesses = false;  ///< Any of its processes is running.
     VirtualTime firstProcessEnd = VirtualTime::never();
     std::optional<process::ProcessFailure> failure = {};  ///< How the first process has failed.
-    std::optional<process::ProcessFailure> lateFailure =
-        {};  ///< How a process that has outlived the first one has failed.
+    /// How a process that has outlived the first one has failed.
+    std::optional<process::ProcessFailure> lateFailure = {};
     std::optional<process::ProcessFailure> daemonFailure = {};  ///< How a daemon that took a client with it has failed.
     bool hasWorkloadFailed = false;
     bool hasExitedInstance = false;  ///< All processes of an instance have exited by themselves.

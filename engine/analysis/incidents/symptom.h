@@ -104,8 +104,8 @@ enum class CatchUp : std::uint8_t {
 };
 /// A member was not serving, or its data was more than a second old.
 struct Lag {
-    NodeId leader =
-        {};  ///< None if findIncidents() has derived the lag from a slow disk, so that only the log is behind.
+    /// None if findIncidents() has derived the lag from a slow disk, so that only the log is behind.
+    NodeId leader = {};
     CatchUp catchUp = CatchUp::None;
     std::uint64_t missedTxns = 0;  ///< For Diff, Trunc and Entries.
 };

@@ -54,8 +54,8 @@ struct ClientConfig {
     std::vector<NodeId> servers;    ///< tried round-robin in this order; must not be empty
     std::string chroot = {};        ///< optional prefix that is added to every path
     std::int32_t timeoutMs = 6000;  ///< requested session timeout
-    VirtualTime reconnectBackoff =
-        VirtualTime::ofMs(100);  ///< delay between a lost or failed connection and the next attempt
+    /// Delay between a lost or failed connection and the next attempt.
+    VirtualTime reconnectBackoff = VirtualTime::ofMs(100);
     bool allowReadOnly = false;  ///< accepts a read-only server and stays connected to it until the connection closes
     bool renewExpiredSession = true;  ///< opens a new session after one has expired
     /// Maximum time that a request may stay queued before the client gives up on it. With a finite timeout, queued

@@ -244,9 +244,8 @@ private:
         /// IDs of the commands passed to expectClientRequest(). Entries older than the client's last request are
         /// removed.
         std::deque<std::uint64_t> requestCauses;
-        std::deque<std::uint64_t>
-            /// IDs of the commands passed to expectRecipeClientStep(), except those older than the last step.
-            stepCauses;
+        /// IDs of the commands passed to expectRecipeClientStep(), except those older than the last step.
+        std::deque<std::uint64_t> stepCauses;
         /// Sequence number of the last response or watch event, or 0 if there is none.
         std::uint64_t lastReceivedSeq = 0;
     };

@@ -43,11 +43,11 @@ struct ReplicaConfig {
     bool isStandalone = false;  ///< a server without an ensemble; four-letter words report it as such
     std::string superDigest;    ///< the superuser's digest identity, "super:hash"; empty if there is none
     std::string sessionSecret;  ///< secret from which session passwords are derived; see codec::sessionPassword()
-    PasswordHashAlgorithm passwordHashAlgorithm =
-        PasswordHashAlgorithm::Sha1;  ///< hash algorithm for digest identities
-    bool acceptsHashedAuth = false;   ///< accept credentials that are already hashed; see tree::HashedAuthScheme
-    std::uint64_t randomSeed = 0;     ///< see request_log::Config
-    bool isProduction = true;         ///< see request_log::Config
+    /// Hash algorithm for digest identities.
+    PasswordHashAlgorithm passwordHashAlgorithm = PasswordHashAlgorithm::Sha1;
+    bool acceptsHashedAuth = false;  ///< accept credentials that are already hashed; see tree::HashedAuthScheme
+    std::uint64_t randomSeed = 0;    ///< see request_log::Config
+    bool isProduction = true;        ///< see request_log::Config
     /// The size of a time slice in work units (see WorkBudget). The limits on data in flight are multiples of it.
     std::size_t sliceBudget = WorkBudget::DefaultSlice;
 

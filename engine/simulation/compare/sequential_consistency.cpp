@@ -50,8 +50,8 @@ public:
     }
 
 private:
-    static constexpr std::size_t InitialWriter =
-        0;  ///< Virtual client that writes each register's initial value first.
+    /// Virtual client that writes each register's initial value first.
+    static constexpr std::size_t InitialWriter = 0;
     static constexpr std::size_t None = static_cast<std::size_t>(-1);
 
     struct Step {

@@ -33,8 +33,8 @@ enum class ProcessControl : std::uint8_t {
 
 /// The state of a named client. A built-in client is run by Quorumscope; an external client is another program.
 struct ClientInfo {
-    const command::StartClient* startCommand =
-        nullptr;                                  ///< The command that started a built-in client, otherwise null.
+    /// The command that started a built-in client, otherwise null.
+    const command::StartClient* startCommand = nullptr;
     recipes::RecipeClients::ProcessInfo process;  ///< Valid for a built-in client and the program under test.
     bool isClosing = false;                       ///< A built-in client has a pending request to close its session.
     bool isExternal = false;

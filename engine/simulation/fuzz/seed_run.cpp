@@ -633,8 +633,8 @@ private:
     const bool m_hasLargeWrites = m_config.bandwidth != 0 || m_config.sliceBudget < replica::WorkBudget::DefaultSlice;
     bool m_isInBurst = false;
     int m_pendingBulkRequests = 0;
-    std::uint32_t m_lastMalformedConnection =
-        1000001;  ///< Always odd, because simulated clients use even connection IDs.
+    /// Always odd, because simulated clients use even connection IDs.
+    std::uint32_t m_lastMalformedConnection = 1000001;
     NodeId m_leader;
     NodeId m_elected;                ///< The latest Raft leader, which may not be established.
     NodeSet m_core;                  ///< The nodes that take part in the recovery phase.

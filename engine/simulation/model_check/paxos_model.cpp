@@ -216,8 +216,8 @@ std::uint32_t PaxosModel::proposedIn(const State& state, const Event& event) {
     if (!isNew) return known->second;
     paxos::Node proposer = m_proposers[event.proposer];
     paxos::PaxosDurableState disk;
+    // Submitting the value produces no messages, because the proposer is still waiting for promises.
     std::vector<paxos::Send> sent =
-        // Submitting the value produces no messages, because the proposer is still waiting for promises.
         stepAndPersist(proposer, disk, paxos::Propose{std::string(ProposalValues[event.value])});
     for (const std::uint32_t promise : promises) {
         const SentMessage& m = m_messages[promise].value;

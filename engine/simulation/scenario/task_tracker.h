@@ -38,8 +38,8 @@ public:
                                                     const simulator::Simulator& simulator) const;
 
 private:
-    using ServersByClient =
-        std::map<std::string, command::NodeSelection>;  ///< The servers that each client connects to.
+    /// The servers that each client connects to.
+    using ServersByClient = std::map<std::string, command::NodeSelection>;
 
     bool wasExecuted(const command::Command& wanted, const ServersByClient& servers) const;
 

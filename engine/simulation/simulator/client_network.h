@@ -30,8 +30,8 @@ struct ClientLink {
     bool isBroken = false;
     SessionId session = {};           ///< The session of an external client, once the handshake is complete.
     VirtualTime sessionTimeout = {};  ///< Zero until the handshake is complete.
-    std::vector<ScheduledEvent> deferredEvents =
-        {};  ///< Events deferred while the client was partitioned from the node, in arrival order.
+    /// Events deferred while the client was partitioned from the node, in arrival order.
+    std::vector<ScheduledEvent> deferredEvents = {};
     VirtualTime lastArrivalAtNode = {};          ///< The latest scheduled arrival at the node.
     VirtualTime lastArrivalAtClient = {};        ///< The latest scheduled arrival at the client.
     std::size_t bytesInTransit = 0;              ///< Response bytes that a built-in client has not read yet.

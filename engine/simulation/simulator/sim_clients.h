@@ -22,8 +22,8 @@ struct SimClient {
     ConnectionId connection = {};       ///< The connection that is open or being opened, if any.
     std::uint64_t timerGeneration = 0;
     std::uint32_t dialCount = 0;  ///< The number of connections that a misbehaving client has opened.
-    ConnectionId duplicateConnection =
-        {};  ///< A second connection on which a misbehaving client is about to resume its session.
+    /// A second connection on which a misbehaving client is about to resume its session.
+    ConnectionId duplicateConnection = {};
     trace::ClientProcessState processState = trace::ClientProcessState::Running;
     std::uint64_t requestCount = 0;  ///< The number of requests that commands have submitted.
     /// The request number of the client's close-session request, or 0 if there is none or it was withdrawn.

@@ -36,8 +36,8 @@ struct PaxosSettings {
 
 /// Settings of `ensemble eventual`, the AP store. The quorum sizes in `rules` must not exceed the number of servers.
 struct EventualStoreSettings {
-    VirtualTime antiEntropyInterval =
-        VirtualTime::ofMs(1000);  ///< The interval at which a server sends digests to its peers.
+    /// The interval at which a server sends digests to its peers.
+    VirtualTime antiEntropyInterval = VirtualTime::ofMs(1000);
     /// How long a server keeps a tombstone, measured on the server's own clock. If 0, a tombstone is kept until every
     /// server has received it.
     VirtualTime tombstoneGracePeriod;

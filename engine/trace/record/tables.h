@@ -49,8 +49,8 @@ struct TxnEntry {
     /// The tree after `txn`. Set only if tracing started while the ensemble was already running. In that case, earlier
     /// transactions are unknown and `previous` is 0.
     TreePtr treeAfterTxn = nullptr;
-    std::uint64_t omittedTxnCount =
-        0;  ///< If `previous` is 0, the number of earlier transactions that are known to exist.
+    /// If `previous` is 0, the number of earlier transactions that are known to exist.
+    std::uint64_t omittedTxnCount = 0;
 };
 
 /// Provides read-only access to the texts and transactions that trace records refer to.

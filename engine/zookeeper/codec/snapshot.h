@@ -42,8 +42,8 @@ Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extende
 class TreeWriter {
 public:
     static constexpr std::size_t MaxZnodesPerStep = 4096;
-    static constexpr std::size_t TargetChunkBytes =
-        std::size_t{256} * 1024;  ///< writeNextChunk() returns once it has produced at least this many bytes.
+    /// writeNextChunk() returns once it has produced at least this many bytes.
+    static constexpr std::size_t TargetChunkBytes = std::size_t{256} * 1024;
 
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
     /// Appends the next chunk to `w`. Chunks are empty during the first pass, which collects the ACLs. Returns false

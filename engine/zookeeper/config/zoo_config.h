@@ -66,9 +66,8 @@ struct ZooConfig {
     bool forceSync = true;
     /// A log sync that takes longer than this is logged (fsync.warningthresholdms).
     VirtualTime fsyncWarningThreshold = VirtualTime::ofMs(1000);
-    std::uint64_t preAllocBytes =
-        /// The number of bytes to preallocate for a log file. The preAllocSize key specifies this value in KiB.
-        std::uint64_t{64} * 1024 * 1024;
+    /// The number of bytes to preallocate for a log file. The preAllocSize key specifies this value in KiB.
+    std::uint64_t preAllocBytes = std::uint64_t{64} * 1024 * 1024;
     std::size_t maxBufferBytes = 1'048'575;  ///< The maximum request size in bytes (jute.maxbuffer).
     bool leaderServes = true;                ///< Whether the leader accepts client connections.
     bool trustEmptySnapshot = false;         ///< Whether to load logs that have no snapshot (snapshot.trust.empty).

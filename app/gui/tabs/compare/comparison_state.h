@@ -63,8 +63,8 @@ struct SystemMetrics {
     /// Acknowledged writes that healing would discard. Zero if there is no partition.
     std::size_t atRiskWriteCount = 0;
     compare::LostWriteCounts lostWriteCounts;
-    std::vector<PartitionImpact>
-        partitionImpacts;  ///< One entry per partition so far, in the order of ComparisonState::partitions.
+    /// One entry per partition so far, in the order of ComparisonState::partitions.
+    std::vector<PartitionImpact> partitionImpacts;
     std::size_t siblingMergeCount = 0;            ///< Number of writes that replaced a set of siblings.
     std::vector<std::string> lastMergedSiblings;  ///< The siblings that were replaced by the most recent merging write.
     /// Latencies since a fault was last injected or cleared.

@@ -14,8 +14,8 @@ namespace {
 
 constexpr int TitlePixels = 16;
 constexpr qreal IconRadius = 11;
-constexpr qreal IconOffset =
-    PartitionTitleHeight / 2 + 1;  ///< Distance from the left and top edges of the side to the center of its icon.
+/// Distance from the left and top edges of the side to the center of its icon.
+constexpr qreal IconOffset = PartitionTitleHeight / 2 + 1;
 
 struct SideStyle {
     QColor color;

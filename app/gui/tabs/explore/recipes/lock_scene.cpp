@@ -168,9 +168,8 @@ private:
         const model::LockEntry& entry = m_lock.queue[i];
         const model::RecipeClient* builtIn = m_tracker.clientOf(entry.session);
         RecipeCard out;
-        const bool knowsItHolds =
-            // The state of an external client is not observable, so assume that the client knows it holds the lock.
-            !builtIn || builtIn->token == entry.token;
+        // The state of an external client is not observable, so assume that the client knows it holds the lock.
+        const bool knowsItHolds = !builtIn || builtIn->token == entry.token;
         const bool wasNotified = knowsItHolds || builtIn->lastToken == entry.token;
         out.style = entry.isHolder && wasNotified ? RecipeCard::Style::Holder : RecipeCard::Style::Waiting;
         out.box = box;

@@ -33,10 +33,10 @@ struct RecipeCard {
     QString stateText;  ///< The client's or znode's state. If `isTextOnly` is set, this is a sentence that may wrap.
     bool isTextOnly = false;   ///< True if the card shows only text, without a znode or session.
     QString holdDurationText;  ///< How long the client has held the lock. May be empty.
-    std::optional<qreal>
-        remainingTimeoutFraction;  ///< Remaining fraction of the session timeout, from 0 to 1, or nullopt if unknown.
-    QString sessionText;           ///< Label for the timeout bar. Empty if the card shows no session.
-    bool isExpiring = false;       ///< True if the client has stopped renewing its session.
+    /// Remaining fraction of the session timeout, from 0 to 1, or nullopt if unknown.
+    std::optional<qreal> remainingTimeoutFraction;
+    QString sessionText;      ///< Label for the timeout bar. Empty if the card shows no session.
+    bool isExpiring = false;  ///< True if the client has stopped renewing its session.
     QString toolTip;
     /// Sets `remainingTimeoutFraction`, `sessionText` and `isExpiring`.
     void setSessionState(const model::SessionLifetime& session, std::int32_t timeoutMs);
