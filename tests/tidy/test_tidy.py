@@ -6,6 +6,7 @@ import unittest
 
 import cited
 import classes
+import commands
 import core
 import files
 import formatted
@@ -202,6 +203,29 @@ class Terms(Tree):
 
     def test_marked_line_is_allowed(self):
         self.assertEqual(self.findings("app/a.h", "// A BookKeeper %s. terms: allow\n" % self.WORD), [])
+
+
+class Commands(Tree):
+    def findings(self, text, path="app/model/a.cpp"):
+        return commands.check(self.tree(**{"engine/trace/command/parse.cpp": 'word == "client" || word == "kill"',
+                                           "engine/base/faults.def": '.keyword = "cut client"', path: text}))
+
+    def test_search_for_keyword(self):
+        for code in ('text.starts_with("client ")', 'line.startsWith(u"cut ")', 'line.find("kill") != npos',
+                     'line.contains(QLatin1String(" kill "))', 'line == "kill 1"'):
+            self.assert_one_finding(self.findings("\n" + code), "app/model/a.cpp:2: test the type")
+            self.assertEqual(self.findings(code, "app/gui/views/events/command_console.cpp"), [])
+        self.assertEqual(self.findings('key.starts_with("clientPort");  // not text.starts_with("client ")'), [])
+
+    def test_second_parse(self):
+        reads = "void a() {\n    const auto* issued = as<CommandIssued>(r);\n"
+        parses = "    command::parse(text);\n}\n"
+        self.assert_one_finding(self.findings(reads + parses), "app/model/a.cpp:3: use commandOf()")
+        self.assertEqual(self.findings(reads + "}\nvoid b() {\n" + parses), [])
+
+    def test_part_of_formatted_command(self):
+        self.assert_one_finding(self.findings('commandText(c).section(u": "_s, 1);'), "format the part")
+        self.assertEqual(self.findings("show(commandText(c)); path.split(u'/');"), [])
 
 
 class Files(Tree):
