@@ -22,13 +22,17 @@ constexpr std::size_t MaxCheckpointFactor = 4;
 constexpr std::size_t RareContentFactor = 2;
 constexpr std::size_t MaxRareContentBytes = std::size_t{128} << 20U;
 /// An imported transaction brings its predecessors with it, up to one that the segment has, if there are at most this
-/// many with at most this size. Otherwise it needs a tree.
+/// many, and they have at most this size or that of the tree. Otherwise it needs a tree.
 constexpr std::size_t MaxLinkedTxns = 4096;
 constexpr std::size_t MaxLinkedBytes = std::size_t{4} << 20U;
 /// A tree is taken up to this many transactions and bytes before the imported transaction, so that the transaction log
 /// of an idle ensemble still shows its latest entries.
 constexpr std::size_t MaxContextTxns = 64;
 constexpr std::size_t MaxContextBytes = std::size_t{256} << 10U;
+
+std::size_t encodedSize(const tree::Tree& tree) {
+    return tree.size() * EncodedZnodeBytes + static_cast<std::size_t>(tree.approximateDataSize());
+}
 
 void addToSummary(const Record& record, SegmentSummary& summary) {
     summary.lastSeq = record.seq;
@@ -215,8 +219,7 @@ void Recorder::defineNextTxn(const Batch& batch) {
 
 void Recorder::addTxn(TxnDefinition txn, Segment& to) {
     m_bytes += contentSize(*txn.entry.txn);
-    if (const TreePtr& tree = txn.entry.treeAfterTxn)
-        m_bytes += tree->size() * EncodedZnodeBytes + static_cast<std::size_t>(tree->approximateDataSize());
+    if (const TreePtr& tree = txn.entry.treeAfterTxn) m_bytes += encodedSize(*tree);
     to.tables.add(std::move(txn));
 }
 
@@ -246,24 +249,29 @@ void Recorder::import(TxnRef ref, Segment& to) {
     if (!ref || to.tables.find(ref)) return;
     const SegmentPtr source = findSource(ref, &TableSizes::txns);
     if (!source) return addTxn({ref, {tree::placeholderTxn({}), {}}, 1}, to);
+
     std::vector<const TxnDefinition*> chain;                                                       // newest first
     const auto canLinkTo = [&to](TxnRef previous) { return to.tables.zxid(previous) != Zxid{}; };  // not if it is lost
     bool isLinked = false;
     std::size_t chainBytes = 0;
-    for (const TxnDefinition* txn = source->tables.find(ref);
-         txn && !isLinked && chain.size() < MaxLinkedTxns && chainBytes < MaxLinkedBytes;
+    for (const TxnDefinition* txn = source->tables.find(ref); txn && !isLinked && chain.size() < MaxLinkedTxns;
          txn = source->tables.find(txn->entry.previous)) {
         chain.push_back(txn);
         chainBytes += contentSize(*txn->entry.txn);
         isLinked = canLinkTo(txn->entry.previous);
         if (!isLinked && to.tables.find(txn->entry.previous)) break;
     }
+    // A replica that lags must not cost a second copy of a large tree.
+    if (isLinked && chainBytes > MaxLinkedBytes)
+        isLinked = chainBytes <= encodedSize(source->tables.treeAfter(ref, m_initialTree));
+
     if (!isLinked) {
         std::size_t length = 1;
         for (std::size_t bytes = 0; length < std::min(chain.size(), MaxContextTxns); ++length)
             if ((bytes += contentSize(*chain[length]->entry.txn)) > MaxContextBytes) break;
         chain.resize(length);
     }
+
     for (auto each = chain.rbegin(); each != chain.rend(); ++each) {
         TxnDefinition txn = **each;
         if (canLinkTo(txn.entry.previous)) {
