@@ -24468,6 +24468,13 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
+    <name>tabs::WorkshopBar</name>
+    <message>
+        <source>Create the lab&apos;s cluster first: %1</source>
+        <translation>请先创建实验所用的集群：%1</translation>
+    </message>
+</context>
+<context>
     <name>views::ProposalController</name>
     <message>
         <source>Propose %1 at %2</source>
@@ -24533,13 +24540,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Reconnect site</source>
         <translation>重新连接站点</translation>
-    </message>
-</context>
-<context>
-    <name>workspaces::WorkshopBar</name>
-    <message>
-        <source>Create the lab&apos;s cluster first: %1</source>
-        <translation>请先创建实验所用的集群：%1</translation>
     </message>
 </context>
 </TS>
