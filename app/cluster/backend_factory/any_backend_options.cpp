@@ -4,7 +4,7 @@
 
 namespace qs::cluster {
 
-std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& kind) {
+std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& options) {
     using BackendPtr = std::unique_ptr<backend::Backend>;
     return std::visit(
         overload {
@@ -15,33 +15,33 @@ std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& kind) {
                 [](const backend::LocalBackendOptions& local) -> BackendPtr {
                     return std::make_unique<backend::LocalBackend>(local);
                 },
-                [](const cluster::DaemonBackendOptions& daemon) -> BackendPtr {
-                    return std::make_unique<cluster::DaemonBackend>(daemon);
+                [](const DaemonBackendOptions& daemon) -> BackendPtr {
+                    return std::make_unique<DaemonBackend>(daemon);
                 },
 #endif
                 [](const backend::FileBackendOptions& file) -> BackendPtr {
                     return std::make_unique<backend::FileBackend>(file);
                 },
         },
-        kind);
+        options);
 }
 
-Capabilities capabilitiesOf(const AnyBackendOptions& kind) {
-    return std::visit([](const auto& options) { return capabilitiesOf(options); }, kind);
+Capabilities capabilitiesOf(const AnyBackendOptions& options) {
+    return std::visit([](const auto& each) { return capabilitiesOf(each); }, options);
 }
 
-trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind) {
-    return std::visit([](const auto& options) { return settingsOf(options); }, kind);
+trace::EnsembleSettings settingsOf(const AnyBackendOptions& options) {
+    return std::visit([](const auto& each) { return settingsOf(each); }, options);
 }
 
-QString listenAddressOf(const AnyBackendOptions& kind) {
+QString listenAddressOf(const AnyBackendOptions& options) {
     return std::visit(
         overload{
             [](const backend::FileBackendOptions&) { return backend::SimulatorBackendOptions().listenAddress; },
-            [](const backend::SimulatorBackendOptions& options) { return options.listenAddress; },
-            [](const auto& options) { return options.servers.listenAddress.toString(); },
+            [](const backend::SimulatorBackendOptions& simulator) { return simulator.listenAddress; },
+            [](const auto& each) { return each.servers.listenAddress.toString(); },
         },
-        kind);
+        options);
 }
 
 }  // namespace qs::cluster

@@ -17,16 +17,16 @@ namespace qs::cluster {
 
 #if QS_LOCAL_CLUSTERS
 using AnyBackendOptions = std::variant<backend::SimulatorBackendOptions, backend::LocalBackendOptions,
-                                       cluster::DaemonBackendOptions, backend::FileBackendOptions>;
+                                       DaemonBackendOptions, backend::FileBackendOptions>;
 #else
 using AnyBackendOptions = std::variant<backend::SimulatorBackendOptions, backend::FileBackendOptions>;
 #endif
 
-std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& kind);
-Capabilities capabilitiesOf(const AnyBackendOptions& kind);
+std::unique_ptr<backend::Backend> makeBackend(const AnyBackendOptions& options);
+Capabilities capabilitiesOf(const AnyBackendOptions& options);
 /// Returns the membership and timeouts that checkers and views need to interpret the backend's trace.
-trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind);
+trace::EnsembleSettings settingsOf(const AnyBackendOptions& options);
 /// Returns the listen address for clients.
-QString listenAddressOf(const AnyBackendOptions& kind);
+QString listenAddressOf(const AnyBackendOptions& options);
 
 }  // namespace qs::cluster

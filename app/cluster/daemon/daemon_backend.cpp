@@ -41,6 +41,8 @@ QString quorumscopeProgramPath() {
     return QFile::decodeName(platform::siblingProgram("quorumscope").c_str());
 }
 
+DaemonBackend::DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
+
 DaemonBackend::~DaemonBackend() {
     if (m_socket) m_socket->disconnect(this);
 }
@@ -51,6 +53,7 @@ void DaemonBackend::start() {
     m_timer = std::make_unique<QTimer>(this);
     m_timer->setObjectName(u"retryTimer"_s);
     m_timer->setSingleShot(true);
+
     connect(m_socket.get(), &QLocalSocket::connected, this, &DaemonBackend::onConnected);
     connect(m_socket.get(), &QLocalSocket::readyRead, this, &DaemonBackend::read);
     connect(m_socket.get(), &QLocalSocket::disconnected, this, &DaemonBackend::onDisconnected);
@@ -58,6 +61,7 @@ void DaemonBackend::start() {
         if (m_state == State::Connecting) onRefused();
     });
     connect(m_timer.get(), &QTimer::timeout, this, &DaemonBackend::onTimer);
+
     if (!m_options.startCommand.isEmpty() && m_options.cluster.state() != Cluster::State::Running) launch();
     onTimer();
 }
@@ -71,6 +75,8 @@ void DaemonBackend::launch() {
 void DaemonBackend::onTimer() {
     if (m_state == State::Connecting) return m_socket->connectToServer(SocketAddress(m_options.cluster).path());
     if (m_state != State::Stopped) return read();
+
+    // The connection has ended. Report a new daemon as soon as there is one.
     const qint64 pid = daemonPidOf(m_options.cluster);
     if (pid == 0 || pid == m_daemonPid) return m_timer->start(RestartCheckIntervalMs);
     emit serverSignals.clusterRestarted();
@@ -78,31 +84,37 @@ void DaemonBackend::onTimer() {
 
 void DaemonBackend::onConnected() {
     if (m_state != State::Connecting) return;
+
     m_state = State::Connected;
     m_daemonPid = daemonPidOf(m_options.cluster);
     QTimer::singleShot(SilenceWarningMs, m_socket.get(), [this] {
-        if (m_state == State::Connected) emit messageLogged(qs::makeText<Phrase::DaemonUnresponsive>());
+        if (m_state == State::Connected) emit messageLogged(makeText<Phrase::DaemonUnresponsive>());
     });
 }
 
 /// Retries the connection while a daemon is starting, and fails otherwise.
 void DaemonBackend::onRefused() {
     if (m_state == State::Stopped) return;
+
     m_state = State::Connecting;
     const bool isLaunching = m_launcher && m_launcher->state() != QProcess::NotRunning;
     const auto notRunning = DaemonConnection::checkRunning(m_options.cluster).failure();
-    if ((isLaunching || !notRunning) && ++m_attempts < MaxAttempts) return m_timer->start(RetryIntervalMs);
+    const bool mayAcceptSoon = isLaunching || !notRunning;
+    if (mayAcceptSoon && ++m_attempts < MaxAttempts) return m_timer->start(RetryIntervalMs);
+
     m_daemonPid = daemonPidOf(m_options.cluster);
     const QString error = m_launcher ? process::readStructuredError(*m_launcher) : QString();
     if (!error.isEmpty()) return failWithReason(error.toStdString());
-    failWithReason(notRunning ? notRunning->text : qs::makeText<Phrase::DaemonUnreachable>());
+    failWithReason(notRunning ? notRunning->text : makeText<Phrase::DaemonUnreachable>());
 }
 
 void DaemonBackend::onDisconnected() {
     if (m_state == State::Connected) return onRefused();  // the daemon accepted the connection while it was exiting
+
+    // Handle the messages that are still buffered.
     while (readOnce()) {
     }
-    failWithReason(qs::makeText<Phrase::DaemonExited>());
+    failWithReason(makeText<Phrase::DaemonExited>());
 }
 
 void DaemonBackend::failWithReason(const Text& reason) {
@@ -127,7 +139,7 @@ void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
 
 void DaemonBackend::failPendingRequests() {
     while (!m_pending.isEmpty())
-        completeNextRequest(false, qs::makeText<Phrase::EnsembleNotRunning>());
+        completeNextRequest(false, makeText<Phrase::EnsembleNotRunning>());
 }
 
 void DaemonBackend::stop() {
@@ -135,6 +147,7 @@ void DaemonBackend::stop() {
     m_timer.reset();
     m_launcher.reset();
     failPendingRequests();
+
     if (!m_socket) return;
     m_socket->disconnect(this);
     m_socket->flush();
@@ -194,30 +207,28 @@ bool DaemonBackend::readOnce() {
 }
 
 void DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
-    std::visit(
-        overload{
-            [this](const daemon_protocol::Hello& m) { handleHello(m); },
-            [this](const daemon_protocol::TraceStart& m) { openRecording(m); },
-            [this](const daemon_protocol::TraceBlock& m) { handleBlock(m.bytes); },
-            [this](const daemon_protocol::Response& m) { completeNextRequest(m.ok, m.text); },
-            [this](const daemon_protocol::EndpointsUpdate& m) { emit endpointsChanged(m.endpoints); },
-            [this](const daemon_protocol::LeaderUpdate& m) { emit leaderChanged(m.leader); },
-            [this](const daemon_protocol::RecordRate& m) { emit rateMeasured(m.recordsPerSecond); },
-            [this](const daemon_protocol::UsageReport& m) { emit serverSignals.usageMeasured(m.usage); },
-            [this](const daemon_protocol::ReadTracing& m) { emit serverSignals.readTracingChanged(m.isOn); },
-            [this](const daemon_protocol::LogLine& m) { emit messageLogged(m.text); },
-            [this](const daemon_protocol::ServerPaused& m) { emit serverSignals.serverPaused(m.server, m.time); },
-            [this](const daemon_protocol::ClientResponse& m) {
-                emit serverSignals.clientResponseReceived(toResponse(m));
-            },
-            [this](const daemon_protocol::ClusterFailed& m) { failWithReason(m.reason); },
-            [this](const auto&) { failWithReason(qs::makeText<Phrase::DaemonProtocolError>()); },
-        },
-        message);
+    using namespace daemon_protocol;
+    std::visit(overload{
+                   [this](const Hello& m) { handleHello(m); },
+                   [this](const TraceStart& m) { openRecording(m); },
+                   [this](const TraceBlock& m) { handleBlock(m.bytes); },
+                   [this](const Response& m) { completeNextRequest(m.ok, m.text); },
+                   [this](const EndpointsUpdate& m) { emit endpointsChanged(m.endpoints); },
+                   [this](const LeaderUpdate& m) { emit leaderChanged(m.leader); },
+                   [this](const RecordRate& m) { emit rateMeasured(m.recordsPerSecond); },
+                   [this](const UsageReport& m) { emit serverSignals.usageMeasured(m.usage); },
+                   [this](const ReadTracing& m) { emit serverSignals.readTracingChanged(m.isOn); },
+                   [this](const LogLine& m) { emit messageLogged(m.text); },
+                   [this](const ServerPaused& m) { emit serverSignals.serverPaused(m.server, m.time); },
+                   [this](const ClientResponse& m) { emit serverSignals.clientResponseReceived(toResponse(m)); },
+                   [this](const ClusterFailed& m) { failWithReason(m.reason); },
+                   [this](const auto&) { failWithReason(makeText<Phrase::DaemonProtocolError>()); },
+               },
+               message);
 }
 
 void DaemonBackend::handleHello(const daemon_protocol::Hello& hello) {
-    if (hello.version != daemon_protocol::Version) return failWithReason(qs::makeText<Phrase::DaemonVersionMismatch>());
+    if (hello.version != daemon_protocol::Version) return failWithReason(makeText<Phrase::DaemonVersionMismatch>());
 
     if (m_state == State::Connected) {
         m_state = State::Ready;
@@ -230,13 +241,13 @@ void DaemonBackend::handleHello(const daemon_protocol::Hello& hello) {
 
 void DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
     m_clockOrigin = start.origin;
-    std::size_t size = 0;
-    const auto header = trace::decodeRecordingHeader(start.header.toStdString(), size);
+    std::size_t headerBytes = 0;
+    const auto header = trace::decodeRecordingHeader(start.header.toStdString(), headerBytes);
     if (!header) return failWithReason(header.error().message());
 
     const Cluster& cluster = m_options.cluster;
     if (header->settings.membership != settingsOf(m_options).membership)
-        return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(cluster.directory().toStdString()));
+        return failWithReason(makeText<Phrase::ClusterMembershipDiffers>(cluster.directory().toStdString()));
 
     QStringList paths = m_options.readsHistory ? filesOfRun(cluster.historyDirectory(), *header) : QStringList();
     m_recording = takePartToContinue(paths, *header).recording;
@@ -259,8 +270,6 @@ trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {
     }
     return out;
 }
-
-DaemonBackend::DaemonBackend(DaemonBackendOptions options) : m_options(std::move(options)) {}
 
 }  // namespace qs::cluster
 

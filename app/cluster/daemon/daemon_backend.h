@@ -51,17 +51,25 @@ public:
     void endRun(qint64) override { sendRequest({daemon_protocol::EndRun{}}); }
     void resumeServer(NodeId server) override;
     void setReadTracing(bool on) override;
-    void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
-    Text unsupportedReason(const qs::command::Command& command) const override {
+    void execute(const command::Command& command, trace::CommandSource source) override;
+    Text unsupportedReason(const command::Command& command) const override {
         return backend::localUnsupportedReason(command, m_options.servers.coverage());
     }
     void reportStatus() override;
     std::optional<VirtualTime> clockOrigin() const override { return m_clockOrigin; }
 
 private:
-    /// Connecting: no daemon has accepted the connection yet. Connected: waiting for the daemon's Hello. Ready: Hello
-    /// was received. Stopped: no more data is read.
-    enum class State : quint8 { Connecting, Connected, Ready, Stopped };
+    enum class State : quint8 {
+        Connecting,  ///< No daemon has accepted the connection yet.
+        Connected,   ///< Waiting for the daemon's Hello.
+        Ready,       ///< Hello was received.
+        Stopped,     ///< No more data is read.
+    };
+    struct PendingRequest {
+        daemon_protocol::Message message;
+        trace::CommandPtr command = nullptr;  ///< See commandFinished().
+        bool asksForStatus = false;
+    };
 
     void launch();
     void onTimer();
@@ -76,12 +84,6 @@ private:
     void handleHello(const daemon_protocol::Hello& hello);
     void openRecording(const daemon_protocol::TraceStart& start);
     void handleBlock(const QByteArray& block);
-    struct PendingRequest {
-        daemon_protocol::Message message;
-        trace::CommandPtr command = nullptr;  ///< See commandFinished().
-        bool asksForStatus = false;
-    };
-
     void sendRequest(const PendingRequest& request);
     void failWithReason(const Text& reason);
 

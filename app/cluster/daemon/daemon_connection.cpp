@@ -13,6 +13,7 @@ namespace qs::cluster {
 Result<void> DaemonConnection::checkRunning(const Cluster& cluster) {
     const Cluster::State state = cluster.state();
     if (state == Cluster::State::Running) return {};
+
     const QString message =
         state == Cluster::State::Stopped
             ? tr("cluster '%1' is stopped; start it with 'quorumscope cluster start %1'")
@@ -25,14 +26,19 @@ Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& 
     auto out = std::make_unique<DaemonConnection>();
     out->m_timeoutMs = timeoutMs;
     const QDeadlineTimer deadline(timeoutMs);
+
     // A daemon holds its lock but refuses connections while it starts or stops.
-    for (const SocketAddress address(cluster);; QThread::msleep(ConnectIntervalMs)) {
+    const SocketAddress address(cluster);
+    for (;;) {
         QS_TRY(checkRunning(cluster));
         out->m_socket.connectToServer(address.path());
         if (out->m_socket.state() == QLocalSocket::ConnectedState) break;
+
         out->m_socket.abort();
         if (deadline.hasExpired()) return Error{{}, makeText<Phrase::DaemonUnreachable>()};
+        QThread::msleep(ConnectIntervalMs);
     }
+
     const auto hello = out->receive<daemon_protocol::Hello>();
     if (!hello) return hello.error();
     if (hello->version != daemon_protocol::Version) return Error{{}, makeText<Phrase::DaemonVersionMismatch>()};
@@ -42,6 +48,7 @@ Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& 
 Result<Text> DaemonConnection::execute(const daemon_protocol::Message& request) {
     send(request);
     const auto response = receive<daemon_protocol::Response>();
+
     if (!response) return response.error();
     if (!response->ok) return Error{{}, response->text};
     return response->text;
@@ -65,11 +72,13 @@ Result<daemon_protocol::Message> DaemonConnection::next(const QDeadlineTimer& de
     for (;;) {
         const auto message = m_decoder.next();
         if (!message) return message.error();
+
         if (*message) {
             if (const auto* failed = std::get_if<daemon_protocol::ClusterFailed>(&**message))
                 return Error{{}, failed->reason};
             return **message;
         }
+
         if (m_socket.bytesAvailable() == 0 && !m_socket.waitForReadyRead(static_cast<int>(deadline.remainingTime()))) {
             const bool isConnected = m_socket.state() == QLocalSocket::ConnectedState;
             return Error{{}, isConnected ? makeText<Phrase::DaemonUnresponsive>() : makeText<Phrase::DaemonExited>()};
@@ -98,13 +107,17 @@ QList<ClusterStatus> readAllClusters() {
 ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
     const auto set = cluster.servers();
     ClusterStatus out{cluster.name(), cluster.state(), {}, {}, set && set->isApache()};
+
     if (out.state == Cluster::State::Running) {
         const auto daemon = DaemonConnection::open(cluster, timeoutMs);
         const auto report = daemon ? (*daemon)->report() : daemon.error();
         if (report) return {out.name, out.state, *report, {}, out.isApache};
+
+        // The daemon may have exited in the meantime.
         out.state = cluster.state();
         if (out.state == Cluster::State::Running) out.error = report.error();
     }
+
     if (!set) return {out.name, out.state, {}, set.error()};
     out.report = {set->protocol, net::advertisedHost(set->listenAddress), {}};
     for (const auto& [id, server] : set->servers)

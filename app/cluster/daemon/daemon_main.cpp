@@ -73,11 +73,14 @@ public:
 
     int run() {
         constexpr int OwnerCheckIntervalMs = 250;
+
         logEarlierCrash();
         log(LogEntry::Level::Info, "starting the cluster; daemon PID " + std::to_string(::getpid()));
         m_ownerTimer.start(OwnerCheckIntervalMs);
         m_backend.start();
+
         const int status = QCoreApplication::exec();
+
         m_isStopping = true;
         m_server.close();
         m_backend.stop();
@@ -91,9 +94,11 @@ private:
     void log(LogEntry::Level level, const std::string& message) const {
         logToCluster(m_cluster, level, toQString(message));
     }
+
     /// Only a daemon that was killed leaves its socket behind.
     void logEarlierCrash() const {
         if (!QFileInfo::exists(m_cluster.directory() + u'/' + Cluster::SocketName)) return;
+
         std::string message = "the previous daemon did not shut down";
         if (const QStringList files = historyFiles(m_cluster.historyDirectory()); !files.isEmpty())
             message += "; the history ends at " +
@@ -101,19 +106,25 @@ private:
                        files.last().toStdString();
         log(LogEntry::Level::Warn, message);
     }
+
     void listen() {
-        if (m_readyPipe < 0 || m_isStopping || !m_failure.empty()) return;
+        const bool isStarting = m_readyPipe >= 0 && !m_isStopping && m_failure.empty();
+        if (!isStarting) return;
         if (const auto error = m_server.listen().failure()) return fail(error->text);
+
+        // Report success to the calling process, whose standard error is no longer needed.
         redirect(STDERR_FILENO, m_cluster.logPath(), O_WRONLY | O_CREAT | O_APPEND);
         [[maybe_unused]] const auto written = ::write(m_readyPipe, "\0", 1);
         ::close(std::exchange(m_readyPipe, -1));
     }
+
     void fail(const Text& reason) {
         m_failure = reason;
         log(LogEntry::Level::Error, reason.english);
         if (m_readyPipe >= 0) process::printError(reason.english);
         QCoreApplication::exit(process::ExitRefused);
     }
+
     /// The backend reads and checks the traces on its own thread, and continues while this one writes a checkpoint.
     void onBatch(const trace::BatchPtr& batch) {
         m_backend.backend().acknowledge();
@@ -122,23 +133,28 @@ private:
 
         m_history.append(*batch);
         const std::string problem = m_history.problem();
-        if (std::exchange(m_historyProblem, problem) != problem) {
+        if (problem != m_historyProblem) {
+            m_historyProblem = problem;
             m_server.setHistoryProblem(toQString(problem));
             if (!problem.empty()) log(LogEntry::Level::Warn, "the history is not being stored: " + problem);
         }
         m_server.publishTrace();
     }
+
     /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
     /// so nothing more may be written there. The kernel kills the servers when this process exits.
     void checkLock() const {
         if (!m_lock.isAt(m_cluster.daemonLockPath())) ::_exit(process::ExitRefused);
     }
+
     void checkOwner() const {
         const qint64 owner = m_cluster.owner();
+
         // A process that has exited has no executable, even before its parent has reaped it.
         std::error_code error;
         if (owner != 0) (void)std::filesystem::read_symlink("/proc/" + std::to_string(owner) + "/exe", error);
         if (error != std::errc::no_such_file_or_directory) return;
+
         log(LogEntry::Level::Info, "the process that owns the cluster has exited");
         QCoreApplication::exit(0);
     }
@@ -166,21 +182,27 @@ int runDaemon(const Cluster& cluster, int argc, char** argv) {
     if (child < 0)
         return process::failWith("cannot start the daemon: " + qt_error_string(errno).toStdString(),
                                  process::ExitRefused);
+
+    // The calling process waits for the daemon's exit code.
     if (child > 0) {
         ::close(ready[1]);
         char status = process::ExitRefused;  // The pipe closes without data if the daemon exits.
         [[maybe_unused]] const auto count = ::read(ready[0], &status, 1);
         return status;
     }
+
+    // The child process becomes the daemon.
     detachFromCaller(ready[1]);
     ::fcntl(ready[1], F_SETFD, FD_CLOEXEC);
     redirect(STDIN_FILENO, u"/dev/null"_s, O_RDONLY);
     redirect(STDOUT_FILENO, u"/dev/null"_s, O_WRONLY);
+
     const QCoreApplication application(argc, argv);
     const auto lock = FileLock::acquire(cluster.daemonLockPath());
     if (!lock) return process::failWith(lock.error().message());
     if (!*lock)
         return process::failWith(makeText<Phrase::ClusterAlreadyRunning>(cluster.directory().toStdString()).english);
+
     const auto servers = cluster.servers();
     if (!servers) return process::failWith(servers.error().message());
     (*lock)->setNote(Cluster::daemonLockNote(servers->membership));

@@ -101,8 +101,10 @@ private:
             m_input >> literal;
             return literal.toStdString();
         }
+
         const auto phrase = phraseFromName(name.toStdString());
         if (!phrase || depth == MaxTextDepth) m_input.setStatus(QDataStream::ReadCorruptData);
+
         std::vector<Text> parts;
         while (m_input.status() == QDataStream::Ok && parts.size() < placeholderCount(*phrase))
             parts.push_back(readText(depth + 1));
@@ -112,11 +114,12 @@ private:
     QDataStream& m_input;
 };
 
-template <std::size_t... Kind>
-std::optional<Message> makeMessage(std::size_t kind, std::index_sequence<Kind...>) {
-    std::optional<Message> out;
-    (void)((kind == Kind && (out.emplace(std::in_place_index<Kind>), true)) || ...);
-    return out;
+/// Returns an empty message of this kind, or nullopt if there is no such kind.
+template <std::size_t Kind = 0>
+std::optional<Message> makeMessage(std::size_t kind) {
+    if (kind == Kind) return Message(std::in_place_index<Kind>);
+    if constexpr (Kind + 1 < std::variant_size_v<Message>) return makeMessage<Kind + 1>(kind);
+    return std::nullopt;
 }
 
 }  // namespace
@@ -125,8 +128,11 @@ QByteArray encode(Message message) {
     QByteArray out;
     QDataStream stream(&out, QIODevice::WriteOnly);
     stream.setVersion(StreamVersion);
+
     stream << quint32{0} << quint8(message.index());
     std::visit(FieldWriter(stream), message);
+
+    // Fill in the length field.
     qToBigEndian(static_cast<quint32>(out.size() - LengthFieldBytes), out.data());
     return out;
 }
@@ -137,19 +143,23 @@ Result<std::optional<Message>> Decoder::next() {
         m_input.remove(0, std::exchange(m_offset, 0));
         return std::optional<Message>();
     };
+
     if (in.size() < LengthFieldBytes) return needMore();
     const qint64 length = LengthFieldBytes + qFromBigEndian<quint32>(in.data());
     if (length > MaxMessageBytes || length == LengthFieldBytes) return Error{{}, "invalid message length"};
     if (in.size() < length) return needMore();
+
     QDataStream stream(QByteArray::fromRawData(in.data() + LengthFieldBytes, length - LengthFieldBytes));
     stream.setVersion(StreamVersion);
     quint8 kind = 0;
     stream >> kind;
-    auto message = makeMessage(kind, std::make_index_sequence<std::variant_size_v<Message>>());
+    auto message = makeMessage(kind);
     if (!message) return Error{{}, "unknown message kind " + std::to_string(kind)};
+
     std::visit(FieldReader(stream), *message);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return Error{{}, "malformed message of kind " + std::to_string(kind)};
+
     m_offset += length;
     return message;
 }

@@ -12,11 +12,16 @@ namespace qs::cluster {
 namespace {
 
 constexpr qint64 SendChunkBytes = qint64{1} << 20;
-constexpr int FlushTimeoutMs = 1'000;  ///< maximum time that the destructor spends flushing messages
+constexpr qint64 FinalSendBytes = 16 * SendChunkBytes;  ///< how much of the trace is queued when the cluster stops
+constexpr int FlushTimeoutMs = 1'000;                   ///< maximum time that the destructor spends flushing messages
 
 /// Returns true if the peer process belongs to the current user. This supplements the socket file's permissions.
 bool isSameUser(const QLocalSocket& socket) {
     return platform::isPeerSameUser(static_cast<int>(socket.socketDescriptor()));
+}
+
+void sendTo(QLocalSocket* socket, const daemon_protocol::Message& message) {
+    socket->write(daemon_protocol::encode(message));
 }
 
 }  // namespace
@@ -38,6 +43,8 @@ void DaemonServer::forwardSignals(const backend::Backend* from) {
     connect(from, &backend::Backend::commandFinished, this, [this](const trace::CommandPtr&, bool, const Text& text) {
         if (text.phrase == Phrase::ClientStarted) m_requestCounts.erase(text.parts.front().english);
     });
+
+    // A client that subscribes later needs the latest value of these three.
     connect(from, &backend::Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {
         // A window that opens while a server is down still needs its port for the connect string.
         m_endpoints = {withLastKnownPorts(endpoints, m_endpoints.endpoints)};
@@ -51,34 +58,38 @@ void DaemonServer::forwardSignals(const backend::Backend* from) {
         m_readTracing = {on};
         broadcast(m_readTracing);
     });
+
     connect(from, &backend::Backend::rateMeasured, this,
             [this](double records) { broadcast(daemon_protocol::RecordRate{records}); });
     connect(&from->serverSignals, &backend::ServerSignals::usageMeasured, this,
             [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
     connect(from, &backend::Backend::messageLogged, this,
             [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
+
+    // These signals answer the request of one client.
     connect(&from->serverSignals, &backend::ServerSignals::clientResponseReceived, this,
             [this](const client::ResponseWithClientName& r) {
                 const daemon_protocol::ClientResponse message{
                     r.client,    r.requestNumber, r.error, r.connectionLoss,
                     r.withdrawn, r.path,          r.data,  client::formatResponse(r)};
                 broadcast(message);
+
                 const auto waiting = m_requesters.extract({r.client, r.requestNumber});
-                if (waiting && waiting.mapped()) waiting.mapped()->write(daemon_protocol::encode(message));
+                if (waiting && waiting.mapped()) sendTo(waiting.mapped(), message);
             });
     connect(&from->serverSignals, &backend::ServerSignals::serversReported, this, [this](ServersReport report) {
         report.historyProblem = m_historyProblem;
         report.tracesReads = m_readTracing.isOn;
-        if (const auto socket = m_reportRequesters.dequeue()) socket->write(daemon_protocol::encode(report));
+        if (const auto socket = m_reportRequesters.dequeue()) sendTo(socket, report);
     });
     connect(&from->serverSignals, &backend::ServerSignals::serverPaused, this, [this](NodeId server, VirtualTime time) {
-        if (m_triggerOwner) m_triggerOwner->write(daemon_protocol::encode(daemon_protocol::ServerPaused{server, time}));
+        if (m_triggerOwner) sendTo(m_triggerOwner, daemon_protocol::ServerPaused{server, time});
     });
 }
 
 DaemonServer::~DaemonServer() {
     const QDeadlineTimer deadline(FlushTimeoutMs);
-    for (const auto& [socket, subscriber] : m_clients) {
+    for (const auto& [socket, client] : m_clients) {
         socket->disconnect(this);
         while (socket->bytesToWrite() > 0 && !deadline.hasExpired())
             if (!socket->waitForBytesWritten(static_cast<int>(deadline.remainingTime()))) break;
@@ -88,6 +99,7 @@ DaemonServer::~DaemonServer() {
 Result<void> DaemonServer::listen() {
     if (m_server.isListening()) return {};
     if (!m_address.isValid()) return Error{{}, makeText<Phrase::DaemonHasNoDirectory>()};
+
     QLocalServer::removeServer(m_address.path());  // Removes a stale socket file left by a killed process.
     if (m_server.listen(m_address.path())) return {};
     return Error{{},
@@ -100,14 +112,15 @@ void DaemonServer::accept() {
             socket->deleteLater();
             continue;
         }
-        m_clients[socket];
+
+        m_clients.try_emplace(socket);
         connect(socket, &QLocalSocket::readyRead, this, [this, socket] { readMessages(socket); });
         connect(socket, &QLocalSocket::bytesWritten, this, [this, socket] { sendTrace(socket, SendChunkBytes); });
         // Use a queued connection, because the slot modifies m_clients and the signal can be emitted while
         // m_clients is being iterated.
         connect(
             socket, &QLocalSocket::disconnected, this, [this, socket] { remove(socket); }, Qt::QueuedConnection);
-        socket->write(daemon_protocol::encode(daemon_protocol::Hello{}));
+        sendTo(socket, daemon_protocol::Hello{});
     }
 }
 
@@ -116,6 +129,7 @@ void DaemonServer::remove(QLocalSocket* socket) {
     if (client && client.mapped().run != 0)
         m_dispatcher.call(&backend::RunControl::endRun, client.mapped().run, [](bool, const Text&) {});
     socket->deleteLater();
+
     if (m_triggerOwner != socket) return;
     m_triggerOwner = nullptr;  // Nobody else would resume a paused server.
     m_dispatcher.call(&backend::TriggerControl::setTrigger, {}, [](bool, const Text&) {});
@@ -128,10 +142,10 @@ void DaemonServer::subscribe(QLocalSocket* socket, const daemon_protocol::Subscr
     m_clients.at(socket).trace.emplace(m_recording, first, trace::Compression::None);
 
     const QByteArray header = QByteArray::fromStdString(trace::encodeRecordingHeader(m_recording.header()));
-    socket->write(daemon_protocol::encode(daemon_protocol::TraceStart{m_clockOrigin, header}));
-    socket->write(daemon_protocol::encode(m_endpoints));
-    socket->write(daemon_protocol::encode(m_leader));
-    socket->write(daemon_protocol::encode(m_readTracing));
+    sendTo(socket, daemon_protocol::TraceStart{m_clockOrigin, header});
+    sendTo(socket, m_endpoints);
+    sendTo(socket, m_leader);
+    sendTo(socket, m_readTracing);
     sendTrace(socket, SendChunkBytes);
 }
 
@@ -148,9 +162,10 @@ void DaemonServer::readMessages(QLocalSocket* socket) {
 
 void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_protocol::Message& message) {
     const QPointer<QLocalSocket> requester(socket);
-    const backend::CommandDispatcher::ResponseCallback respond = [requester](bool ok, const Text& text) {
-        if (requester) requester->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
+    const ResponseCallback respond = [requester](bool ok, const Text& text) {
+        if (requester) sendTo(requester, daemon_protocol::Response{ok, text});
     };
+
     using namespace daemon_protocol;
     std::visit(
         overload{
@@ -179,15 +194,19 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
         message);
 }
 
-void DaemonServer::execute(QLocalSocket* socket, const QString& command,
-                           const backend::CommandDispatcher::ResponseCallback& respond) {
+void DaemonServer::execute(QLocalSocket* socket, const QString& command, const ResponseCallback& respond) {
     if (command.isEmpty()) return m_dispatcher.reportStatus(respond);
     const auto parsed = command::parse(command.toStdString());
     if (!parsed) return refuse(parsed.error().message(), respond);
+
     const auto* request = std::get_if<command::ClientRequest>(&*parsed);
-    if (const qint64 run = m_clients.at(socket).run; run != 0 && !request)
-        return m_dispatcher.call(&backend::LocalBackend::executeInRun, {run, *parsed}, respond);
-    if (!request) return m_dispatcher.execute(*parsed, trace::CommandSource::User, respond);
+    if (!request) {
+        const qint64 run = m_clients.at(socket).run;
+        if (run != 0) return m_dispatcher.call(&backend::LocalBackend::executeInRun, {run, *parsed}, respond);
+        return m_dispatcher.execute(*parsed, trace::CommandSource::User, respond);
+    }
+
+    // A subscriber receives all client responses anyway. Any other requester is remembered until its response arrives.
     const QPointer<QLocalSocket> requester(m_clients.at(socket).trace ? nullptr : socket);
     m_dispatcher.execute(
         *parsed, trace::CommandSource::User,
@@ -197,7 +216,7 @@ void DaemonServer::execute(QLocalSocket* socket, const QString& command,
         });
 }
 
-void DaemonServer::refuse(const Text& reason, const backend::CommandDispatcher::ResponseCallback& respond) {
+void DaemonServer::refuse(const Text& reason, const ResponseCallback& respond) {
     m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
 }
 
@@ -209,25 +228,31 @@ void DaemonServer::publishTrace() {
 /// The last records explain why the cluster has stopped, so they are sent first.
 void DaemonServer::announceStop(const Text& reason) {
     for (const auto& [socket, client] : m_clients)
-        sendTrace(socket, 16 * SendChunkBytes);
+        sendTrace(socket, FinalSendBytes);
     broadcast(daemon_protocol::ClusterFailed{reason}, false);
 }
 
 void DaemonServer::sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes) {
     const auto client = m_clients.find(socket);
-    while (client != m_clients.end() && client->second.trace && socket->bytesToWrite() < maxQueuedBytes) {
-        const auto block = client->second.trace->next();
-        if (block && block->empty()) return;
-        if (!block) client->second.trace.reset();
-        socket->write(block ? daemon_protocol::encode(daemon_protocol::TraceBlock{QByteArray::fromStdString(*block)})
-                            : daemon_protocol::encode(daemon_protocol::ClusterFailed{block.error().message()}));
+    if (client == m_clients.end()) return;
+
+    auto& reader = client->second.trace;
+    while (reader && socket->bytesToWrite() < maxQueuedBytes) {
+        const auto block = reader->next();
+        if (!block) {
+            reader.reset();
+            return sendTo(socket, daemon_protocol::ClusterFailed{block.error().message()});
+        }
+        if (block->empty()) return;
+
+        sendTo(socket, daemon_protocol::TraceBlock{QByteArray::fromStdString(*block)});
     }
 }
 
 void DaemonServer::broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly) {
     const QByteArray bytes = daemon_protocol::encode(message);
-    for (const auto& [socket, subscriber] : m_clients)
-        if (subscriber.trace || !toSubscribersOnly) socket->write(bytes);
+    for (const auto& [socket, client] : m_clients)
+        if (client.trace || !toSubscribersOnly) socket->write(bytes);
 }
 
 }  // namespace qs::cluster

@@ -26,7 +26,7 @@ public:
     Result<void> listen();
     /// Stops accepting connections. Existing connections stay open.
     void close() { m_server.close(); }
-    /// Tells all clients why the cluster has stopped.
+    /// Sends all clients the reason why the cluster has stopped.
     void announceStop(const Text& reason);
     /// Sends the subscribers what is new in the recording.
     void publishTrace();
@@ -34,21 +34,22 @@ public:
     void setHistoryProblem(const QString& problem) { m_historyProblem = problem; }
 
 private:
+    using ResponseCallback = backend::CommandDispatcher::ResponseCallback;
     struct Client {
         daemon_protocol::Decoder decoder;
         std::optional<trace::BlockReader> trace;  ///< Set if the client has subscribed.
         qint64 run = 0;                           ///< The run to which the client's commands belong, or 0.
     };
+
     void forwardSignals(const backend::Backend* backend);
     void accept();
     void subscribe(QLocalSocket* socket, const daemon_protocol::Subscribe& request);
     void remove(QLocalSocket* socket);
     void readMessages(QLocalSocket* socket);
     void handleRequestMessage(QLocalSocket* socket, const daemon_protocol::Message& message);
-    void execute(QLocalSocket* socket, const QString& command,
-                 const backend::CommandDispatcher::ResponseCallback& respond);
+    void execute(QLocalSocket* socket, const QString& command, const ResponseCallback& respond);
     /// Sends an error after the responses to all earlier requests.
-    void refuse(const Text& reason, const backend::CommandDispatcher::ResponseCallback& respond);
+    void refuse(const Text& reason, const ResponseCallback& respond);
     /// Sends blocks until the socket has `maxQueuedBytes` to write.
     void sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes);
     void broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly = true);
