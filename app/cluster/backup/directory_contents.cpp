@@ -66,6 +66,7 @@ bool isDataDirectoryPath(const QString& path) {
     const QFileInfo info(path);
     const std::string name = info.fileName().toStdString();
     if (!info.isFile()) return info.isDir();
+
     return storage::isSnapshotName(name) || storage::isLogName(name) || startsWith(path, SnapshotMagic) ||
            startsWith(path, GzipMagic);
 }
@@ -75,6 +76,7 @@ Result<void> DirectoryContents::search(const QString& path) {
     const QFileInfo start(path);
     QStringList level{start.isDir() ? start.absoluteFilePath() : start.absolutePath()};
     if (!QDir(level.first()).isReadable()) return plainError(tr("Cannot read %1.").arg(level.first()));
+
     bool isFound = false;
     for (qsizetype searched = 0; !isFound && !level.isEmpty() && searched < MaxSearchedDirectories;) {
         QStringList next;
@@ -89,12 +91,14 @@ Result<void> DirectoryContents::search(const QString& path) {
                 *found = each;
                 isFound = true;
             }
+
             for (const QFileInfo& child : directory.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
                 next << child.filePath();
             ++searched;
         }
         level = next;
     }
+
     if (isFound) return {};
     return plainError(tr("No ZooKeeper snapshots or transaction logs were found in %1.").arg(path));
 }
@@ -106,20 +110,27 @@ Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
         const QFileInfo file(path);
         const std::string name = file.fileName().toStdString();
         if (!file.exists()) return plainError(tr("Cannot read %1.").arg(path));
-        const bool isAlone =
-            file.isFile() && !storage::isLogName(name) && !(readsSiblings && storage::isSnapshotName(name));
-        if (isAlone && !out->snapshotDirectory.isEmpty())
+
+        const bool standsForDirectory =
+            !file.isFile() || storage::isLogName(name) || (readsSiblings && storage::isSnapshotName(name));
+        if (standsForDirectory) {
+            QS_TRY(out->search(path));
+            continue;
+        }
+
+        if (!out->snapshotDirectory.isEmpty())
             return plainError(tr("%1 and %2 hold the files of different servers. Open one of them.")
                                   .arg(out->snapshotDirectory, path));
-        if (isAlone) out->snapshotDirectory = file.absoluteFilePath();
-        if (!isAlone) QS_TRY(out->search(path));
+        out->snapshotDirectory = file.absoluteFilePath();
     }
+
     const auto files = dataFilesOf(*out, options);
     if (!files) return files.error();
 
     auto history = storage::readHistory(*files, options);
     if (!history) return history.error();
     out->history = std::move(history).value();
+
     trace::Batch batch;
     batch.txns.reserve(out->history.txns.size());
     for (const tree::TxnPtr& txn : out->history.txns)

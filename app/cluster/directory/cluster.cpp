@@ -42,6 +42,7 @@ const QString TemporaryFiles = u".quorumscope-*"_s;
 Result<QJsonObject> readMarker(const QString& directory) {
     const auto text = backend::readConfigFile(directory + MarkerName);
     if (!text) return text.error();
+
     const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
     return backend::fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
@@ -72,6 +73,7 @@ PortClaims claimedPorts() {
     for (const QString& name : Cluster::names()) {
         const auto set = Cluster(Cluster::rootDirectory() + u'/' + name).servers();
         if (!set) continue;
+
         for (const auto& [id, server] : set->servers)
             for (const quint16 port : server.usedPorts())
                 out.emplace(port, name);
@@ -79,17 +81,22 @@ PortClaims claimedPorts() {
     return out;
 }
 
-/// If `reservation` is not null, it claims the block, so that a cluster in another home cannot choose the same one.
+/// Returns the first of `count` consecutive free ports, or 0 if there are none. If `reservation` is not null, it claims
+/// the block, so that a cluster in another home cannot choose the same one.
 quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, net::PortReservation* reservation,
                            const std::set<quint16>& closing = {}) {
     constexpr int Step = 10;
     for (int first = from; first + count - 1 <= MaxPort; first += Step) {
         const auto next = claimed.lower_bound(static_cast<quint16>(first));
         if (next != claimed.end() && next->first < first + count) continue;
-        bool isOwn = true;
-        for (int port = first; reservation && isOwn && port < first + count; ++port)
-            isOwn = reservation->claim(static_cast<quint16>(port), net::PortReservation::Claim::Chosen);
-        if (isOwn && net::probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
+
+        bool isReserved = true;
+        if (reservation) {
+            for (int port = first; isReserved && port < first + count; ++port)
+                isReserved = reservation->claim(static_cast<quint16>(port), net::PortReservation::Claim::Chosen);
+        }
+
+        if (isReserved && net::probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
             return static_cast<quint16>(first);
     }
     return 0;
@@ -118,10 +125,12 @@ void removeMatching(const QString& directory, const QStringList& patterns, std::
 void removeServerFiles(const QString& directory, std::optional<Error>& failure) {
     const QString data = directory + u"/data"_s;
     if (QFileInfo(directory).isSymLink()) return;
+
     if (!QFileInfo(data).isSymLink())
         removeMatching(data, {u"myid"_s, u"version-2"_s, TemporaryFiles, QLatin1String(control::ProxyDirectoryName)},
                        failure);
     QDir().rmdir(data);
+
     static const QRegularExpression writtenByServer(
         uR"(^zoo\.cfg(\.bak|\.dynamic\.(next|[0-9a-f]{9,16}))?(\.tmp)?$)"_s);
     const QStringList files = QDir(directory).entryList(QDir::Files | QDir::System).filter(writtenByServer);
@@ -146,26 +155,32 @@ Result<std::vector<backend::ServerPorts>> choosePorts(const ClusterPlan& plan, n
     constexpr int FallbackPeerPort = 2888;
     const int count = plan.voters + plan.observers;
     if (plan.isTemporary && plan.clientPort == 0) return reserveTemporaryPorts(plan, reservation);
+
     PortClaims claimed = claimedPorts();
     const quint16 client = plan.clientPort != 0
                                ? plan.clientPort
                                : findUnclaimedBlock(count, Cluster::DefaultClientPort, claimed, &reservation);
     if (const Text error = net::portRangeError(client, count); !error.empty()) return Error{{}, error};
-    if (const net::PortBlockResult block = net::probePortBlock(client, count);
-        plan.checksPorts && block.busyPort != 0) {
+
+    const net::PortBlockResult block = net::probePortBlock(client, count);
+    if (plan.checksPorts && block.busyPort != 0) {
         const auto owner = claimed.find(block.busyPort);
         if (owner == claimed.end()) return Error{{}, net::portInUseText(block, count)};
         return plainError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
                               .arg(block.busyPort)
                               .arg(owner->second));
     }
+
     if (plan.isTemporary) return reserveTemporaryPorts(plan, reservation);
     for (int i = 0; i < count; ++i)
         claimed.emplace(static_cast<quint16>(client + i), QString());
+
+    // Each server has a quorum port and an election port.
     quint16 peers = findUnclaimedBlock(2 * count, client + PeerPortOffset, claimed, &reservation);
     if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed, &reservation);
     if (client == 0 || peers == 0)
         return Error{{}, makeText<Phrase::NoPortsForServers>(2 * count, FallbackPeerPort, MaxPort)};
+
     std::vector<backend::ServerPorts> out;
     out.reserve(static_cast<std::size_t>(count));
     for (int i = 0; i < count; ++i) {
@@ -198,6 +213,18 @@ Result<void> prepareRoot(const QString& root) {
     QS_TRY(io::checkTrustedPath(nativePath(root)));
     if (::access(nativePath(root).c_str(), W_OK) != 0) return backend::fileError(root, qt_error_string(errno));
     return {};
+}
+
+/// Returns true for the directory that an interrupted Cluster::create() or Cluster::remove() leaves. It has no marker.
+bool isAbandoned(const QString& path) {
+    const QFileInfo info(path);
+    const QDir directory(path);
+    if (!info.isDir() || info.isSymLink() || !directory.isReadable()) return false;
+
+    QStringList entries = directory.entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
+    entries.removeIf([](const QString& entry) { return QDir::match(TemporaryFiles, entry); });
+    if (entries.contains(MarkerName.mid(1))) return false;
+    return entries.isEmpty() || QFileInfo::exists(path + NewMarkerName);
 }
 
 }  // namespace
@@ -236,8 +263,10 @@ QStringList Cluster::namesUsingPorts(quint16 first, int count) {
 
 Result<Cluster> Cluster::open(const QString& name) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
+
     const Cluster out(rootDirectory() + u'/' + name);
     if (const auto error = io::checkTrustedPath(nativePath(out.directory())).failure()) return withHomeAdvice(*error);
+
     const QStringList known = names();
     if (known.contains(name)) return out;
     if (known.isEmpty())
@@ -248,33 +277,35 @@ Result<Cluster> Cluster::open(const QString& name) {
 Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, const QString& root) {
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     if (const auto error = prepareRoot(root).failure()) return withHomeAdvice(*error);
+
     const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
     if (!lock) return lock.error();
-    Cluster out(root + u'/' + name);
+
+    const QString directory = root + u'/' + name;
+    const auto discard = [&directory] {
+        std::error_code ignored;
+        std::filesystem::remove_all(nativePath(directory), ignored);
+    };
+    if (isAbandoned(directory)) discard();
+
+    if (::mkdir(nativePath(directory).c_str(), S_IRWXU) != 0) {
+        if (errno != EEXIST) return backend::fileError(directory, qt_error_string(errno));
+        if (QFileInfo::exists(directory + MarkerName))
+            return plainError(tr("a cluster named '%1' already exists").arg(name));
+        return backend::fileError(directory, tr("this path exists but is not a cluster; move it or use another name"));
+    }
+
+    Cluster out(directory);
     out.m_ports = std::make_shared<net::PortReservation>();
     out.m_isTemporary = plan.isTemporary;
-    const auto discard = [&out] {
-        std::error_code ignored;
-        std::filesystem::remove_all(nativePath(out.directory()), ignored);
-    };
-    // An interrupted create() or remove() leaves a directory without a marker.
-    QStringList leftovers = QDir(out.directory()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
-    leftovers.removeIf([](const QString& entry) { return QDir::match(TemporaryFiles, entry); });
-    const bool isDirectory = QFileInfo(out.directory()).isDir() && !QFileInfo(out.directory()).isSymLink();
-    if (isDirectory && QDir(out.directory()).isReadable() && !leftovers.contains(MarkerName.mid(1)) &&
-        (leftovers.isEmpty() || QFileInfo::exists(out.directory() + NewMarkerName)))
-        discard();
-    if (::mkdir(nativePath(out.directory()).c_str(), S_IRWXU) != 0) {
-        if (errno != EEXIST) return backend::fileError(out.directory(), qt_error_string(errno));
-        if (QFileInfo::exists(out.directory() + MarkerName))
-            return plainError(tr("a cluster named '%1' already exists").arg(name));
-        return backend::fileError(out.directory(),
-                                  tr("this path exists but is not a cluster; move it or use another name"));
-    }
     auto error = (plan.existingConfigs.isEmpty() ? out.writeFiles(plan) : out.adoptFiles(plan)).failure();
-    if (QFile marker(out.directory() + NewMarkerName); !error && !marker.rename(out.directory() + MarkerName))
-        error = backend::fileError(out.directory() + MarkerName, marker.errorString());
+
+    // The cluster exists once its marker has the final name.
+    QFile marker(directory + NewMarkerName);
+    if (!error && !marker.rename(directory + MarkerName))
+        error = backend::fileError(directory + MarkerName, marker.errorString());
     if (!error) return out;
+
     discard();
     return *error;
 }
@@ -283,14 +314,17 @@ Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
     const QString& path = plan.existingConfigs;
     const QFileInfo given(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
     if (!given.exists()) return backend::fileError(path, qt_error_string(ENOENT));
+
     const auto set = given.isDir()
                          ? backend::readServerSet(given.filePath(), backend::findConfigFiles(given.filePath()))
                          : backend::readServerSet(given.path(), {given.filePath()});
     if (!set) return set.error();
+
     const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
     for (const auto& [id, server] : set->servers)
         if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
             return backend::fileError(server.dataDir, tr("this data directory belongs to another cluster"));
+
     QS_TRY(saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths(), plan)));
     for (const auto& [id, server] : set->servers)
         QS_TRY(makePrivateDirectory(QFileInfo(serverLogPath(id)).path()));
@@ -301,6 +335,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     Membership members = Membership::ofSize(plan.voters, plan.observers);
     members.weights = plan.weights;
     members.groups = plan.groups;
+
     const bool isApache = !plan.apacheHome.isEmpty();
     const QString apacheHome = isApache ? QDir::cleanPath(QFileInfo(plan.apacheHome).absoluteFilePath()) : QString();
     if (isApache) {
@@ -310,6 +345,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
                 return plainError(
                     tr("server %1 is a quorum by itself, but every quorum of an Apache cluster needs at least 2 voters")
                         .arg(voter.value));
+
         // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
         static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
         if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
@@ -317,16 +353,20 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
                                       tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
                                          "backslashes; set %1 to such a directory")
                                           .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
+
         QS_TRY(control::findApacheInstallation(apacheHome.toStdString()));
     }
+
     const auto ports = choosePorts(plan, *m_ports);
     if (!ports) return ports.error();
+
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);
     QJsonObject marker = markerFor(m_directory, m_directory, paths, plan);
     if (isApache) marker.insert(u"apache"_s, apacheHome);
     QS_TRY(saveJson(m_directory + NewMarkerName, marker));
+
     QStringList settings = plan.settings;
     if (const QString inherited = inheritedJvmFlags(); isApache && !inherited.isEmpty()) {
         const QString prefix = QLatin1String(control::JvmFlagsKey) + u'=';
@@ -335,8 +375,10 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
         settings.prepend(inherited);
     }
     if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
+
     QS_TRY(writeServerFiles(m_directory,
                             {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}));
+
     const auto written = backend::readServerSet(m_directory, paths, apacheHome);
     if (!written) return written.error();
     for (const auto& [id, server] : written->servers)
@@ -348,30 +390,38 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
 /// has it as an observer, so that it cannot help to form a quorum by mistake.
 Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::ServerList& members) const {
     const auto lock = FileLock::acquire(QFileInfo(m_directory).path() + u"/.lock"_s, true);
-    const auto before = lock ? discardIncompleteServer() : lock.error();
-    const auto set = before ? servers() : before.error();
-    if (!set) return set.error();
+    QS_TRY(lock);
+    const auto before = discardIncompleteServer();
+    QS_TRY(before);
+    const auto set = servers();
+    QS_TRY(set);
+
     const QString configPath = serverConfigPath(m_directory, server);
     const QString directory = QFileInfo(configPath).path();
     if (QFileInfo::exists(configPath) || QFileInfo::exists(directory + u"/data"_s))
         return backend::fileError(directory,
                                   tr("this directory contains the files of an earlier server; move it away"));
+
+    // Choose the new server's ports.
     PortClaims claimed = claimedPorts();
     for (const auto& [id, each] : set->servers)
         for (const quint16 port : each.usedPorts())
             claimed.emplace(port, name());
+
     const std::vector<NodeId> usable = set->startableServers().nodes();
     const NodeId firstId = usable.front();
     const backend::ServerEntry& first = set->servers.at(firstId);
     const backend::ServerEntry& last = set->servers.at(usable.back());
     const auto httpPort = [&](const QUrl& url) { return url.isEmpty() ? 0 : claimNextPort(url.port(), claimed); };
     NewServerConfig plan{directory + u"/data"_s, members, httpPort(last.adminUrl), httpPort(last.metricsUrl)};
+
     const auto nextPort = [&](int after) {
         return m_isTemporary ? m_ports->reserveFreePort() : claimNextPort(after, claimed);
     };
     const int previous = first.ports.clientPort + server.value - firstId.value - 1;
     const bool areConsecutive = last.ports.clientPort - first.ports.clientPort == usable.back().value - firstId.value;
     plan.clientPort = areConsecutive ? claimNextPort(previous, claimed) : nextPort(previous);
+
     config::ServerLine& line = plan.members.servers[server] = first.line;
     line.id = server;
     line.isObserver = true;
@@ -379,19 +429,27 @@ Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::
         line.quorumAddress.host = line.electionAddress.host = control::ApacheHostPrefix + toString(server);
     line.quorumAddress.port = nextPort(last.ports.electionPort);
     line.electionAddress.port = nextPort(line.quorumAddress.port);
-    if (line.clientAddress) line.clientAddress->port = plan.clientPort;
-    if (line.clientAddress) plan.clientHost = toQString(line.clientAddress->host);
+    if (line.clientAddress) {
+        line.clientAddress->port = plan.clientPort;
+        plan.clientHost = toQString(line.clientAddress->host);
+    }
     if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)
         return plainError(tr("there are no free ports"));
+
     const auto text = configForNewServer(first.configPath, plan);
     if (!text) return text.error();
+
+    // The marker lists the server as incomplete until all its files are written.
     QJsonObject marker = *before;
     marker.insert(IncompleteKey, server.value);
     Result<void> done = saveJson(m_directory + MarkerName, marker);
     if (done.ok()) done = writeServer(directory, server, *text);
+
     marker = *before;
     marker.insert(u"configs"_s, QJsonArray::fromStringList(configPathsOf(marker) << configPath));
     if (done.ok()) done = saveJson(m_directory + MarkerName, marker);
+
+    // Keep the server only if it can start.
     const auto grown = done.ok() ? servers() : done.error();
     done = grown ? grown->checkServers(NodeSet::of(server)) : grown.error();
     if (done.ok()) return grown->servers.at(server);
@@ -402,11 +460,13 @@ Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::
 Result<void> Cluster::removeServer(NodeId server) const {
     const auto before = discardIncompleteServer();
     if (!before) return before.error();
+
     QJsonObject marker = *before;
     QStringList paths = configPathsOf(marker);
     if (paths.removeAll(serverConfigPath(marker.value(u"directory").toString(), server)) == 0) return {};
     marker.insert(u"configs"_s, QJsonArray::fromStringList(paths));
     marker.insert(IncompleteKey, server.value);
+
     QS_TRY(saveJson(m_directory + MarkerName, marker));
     QS_TRY(discardIncompleteServer());
     return {};
@@ -415,6 +475,7 @@ Result<void> Cluster::removeServer(NodeId server) const {
 Result<QJsonObject> Cluster::discardIncompleteServer() const {
     auto before = readMarker(m_directory);
     if (!before || !before->contains(IncompleteKey)) return before;
+
     QJsonObject marker = *before;
     std::optional<Error> failure;
     removeServerFiles(m_directory + u'/' + QString::number(marker.take(IncompleteKey).toInt()), failure);
@@ -426,6 +487,7 @@ Result<QJsonObject> Cluster::discardIncompleteServer() const {
 Result<bool> Cluster::configure(const ConfigChange& change) const {
     const auto set = servers();
     if (!set) return set.error();
+
     const QJsonObject pending{{u"set"_s, QJsonArray::fromStringList(change.settings)},
                               {u"unset"_s, QJsonArray::fromStringList(change.removedKeys)}};
     QS_TRY(saveJson(m_directory + PendingChangeName, pending));
@@ -450,15 +512,18 @@ QString Cluster::serverLogPath(NodeId server) const {
 Result<backend::ServerSet> Cluster::servers() const {
     const auto marker = readMarker(m_directory);
     if (!marker) return marker.error();
+
     // A copy would use the data of the original.
     if (const QString original = marker->value(u"directory").toString(); QFileInfo(original) != QFileInfo(m_directory))
         return backend::fileError(
             m_directory + MarkerName,
             tr("the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg")
                 .arg(original));
+
     auto read = backend::inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker),
                                           marker->value(u"apache").toString());
     if (!read) return read.error();
+
     backend::ServerSet out = std::move(read).value();
     out.logPathOf = [cluster = *this](NodeId server) { return cluster.serverLogPath(server); };
     out.ownsData = true;
@@ -466,6 +531,7 @@ Result<backend::ServerSet> Cluster::servers() const {
         server.logPath = serverLogPath(id);
         out.ownsData = out.ownsData && server.dataDir.startsWith(m_directory + u'/');
     }
+
     const auto prepare = [cluster = *this](NodeId server) -> Result<void> {
         const auto set = cluster.servers();
         return set ? updateServerList(*set, server) : set.error();
@@ -530,6 +596,7 @@ Result<void> Cluster::remove() const {
         return name == QString::number(marker->value(IncompleteKey).toInt(-1)) ||
                configPathsOf(*marker).contains(marker->value(u"directory").toString() + u'/' + name + u"/zoo.cfg"_s);
     };
+
     const QDir here(m_directory);
     for (const QString& name : here.entryList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
         const QString path = here.filePath(name);
@@ -547,6 +614,7 @@ Result<void> Cluster::remove() const {
         here.rmdir(name);
     }
     if (failure) return failure;
+
     removeMatching(m_directory,
                    {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
                     OwnerName.mid(1), PendingChangeName.mid(1), TemporaryFiles},

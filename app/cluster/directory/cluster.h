@@ -95,6 +95,7 @@ public:
     /// Calls changeConfig(), so that finishInterruptedChange() can complete it. Both require the command lock.
     Result<bool> configure(const ConfigChange& change) const;
     void finishInterruptedChange() const;
+
     /// Must not be called by the daemon. See FileLock.
     State state() const;
     /// Returns the voters and observers with which the daemon started, or nullopt if it is not running. The daemon
@@ -103,10 +104,12 @@ public:
     static QByteArray daemonLockNote(const Membership& members);
     /// Asks the command that is changing the cluster, if any, to stop after its current step.
     void interruptCommand() const;
+
     /// Returns the ID of the process whose exit stops the cluster, or 0 if the cluster runs in the background.
     qint64 owner() const;
     Result<void> setOwner(qint64 pid) const;
     std::uint64_t maxHistoryBytes() const;
+
     /// Checks that no entry is a symbolic link or belongs to another user.
     Result<void> checkEntries() const;
     /// Deletes the entries that Quorumscope created, and the directory if it is then empty. Requires: the cluster is

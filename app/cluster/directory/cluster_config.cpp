@@ -36,7 +36,7 @@ constexpr std::string_view UnsupportedApacheKeys[] = {
     "readonlymode.",      "metricsProvider.", "client.portUnification", "portUnification"};
 
 QString bareKey(const std::string& key) {
-    return toQString(std::string(config::stripZooKeeperPrefix(key)));
+    return toQString(config::stripZooKeeperPrefix(key));
 }
 
 /// Replaces the lines that set `key` with `line`, or appends `line` if there are none. An empty `line` removes the key.
@@ -47,12 +47,17 @@ QString withLine(const QString& text, const QString& key, QString line) {
         starts.insert(each.line);
         starts.insert(each.overriddenLines.begin(), each.overriddenLines.end());
     }
+
     QString out;
     int number = 0;
     bool isContinued = false;
-    const auto appendNewLine = [&] { out += line.isEmpty() ? QString() : std::exchange(line, {}) + u'\n'; };
+    const auto appendNewLine = [&] {
+        if (!line.isEmpty()) out += std::exchange(line, {}) + u'\n';
+    };
     for (const QString& old : text.chopped(text.endsWith(u'\n') ? 1 : 0).split(u'\n')) {
-        if (!starts.contains(++number) && !isContinued) {
+        ++number;
+        const bool setsKey = isContinued || starts.contains(number);
+        if (!setsKey) {
             out += old + u'\n';
             continue;
         }
@@ -70,9 +75,11 @@ Result<void> checkEdit(const QString& before, const QString& after, bool isApach
     const auto edited = config::parseZooConfig(after.toStdString(), {}, read, isApache);
     if (!edited) return Error{{}, edited.error().text};
     if (isApache) return {};  // The warnings describe quorumscope-replica.
-    for (const config::ConfigWarning& warning : edited->warnings)
-        if (!old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0)
-            return plainError(ClusterConfig::tr("the setting was not saved: %1").arg(toQString(warning.text)));
+
+    for (const config::ConfigWarning& warning : edited->warnings) {
+        const bool isNew = !old || std::ranges::count(old->warnings, warning.text, &config::ConfigWarning::text) == 0;
+        if (isNew) return plainError(ClusterConfig::tr("the setting was not saved: %1").arg(toQString(warning.text)));
+    }
     return {};
 }
 
@@ -81,10 +88,12 @@ Result<void> checkRestart(const backend::ServerSet& set, const backend::ServerEn
                           const config::ConfigFileReader& read) {
     const auto edited = config::parseZooConfig(text.toStdString(), {}, read, set.isApache());
     if (!edited) return edited.error();
+
     if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
         return backend::fileError(server.configPath,
                                   ClusterConfig::tr("this server has missed a membership change; start it "
                                                     "before you disable reconfiguration"));
+
     for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
         if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;
         if (net::probePortBlock(address->port, 1).busyPort == 0) continue;
@@ -134,6 +143,28 @@ QStringList settingsInJvmFlags(const QStringList& settings) {
     return out;
 }
 
+/// Returns `settings` and the further settings without which they would not work in the zoo.cfg file `text`.
+QStringList withImpliedSettings(QStringList settings, const QString& text, bool isApache) {
+    if (isApache) settings = settingsInJvmFlags(settings) + settings;
+    const QString all = text + u'\n' + settings.join(u'\n');
+
+    // Set the ports explicitly, because all servers would otherwise use the same default port.
+    if (settings.contains(u"admin.enableServer=true") && !all.contains(u'\n' + AdminPortKey))
+        settings << u"%1=%2"_s.arg(AdminPortKey).arg(config::DefaultAdminPort);
+    if (settings.join(u'\n').contains(u"PrometheusMetricsProvider") && !all.contains(u'\n' + MetricsPortKey))
+        settings << u"%1=%2"_s.arg(MetricsPortKey).arg(config::DefaultMetricsPort);
+
+    // A port alone would have no effect, because the generated files disable the admin server.
+    if (!settings.filter(AdminPortKey).isEmpty() && settings.filter(u"admin.enableServer").isEmpty())
+        settings << u"admin.enableServer=true"_s;
+
+    // Without this provider, Apache ZooKeeper can neither require SASL nor accept ACLs with the scheme "sasl".
+    const bool setsJaasFile = isApache && !settings.filter(QLatin1String(control::JaasFileKey)).isEmpty();
+    if (setsJaasFile && !all.contains(u"SASLAuthenticationProvider"))
+        settings << u"authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider"_s;
+    return settings;
+}
+
 }  // namespace
 
 Result<QString> editedConfig(const QString& text, const ConfigChange& change, int serverIndex, bool isApache,
@@ -143,38 +174,30 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
         return plainError(
             ClusterConfig::tr("%1 cannot be set this way, because it defines the cluster's layout").arg(key));
     };
-    QStringList settings = isApache ? settingsInJvmFlags(change.settings) + change.settings : change.settings;
-    // Set the ports explicitly, because all servers would otherwise use the same default port.
-    const QString all = text + u'\n' + settings.join(u'\n');
-    if (settings.contains(u"admin.enableServer=true") && !all.contains(u'\n' + AdminPortKey))
-        settings << u"%1=%2"_s.arg(AdminPortKey).arg(config::DefaultAdminPort);
-    if (settings.join(u'\n').contains(u"PrometheusMetricsProvider") && !all.contains(u'\n' + MetricsPortKey))
-        settings << u"%1=%2"_s.arg(MetricsPortKey).arg(config::DefaultMetricsPort);
-    // A port alone would have no effect, because the generated files disable the admin server.
-    if (!settings.filter(AdminPortKey).isEmpty() && settings.filter(u"admin.enableServer").isEmpty())
-        settings << u"admin.enableServer=true"_s;
-    // Without this provider, Apache ZooKeeper can neither require SASL nor accept ACLs with the scheme "sasl".
-    const bool setsJaasFile = isApache && !settings.filter(QLatin1String(control::JaasFileKey)).isEmpty();
-    if (setsJaasFile && !all.contains(u"SASLAuthenticationProvider"))
-        settings << u"authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider"_s;
+
     QString out = text;
     for (const QString& key : change.removedKeys) {
         if (!isEditableKey(key)) return fixedKeyError(key);
         out = withLine(out, bareKey(key.toStdString()), {});
     }
-    for (const QString& setting : std::as_const(settings)) {
+
+    for (const QString& setting : withImpliedSettings(change.settings, text, isApache)) {
         const auto match = assignment.match(setting);
         if (!match.hasMatch() || config::continuesOnNextLine(setting.toStdString()))
             return plainError(ClusterConfig::tr("expected KEY=VALUE, found '%1'").arg(setting));
+
         const QString key = bareKey(match.captured(1).toStdString());
         if (!isEditableKey(key)) return fixedKeyError(key);
         const auto value = isApache ? checkedApacheValue(key, match.captured(2)) : match.captured(2);
         if (!value) return value.error();
-        const int port = key == AdminPortKey || key == MetricsPortKey ? match.captured(2).toUShort() : 0;
+
+        const bool isHttpPort = key == AdminPortKey || key == MetricsPortKey;
+        const int port = isHttpPort ? match.captured(2).toUShort() : 0;
         // Apache ZooKeeper adds the prefix "zookeeper." itself.
         const QString line = isApache ? key + u'=' + *value : setting;
         out = withLine(out, key, port == 0 ? line : key + u'=' + QString::number(port + serverIndex));
     }
+
     QS_TRY(checkEdit(text, out, isApache, read));
     return out;
 }
@@ -183,24 +206,31 @@ Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& cha
     const auto read = [&set](const std::string& path) {
         return backend::readConfigFile(QDir(set.directory).filePath(toQString(path)));
     };
+
     std::map<QString, std::string> texts;
     int index = 0;
     for (const auto& [id, server] : set.servers) {
         const auto before = backend::readConfigFile(server.configPath);
         if (!before) return before.error();
+
         // Latin-1 preserves the bytes of a file in any encoding.
         const QString text = QString::fromLatin1(QByteArrayView(*before));
-        ConfigChange bytes = change;
-        for (QString& setting : bytes.settings)
+        ConfigChange latin1Change = change;
+        for (QString& setting : latin1Change.settings)
             setting = QString::fromLatin1(setting.toUtf8());
-        const auto after = editedConfig(text, bytes, index++, set.isApache(), read);
+
+        const auto after = editedConfig(text, latin1Change, index++, set.isApache(), read);
         if (!after) return server.problem ? Error{server.configPath.toStdString(), after.error().text} : after.error();
         if (*after == text) continue;
+
         QS_TRY(checkRestart(set, server, *after, read));
         texts[server.configPath] = after->toLatin1().toStdString();
     }
+
     const auto edited = backend::inspectServerSet(set.directory, set.configPaths(), set.apacheHome, texts);
     QS_TRY(edited ? edited->checkServers(set.startableServers()) : edited.error());
+
+    // Write all files before replacing any.
     std::list<io::OutputFile> files;
     for (const auto& [path, text] : texts) {
         auto file = io::OutputFile::create(nativePath(path));
@@ -215,10 +245,12 @@ Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& cha
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server) {
     const auto bytes = backend::readConfigFile(templatePath);
     if (!bytes) return bytes.error();
+
     // Latin-1 preserves the bytes of a file in any encoding.
     QString out = QString::fromLatin1(QByteArrayView(config::withoutServerList(*bytes)));
     for (const QString& key : {u"peerType"_s, u"dataLogDir"_s})
         out = withLine(out, key, {});
+
     const auto set = [&out](const QString& key, const QString& value) { out = withLine(out, key, key + u'=' + value); };
     set(u"dataDir"_s, QString::fromLatin1(config::escapedProperty(server.dataDir.toStdString()).c_str()));
     set(u"clientPort"_s, QString::number(server.clientPort));
@@ -231,9 +263,11 @@ Result<std::string> configForNewServer(const QString& templatePath, const NewSer
 Result<void> updateServerList(const backend::ServerSet& set, NodeId server) {
     const config::ServerList& list = set.newestList;
     if (!list.servers.contains(server) || set.servers.at(server).listVersion >= list.version) return {};
+
     const QString path = set.servers.at(server).configPath;
     const auto bytes = backend::readConfigFile(path);
     if (!bytes) return bytes.error();
+
     const QString listPath = path + u".dynamic."_s + QString::number(list.version, 16);
     QS_TRY(saveFile(listPath, list.lines()));
     return saveFile(path, config::withoutServerList(*bytes) +
@@ -248,6 +282,7 @@ Result<QList<ConfigEntry>> readConfigEntries(const backend::ServerSet& set) {
         for (const config::Property& each : config::readProperties(*text))
             byKey[bareKey(each.key)].append({bareKey(each.key), toQString(each.value), id});
     }
+
     QList<ConfigEntry> out;
     for (const auto& [key, entries] : byKey) {
         const bool isCommon =

@@ -123,6 +123,7 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
       m_recorder(m_recording, trace::Recorder::LongSegmentRecords, trace::Recorder::Checkpoints::Rare) {
     const QStringList earlier = historyFiles(m_directory);
     if (!earlier.isEmpty()) m_lastNumber = numberOf(earlier.last());
+
     for (qsizetype age = 0; age < earlier.size(); ++age) {
         const auto file = backend::openRecordingFile(earlier[earlier.size() - 1 - age], backend::FileOwnership::Owned);
         if (!file) continue;
@@ -133,6 +134,7 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
             (*file)->discard();
         }
     }
+
     m_recording.setMaxDiskBytes(allowedBytes());
 }
 
@@ -171,7 +173,8 @@ void HistoryWriter::flush() {
     }
 
     m_recording.setMaxDiskBytes(allowedBytes());
-    if (!m_isStored && !m_recording.problem() && m_recording.diskBytes() == 0) storeBacklog();
+    const bool hasOnlyMemory = !m_isStored && m_recording.diskBytes() == 0;
+    if (hasOnlyMemory && !m_recording.problem()) storeBacklog();
     m_recording.flush();
     m_isStored = m_recording.isStored();
 }
@@ -188,6 +191,7 @@ void HistoryWriter::storeBacklog() {
         bytes += *block;
     }
     bytes += trace::RecordingEndMarker;
+
     m_backlogBytes = bytes.size() > m_recording.maxDiskBytes() ? bytes.size() : 0;
     if (m_backlogBytes != 0) return;
 

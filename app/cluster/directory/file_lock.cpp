@@ -25,11 +25,13 @@ Result<std::unique_ptr<FileLock>> FileLock::acquire(const QString& path, bool wa
     const int fd = ::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd < 0 || !out->m_file.open(fd, QIODevice::ReadWrite | QIODevice::Unbuffered, QFile::AutoCloseHandle))
         return backend::fileError(path, qt_error_string(errno));
+
     struct flock lock = exclusiveLock();
     if (::fcntl(fd, waits ? F_SETLKW : F_SETLK, &lock) != 0) {
         if (errno != EACCES && errno != EAGAIN) return backend::fileError(path, qt_error_string(errno));
         return std::unique_ptr<FileLock>();
     }
+
     out->setNote({});
     return out;
 }
@@ -39,6 +41,7 @@ std::optional<FileLock::Holder> FileLock::holderOf(const QString& path) {
     const int fd = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
     QFile file;
     if (fd < 0 || !file.open(fd, QIODevice::ReadOnly, QFile::AutoCloseHandle)) return std::nullopt;
+
     struct flock lock = exclusiveLock();
     if (::fcntl(fd, F_GETLK, &lock) != 0 || lock.l_type == F_UNLCK) return std::nullopt;
     return Holder{std::max<qint64>(lock.l_pid, 0), file.read(MaxNoteBytes)};

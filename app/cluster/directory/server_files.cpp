@@ -33,6 +33,7 @@ QString quorumLines(const Membership& members) {
     QString out;
     std::vector<NodeSet> groups = members.groups;
     if (groups.empty() && !members.weights.empty()) groups = {members.voters};
+
     int number = 0;
     for (const NodeSet& group : groups) {
         QStringList ids;
@@ -40,6 +41,7 @@ QString quorumLines(const Membership& members) {
             ids << QString::number(each.value);
         out += u"group.%1=%2\n"_s.arg(++number).arg(ids.join(u':'));
     }
+
     for (const auto& [server, weight] : members.weights)
         out += u"weight.%1=%2\n"_s.arg(server.value).arg(weight);
     return out;
@@ -54,14 +56,14 @@ QString clientHostOf(const ServerFilesConfig& plan) {
 QString serverLines(const ServerFilesConfig& plan) {
     QString out;
     for (const NodeId each : plan.membership.allMembers().nodes()) {
-        const backend::ServerPorts& at = plan.ports.at(each.value - 1U);
+        const backend::ServerPorts& ports = plan.ports.at(each.value - 1U);
         const std::string host = plan.isApache ? control::ApacheHostPrefix + toString(each) : "127.0.0.1";
         out += u"server.%1=%2:%3:%4%5"_s.arg(each.value)
                    .arg(toQString(host))
-                   .arg(at.quorumPort)
-                   .arg(at.electionPort)
+                   .arg(ports.quorumPort)
+                   .arg(ports.electionPort)
                    .arg(plan.membership.observers.contains(each) ? u":observer"_s : QString());
-        if (plan.clientAddress != u"0.0.0.0") out += u";%1:%2"_s.arg(clientHostOf(plan)).arg(at.clientPort);
+        if (plan.clientAddress != u"0.0.0.0") out += u";%1:%2"_s.arg(clientHostOf(plan)).arg(ports.clientPort);
         out += u'\n';
     }
     return out;
@@ -86,11 +88,13 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
     QString out = u"tickTime=%1\ninitLimit=%2\nsyncLimit=%3\n"_s.arg(plan.limits.tick.ms())
                       .arg(plan.limits.initLimit)
                       .arg(plan.limits.syncLimit);
+
     out += u"clientPortAddress=%1\n"_s.arg(clientHostOf(plan));
     out += QString::fromLatin1(CommonSettings);
     if (plan.protocol != DefaultProtocol) out += u"consensus=%1\n"_s.arg(QString::fromUtf8(toString(plan.protocol)));
     out += u"dataDir=%1\nclientPort=%2\n"_s.arg(toQString(config::escapedProperty(dataDir.toStdString())),
                                                 QString::number(plan.ports.at(server.value - 1U).clientPort));
+
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
     if (members.allMembers().size() > 1) out += serverLines(plan) + quorumLines(members);
     return editedConfig(out, {plan.settings}, server.value - 1, plan.isApache);
@@ -106,10 +110,12 @@ Result<void> writeServer(const QString& serverDirectory, NodeId server, const st
 Result<void> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree) {
     const QString directory = dataDir + u"/version-2"_s;
     QS_TRY(makePrivateDirectory(directory));
+
     const std::string name = storage::makeFileName(storage::SnapshotPrefix, tree.lastZxid());
     auto created = io::OutputFile::create(nativePath(directory) / name, io::FileAccess::OwnerOnly);
     if (!created) return created.error();
     io::OutputFile file = std::move(created).value();
+
     Result<void> written;
     codec::writeSnapshot(tree, [&](std::string_view chunk) { return (written = file.write(chunk)).ok(); });
     return written.ok() ? file.commit() : written;

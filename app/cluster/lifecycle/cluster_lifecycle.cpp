@@ -45,11 +45,21 @@ bool isRunningMember(const ServerStatus& server) {
     return server.isMember && isUp(server);
 }
 
+/// Returns false if the daemon is still running after the timeout.
+bool waitForDaemonExit(const Cluster& cluster, int timeoutMs) {
+    const QDeadlineTimer deadline(timeoutMs);
+    while (cluster.state() == Cluster::State::Running) {
+        if (deadline.hasExpired()) return false;
+        QThread::msleep(PollIntervalMs);
+    }
+    return true;
+}
+
 }  // namespace
 
 ClusterLifecycle::ClusterLifecycle(const Cluster& cluster, FileLock& lock)
     : m_cluster(cluster), m_lock(lock), m_log(cluster) {
-    m_log.read(1);
+    m_log.read(1);  // Skips what has been logged so far.
 }
 
 Result<ServersReport> ClusterLifecycle::report() {
@@ -63,8 +73,8 @@ Result<ServersReport> ClusterLifecycle::report() {
 
 Result<void> ClusterLifecycle::execute(const command::Command& command) {
     QS_TRY(report());
-    const auto result = m_daemon->execute(daemon_protocol::Request{toQString(command::format(command))});
-    return result ? Result<void>() : result.error();
+    QS_TRY(m_daemon->execute(daemon_protocol::Request{toQString(command::format(command))}));
+    return {};
 }
 
 Result<NodeId> ClusterLifecycle::findLeader() {
@@ -114,14 +124,15 @@ Result<void> ClusterLifecycle::start(qint64 ownerPid) {
     const auto running = report();
     if (running) {
         const NodeSet down = serversWhere(*running, [](const ServerStatus& s) { return s.isMember && !isUp(s); });
-        if (!down.empty()) QS_TRY(checkConfig());
-        if (!down.empty()) return launchServers(down);
-        return waitUntilServing(serversWhere(*running, isUp));
+        if (down.empty()) return waitUntilServing(serversWhere(*running, isUp));
+
+        QS_TRY(checkConfig());
+        return launchServers(down);
     }
+
     // The daemon may have been shutting down.
-    for (const QDeadlineTimer deadline(DaemonExitTimeoutMs / 4); m_cluster.state() == Cluster::State::Running;
-         QThread::msleep(PollIntervalMs))
-        if (deadline.hasExpired()) return running.error();
+    if (!waitForDaemonExit(m_cluster, DaemonExitTimeoutMs / 4)) return running.error();
+
     QS_TRY(m_cluster.setOwner(ownerPid));
     return launchDaemon();
 }
@@ -132,34 +143,40 @@ Result<void> ClusterLifecycle::launchDaemon() {
     const auto set = m_cluster.servers();
     if (!set) return set.error();
     if (const Text busy = backend::findBusyPort(*set); !busy.empty()) return Error{{}, busy};
+
+    // Servers that cannot start are tolerated if the others form a quorum.
     m_membership = set->membership;
     const NodeSet startable = set->startableServers().intersect(m_membership.allMembers());
     const auto problem = set->checkServers(m_membership.allMembers()).failure();
     if (problem && !m_membership.isQuorum(startable)) return problem;
+
     QProcess launcher;
     process::requestStructuredError(launcher);
     launcher.start(quorumscopeProgramPath(), {u"cluster"_s, u"daemon"_s, m_cluster.name()});
     if (!launcher.waitForFinished(ServingTimeoutMs)) return plainError(launcher.errorString());
-    if (launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0) {
-        QS_TRY(waitUntilServing(startable));
-        if (!problem) return {};
-        return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
+    const bool hasStarted = launcher.exitStatus() == QProcess::NormalExit && launcher.exitCode() == 0;
+    if (!hasStarted) {
+        const QString reason = process::readStructuredError(launcher);
+        return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
     }
-    const QString reason = process::readStructuredError(launcher);
-    return withLoggedErrors(reason.isEmpty() ? Error{{}, makeText<Phrase::DaemonExited>()} : plainError(reason));
+
+    QS_TRY(waitUntilServing(startable));
+    if (!problem) return {};
+    return plainError(tr("%1; the cluster is serving without this server").arg(translated(*problem)));
 }
 
 /// Uses a signal instead of a message, so that it also stops the daemon of another version.
 Result<void> ClusterLifecycle::stop() {
     const auto daemon = FileLock::holderOf(m_cluster.daemonLockPath());
     if (!daemon) return DaemonConnection::checkRunning(m_cluster);
+
     const auto pid = static_cast<pid_t>(daemon->pid);
     if (pid == 0 || (::kill(pid, SIGTERM) != 0 && errno != ESRCH))
         return Error{{}, makeText<Phrase::DaemonUnreachable>()};
-    ::kill(pid, SIGCONT);
-    for (const QDeadlineTimer deadline(DaemonExitTimeoutMs); m_cluster.state() == Cluster::State::Running;
-         QThread::msleep(PollIntervalMs))
-        if (deadline.hasExpired()) return plainError(tr("the daemon (PID %1) did not exit").arg(pid));
+    ::kill(pid, SIGCONT);  // A frozen daemon cannot handle the signal.
+
+    if (!waitForDaemonExit(m_cluster, DaemonExitTimeoutMs))
+        return plainError(tr("the daemon (PID %1) did not exit").arg(pid));
     return {};
 }
 
@@ -168,6 +185,7 @@ Result<void> ClusterLifecycle::restart() {
     if (!set) return set.error();
     const auto now = report();
     QS_TRY(set->checkServers(now ? serversWhere(*now, isRunningMember) : set->membership.allMembers()));
+
     QS_TRY(stop());
     return launchDaemon();
 }
@@ -178,6 +196,7 @@ Result<void> ClusterLifecycle::restartRolling() {
     if (!now) return now.error();
     const NodeSet all = serversWhere(*now, isRunningMember);
     QS_TRY(checkConfig(all));
+
     const auto checkQuorum = [&](NodeId without) -> Result<void> {
         NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
         serving.erase(without);
@@ -187,28 +206,34 @@ Result<void> ClusterLifecycle::restartRolling() {
     };
     for (const NodeId server : m_membership.allMembers().nodes())
         QS_TRY(checkQuorum(server));
+
     logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart started"_s);
     for (NodeSet remaining = all; !remaining.empty();) {
         // The leader can change at any time, so the order is not fixed in advance.
         const NodeSet others = remaining.intersect(
             serversWhere(*now, [](const ServerStatus& server) { return server.role != trace::Role::Leading; }));
         const NodeId server = (others.empty() ? remaining : others).nodes().front();
+
         const RestartProgress progress{all.size() - remaining.size(), all.size(), server.value};
         if (process::QuitSignals::lastSignalNumber() != 0) {
             logToCluster(m_cluster, LogEntry::Level::Warn, u"rolling restart canceled"_s);
             return plainError(tr("canceled after %1 of %2 servers").arg(progress.done).arg(progress.total));
         }
+
         QS_TRY(checkQuorum(server));
         m_lock.setNote(progress.toNote());
         process::printDiagnostic(
             tr("Restarting server %1 (%2 of %3)").arg(server.value).arg(progress.done + 1).arg(progress.total));
+
         const NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
         QS_TRY(restartServer(server));
         QS_TRY(waitUntilServing(serving));
+
         remaining.erase(server);
         now = report();
         if (!now) return now.error();
     }
+
     logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart finished"_s);
     return {};
 }
@@ -220,6 +245,7 @@ Result<void> ClusterLifecycle::checkConfig(NodeSet starting) {
     if (!now) return now.error();
     const auto set = m_cluster.servers();
     if (!set) return set.error();
+
     m_membership = set->membership;
     if (!now->needsClusterRestart) return set->checkServers(starting);
     return plainError(tr("the ports, members or timeouts have changed, and all servers must adopt them at once; run "
@@ -251,16 +277,19 @@ Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
     QS_TRY(checkConfig());
     const auto before = report();
     if (!before) return before.error();
+
     QS_TRY(execute(command::AddServer{isObserver}));
     const auto now = report();
     if (!now) return now.error();
     const NodeId server = now->servers.last().id;
     if (server <= before->servers.last().id) return plainError(tr("another command has removed the new server"));
+
     const auto hasJoined = [isObserver](const ServerStatus& status) {
         return status.isMember && (!isObserver || status.role == trace::Role::Observing);
     };
     const auto error = waitUntilServing(NodeSet::of(server), hasJoined).failure();
     if (!error) return server;
+
     (void)removeServer(server);
     return *error;
 }
@@ -274,15 +303,16 @@ Result<void> ClusterLifecycle::removeServer(NodeId server) {
         return serving.contains(s.id) && isUp(s) && !s.isServing;
     };
     const auto isLeader = [](const ServerStatus& s) { return s.isHealthy() && s.role == trace::Role::Leading; };
+
     QS_TRY(execute(command::RemoveServer{command::selectNode(server)}));
     const QDeadlineTimer rejoinDeadline(RejoinTimeoutMs);
     for (const QDeadlineTimer deadline(ServingTimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
-        if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0 &&
-            std::ranges::any_of(now->servers, isLeader) &&
-            (std::ranges::none_of(now->servers, isRejoining) || rejoinDeadline.hasExpired()))
-            return {};
+
+        const bool isRemoved = std::ranges::count(now->servers, server, &ServerStatus::id) == 0;
+        const bool haveOthersSettled = std::ranges::none_of(now->servers, isRejoining) || rejoinDeadline.hasExpired();
+        if (isRemoved && std::ranges::any_of(now->servers, isLeader) && haveOthersSettled) return {};
     }
     return plainError(
         tr("the removal of server %1 is incomplete after 60 s; it will continue when the cluster has a quorum")
@@ -292,16 +322,19 @@ Result<void> ClusterLifecycle::removeServer(NodeId server) {
 Result<void> ClusterLifecycle::launchServers(NodeSet servers) {
     auto now = report();
     if (!now) return now.error();
+
     std::optional<Error> failure;
     for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes()) {
         const auto error = execute(command::Restart{command::selectNode(server)}).failure();
         if (error) servers.erase(server);
         if (!failure) failure = error;
     }
+
     if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) {
         const Result<void> serving = waitUntilServing(servers);
         return failure ? failure : serving;
     }
+
     if (failure) return failure;
     process::printDiagnostic(tr("The server will not serve clients until a quorum of servers is running."));
     return {};
@@ -309,22 +342,24 @@ Result<void> ClusterLifecycle::launchServers(NodeSet servers) {
 
 Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
                                                 const std::function<bool(const ServerStatus&)>& isReady) {
-    // Frequent reports would slow down servers that take long to load their data.
-    const auto intervalMs = [](qint64 remainingMs) { return PollIntervalMs + (ServingTimeoutMs - remainingMs) / 100; };
-    for (const QDeadlineTimer deadline(ServingTimeoutMs);;
-         QThread::msleep(static_cast<ulong>(intervalMs(deadline.remainingTime())))) {
+    const QDeadlineTimer deadline(ServingTimeoutMs);
+    for (;;) {
         const auto now = report();
         // The daemon exits once all servers have failed, possibly before this process has seen any of them exit.
         const bool hasExitedUnseen = !m_daemon && m_cluster.state() != Cluster::State::Running;
         if (!now && (hasExitedUnseen || now.error().text.phrase == Phrase::DaemonExited))
             return withLoggedErrors(plainError(tr("the cluster daemon has exited before the servers were serving")));
         if (!now) return withLoggedErrors(now.error());
+
         for (const NodeId server : servers.nodes())
             if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0)
                 return plainError(tr("another command has removed server %1").arg(server.value));
+
         bool isDone = true;
         for (const ServerStatus& server : now->servers) {
-            if (!servers.contains(server.id) || (server.isHealthy() && (!isReady || isReady(server)))) continue;
+            if (!servers.contains(server.id)) continue;
+            const bool isServing = server.isHealthy() && (!isReady || isReady(server));
+            if (isServing) continue;
             isDone = false;
 
             const auto fail = [&](const QString& problem) {
@@ -335,6 +370,10 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
             if (deadline.hasExpired()) return fail(tr("server %1 is not serving after 60 s"));
         }
         if (isDone) return {};
+
+        // Frequent reports would slow down servers that take long to load their data.
+        const qint64 elapsedMs = ServingTimeoutMs - deadline.remainingTime();
+        QThread::msleep(static_cast<ulong>(PollIntervalMs + elapsedMs / 100));
     }
 }
 
