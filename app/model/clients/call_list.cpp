@@ -56,8 +56,11 @@ void CallList::onDisconnected(const trace::Record& record, const trace::ClientDi
     const bool isNotable =
         reason.phrase == Phrase::SessionExpired || (isBehind && m_listedRejections.insert(reason.english).second);
     if (!disconnected.session && !isNotable) return;
+
     add(record);
     if (reason.phrase != Phrase::ClientClosed) return;
+
+    // A command may have closed the connection.
     if (const auto client = m_resetCommands.extract(m_requests->clientNameOf(disconnected.session)))
         m_calls.back().endSeq = client.mapped();
     if (const auto connection = m_closeCommands.extract(disconnected.connection))
@@ -75,6 +78,7 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
         m_blockedResponses.push_back({*request, response.session, record.seq, record.at});
         return;
     }
+
     call->endSeq = record.seq;
     call->responseDelayMs = msOf(fault.delay);
 }

@@ -58,6 +58,7 @@ void ClientInfo::prepareRestart(bool isContinuous) {
         }
         requests = analysis::RequestTracker(sessions, m_index.tables());
     }
+
     expiryTracker = analysis::ExpiryTracker(sessions, requests, m_index.intervals().clientFaults(), m_index.tables());
     locks = LockTracker(sessions, m_index.tables());
     calls = CallList(m_index, requests);
@@ -75,12 +76,14 @@ void ClientInfo::apply(const trace::Record& record) {
     } else {
         requests.apply(record);
     }
+
     if (record.seq > m_newestSeq) {
         m_newestSeq = record.seq;
         m_responses.insert(m_responses.end(), requests.responses().begin(), requests.responses().end());
     } else {
         m_reportedWatches = sessions.watchEvents().size();
     }
+
     expiryTracker.apply(record);
     locks.apply(record);
     calls.apply(record);
@@ -92,8 +95,10 @@ void ClientInfo::setReplaying(bool on) {
 
 void ClientInfo::finishBatch() {
     expiryTracker.advance(m_index.liveState().now());
+
     for (const analysis::RequestOutcome& response : std::exchange(m_responses, {}))
         emit responseReceived(response);
+
     const std::size_t first = std::exchange(m_reportedWatches, sessions.watchEvents().size());
     if (m_reportedWatches > first) emit watchesFired(first);
 }
@@ -106,6 +111,7 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
     const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
     if (clientIndex.expiredAt(session) <= now) return {Expired, {}};
     if (!index.leader()) return {NoLeader, timeout};
+
     const analysis::ConnectionSpan* span = clientIndex.connectionOf(session, now);
     SessionLifetime out{Renewed, timeout};
     VirtualTime since;
@@ -118,8 +124,11 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
         since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->openedAt));
     }
     if (since.isNever()) return out;
-    const VirtualTime leading = index.intervals().roles().lastLeaderStartTime(now);
-    if (!leading.isNever()) since = std::max(since, leading);
+
+    // A new leader restarts the timeout.
+    const VirtualTime leaderSince = index.intervals().roles().lastLeaderStartTime(now);
+    if (!leaderSince.isNever()) since = std::max(since, leaderSince);
+
     out.state = Expiring;
     out.remaining = std::max(since + timeout - now, VirtualTime{});
     return out;
@@ -127,30 +136,35 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
 
 NodeId replicaToShow(const TraceIndex& index, NodeId previous) {
     if (index.leader()) return index.leader();
+
     const auto before = index.nodes().find(previous);
     if (before != index.nodes().end() && before->second.isAlive) return previous;
+
     const auto isBehind = [](const auto& a, const auto& b) {
         return a.second.lastAppliedZxid < b.second.lastAppliedZxid;
     };
     const auto newest = std::ranges::max_element(index.nodes(), isBehind);
-    return newest == index.nodes().end() || !newest->second.isAlive ? previous : newest->first;
+    const bool isNewestAlive = newest != index.nodes().end() && newest->second.isAlive;
+    return isNewestAlive ? newest->first : previous;
 }
 
 QString lifetimeText(const SessionLifetime& lifetime) {
     const double remaining = static_cast<double>(lifetime.remaining.us) / 1e6;
     const QString seconds =
         lifetime.isExternal ? u'~' + QString::number(std::ceil(remaining)) : QString::number(remaining, 'f', 1);
+
+    using enum SessionLifetime::State;
     switch (lifetime.state) {
-        case SessionLifetime::State::Renewed:
+        case Renewed:
             return SessionText::tr("connected");
-        case SessionLifetime::State::Expiring:
+        case Expiring:
             if (lifetime.remaining.us == 0) return SessionText::tr("about to expire");
             return (lifetime.isPartitioned ? SessionText::tr("isolated, %1 s left")
                                            : SessionText::tr("expires in %1 s"))
                 .arg(seconds);
-        case SessionLifetime::State::NoLeader:
+        case NoLeader:
             return SessionText::tr("paused: no leader");
-        case SessionLifetime::State::Expired:
+        case Expired:
             return lifetime.isPartitioned ? SessionText::tr("isolated, expired") : SessionText::tr("expired");
     }
     return {};

@@ -97,10 +97,11 @@ command::Command resetConnectionCommand(const std::string& client, ConnectionId 
 
 bool isGuiClient(const std::string& name) {
     const std::string first = GuiClient::ClientName;
-    if (!name.starts_with(first)) return false;
-    const std::string rest = name.substr(first.size());
-    return rest.empty() ||
-           (rest.size() > 1 && rest[0] == '-' && rest.find_first_not_of("0123456789", 1) == std::string::npos);
+    if (name == first) return true;
+    if (!name.starts_with(first + '-')) return false;
+
+    const std::string number = name.substr(first.size() + 1);
+    return !number.empty() && number.find_first_not_of("0123456789") == std::string::npos;
 }
 
 std::string guiClientName(const analysis::RequestTracker& requests) {
@@ -116,7 +117,8 @@ void GuiClient::send(ClientRequest request) {
     m_sink.whenLive([this, request = std::move(request)]() mutable {
         request.client = guiClientName(m_requests);
         const std::pair started(request.client, m_sink.runNumber());
-        if (std::exchange(m_startedClient, started) != started && !m_requests.hasClientStarted(request.client))
+        const bool isFirstRequest = std::exchange(m_startedClient, started) != started;
+        if (isFirstRequest && !m_requests.hasClientStarted(request.client))
             m_sink.submit(command::StartClient{request.client, {command::NodeSelector::all()}});
         m_sink.submit(request);
     });

@@ -22,6 +22,7 @@ constexpr std::size_t MaxSessionsPerZnode = 64;
 void LockTracker::apply(const trace::Record& record) {
     m_seq = record.seq;
     m_now = record.at;
+
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
         const auto verb = analysis::verbForOpcode(call->opcode);
         if (verb == command::ClientVerb::Delete && !m_lost.empty()) markReleased(m_tables->text(call->path));
@@ -42,6 +43,7 @@ void LockTracker::apply(const trace::Record& record) {
     const trace::TxnRef committed = m_clients->commits().committedTxn();
     const Zxid known = m_tables->zxid(m_applied);
     if (m_tables->zxid(committed) <= known) return;
+
     std::vector<trace::TxnRef> newTxns;
     for (trace::TxnRef txn = committed; m_tables->zxid(txn) > known; txn = m_tables->previous(txn))
         newTxns.push_back(txn);
@@ -54,14 +56,19 @@ void LockTracker::restoreFrom(const TraceIndex& index) {
     const trace::Checkpoint& checkpoint = index.records().checkpoint();
     m_seq = checkpoint.lastSeq;
     m_now = checkpoint.time;
+
+    // Find the newest tree that any node has committed.
     for (const auto& [node, log] : checkpoint.logs)
         if (m_tables->zxid(log.lastCommittedTxn) > m_tables->zxid(m_applied)) m_applied = log.lastCommittedTxn;
     const tree::Tree tree = index.treeAfter(m_applied);
+
     std::multimap<Zxid, std::string> ephemerals;  // in the order of creation
     tree.sessions().forEach([&](SessionId session, const tree::SessionInfo&) {
         for (const std::string& path : tree.ephemeralsOf(session))
             ephemerals.emplace(tree.find(path)->czxid, path);
     });
+
+    // Replay the creation of each ephemeral znode.
     for (const auto& [zxid, path] : ephemerals) {
         const tree::Znode& znode = *tree.find(path);
         tree::CreateTxn create;
@@ -87,7 +94,8 @@ const std::vector<LockHold>& LockTracker::holdsIncluding(const std::string& path
 
 std::optional<Contender> LockTracker::contenderOf(const std::string& path, Zxid czxid) const {
     const auto contender = recipes::parseContender(tree::baseName(path));
-    return contender && contender->hasLongerNumber == m_misleadingNames.contains(czxid) ? contender : std::nullopt;
+    const bool isSequential = contender && contender->hasLongerNumber == m_misleadingNames.contains(czxid);
+    return isSequential ? contender : std::nullopt;
 }
 
 // --- Requests --------------------------------------------------------------------------------------------------------
@@ -97,6 +105,7 @@ void LockTracker::onCreateReturned(const trace::ClientReturn& response) {
     if (!request || response.error != tree::ErrorCode::NodeExists) return;
     const auto znode = m_singleZnodes.find(m_tables->text(request.mapped()));
     if (znode == m_singleZnodes.end()) return;
+
     std::map<SessionId, VirtualTime>& rivals = znode->second.rivals;
     rivals.insert_or_assign(response.session, m_now);
     if (rivals.size() > MaxSessionsPerZnode)
@@ -114,11 +123,14 @@ void LockTracker::onWatchSet(const trace::WatchSet& watch) {
     const std::string& znode = m_tables->text(watch.path);
     const auto watched = recipes::parseContender(tree::baseName(znode));
     if (!watched) return;
+
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), watched->library});
     if (queue == m_queues.end()) return;
     const auto& [firstKey, first] = *queue->second.entries.begin();
     const auto entry = queue->second.entries.find({watched->sequenceNumber, znode});
     if (entry == queue->second.entries.end()) return;
+
+    // A client that watches an earlier znode of another library is waiting for it.
     for (Queue* other : foreignQueues(queue->first)) {
         for (const auto& [key, waiter] : other->entries) {
             if (waiter.session != watch.session || key < entry->first) continue;
@@ -126,11 +138,13 @@ void LockTracker::onWatchSet(const trace::WatchSet& watch) {
             retractHold(waiter);
         }
     }
+
     // kazoo's read lock waits for any writer in the queue, even for one that came later.
     if (watched->library != Contender::Library::Kazoo || first.session != watch.session) return;
     const auto isOwn = [&](const auto& each) { return each.second.session == watch.session; };
     const bool isReader = recipes::parseContender(tree::baseName(firstKey.second))->kind == Contender::Kind::Reader;
     if (!isReader || std::any_of(entry, queue->second.entries.end(), isOwn)) return;
+
     retractHold(first);
     queue->second.awaitedZnode = znode;
 }
@@ -142,10 +156,12 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
         if (const auto* create = std::get_if<tree::CreateTxn>(&part)) onCreated(*create, txn);
         if (const auto* deletion = std::get_if<tree::DeleteTxn>(&part)) onDeleted(deletion->path, false);
     };
+
     if (const auto* create = std::get_if<tree::CreateTxn>(&txn.body)) noteCreationMode(*create, txn);
     change(txn.body);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body); multi && !multi->hasFailed())
         std::ranges::for_each(multi->parts, change);
+
     if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
     m_creates.erase(m_creates.lower_bound({txn.session, INT32_MIN}), m_creates.upper_bound({txn.session, INT32_MAX}));
     const auto owned = m_owned.extract(txn.session);
@@ -159,6 +175,7 @@ void LockTracker::noteCreationMode(const tree::CreateTxn& create, const tree::Tx
     const auto contender = recipes::parseContender(tree::baseName(create.path));
     const auto request = m_creates.find({txn.session, txn.cxid});
     if (!contender || contender->kind != Contender::Kind::Unknown || request == m_creates.end()) return;
+
     const bool isSequential = m_tables->text(request->second) != create.path;
     if (isSequential == contender->hasLongerNumber) m_misleadingNames.insert(txn.zxid);
 }
@@ -166,10 +183,12 @@ void LockTracker::noteCreationMode(const tree::CreateTxn& create, const tree::Tx
 void LockTracker::onCreated(const tree::CreateTxn& create, const tree::Txn& txn) {
     if (create.kind != tree::ZnodeKind::Ephemeral) return;
     m_owned[txn.session].insert(create.path);
+
     LockHold lockHold{create.path, txn.session, txn.zxid, create.data, m_now};
     if (addLease(create.path, lockHold)) return;
     if (const auto contender = contenderOf(create.path, txn.zxid))
         return enqueue(create.path, *contender, std::move(lockHold));
+
     lockHold.acquiredSeq = m_seq;
     std::vector<LockHold>& owners = m_singleZnodes[create.path].owners;
     if (owners.size() == MaxSessionsPerZnode) owners.erase(owners.begin());
@@ -182,9 +201,11 @@ bool LockTracker::addLease(const std::string& znode, LockHold lockHold) {
     const auto gate =
         m_queues.find({semaphore.gate, isCurator ? Contender::Library::Curator : Contender::Library::Kazoo});
     if (!isCurator && gate == m_queues.end()) return false;
+
     lockHold.path = semaphore.path;
     lockHold.hasLockRecipeName = true;
     m_leases.insert_or_assign(znode, lockHold);
+
     if (isCurator && gate != m_queues.end()) {
         const LockHold& first = gate->second.entries.begin()->second;
         retractHold(first);
@@ -194,6 +215,7 @@ bool LockTracker::addLease(const std::string& znode, LockHold lockHold) {
             return true;
         }
     }
+
     beginHold(std::move(lockHold));
     return true;
 }
@@ -205,6 +227,7 @@ void LockTracker::enqueue(const std::string& znode, const Contender& contender, 
     queue.isGate = queue.isGate || lockHold.path.ends_with(KazooGateSuffix);
     const auto [entry, isNew] = queue.entries.emplace(std::pair{contender.sequenceNumber, znode}, lockHold);
     if (!isNew || entry != queue.entries.begin() || queue.isGate) return;
+
     // The new znode sorts before the current holder and displaces it. This happens if the sequence number overflowed or
     // was set manually.
     if (const auto next = std::next(entry); next != queue.entries.end())
@@ -232,29 +255,37 @@ void LockTracker::dequeue(const std::string& znode, bool isLost) {
     if (!contender) return;
     const auto found = m_queues.find({std::string(tree::parentPath(znode)), contender->library});
     if (found == m_queues.end()) return;
+
     Queue& queue = found->second;
     const auto entry = queue.entries.find({contender->sequenceNumber, znode});
     if (entry == queue.entries.end()) return;
+
     const bool wasFirst = entry == queue.entries.begin();
     const bool isWaitOver = wasFirst || queue.awaitedZnode == znode;
     if (wasFirst && !queue.isGate) endHold(znode, entry->second, isLost);
     // A client that leaves the gate and keeps its lease has acquired the semaphore.
-    if (const auto lease = m_leases.find(queue.awaitedZnode); wasFirst && lease != m_leases.end())
-        beginHold(lease->second);
+    const auto lease = m_leases.find(queue.awaitedZnode);
+    if (wasFirst && lease != m_leases.end()) beginHold(lease->second);
     if (isWaitOver) queue.awaitedZnode.clear();
+
     forgetOwner(znode, entry->second.session);
     queue.foreignWaits.erase(entry->second.token);
     queue.entries.erase(entry);
+
+    // Clients of other libraries may have been waiting for this znode.
     for (Queue* other : foreignQueues(found->first)) {
         const LockHold& first = other->entries.begin()->second;
         if (other->foreignWaits.contains(first.token) && other->foreignWaits.at(first.token) == znode) beginHold(first);
         std::erase_if(other->foreignWaits, [&](const auto& wait) { return wait.second == znode; });
     }
+
     if (queue.entries.empty()) {
         m_queues.erase(found);
-    } else if (isWaitOver && !queue.isGate && !queue.foreignWaits.contains(queue.entries.begin()->second.token)) {
-        beginHold(queue.entries.begin()->second);
+        return;
     }
+
+    const LockHold& next = queue.entries.begin()->second;
+    if (isWaitOver && !queue.isGate && !queue.foreignWaits.contains(next.token)) beginHold(next);
 }
 
 void LockTracker::forgetOwner(const std::string& znode, SessionId session) {
@@ -278,6 +309,7 @@ void LockTracker::setClientView(trace::TextRef client, Zxid token) {
 void LockTracker::markReleased(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
     if (!lost) return;
+
     for (LockHold& each : m_lockHolds)
         if (each.endedBySessionExpiry && each.token == lost.mapped().token && each.path == lost.mapped().path)
             each.releasedAt = std::min(each.releasedAt, m_now);
@@ -292,9 +324,9 @@ void LockTracker::beginHold(LockHold lockHold) {
 
 void LockTracker::dropBefore(std::uint64_t seq) {
     std::erase_if(m_lockHolds, [&](const LockHold& each) {
-        return each.acquiredSeq < seq &&
-               (each.endedBySessionExpiry ? m_now - each.deletedAt > analysis::ExpiryTracker::ReconnectTimeout
-                                          : !each.deletedAt.isNever());
+        if (each.acquiredSeq >= seq) return false;
+        if (each.endedBySessionExpiry) return m_now - each.deletedAt > analysis::ExpiryTracker::ReconnectTimeout;
+        return !each.deletedAt.isNever();
     });
 }
 
@@ -312,9 +344,11 @@ void LockTracker::retractHold(const LockHold& lockHold) {
 void LockTracker::endHold(const std::string& znode, const LockHold& lockHold, bool isLost) {
     const auto open = findOpenHold(lockHold);
     if (open == m_lockHolds.end()) return;
+
     open->deletedAt = m_now;
     open->endedBySessionExpiry = isLost;
     if (!isLost) return;
+
     std::erase_if(m_lost, [this](const auto& each) {
         return m_now - each.second.deletedAt > analysis::ExpiryTracker::ReconnectTimeout;
     });

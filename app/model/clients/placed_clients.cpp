@@ -19,11 +19,11 @@ std::optional<VirtualTime> lostAt(const analysis::BuiltInClient& client,
                                   const std::optional<analysis::RequestOutcome>& last, VirtualTime now) {
     const auto later = std::ranges::upper_bound(client.lostSessions, now, {}, &analysis::LostSession::expiredAt);
     if (later == client.lostSessions.begin()) return {};
-    const VirtualTime at = std::prev(later)->expiredAt;
-    const VirtualTime newest = !last                         ? VirtualTime()
-                               : last->respondedAt.isNever() ? last->requestedAt
-                                                             : last->respondedAt;
-    return newest <= at ? std::optional(at) : std::nullopt;
+
+    const VirtualTime expiredAt = std::prev(later)->expiredAt;
+    VirtualTime activeAt;
+    if (last) activeAt = last->respondedAt.isNever() ? last->requestedAt : last->respondedAt;
+    return activeAt <= expiredAt ? std::optional(expiredAt) : std::nullopt;
 }
 
 /// Returns the node at which to show a disconnected client, or a null ID if the client has sent no request or the node
@@ -36,6 +36,32 @@ NodeId lastNode(const std::string& name, const analysis::BuiltInClient& client, 
     return state.nodes().contains(node) ? node : NodeId{};
 }
 
+/// Returns the clients that have a session, each at the node of its newest connection.
+std::vector<PlacedClient> connectedClients(const ClusterState& state, const analysis::RequestTracker& requests) {
+    std::vector<PlacedClient> out;
+    // Maps a session and client name to the client's index in `out`.
+    std::map<std::pair<SessionId, std::string>, std::size_t> placed;
+    for (const auto& [connection, view] : state.clients()) {
+        if (!view.session) continue;
+        const std::string& name =
+            view.isExternal ? requests.externalName(view.session) : requests.builtInClientNameOf(view.session);
+        PlacedClient client{view.node, name, connection, view.connectedSince, false, view.isExternal};
+        client.hasResponseInFlight = view.hasResponseInFlight;
+
+        // A frozen node keeps the old connection of a client that has reconnected elsewhere, possibly with a new
+        // session.
+        const bool isBuiltIn = !view.isExternal && !name.empty();
+        const std::pair key(isBuiltIn ? SessionId() : view.session, isBuiltIn ? name : std::string());
+        const auto [at, isNew] = placed.try_emplace(key, out.size());
+        if (isNew) {
+            out.push_back(client);
+        } else if (out[at->second].connectedSince <= client.connectedSince) {
+            out[at->second] = client;
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 ClientLinkState linkStateOf(const ClusterState& state, const std::string& client, NodeId node) {
@@ -45,45 +71,36 @@ ClientLinkState linkStateOf(const ClusterState& state, const std::string& client
 }
 
 std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::RequestTracker& requests) {
-    std::vector<PlacedClient> out;
-    // Maps a session and client name to the client's index in `out`.
-    std::map<std::pair<SessionId, std::string>, std::size_t> placed;
+    std::vector<PlacedClient> out = connectedClients(state, requests);
+
+    // Add the built-in clients that are waiting for a session.
     std::set<std::string> names;
-    for (const auto& [connection, view] : state.clients()) {
-        if (!view.session) continue;
-        const std::string& name =
-            view.isExternal ? requests.externalName(view.session) : requests.builtInClientNameOf(view.session);
-        PlacedClient client{view.node, name, connection, view.connectedSince, false, view.isExternal};
-        client.hasResponseInFlight = view.hasResponseInFlight;
-        names.insert(name);
-        // A frozen node keeps the old connection of a client that has reconnected elsewhere, possibly with a new
-        // session.
-        const bool isOwn = !view.isExternal && !name.empty();
-        const std::pair key(isOwn ? SessionId() : view.session, isOwn ? name : std::string());
-        const auto [at, isNew] = placed.try_emplace(key, out.size());
-        if (isNew) {
-            out.push_back(client);
-        } else if (out[at->second].connectedSince <= client.connectedSince) {
-            out[at->second] = client;
-        }
-    }
+    for (const PlacedClient& client : out)
+        names.insert(client.name);
     for (const auto& [name, client] : requests.clients()) {
         if (!isActiveAt(client, state.now()) || names.contains(name)) continue;
         const NodeId node = client.pinnedNode ? client.pinnedNode : lastNode(name, client, state, requests);
         if (node) out.push_back({node, name, {}});
     }
-    const auto& processes = state.recipes().clients();
+
     for (PlacedClient& client : out) {
-        const auto process = client.isExternal ? processes.end() : processes.find(client.name);
-        client.isFrozen = process != processes.end() && process->second.state == trace::ClientProcessState::Frozen;
-        client.hasCrashed = process != processes.end() && process->second.state == trace::ClientProcessState::Dead;
         client.linkState = linkStateOf(state, requests.nameAt(client.name, state.seq()), client.node);
-        const auto isBuiltIn = requests.clients().find(client.name);
-        client.isPinned = !client.isExternal && isBuiltIn != requests.clients().end() && isBuiltIn->second.pinnedNode;
         if (!client.name.empty()) client.lastRequest = requests.history().lastRequest(client.name, state.seq());
-        if (!client.isExternal && isBuiltIn != requests.clients().end())
-            client.sessionLostAt = lostAt(isBuiltIn->second, client.lastRequest, state.now());
+        if (client.isExternal) continue;
+
+        const auto process = state.recipes().clients().find(client.name);
+        if (process != state.recipes().clients().end()) {
+            client.isFrozen = process->second.state == trace::ClientProcessState::Frozen;
+            client.hasCrashed = process->second.state == trace::ClientProcessState::Dead;
+        }
+
+        const auto builtIn = requests.clients().find(client.name);
+        if (builtIn != requests.clients().end()) {
+            client.isPinned = bool(builtIn->second.pinnedNode);
+            client.sessionLostAt = lostAt(builtIn->second, client.lastRequest, state.now());
+        }
     }
+
     std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });
     return out;
 }
@@ -92,6 +109,7 @@ void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, 
                  const analysis::RequestTracker& requests, const trace::Tables& tables) {
     constexpr std::ptrdiff_t MaxWatches = 64;
     constexpr std::ptrdiff_t MaxEvents = 256;
+
     const std::vector<analysis::WatchEvent>& events = index.watchEvents();
     const auto eventsEnd = std::ranges::upper_bound(events, state.seq(), {}, &analysis::WatchEvent::seq);
     std::map<SessionId, const analysis::WatchEvent*> lastEvents;
@@ -118,7 +136,8 @@ void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, 
         const auto end = std::ranges::upper_bound(connection->watches, state.seq(), {}, &analysis::WatchSpan::setSeq);
         const auto begin = end - std::min(MaxWatches, end - connection->watches.begin());
         for (auto watch = end; watch != begin && !client.watches.hasOthers;) {
-            if (!(--watch)->isSetAt(state.now())) continue;
+            --watch;
+            if (!watch->isSetAt(state.now())) continue;
             client.watches.hasOthers = !client.watches.newestPath.empty();
             if (!client.watches.hasOthers) client.watches.newestPath = tables.text(watch->path);
         }

@@ -23,6 +23,8 @@ bool isCuratorLease(std::string_view name) {
 bool hasCuratorLeases(const tree::Tree& tree, const std::string& leases) {
     const tree::Znode* parent = tree.find(leases);
     if (!parent) return false;
+
+    // The first child decides, if there is one.
     bool out = parent->kind == tree::ZnodeKind::Container;
     tree.forEachChild(leases, [&out](std::string_view name, const tree::Znode&) {
         out = isCuratorLease(name);
@@ -54,7 +56,9 @@ std::optional<SemaphorePaths> findSemaphore(const tree::Tree& tree, const std::s
     const std::size_t suffixSize = path.ends_with(KazooGateSuffix) ? KazooGateSuffix.size() : 0;
     SemaphorePaths kazoo = kazooPaths(path.substr(0, path.size() - suffixSize));
     if (tree.find(kazoo.gate) && !hasLockQueue(tree, kazoo.path)) return kazoo;
+
     if (SemaphorePaths own = curatorPaths(path); hasCuratorLeases(tree, own.leases)) return own;
+
     if (!path.ends_with("/locks") && !path.ends_with("/leases")) return std::nullopt;
     SemaphorePaths parent = curatorPaths(std::string(tree::parentPath(path)));
     return hasCuratorLeases(tree, parent.leases) ? std::optional(std::move(parent)) : std::nullopt;

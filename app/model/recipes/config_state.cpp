@@ -26,6 +26,7 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node
         if (isFirst) add(txn, 0, create->data);
         return !isFirst && out.size() < ConfigState::MaxRecentValues;
     });
+
     // The last write can be older than the history that was searched.
     if (const tree::Znode& znode = *node.tree.find(path); out.empty())
         out.push_back({znode.version, znode.mzxid, contentPreview(znode.data), {}});
@@ -49,20 +50,25 @@ ConfigState configStateOf(const std::string& path, bool tracesAllReads, const Tr
     out.path = path;
     const NodeState* node = newestReplica(index);
     if (!node || !node->tree.find(path)) return out;
+
     out.values = valuesOf(path, *node, index, clients);
     const auto markRead = [&](trace::TxnRef seen) {
         if (const auto value = valueAt(seen, out.values, index.tables())) out.values[*value].wasRead = true;
     };
+
     const RecordedReads recorded = recordedReads(path, command::ClientVerb::Get, tracesAllReads, index, clients);
     out.areReadsComplete = recorded.isComplete;
     for (const RecordedReads::Read& read : recorded.reads)
         markRead(read.lastApplied);
+
     for (const WatchedRead& reader : watchedReads(path, tree::WatchKind::DataWatch, index, clients)) {
         std::ranges::for_each(reader.lastAppliedAtReads, markRead);
         std::optional<std::size_t> known =
             valueAt(recorded.latestOf(reader, index.tables()), out.values, index.tables());
+        // A client also knows the values that it wrote.
         for (std::size_t i = known.value_or(0); i < out.values.size(); ++i)
             if (out.values[i].writer == reader.session) known = i;
+
         const bool isUncertain = reader.mayHaveReadAgain && !recorded.isComplete && known != out.values.size() - 1;
         out.readers.push_back({reader.clientLabel, known, reader.isFrozen, isUncertain});
     }

@@ -20,9 +20,12 @@ namespace qs::model {
 
 namespace {
 
+using recipes::LockContender;
+
 /// The number of recent watches to examine per client. A lock client normally has one.
 constexpr std::ptrdiff_t MaxWatches = 32;
 constexpr std::size_t MaxLost = 8;
+constexpr int MaxExaminedSiblings = 64;
 
 struct LossText {
     Q_DECLARE_TR_FUNCTIONS(LossText)
@@ -32,8 +35,8 @@ struct ContenderZnode {
     std::int64_t number = 0;
     std::string name;
     const tree::Znode* znode = nullptr;
-    recipes::LockContender::Kind kind{};
-    recipes::LockContender::Library family{};
+    LockContender::Kind kind{};
+    LockContender::Library library{};
 };
 
 std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::string& path, const LockTracker& locks) {
@@ -52,9 +55,11 @@ std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::stri
 int countNotified(const std::string& path, const TraceIndex& index, const analysis::ClientIndex& clientIndex) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
     constexpr std::ptrdiff_t MaxEvents = 1000;
+
     const std::vector<analysis::WatchEvent>& fired = clientIndex.watchEvents();
     const auto end = std::ranges::upper_bound(fired, index.now(), {}, &analysis::WatchEvent::at);
     const auto begin = end - std::min(MaxEvents, end - fired.begin());
+
     const std::string* deleted = nullptr;
     int out = 0;
     for (auto event = end; event != begin;) {
@@ -73,6 +78,7 @@ template <class F>
 void forEachWatch(SessionId session, const TraceIndex& index, F f) {
     const analysis::ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
     if (!span) return;
+
     const auto end =
         std::ranges::upper_bound(span->watches, index.shownState().seq(), {}, &analysis::WatchSpan::setSeq);
     for (auto watch = end - std::min(MaxWatches, end - span->watches.begin()); watch != end; ++watch)
@@ -123,10 +129,10 @@ void applyWatches(LockState& state, std::size_t position, const ContenderZnode& 
     LockEntry& entry = state.queue[position];
     std::set<std::size_t> later;
     forEachWatch(entry.session, index, [&](const std::string& path, const analysis::WatchSpan& watch) {
-        const auto watched = !path.empty() && tree::parentPath(path) == state.path
-                                 ? positions.find(tree::baseName(path))
-                                 : positions.end();
+        if (path.empty() || tree::parentPath(path) != state.path) return;
+        const auto watched = positions.find(tree::baseName(path));
         if (watched == positions.end()) return;
+
         // A session can have several entries, each with its own watch.
         if (watched->second < position) {
             entry.watchedEntryIndex = std::max(entry.watchedEntryIndex.value_or(0), watched->second);
@@ -135,21 +141,27 @@ void applyWatches(LockState& state, std::size_t position, const ContenderZnode& 
             later.insert(watched->second);
         }
     });
+
     // The watch overrules the names. Its target may belong to another library, or to another thread of this session.
-    if (entry.watchedEntryIndex && !(entry.isReader && state.queue[*entry.watchedEntryIndex].isReader))
-        entry.isHolder = false;
-    const bool ofParent = watchesChildrenOf(state.path, entry.session, index);
-    const bool isUnknownKind = contender.kind == recipes::LockContender::Kind::Unknown;
+    if (entry.watchedEntryIndex) {
+        const bool areBothReaders = entry.isReader && state.queue[*entry.watchedEntryIndex].isReader;
+        if (!areBothReaders) entry.isHolder = false;
+    }
+
+    const bool watchesParent = watchesChildrenOf(state.path, entry.session, index);
+    const bool isUnknownKind = contender.kind == LockContender::Kind::Unknown;
     // kazoo's read lock waits for any writer, even for a later one. A client with more watches is observing the queue.
-    const bool isKazooReader = entry.isReader && contender.family == recipes::LockContender::Library::Kazoo;
-    if (later.size() == 1 && !ofParent && (isKazooReader || isUnknownKind)) {
+    const bool isKazooReader = entry.isReader && contender.library == LockContender::Library::Kazoo;
+    if (later.size() == 1 && !watchesParent && (isKazooReader || isUnknownKind)) {
         entry.watchedEntryIndex = *later.begin();
         entry.isHolder = false;
         entry.isUncertain = isUnknownKind;
-    } else if (isUnknownKind && !entry.isHolder && !entry.watchedEntryIndex && !ofParent) {
+    } else if (isUnknownKind && !entry.isHolder && !entry.watchedEntryIndex && !watchesParent) {
         entry.isUncertain = true;  // It may be a reader that shares the lock.
     }
-    if (position == 0 || (!ofParent && entry.watchedEntryIndex != std::size_t{0})) return;
+
+    const bool isWokenByRelease = position > 0 && (watchesParent || entry.watchedEntryIndex == std::size_t{0});
+    if (!isWokenByRelease) return;
     ++state.wakeupCount;
     state.hasHerdEffect = state.wakeupCount > 1 && (state.hasHerdEffect || !entry.isReader);
 }
@@ -158,13 +170,15 @@ void applyWatches(LockState& state, std::size_t position, const ContenderZnode& 
 void markDeadlocks(std::vector<LockEntry>& queue) {
     for (std::size_t start = 0; start < queue.size(); ++start) {
         if (queue[start].watchedEntryIndex <= start) continue;  // Every cycle has a watch on a later entry.
+
         std::vector<std::size_t> chain;
         std::optional<std::size_t> at = start;
-        for (; at && (chain.empty() || at != start) && chain.size() <= queue.size();
-             at = queue[*at].watchedEntryIndex) {
-            if (queue[*at].isHolder || queue[*at].isUncertain) break;
+        while (at && chain.size() <= queue.size() && !queue[*at].isHolder && !queue[*at].isUncertain) {
             chain.push_back(*at);
+            at = queue[*at].watchedEntryIndex;
+            if (at == start) break;
         }
+
         if (at != start) continue;
         for (const std::size_t member : chain)
             queue[member].isDeadlocked = true;
@@ -176,34 +190,40 @@ LockState queueAt(const std::string& path, const tree::Tree& tree, const TraceIn
     out.path = path;
     const std::vector<ContenderZnode> contenders = contendersIn(tree, path, clients.locks);
     out.queueLength = contenders.size();
+
+    // Decide from the order of the queue who holds the lock.
     std::map<std::string_view, std::size_t> positions;
     /// Summarizes the earlier entries in a lock queue that were created by the same client library.
     struct Predecessors {
         bool isEmpty = true;
         std::set<SessionId> writers = {};
     };
-    std::map<recipes::LockContender::Library, Predecessors> families;
+    std::map<LockContender::Library, Predecessors> byLibrary;
     for (const ContenderZnode& each : contenders) {
         if (out.queue.size() == LockState::MaxQueueEntries) break;
+
         LockEntry entry = entryOf(each.name, *each.znode, tree, index, clients);
-        entry.isReader = each.kind == recipes::LockContender::Kind::Reader;
+        entry.isReader = each.kind == LockContender::Kind::Reader;
         // A client that holds the write lock can also take the read lock.
-        auto& [isEmpty, writers] = families[each.family];
+        auto& [isEmpty, writers] = byLibrary[each.library];
         const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
         entry.isHolder = entry.isReader ? isFree : isEmpty;
         isEmpty = false;
         if (!entry.isReader) writers.insert(entry.session);
-        out.isLockQueue = out.isLockQueue || each.kind != recipes::LockContender::Kind::Unknown;
+        out.isLockQueue = out.isLockQueue || each.kind != LockContender::Kind::Unknown;
         positions.emplace(each.name, out.queue.size());
         out.queue.push_back(std::move(entry));
     }
-    std::set<recipes::LockContender::Library> holding;
+
+    // The watches can overrule that order.
+    std::set<LockContender::Library> holding;
     for (std::size_t i = 0; i < out.queue.size(); ++i) {
         applyWatches(out, i, contenders[i], positions, index);
-        if (out.queue[i].isHolder) holding.insert(contenders[i].family);
+        if (out.queue[i].isHolder) holding.insert(contenders[i].library);
     }
-    out.hasMixedLibraries = holding.contains(recipes::LockContender::Library::Kazoo) &&
-                            holding.contains(recipes::LockContender::Library::Curator);
+    out.hasMixedLibraries =
+        holding.contains(LockContender::Library::Kazoo) && holding.contains(LockContender::Library::Curator);
+
     markDeadlocks(out.queue);
     out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.queue, [](const auto& entry) {
                           return entry.watchedEntryIndex.has_value();
@@ -216,26 +236,33 @@ LockState queueAt(const std::string& path, const tree::Tree& tree, const TraceIn
 LockState semaphoreAt(const SemaphorePaths& paths, const tree::Tree& tree, const TraceIndex& index,
                       const ClientInfo& clients) {
     std::vector<LockEntry> waiters = queueAt(paths.gate, tree, index, clients).queue;
+
     LockState out;
     out.path = paths.path;
     out.kind = LockState::Kind::Semaphore;
+
     tree.forEachChild(paths.leases, [&](std::string_view name, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Ephemeral)
             out.queue.emplace_back(entryOf(name, znode, tree, index, clients)).isHolder = true;
         return out.queue.size() < LockState::MaxQueueEntries;
     });
     std::ranges::sort(out.queue, {}, &LockEntry::token);
-    if (!waiters.empty() && !out.queue.empty() && out.queue.back().session == waiters.front().session &&
-        out.queue.back().token > waiters.front().token)
-        out.queue.pop_back();  // The lease counts only once its client has left the gate.
+
+    // The newest lease counts only once its client has left the gate.
+    if (!waiters.empty() && !out.queue.empty()) {
+        const LockEntry& lease = out.queue.back();
+        if (lease.session == waiters.front().session && lease.token > waiters.front().token) out.queue.pop_back();
+    }
+
     const std::size_t holderCount = out.queue.size();
     for (LockEntry& waiter : waiters) {
         if (waiter.watchedEntryIndex) *waiter.watchedEntryIndex += holderCount;
-        if (std::exchange(waiter.isHolder, false) && holderCount > 0 &&
-            watchesChildrenOf(paths.leases, waiter.session, index))
+        const bool holdsGate = std::exchange(waiter.isHolder, false);
+        if (holdsGate && holderCount > 0 && watchesChildrenOf(paths.leases, waiter.session, index))
             waiter.watchedEntryIndex = holderCount - 1;
         out.queue.push_back(std::move(waiter));
     }
+
     out.queueLength = out.queue.size();
     out.isLockQueue = !out.queue.empty();
     return out;
@@ -247,6 +274,7 @@ bool isContended(const std::string& path, const TraceIndex& index, const ClientI
     const auto programOf = [&clients](SessionId session) {
         return analysis::programNameOf(clientNameOrSessionId(session, clients.requests).toStdString());
     };
+
     const std::vector<LockHold>& owners = clients.locks.ownersOf(path);
     const std::map<SessionId, VirtualTime>& rivals = clients.locks.rivalsFor(path);
     const auto hasCompeted = [&](const auto& rival) {
@@ -256,6 +284,7 @@ bool isContended(const std::string& path, const TraceIndex& index, const ClientI
     const auto isConsumer = [&](const WatchedRead& read) {
         return !rivals.contains(read.session) && std::ranges::count(owners, read.session, &LockHold::session) == 0;
     };
+
     const std::string parent(tree::parentPath(path));
     return std::ranges::any_of(rivals, hasCompeted) &&
            std::ranges::none_of(watchedReads(parent, tree::WatchKind::ChildWatch, index, clients), isConsumer);
@@ -266,12 +295,12 @@ std::set<SessionId> watchersOf(const std::string& path, bool includesParent, con
     std::set<SessionId> out;
     for (const auto& [connection, client] : index.clients()) {
         if (out.size() == LockState::MaxQueueEntries) break;
-        forEachWatch(
-            client.session, index,
-            [&, session = client.session](const std::string& watched, const analysis::WatchSpan& watch) {
-                if (watched == path || (includesParent && watched == tree::parentPath(path) && reportsChildren(watch)))
-                    out.insert(session);
-            });
+        forEachWatch(client.session, index,
+                     [&, session = client.session](const std::string& watched, const analysis::WatchSpan& watch) {
+                         const bool seesZnodeInParent =
+                             includesParent && watched == tree::parentPath(path) && reportsChildren(watch);
+                         if (watched == path || seesZnodeInParent) out.insert(session);
+                     });
     }
     return out;
 }
@@ -297,29 +326,44 @@ LockState singleZnodeAt(const std::string& path, const tree::Tree& tree, const T
     LockState out;
     out.path = path;
     out.kind = LockState::Kind::SingleZnode;
+
     const LockHold* const owner = latestOwnerOf(path, index, clients);
-    const LockHold* latest = owner;
-    if (latest && latest->deletedAt > index.now())
-        latest = latest == clients.locks.ownersOf(path).data() ? nullptr : latest - 1;
-    if (latest) out.handoverText = handoverText(*latest, clients, index.extent().startUnixMs);
+    const LockHold* previous = owner;
+    if (owner && owner->deletedAt > index.now())
+        previous = owner == clients.locks.ownersOf(path).data() ? nullptr : owner - 1;
+    if (previous) out.handoverText = handoverText(*previous, clients, index.extent().startUnixMs);
+
     const tree::Znode* znode = tree.find(path);
     if (!znode) return out;
     out.queue.emplace_back(entryOf(tree::baseName(path), *znode, tree, index, clients)).isHolder = true;
+
     const std::set<SessionId> watchers = watchersOf(path, true, index);
     std::set<SessionId> rivals;
     for (const auto& [session, at] : clients.locks.rivalsFor(path))
         if (owner && owner->acquiredAt <= at && at <= index.now()) rivals.insert(session);
     std::set<SessionId> others = watchers;
     others.insert(rivals.begin(), rivals.end());
+
     for (const SessionId session : others) {
         if (session == znode->owner || !tree.sessions().find(session)) continue;
         LockEntry& entry = out.queue.emplace_back(entryOf(session, tree, index, clients));
         if (watchers.contains(session)) entry.watchedEntryIndex = 0;
         entry.isUncertain = !rivals.contains(session) || !watchers.contains(session);
     }
+
     out.queueLength = out.queue.size();
     out.isLockQueue = isContended(path, index, clients);
     return out;
+}
+
+/// Finds out which kind of lock is at `path`, and returns its state.
+LockState lockAt(const std::string& path, const tree::Tree& tree, const TraceIndex& index, const ClientInfo& clients) {
+    const tree::Znode* znode = tree.find(path);
+    const bool isSingle =
+        znode ? znode->kind == tree::ZnodeKind::Ephemeral : latestOwnerOf(path, index, clients) != nullptr;
+    if (isSingle) return singleZnodeAt(path, tree, index, clients);
+    if (const auto semaphore = findSemaphore(tree, path)) return semaphoreAt(*semaphore, tree, index, clients);
+    return queueAt(path, tree, index, clients);
 }
 
 /// Describes whether the client knows that it lost the lock, and how long it may have kept working.
@@ -327,6 +371,7 @@ QString noticeText(const LostLock& lost) {
     using enum analysis::ExpiryNotice::Kind;
     const bool mayWork = lost.activeUntil.isNever();
     const QString until = mayWork ? QString() : toQString(lost.activeUntil);
+
     if (lost.activeUntil <= lost.lostAt && lost.activeUntil < lost.expiryNotice.noticeTime)
         return LossText::tr("It disconnected at %1 and has probably exited.").arg(until);
     if (mayWork)
@@ -364,12 +409,15 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
     const auto isKnown = [&clients](const LockHold& each) {
         return each.acquiredAt <= clients.expiryTracker.exitTime(each.session);
     };
+
     std::vector<LostLock> out;
     for (auto each = lockHolds.rbegin(); each != lockHolds.rend() && out.size() < MaxLost; ++each) {
-        if (!each->endedBySessionExpiry || each->deletedAt > now ||
-            now - each->deletedAt > analysis::ExpiryTracker::ReconnectTimeout || !isKnown(*each))
-            continue;
-        if ((!path.empty() && each->path != path) || index.shownState().recipes().clientOf(each->session)) continue;
+        const bool wasLostRecently = each->endedBySessionExpiry && each->deletedAt <= now &&
+                                     now - each->deletedAt <= analysis::ExpiryTracker::ReconnectTimeout;
+        if (!wasLostRecently || !isKnown(*each)) continue;
+        if (!path.empty() && each->path != path) continue;
+        if (index.shownState().recipes().clientOf(each->session)) continue;  // The client is built in.
+
         const VirtualTime workEnd = assumedHeldUntil(*each, clients);
         LostLock lost{each->path,
                       lockHolderName(*each, clients.requests),
@@ -378,18 +426,20 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
                       clients.expiryTracker.noticeFor(each->session, now),
                       workEnd <= now ? workEnd : VirtualTime::never()};
         lost.hasLockRecipeName = each->hasLockRecipeName;
+
         const auto next = std::find_if(each.base(), lockHolds.end(), [&](const LockHold& later) {
             return later.path == lost.path && later.acquiredAt >= lost.lostAt && later.session != each->session &&
                    isKnown(later);
         });
-        if (next != lockHolds.end() && next->acquiredAt <= now &&
-            (next->acquiredAt == lost.lostAt || next->acquiredAt < workEnd)) {
+        const bool hasNextHolder = next != lockHolds.end() && next->acquiredAt <= now;
+        if (hasNextHolder && (next->acquiredAt == lost.lostAt || next->acquiredAt < workEnd)) {
             lost.nextHolderName = lockHolderName(*next, clients.requests);
             lost.nextAcquiredAt = next->acquiredAt;
             if (next->acquiredAt == lost.lostAt) lost.nextToken = next->token;
         }
         out.push_back(std::move(lost));
     }
+
     std::ranges::stable_sort(out, std::greater{}, &LostLock::lostAt);
     return out;
 }
@@ -407,14 +457,8 @@ QString describeLostLock(const LostLock& lost) {
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const NodeState* node = newestReplica(index);
     if (!node) return {.path = path, .queue = {}};
-    const tree::Tree& tree = node->tree;
-    const tree::Znode* znode = tree.find(path);
-    const bool isSingle =
-        znode ? znode->kind == tree::ZnodeKind::Ephemeral : latestOwnerOf(path, index, clients) != nullptr;
-    const std::optional<SemaphorePaths> semaphore = findSemaphore(tree, path);
-    LockState out = isSingle    ? singleZnodeAt(path, tree, index, clients)
-                    : semaphore ? semaphoreAt(*semaphore, tree, index, clients)
-                                : queueAt(path, tree, index, clients);
+
+    LockState out = lockAt(path, node->tree, index, clients);
     out.recentLosses = lostLocks(out.path, index, clients);
     out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.recentLosses, &LostLock::hasLockRecipeName);
     return out;
@@ -430,25 +474,26 @@ bool isElectionZnode(const std::string& path, const TraceIndex& index, const Cli
     const LockHold* owner = latestOwnerOf(path, index, clients);
     if (!node || !owner) return false;
     if (isContended(path, index, clients)) return true;
+
     // Several ephemeral znodes under one parent suggest a registry.
-    int remaining = 64;
+    int remaining = MaxExaminedSiblings;
     bool hasEphemeralSibling = false;
     node->tree.forEachChild(tree::parentPath(path), [&](std::string_view name, const tree::Znode& znode) {
         hasEphemeralSibling = znode.kind == tree::ZnodeKind::Ephemeral && name != tree::baseName(path);
         return !hasEphemeralSibling && --remaining > 0;
     });
+    if (hasEphemeralSibling) return false;
+
     const auto isOther = [owner](SessionId session) { return session != owner->session; };
-    return !hasEphemeralSibling &&
-           (isUsualElectionName(tree::baseName(path)) || std::ranges::any_of(watchersOf(path, false, index), isOther));
+    return isUsualElectionName(tree::baseName(path)) || std::ranges::any_of(watchersOf(path, false, index), isOther);
 }
 
 QString describeDeadlock(const LockState& lock) {
     QStringList names;
     for (const LockEntry& entry : lock.queue)
         if (entry.isDeadlocked) names << abbreviated(entry.clientLabel);
-    return names.isEmpty()
-               ? QString()
-               : LossText::tr("deadlock: %1 wait for each other").arg(QLocale().createSeparatedList(names.mid(0, 8)));
+    if (names.isEmpty()) return {};
+    return LossText::tr("deadlock: %1 wait for each other").arg(QLocale().createSeparatedList(names.mid(0, 8)));
 }
 
 }  // namespace qs::model

@@ -25,6 +25,7 @@ void RecipePaths::addCreated(const tree::CreateTxn& create, bool isSequential) {
         if (isSequential) addPath(Recipe::Names, parent);
         return;
     }
+
     addPath(Recipe::Registry, parent);
     // The instances of a large registry must not displace all other paths.
     constexpr std::ptrdiff_t MaxSiblings = 4;
@@ -47,6 +48,7 @@ const std::deque<std::string>& RecipePaths::pathsFor(Recipe recipe) const {
 void RecipePaths::addPath(Recipe recipe, std::string_view path) {
     std::deque<std::string>& paths = m_paths[recipe];
     if (!paths.empty() && paths.front() == path) return;
+
     std::erase(paths, path);
     paths.emplace_front(path);
     if (paths.size() > MaxPathsPerRecipe) paths.pop_back();

@@ -35,6 +35,7 @@ RegisteredService serviceOf(std::string_view name, const tree::Znode& znode, con
     RegisteredService out;
     out.name = toQString(name);
     out.session = znode.owner;
+
     const tree::SessionInfo* session = node.tree.sessions().find(znode.owner);
     out.timeoutMs = session ? session->timeoutMs : 0;
     out.lifetime = sessionLifetime(znode.owner, out.timeoutMs, index, clients);
@@ -53,19 +54,22 @@ RegistryState registryStateOf(const std::string& path, bool tracesAllReads, cons
     out.path = path;
     const NodeState* node = newestReplica(index);
     if (!node) return out;
+
     node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Ephemeral)
             out.services.push_back(serviceOf(name, znode, *node, index, clients));
         return out.services.size() < MaxServices;
     });
+
     const QStringList registered = registeredNames(node->tree, path);
     const RecordedReads recorded = recordedReads(path, command::ClientVerb::List, tracesAllReads, index, clients);
     for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::ChildWatch, index, clients)) {
         const QStringList known =
             registeredNames(index.treeAfter(recorded.latestOf(watchedRead, index.tables())), path);
+        const bool isUncertain = watchedRead.mayHaveReadAgain && !recorded.isComplete && known != registered;
         out.consumers.push_back({watchedRead.clientLabel, static_cast<std::size_t>(known.size()),
                                  without(known, registered), without(registered, known), watchedRead.isFrozen,
-                                 watchedRead.mayHaveReadAgain && !recorded.isComplete && known != registered});
+                                 isUncertain});
     }
     return out;
 }
@@ -73,12 +77,14 @@ RegistryState registryStateOf(const std::string& path, bool tracesAllReads, cons
 bool isRegistry(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const NodeState* node = newestReplica(index);
     if (!node || path == "/") return false;
+
     bool hasInstance = false;
     std::size_t remaining = MaxServices;
     node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         hasInstance = znode.kind == tree::ZnodeKind::Ephemeral && !isUsualElectionName(name);
         return !hasInstance && --remaining > 0;
     });
+
     return hasInstance && !lockStateOf(path, index, clients).isLockQueue;
 }
 

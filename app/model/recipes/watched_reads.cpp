@@ -16,6 +16,7 @@ std::set<SessionId> activeSessions(const TraceIndex& index) {
     std::set<SessionId> out;
     for (const auto& [connection, client] : index.clients())
         if (client.session) out.insert(client.session);
+
     const NodeState* node = newestReplica(index);
     for (const auto& [name, client] : index.shownState().recipes().clients()) {
         const bool isOpen = node && node->tree.sessions().find(client.session);
@@ -27,6 +28,7 @@ std::set<SessionId> activeSessions(const TraceIndex& index) {
 bool isWatching(SessionId session, const std::string& path, tree::WatchKind kind, const TraceIndex& index) {
     const analysis::ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
     if (!span) return false;
+
     const auto latest =
         std::find_if(span->watches.rbegin(), span->watches.rend(), [&](const analysis::WatchSpan& watch) {
             return watch.kind == kind && watch.startTime <= index.now() && index.tables().text(watch.path) == path;
@@ -42,11 +44,13 @@ std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind k
     for (const SessionId session : activeSessions(index)) {
         const auto readPoints = clients.sessions.lastAppliedAtReads(session, path, kind, index.now());
         if (readPoints.empty()) continue;
+
         const RecipeClient* recipeClient = index.shownState().recipes().clientOf(session);
         if (recipeClient && recipeClient->state == trace::ClientProcessState::Dead) continue;
         const bool isFrozen = recipeClient && recipeClient->state == trace::ClientProcessState::Frozen;
-        out.push_back({clientNameOrSessionId(session, clients.requests), session, readPoints, isFrozen,
-                       !recipeClient && !isWatching(session, path, kind, index)});
+        const bool mayHaveReadAgain = !recipeClient && !isWatching(session, path, kind, index);
+        out.push_back(
+            {clientNameOrSessionId(session, clients.requests), session, readPoints, isFrozen, mayHaveReadAgain});
     }
     std::ranges::sort(out, {}, &WatchedRead::clientLabel);
     return out;
@@ -67,15 +71,17 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
     const std::vector<ClientCallEntry>& calls = clients.calls.entries();
     const auto end = std::ranges::upper_bound(calls, shown, {}, &ClientCallEntry::beginSeq);
     const auto begin = end - std::min(MaxCalls, end - calls.begin());
+
     RecordedReads out{{}, tracesAllReads && begin == calls.begin() && !index.hasEarlierHistory()};
     for (auto call = std::make_reverse_iterator(end); call != std::make_reverse_iterator(begin); ++call) {
         const auto* request = trace::as<trace::ClientCall>(index.records().at(call->beginSeq));
         if (!request || call->endSeq == 0 || call->endSeq > shown) continue;
         const std::string& target = index.tables().text(request->path);
+
         // The trace does not show which operations of a multiRead succeeded.
-        if (static_cast<codec::Opcode>(request->opcode) == codec::Opcode::MultiRead &&
-            target.find(path) != std::string::npos)
-            out.isComplete = false;
+        const bool isMultiRead = static_cast<codec::Opcode>(request->opcode) == codec::Opcode::MultiRead;
+        if (isMultiRead && target.find(path) != std::string::npos) out.isComplete = false;
+
         if (analysis::verbForOpcode(request->opcode) != verb || target != path) continue;
         const auto* response = trace::as<trace::ClientReturn>(index.records().at(call->endSeq));
         if (response && response->error == tree::ErrorCode::Ok)
@@ -91,6 +97,7 @@ QString clientNameOrSessionId(SessionId session, const analysis::RequestTracker&
 
 const NodeState* newestReplica(const TraceIndex& index) {
     if (const NodeId leader = index.leader()) return &index.node(leader);
+
     const NodeState* best = nullptr;
     for (const auto& [id, node] : index.nodes()) {
         if (!node.isAlive || hasTentativeChanges(index, node)) continue;
@@ -106,6 +113,7 @@ std::set<std::string> watchedZnodes(const TraceIndex& index, std::size_t limit) 
     for (const auto& [connection, client] : index.clients()) {
         const analysis::ConnectionSpan* span = index.clientIndex().connection(connection);
         if (!span || !node) continue;
+
         for (const auto& watch : std::span(span->watches).last(std::min(span->watches.size(), MaxWatchesPerClient))) {
             const std::string& path = index.tables().text(watch.path);
             const tree::Znode* znode = watch.kind == tree::WatchKind::DataWatch ? node->tree.find(path) : nullptr;
