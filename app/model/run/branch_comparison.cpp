@@ -72,6 +72,7 @@ std::map<std::string, Values> valuesOf(const std::set<std::string>& paths, const
     std::map<std::string, Values> out;
     for (const ChosenValue& each : index.shownState().paxos().chosenValues())
         out[{}].insert(tables.text(each.value));
+
     trace::TxnRef newest;
     for (const auto& [id, node] : index.nodes()) {
         if (tables.zxid(node.lastCommittedTxn) > tables.zxid(newest)) newest = node.lastCommittedTxn;
@@ -85,6 +86,7 @@ std::map<std::string, Values> valuesOf(const std::set<std::string>& paths, const
         }
     }
     std::erase_if(out, [](const auto& each) { return each.second == Values{std::nullopt}; });
+
     if (!traitsOf(index.settings().protocol).hasLeader) return out;
     const tree::Tree data = index.leader() ? index.node(index.leader()).tree : index.treeAfter(newest);
     for (const std::string& path : paths)
@@ -158,11 +160,13 @@ BranchComparison::BranchComparison(const Run& currentRun, LiveStatus& currentSta
         connect(index, &TraceIndex::updated, this, &BranchComparison::findDifference);
     connect(&currentRun.index, &TraceIndex::cursorChanged, this, &BranchComparison::followCursor);
     connect(&currentStatus, &LiveStatus::displayTimeChanged, this, &BranchComparison::followCursor);
+
     const auto followAppearance = [this] { m_status.setAppearance(m_currentStatus.appearance()); };
     connect(&currentStatus, &LiveStatus::appearanceChanged, this, followAppearance);
     for (const auto signal :
          {&ViewState::selectionChanged, &ViewState::messageFilterChanged, &ViewState::mainViewChanged})
         connect(&currentRun.viewState, signal, this, &BranchComparison::followViewOptions);
+
     followAppearance();
     followViewOptions();
 }
@@ -180,9 +184,11 @@ void BranchComparison::followViewOptions() {
 void BranchComparison::followCursor() {
     const TraceIndex& index = m_current.index;
     Cursor cursor{index.isLive() ? std::max(index.now(), m_currentStatus.displayTime()) : index.now()};
+
     // Several records can have the same time, so follow the record while the branches share it.
     const std::uint64_t seq = index.shownState().seq();
     if (!index.isLive() && seq <= m_equalUpTo && index.records().at(seq).at == cursor.time) cursor.recordSeq = seq;
+
     if (m_rival && !index.isLive()) {
         // Another protocol has other records. Stop it before the first command that the current run has not reached.
         const std::vector<std::uint64_t> own = commandsAt(index.records(), cursor.time);
@@ -190,6 +196,7 @@ void BranchComparison::followCursor() {
         const auto reached = static_cast<std::size_t>(std::ranges::upper_bound(own, seq) - own.begin());
         if (reached < other.size()) cursor.recordSeq = other[reached] - 1;
     }
+
     if (m_run.viewState.cursor() == cursor && !m_run.index.isLive()) return;
     m_run.viewState.setCursor(cursor);
     m_run.seekToCursor();
@@ -231,12 +238,14 @@ void BranchComparison::findDifference() {
         findUnrepeatableCommand();
         return followCursor();
     }
+
     const RecordStore& a = m_current.index.records();
     const RecordStore& b = m_run.index.records();
     std::uint64_t seq = std::max({m_equalUpTo + 1, a.firstSeq(), b.firstSeq()});
     // A difference remains valid while its records are not in memory.
     const bool isInMemory = seq == m_equalUpTo + 1 && !m_current.index.hasLaterHistory();
     if (m_difference && !isInMemory) return followCursor();
+
     const QString before = summary();
     const std::uint64_t last = std::min(a.lastSeq(), b.lastSeq());
     for (; seq <= last && haveSameRecord(a, b, seq); ++seq)
@@ -246,6 +255,7 @@ void BranchComparison::findDifference() {
     } else if (seq <= last) {
         m_difference = Difference{{a.at(seq).at}, {}};
     }
+
     followCursor();
     if (summary() != before) emit changed();
 }
@@ -259,14 +269,17 @@ std::optional<BranchComparison::Difference> BranchComparison::describeDifference
     };
     if (!a.contains(seq) && !isDue(b, m_current.index)) return std::nullopt;
     if (!b.contains(seq) && !isDue(a, m_run.index)) return std::nullopt;
+
     const auto timeIn = [seq](const RecordStore& records) {
         return records.contains(seq) ? records.at(seq).at : VirtualTime::never();
     };
     const VirtualTime time = std::min(timeIn(a), timeIn(b));
     const bool isInCurrent = timeIn(a) == time;
+
     QString first = nextStepText(m_current, m_currentStatus.branches().current(), seq, time);
     QString second = nextStepText(m_run, *m_branch, seq, time);
     if (!isInCurrent || !issuedCommandAt(a, seq)) std::swap(first, second);  // Name the cause first.
+
     std::uint64_t last = seq;  // The position includes the immediate effects, so that the difference is visible.
     while (a.at(last + 1).cause >= seq && a.at(last + 1).at == time)
         ++last;
@@ -292,6 +305,7 @@ QString BranchComparison::outcome() const {
     const TraceIndex& current = m_current.index;
     if (current.now() >= m_incomparableFrom)
         return tr("The runs are no longer comparable. %1").arg(m_incomparableReason);
+
     std::set<std::string> paths = recentlyWrittenPaths(current, MaxPaths);
     paths.merge(recentlyWrittenPaths(m_run.index, MaxPaths));
     const bool hasRoles = traitsOf(current.settings().protocol).hasRoles;
@@ -301,6 +315,7 @@ QString BranchComparison::outcome() const {
     QStringList out;
     if (hasViolation(current) != hasViolation(m_run.index))
         out << tr("Only %1 violates an invariant.").arg(letterOf(hasViolation(current)));
+
     auto ownValues = valuesOf(paths, current);
     auto otherValues = valuesOf(paths, m_run.index);
     for (const std::string& path : paths) {
@@ -311,9 +326,9 @@ QString BranchComparison::outcome() const {
             if (paths.size() == 1 && !own.isEmpty()) out << tr("%1 is %2 in both runs.").arg(subject, own);
         } else if (own.isEmpty() || other.isEmpty()) {
             const QString letter = letterOf(other.isEmpty());
-            out << (own + other == valuesText({std::string()})
-                        ? tr("%1 exists only in %2.").arg(subject, letter)
-                        : tr("%1 is %2 only in %3.").arg(subject, own + other, letter));
+            const bool hasNoData = own + other == valuesText({std::string()});
+            out << (hasNoData ? tr("%1 exists only in %2.").arg(subject, letter)
+                              : tr("%1 is %2 only in %3.").arg(subject, own + other, letter));
         } else {
             // Long values are shown only by their size.
             out << (own == other ? tr("%1 differs between the runs.").arg(subject)
@@ -321,19 +336,24 @@ QString BranchComparison::outcome() const {
                                        .arg(subject, own, letterOf(true), other, letterOf(false)));
         }
     }
+
     if (!out.isEmpty()) return joinSentences(out.mid(0, MaxSentences));
     return paths.size() <= 1 ? tr("The data does not differ at this moment.")
                              : tr("The %1 compared znodes are equal in both runs.").arg(paths.size());
 }
 
 QString BranchComparison::summary() const {
-    if (const bool own = hasViolation(m_current.index); m_rival && own != hasViolation(m_run.index))
-        return tr("Violated in %1: %2.")
-            .arg(letterOf(own), violatedInvariants(own ? m_current.index : m_run.index).join(u", "));
-    if (m_rival && traitsOf(m_rival->protocol).hasRoles) return {};
-    if (m_rival)
+    if (m_rival) {
+        const bool isViolatedInCurrent = hasViolation(m_current.index);
+        if (isViolatedInCurrent != hasViolation(m_run.index))
+            return tr("Violated in %1: %2.")
+                .arg(letterOf(isViolatedInCurrent),
+                     violatedInvariants(isViolatedInCurrent ? m_current.index : m_run.index).join(u", "));
+        if (traitsOf(m_rival->protocol).hasRoles) return {};
         return joinSentences(
             {leadershipText(letterOf(true), m_current.index), leadershipText(letterOf(false), m_run.index)});
+    }
+
     if (!m_difference) return tr("The branches are identical so far.");
     const QString time = toQString(m_difference->position.time);
     if (m_difference->text.isEmpty()) return tr("The first difference is before %1.").arg(time);

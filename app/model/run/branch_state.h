@@ -1,4 +1,4 @@
-// The branches of a simulated run, as the views see them. A view emits a request signal, and the shell carries it out.
+// The branches of a simulated run, as the views see them. A view emits a request signal, and the window carries it out.
 #pragma once
 
 #include <QObject>

@@ -46,6 +46,7 @@ EventLogModel::EventLogModel(const RecordStore& records, QObject* parent)
 bool EventLogModel::passesFilter(const trace::Record& record) const {
     const bool movesFault = trace::asFault(record, FaultKind::ClientLink) && isCausedByRename(record, m_records);
     if (!m_showAll && (movesFault || !trace::isShownByDefault(record))) return false;
+
     if (m_filter.isEmpty()) return true;
     return typeText(record).contains(m_filter, Qt::CaseInsensitive) || txnIdOf(record, m_notation) == m_filter ||
            RecordText::describeLine(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
@@ -57,6 +58,7 @@ bool EventLogModel::collapseInto(std::uint64_t& first, const trace::Record& reco
         first = record.seq;
         return false;
     }
+
     ++m_collapsedCounts[first];
     const int row = rowOf(first);
     if (row >= 0) emit dataChanged(index(row, Description), index(row, Description));
@@ -71,9 +73,11 @@ bool EventLogModel::collapseIfRepeated(const trace::Record& record) {
         std::erase_if(m_failedConnects, [&](const auto& each) { return each.first.first == record.node; });
         return false;
     }
+
     if (m_showAll || !m_filter.isEmpty()) return false;
     const auto* link = trace::asFault(record, FaultKind::Cut);
     if (link && record.cause != 0) return collapseInto(m_links[{record.cause, link->on}], record);
+
     const auto* ended = trace::as<trace::ClientDisconnected>(record);
     if (!ended) return false;
 
@@ -100,6 +104,7 @@ void EventLogModel::readWhile(Predicate shouldContinue) {
     }
     if (m_read < m_records.lastSeq()) m_readTimer.start();
     if (newRows.empty()) return;
+
     const int first = static_cast<int>(m_rows.size());
     beginInsertRows({}, first, first + static_cast<int>(newRows.size()) - 1);
     m_rows.insert(m_rows.end(), newRows.begin(), newRows.end());
@@ -139,23 +144,27 @@ int EventLogModel::columnCount(const QModelIndex& parent) const {
 
 QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
-    const trace::Record& r = m_records.at(m_rows[static_cast<std::size_t>(index.row())]);
-    if (role == SeqRole) return QVariant::fromValue<quint64>(r.seq);
+
+    const trace::Record& record = m_records.at(m_rows[static_cast<std::size_t>(index.row())]);
+    if (role == SeqRole) return QVariant::fromValue<quint64>(record.seq);
     if (role == Qt::TextAlignmentRole && index.column() == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
-    const bool isInferred = m_coverage.evidenceFor(r.event) == trace::Evidence::Inferred;
+
+    const bool isInferred = m_coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
     if (role == Qt::FontRole && isInferred) {
         QFont italic;
         italic.setItalic(true);
         return italic;
     }
+
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    if (index.column() == Time) return toQString(toString(r.at));
-    if (index.column() == Node) return r.node ? nodeDisplayName(r.node, m_records.tables()) : QString();
-    if (index.column() == Type) return typeText(r);
-    if (index.column() == TxnId) return txnIdOf(r, m_notation);
-    QString text = RecordText::describe(r, m_records.tables(), m_clients);
+    if (index.column() == Time) return toQString(record.at);
+    if (index.column() == Node) return record.node ? nodeDisplayName(record.node, m_records.tables()) : QString();
+    if (index.column() == Type) return typeText(record);
+    if (index.column() == TxnId) return txnIdOf(record, m_notation);
+
+    QString text = RecordText::describe(record, m_records.tables(), m_clients);
     if (isInferred) text = tr("%1 (inferred)").arg(text);
-    const auto more = m_collapsedCounts.find(r.seq);
+    const auto more = m_collapsedCounts.find(record.seq);
     return more == m_collapsedCounts.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
 }
 
@@ -167,7 +176,7 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
 }
 
 int EventLogModel::rowOf(quint64 seq) const {
-    const auto it = std::lower_bound(m_rows.begin(), m_rows.end(), seq);
+    const auto it = std::ranges::lower_bound(m_rows, seq);
     return it == m_rows.end() ? -1 : static_cast<int>(it - m_rows.begin());
 }
 

@@ -57,12 +57,16 @@ void LiveCommandSink::whenLive(const std::function<void()>& action) {
         if (m_pending.empty()) return emit commandRejected(tr("Wait until the branch has been replayed."));
         return m_pending.push_back(action);
     }
+
     if (isReplayingLiveCluster() && !m_isFollowUp) m_state.setCursor({});
     if (m_index.isLive() || m_isFollowUp) return action();
+
     if (const QString reason = historyReason(); !reason.isEmpty()) {
         m_last.reset();
         return emit commandRejected(reason);
     }
+
+    // The action is performed when the new branch is live.
     m_pending.push_back(action);
     emit m_live.branches().forkRequested(true);
 }
@@ -79,6 +83,7 @@ bool LiveCommandSink::isReplayingLiveCluster() const {
 QString LiveCommandSink::historyReason() const {
     if (m_index.isLive() || isReplayingLiveCluster()) return {};
     if (m_live.capabilities().isReadOnly) return m_sink.disabledReason(command::HealAll{});
+
     if (m_live.branches().mode() == BranchState::Mode::Unavailable)
         return tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first.");
     if (m_live.branches().isFull()) return tr("This run has too many branches. Delete one to start another.");
@@ -88,15 +93,17 @@ QString LiveCommandSink::historyReason() const {
 }
 
 bool LiveCommandSink::isDoubleClick(std::span<const command::Command> commands) {
-    const auto named = std::ranges::find_if(commands, selectsByRole);
-    if (named == commands.end()) return false;
+    const auto byRole = std::ranges::find_if(commands, selectsByRole);
+    if (byRole == commands.end()) return false;
+
     // Buttons trigger on release, so allow extra time for the button to be held down.
     const int doubleClickMs = QGuiApplication::styleHints()->mouseDoubleClickInterval();
-    const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(qint64{2} * doubleClickMs);
-    const bool again = soon && m_last == *named;
-    m_last = *named;
+    const bool isSoonAfter = m_sinceLast.isValid() && !m_sinceLast.hasExpired(qint64{2} * doubleClickMs);
+    const bool isRepeated = isSoonAfter && m_last == *byRole;
+
+    m_last = *byRole;
     m_sinceLast.start();
-    return again;
+    return isRepeated;
 }
 
 QString LiveCommandSink::disabledReason(const command::Command& command) const {

@@ -1,7 +1,7 @@
 // Forwards commands while the view is live. While the user is viewing history, a command starts a branch and is
-// forwarded once that branch is live. If the run cannot be branched, the command is rejected. During the replay
-// of an action on real processes, a command ends the replay. The sink also drops the
-// second command of a double-click, so that double-clicking "Crash leader" does not crash two leaders.
+// forwarded once that branch is live. If the run cannot be branched, the command is rejected. During the replay of an
+// action on real processes, a command ends the replay. The sink also drops the second command of a double-click, so
+// that double-clicking "Crash leader" does not crash two leaders.
 #pragma once
 
 #include <QElapsedTimer>

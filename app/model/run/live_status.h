@@ -93,6 +93,7 @@ signals:
     void appearanceChanged();
     void armedTriggerChanged();
     void readTracingChanged();
+
     void readTracingRequested(bool on);
     /// Emitted to turn manual message delivery on or off.
     void manualDeliveryRequested(bool on);
@@ -108,6 +109,7 @@ signals:
     void divergingWriteRequested();
     /// Emitted to add narration text from the user to the run.
     void narrationRequested(const QString& text);
+
     void consoleLineAppended();
     void commandFinished(const qs::command::Command& command, bool ok, const QString& text);
     /// Emitted to show the user a notice that is unrelated to events in the run. Views may also emit this signal.

@@ -30,6 +30,7 @@ void Run::apply(const HistoryUpdate& update) {
 
 void Run::seekToCursor() {
     if (!viewState.cursor()) return index.goLive();
+
     Cursor cursor = *viewState.cursor();
     if (!trace::as<trace::CommandIssued>(index.records().at(cursor.recordSeq)))
         cursor.recordSeq = index.records().endOfStep(cursor.recordSeq);
@@ -42,6 +43,7 @@ void Run::finishBatch(const trace::Batch& batch) {
     eventLog.readNewRecords();
     viewState.selectClient(clients.requests.currentName(viewState.selectedClient(), before));
     index.notifyUpdated();  // Notify the views last, so that they see up-to-date client information.
+
     const auto isNewChange = [&](const trace::Record& each) { return each.seq > before && isUnsavedChange(each); };
     m_unsaved = m_unsaved || std::ranges::any_of(batch.records, isNewChange);
 }
@@ -52,13 +54,16 @@ bool Run::isUnsavedChange(const trace::Record& record) const {
             issued->source == trace::CommandSource::User || issued->source == trace::CommandSource::Campaign;
         return !m_isReplay && given;
     }
+
     const auto* proposed = trace::as<trace::Proposed>(record);
     const auto* chosen =
         traitsOf(index.settings().protocol).hasRequestLog ? trace::as<trace::Committed>(record) : nullptr;
     if (!proposed && !chosen) return false;
+
     const tree::Txn& txn = *index.tables().txn(proposed ? proposed->txn : chosen->txn);
-    const bool ofSession = isOneOf<tree::CreateSessionTxn, tree::CloseSessionTxn>(txn.body);
-    const analysis::ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
+    const bool opensOrClosesSession = isOneOf<tree::CreateSessionTxn, tree::CloseSessionTxn>(txn.body);
+    const analysis::ConnectionSpan* span =
+        opensOrClosesSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
     return span && span->isExternal && span->id > m_lastReplayedConnection;
 }
 

@@ -1,4 +1,4 @@
-// The dependencies of a panel or workspace. All of them must outlive the view.
+// The dependencies of a panel or tab. All of them must outlive the view.
 #pragma once
 
 #include "app/model/run/live_status.h"

@@ -50,6 +50,7 @@ ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace:
       m_protocol(settings.protocol),
       m_store(settings.storeRules) {
     if (traitsOf(m_protocol).hasRequestLog) m_slotLog.emplace(settings.membership.voters);
+
     for (const NodeId id : settings.membership.allMembers().nodes()) {
         NodeState& node = m_nodes[id];
         node.id = id;
@@ -135,6 +136,8 @@ std::string ClusterState::statusLine(NodeId id) const {
 void ClusterState::endProcess(NodeState& node, trace::ExitKind how) {
     m_paxos.onNodeKilled(node.id);
     m_zab.endLeadership(node.id);
+
+    // Only the node's identity and its disk survive.
     NodeState dead;
     static_cast<trace::LogPosition&>(dead) = node;
     dead.id = node.id;
@@ -143,6 +146,7 @@ void ClusterState::endProcess(NodeState& node, trace::ExitKind how) {
     dead.exitKind = how;
     dead.hasStarted = node.hasStarted;
     dead.versions = node.versions;
+
     std::erase_if(m_clients, [&](const auto& c) { return c.second.node == dead.id; });
     node = std::move(dead);
 }
@@ -163,6 +167,7 @@ std::map<Epoch, Zxid> ClusterState::writesKnownAtOriginOf(trace::TxnRef txn) con
 trace::TxnRef ClusterState::writeLostBy(NodeId id, const trace::VersionStored& stored) const {
     const auto* versions = node(id).versions.find(std::string(tree::pathOf(m_tables->txn(stored.txn)->body)));
     if (!versions || m_store.keepsSiblings) return {};
+
     const auto effectOf = [this](trace::TxnRef txn) {
         const tree::TxnBody& body = m_tables->txn(txn)->body;
         return std::pair(isOneOf<tree::DeleteTxn>(body), std::string(*tree::dataOf(body)));
@@ -180,6 +185,7 @@ void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid remov
     std::vector<StoredVersion> versions = before ? *before : std::vector<StoredVersion>();
     std::erase_if(versions,
                   [&](const StoredVersion& each) { return each.txn == txn || m_tables->zxid(each.txn) == removed; });
+
     if (isStored) {
         std::map<Epoch, Zxid> known = before ? before->back().knownWrites : std::map<Epoch, Zxid>();
         known[m_tables->zxid(txn).epoch()] = m_tables->zxid(txn);
@@ -187,6 +193,7 @@ void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid remov
             known[server] = std::max(known[server], write);
         versions.push_back({txn, m_now, known});
     }
+
     if (versions.empty()) {
         node.versions.erase(path);
     } else {
@@ -213,14 +220,16 @@ void ClusterState::noteWrite(trace::TxnRef txn) {
 }
 
 void ClusterState::onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e) {
-    const auto it = m_inFlightMessages.find(e.sent);
-    if (it == m_inFlightMessages.end()) return;
-    if (const trace::SentVote* vote = it->second.message.vote())
+    const auto inFlight = m_inFlightMessages.find(e.sent);
+    if (inFlight == m_inFlightMessages.end()) return;
+
+    const trace::MessageSent& message = inFlight->second.message;
+    if (const trace::SentVote* vote = message.vote())
         node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->round, vote->epoch};
-    if (it->second.message.ballot()) m_paxos.onMessageReceived(node.id, e.from, it->second.message);
-    if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, it->second.message);
-    if (m_protocol == Protocol::Raft) m_raft.onMessageReceived(node.id, e.from, it->second.message);
-    if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, it->second.message.zxid());
+    if (message.ballot()) m_paxos.onMessageReceived(node.id, e.from, message);
+    if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, message);
+    if (m_protocol == Protocol::Raft) m_raft.onMessageReceived(node.id, e.from, message);
+    if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, message.zxid());
 }
 
 // --- Messages ------------------------------------------------------------------------------------------------------
@@ -250,11 +259,12 @@ void ClusterState::hold(std::uint64_t sent, VirtualTime at) {
 void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
     const auto it = m_inFlightMessages.find(e.sent);
     if (it == m_inFlightMessages.end()) return;
-    InFlightMessage& f = it->second;
-    if (!f.isBlocked) f.startFraction = f.progressAt(at);
-    f.isBlocked = false;
-    f.startAt = at;
-    f.endAt = e.expectedAt;
+
+    InFlightMessage& message = it->second;
+    if (!message.isBlocked) message.startFraction = message.progressAt(at);
+    message.isBlocked = false;
+    message.startAt = at;
+    message.endAt = e.expectedAt;
 }
 
 // --- Applying records ----------------------------------------------------------------------------------------------
@@ -274,6 +284,7 @@ void ClusterState::apply(const trace::Record& r) {
     m_faults.apply(r, tables);
     m_faults.advance(m_now);
     if (trace::MembershipTracker::isRelevant(r)) return changeMembership(r);
+
     trackResponse(r);
     m_commits.apply(r, tables);
     for (const SessionId expired : m_commits.committedExpiries())
@@ -352,6 +363,7 @@ void ClusterState::apply(const trace::Record& r) {
                    [](const trace::InFamily<IgnoredEvents> auto&) {},
                },
                r.event);
+
     node.updateRole(r);
     node.update(r, tables);
     if (m_slotLog) m_slotLog->apply(r);
@@ -362,6 +374,7 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
     m_seq = checkpoint.lastSeq;
     m_now = checkpoint.time;
     m_paxos.markBallotsIncomplete();
+
     trace::TxnRef newest;
     for (const auto& [id, log] : checkpoint.logs) {
         if (!m_nodes.contains(id)) continue;

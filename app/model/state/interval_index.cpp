@@ -70,6 +70,7 @@ void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from
         history.push_back(m_faults.size());
         m_faults.push_back({kind, from, to, r.seq, 0, r.at, until});
     }
+
     FaultSpan& fault = m_faults[history.back()];
     const auto* issued = trace::as<trace::CommandIssued>(m_records->at(r.cause));
     const bool isStaged = kind == FaultKind::Hold && issued && issued->source == trace::CommandSource::Scenario;

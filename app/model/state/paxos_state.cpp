@@ -23,6 +23,7 @@ void PaxosState::apply(const trace::Record& r) {
     const auto found = m_nodes.find(r.node);
     if (found == m_nodes.end()) return;
     PaxosNodeState& node = found->second;
+
     if (const auto* offered = trace::as<trace::ValueSubmitted>(r)) {
         node.requestedValue = offered->value;
         addValue(offered->value);
@@ -31,7 +32,7 @@ void PaxosState::apply(const trace::Record& r) {
         node.isBallotInProgress = true;
         node.proposedValue = {};
         node.reportedBallots.clear();
-        m_ballots[begun->ballot];
+        m_ballots.try_emplace(begun->ballot);
         evictBallot();
     } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
         node.proposedValue = proposed->value;
@@ -79,13 +80,17 @@ void PaxosState::apply(const trace::Record& r) {
 void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::MessageSent& message) {
     const auto found = m_nodes.find(id);
     if (found == m_nodes.end()) return;
+    PaxosNodeState& node = found->second;
+
     const Ballot ballot = message.ballot()->ballot;
-    if (message.kind == MessageKind::Promise && ballot == found->second.ballot && !message.ballot()->isFaulty)
-        found->second.reportedBallots[sender] = message.ballot()->other;
-    const bool isRequest = message.kind == MessageKind::Prepare ||
-                           (message.kind == MessageKind::Accept && !m_rules.variant.isOff(Rule::PaxosAcceptPromises));
-    if (!isRequest || !m_rules.acceptors.contains(id)) return;
-    if (ballot > found->second.minAcceptableBallot()) found->second.pendingPromise = ballot;
+    if (message.kind == MessageKind::Promise && ballot == node.ballot && !message.ballot()->isFaulty)
+        node.reportedBallots[sender] = message.ballot()->other;
+
+    const bool asksForPromise =
+        message.kind == MessageKind::Prepare ||
+        (message.kind == MessageKind::Accept && !m_rules.variant.isOff(Rule::PaxosAcceptPromises));
+    if (asksForPromise && m_rules.acceptors.contains(id) && ballot > node.minAcceptableBallot())
+        node.pendingPromise = ballot;
 }
 
 /// Applies the state that an acceptor read from disk at startup. This state may be older than the state last reported
@@ -94,9 +99,11 @@ void PaxosState::readVotes(PaxosNodeState& node, NodeId id, const trace::VotesRe
     const bool hasLost = e.promised < node.promisedBallot || (!e.isFaulty && e.accepted < node.acceptedBallot);
     m_hasLostVotes = m_hasLostVotes || hasLost;
     m_lacksBallots = m_lacksBallots || (hasLost && m_hasEvicted);
+
     node.promisedBallot = e.promised;
     node.isAcceptedValueUnreadable = e.isFaulty;
     if (e.isFaulty) return;
+
     node.acceptedValue = e.value;
     node.acceptedBallot = e.accepted;
     for (auto it = m_ballots.upper_bound(e.accepted); it != m_ballots.end(); ++it)
@@ -106,15 +113,18 @@ void PaxosState::readVotes(PaxosNodeState& node, NodeId id, const trace::VotesRe
 void PaxosState::onNodeStarted(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
-    found->second.requestedValue = {};
-    found->second.ballot = {};
-    found->second.proposedValue = {};
-    found->second.isBallotInProgress = false;
+
+    PaxosNodeState& state = found->second;
+    state.requestedValue = {};
+    state.ballot = {};
+    state.proposedValue = {};
+    state.isBallotInProgress = false;
 }
 
 void PaxosState::onNodeKilled(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
+
     found->second.learnedValue = {};
     found->second.inferredChosenValue = {};
     found->second.pendingPromise = {};
@@ -123,6 +133,7 @@ void PaxosState::onNodeKilled(NodeId node) {
 void PaxosState::onDiskLost(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
+
     found->second.hasLostDisk = true;
     readVotes(found->second, node, {});
 }
@@ -147,6 +158,7 @@ Ballot PaxosState::minPromise() const {
 /// no longer affect the outcome, so it is evicted first.
 void PaxosState::evictBallot() {
     if (m_ballots.size() <= MaxBallots) return;
+
     const Ballot lowest = minPromise();
     const auto isObsolete = [lowest](const auto& each) {
         return each.first < lowest && each.second.acceptedBy.empty();
@@ -154,6 +166,7 @@ void PaxosState::evictBallot() {
     const auto isOpen = [this](const auto& each) {
         return std::ranges::find(m_chosen, each.first, &ChosenValue::ballot) == m_chosen.end();
     };
+
     auto victim = std::ranges::find_if(m_ballots, isObsolete);
     m_hasEvicted = true;
     if (victim == m_ballots.end()) {
@@ -214,6 +227,7 @@ ChoosableValues PaxosState::choosableValues(const trace::Tables& tables) const {
         for (const NodeId node : view.acceptedBy.nodes())
             acceptors[node].acceptedValues[ballot] = value;
     }
+
     const paxos::CandidateValueSet found = candidateValues(m_rules, acceptors, proposed);
     ChoosableValues out{true, found.allowsAnyValue};
     for (const trace::TextRef value : m_values)

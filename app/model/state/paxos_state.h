@@ -71,9 +71,9 @@ public:
     void apply(const trace::Record& r);
     /// Handles a message that `node` received from `sender`.
     void onMessageReceived(NodeId node, NodeId sender, const trace::MessageSent& message);
-    /// Resets the node's volatile state, because a restarted process retains only what is on disk.
     /// Notes that some earlier ballots are unknown.
     void markBallotsIncomplete() { m_lacksBallots = true; }
+    /// These two reset the node's volatile state, because a restarted process retains only what is on disk.
     void onNodeStarted(NodeId node);
     void onNodeKilled(NodeId node);
     void onDiskLost(NodeId node);

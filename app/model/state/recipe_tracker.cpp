@@ -9,9 +9,10 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
         m_groups.insert_or_assign(group->recipe, *group);
     } else if (const auto* named = trace::as<trace::SessionNamed>(r)) {
         const std::string& name = tables.text(named->client);
-        m_clients[name].session = named->session;
-        m_clients[name].recipe = named->recipe;
-        m_clients[name].hasSessionExpired = false;
+        RecipeClient& client = m_clients[name];
+        client.session = named->session;
+        client.recipe = named->recipe;
+        client.hasSessionExpired = false;
         m_bySession[named->session] = name;
     } else if (const auto* believed = trace::as<trace::ClientLockChanged>(r)) {
         RecipeClient& client = m_clients[tables.text(believed->client)];

@@ -4,7 +4,7 @@ namespace qs::model {
 
 bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
     using trace::Role;
-    const PhasePurpose phase = typeOf(node.phase).purpose;
+    const PhasePurpose purpose = typeOf(node.phase).purpose;
     const bool isLeader = node.role == Role::Leading;
     const bool isLearner = node.role == Role::Following || node.role == Role::Observing;
     const bool hasPassiveFollowers = traitsOf(node.phase).hasPassiveFollowers;
@@ -15,7 +15,7 @@ bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
         case TimerScope::Looking:
             return node.role == Role::Looking;
         case TimerScope::Joining:
-            return phase == PhasePurpose::Discovery || phase == PhasePurpose::Synchronization;
+            return purpose == PhasePurpose::Discovery || purpose == PhasePurpose::Synchronization;
         case TimerScope::Leader:
             return isLeader;
         case TimerScope::LeaderOrReadOnly:

@@ -49,6 +49,7 @@ void SlotState::apply(const trace::Record& r) {
     } else if (const auto* executed = trace::as<trace::SlotExecuted>(r)) {
         m_nodes[r.node].lastExecutedSlot = executed->slot;
         if (slot(executed->slot).firstExecutedSeq != 0) return;
+
         SlotInfo& info = slotForWrite(executed->slot);
         info.firstExecutedSeq = r.seq;
         info.executedEntry = executed->entry;
@@ -80,6 +81,7 @@ void SlotState::onProposed(const trace::Record& r, const trace::SlotProposed& e)
     SlotProposal& proposal = findOrAdd(e.slot, e.ballot, e.entry, e.label);
     proposal.proposedSeq = progressForWrite(proposal, r.node).receivedSeq = r.seq;
     proposal.adoptedFrom = e.from;
+
     SlotNodeState& leader = m_nodes[r.node];
     leader.lastProposedSlot = e.slot;
     if (e.from) ++leader.adoptedCount;
@@ -90,6 +92,7 @@ void SlotState::onAccepted(const trace::Record& r, const trace::SlotAccepted& e)
     SlotProposal::Progress& progress = progressForWrite(findOrAdd(e.slot, e.ballot, e.entry, e.label), r.node);
     progress.acceptedSeq = r.seq;
     if (r.node == e.ballot.proposer()) progress.acknowledgedSeq = r.seq;
+
     SlotNodeState& node = m_nodes[r.node];
     node.lastAcceptedSlot = std::max(node.lastAcceptedSlot, e.slot);
     node.promised = std::max(node.promised, e.ballot);
@@ -99,8 +102,10 @@ void SlotState::onMessageReceived(const trace::Record& r, NodeId from, const tra
     const trace::SentSlot* content = message.slot();
     const bool isVote = message.kind == MessageKind::Accepted;
     if (!content || (!isVote && message.kind != MessageKind::Accept)) return;
+
     const SlotProposal* known = slot(content->slot).proposalIn(content->ballot);
     if (!known || !m_voters.contains(r.node) || content->ballot < node(r.node).highestBallot) return;
+
     SlotProposal& proposal = findOrAdd(content->slot, content->ballot, known->entry, known->label);
     if (isVote) {
         progressForWrite(proposal, from).acknowledgedSeq = r.seq;

@@ -18,13 +18,17 @@ void UndecidedProposals::apply(const trace::Record& r) {
 
 UndecidedProposals::OutcomeCounts UndecidedProposals::outcomeInEpoch(Epoch epoch, trace::TxnRef txn,
                                                                      const trace::Tables& tables) const {
+    // Count all proposals as dropped at first.
     OutcomeCounts out;
     Zxid lowest;
     for (const auto& [ref, zxid] : m_undecided) {
         if (zxid.epoch() >= epoch || opensSession({ref}, tables)) continue;
-        if (out.droppedCount++ == 0 || zxid < lowest) lowest = zxid;
+        if (out.droppedCount == 0 || zxid < lowest) lowest = zxid;
+        ++out.droppedCount;
     }
     if (out.droppedCount == 0) return out;
+
+    // Those in the new leader's history are kept.
     for (; txn && tables.zxid(txn) >= lowest; txn = tables.previous(txn)) {
         if (!m_undecided.contains(txn.index) || opensSession(txn, tables)) continue;
         ++out.keptCount;

@@ -32,7 +32,7 @@ void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, D
 // --- Proposals -----------------------------------------------------------------------------------------------------
 
 ProposalState* ZabState::proposal(trace::TxnRef txn) {
-    const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(), [&](const auto& p) { return p.txn == txn; });
+    const auto it = std::ranges::find(m_proposals.rbegin(), m_proposals.rend(), txn, &ProposalState::txn);
     return it == m_proposals.rend() ? nullptr : &*it;
 }
 
@@ -44,8 +44,9 @@ ProposalState* ZabState::proposal(Zxid zxid, NodeId leader) {
 
 void ZabState::advance(VirtualTime now) {
     // The newest commit stays, because its tally and its caption may still be shown.
-    const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(), [](const auto& p) { return p.isCommitted; });
+    const auto it = std::ranges::find_if(m_proposals.rbegin(), m_proposals.rend(), &ProposalState::isCommitted);
     if (it == m_proposals.rend()) return;
+
     const trace::TxnRef newest = it->txn;
     std::erase_if(m_proposals, [&](const ProposalState& p) {
         return p.isCommitted && (p.isEpochOver || p.txn != newest) && now - p.committedAt > CommittedRetention;
@@ -65,8 +66,9 @@ void ZabState::onAck(NodeId leader, NodeId from, Zxid zxid) {
 }
 
 void ZabState::changeRole(NodeState& node, const trace::RoleChanged& e) {
-    if (node.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch.value != node.term))
-        endLeadership(node.id);
+    const bool keepsLeading = e.role == trace::Role::Leading && e.epoch.value == node.term;
+    if (node.role == trace::Role::Leading && !keepsLeading) endLeadership(node.id);
+
     if (e.role == trace::Role::Looking && node.role != trace::Role::Looking) node.zab.peerVotes.clear();
     if (e.role == trace::Role::Looking) node.zab.candidacy = {node.id, e.lastZxid, 0, e.epoch};
     node.leader = e.leader;
@@ -84,6 +86,7 @@ int ZabState::uncommittedProposalCount(NodeId leader) const {
 
 void ZabState::onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables) {
     if (opensSession(e.txn, tables)) return;
+
     ProposalState p;
     p.zxid = e.zxid;
     p.txn = e.txn;
@@ -127,9 +130,11 @@ void ZabState::onPersisted(const NodeState& node, const trace::Persisted& e) {
 void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
     ProposalState* p = proposal(e.txn);
     if (!p) return;
+
     if (!p->isCommitted) --m_undecided[p->leader];
     p->isCommitted = true;
     p->committedAt = at;
+
     // The rule must not depend on when advance() was called, so that a replay reaches the same state.
     std::erase_if(m_proposals, [&e](const ProposalState& each) {
         return each.isCommitted && each.zxid.value + MaxCommittedProposals <= e.zxid.value &&
@@ -140,35 +145,36 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
 // --- Applying records ----------------------------------------------------------------------------------------------
 
 void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& histories) {
+    using namespace trace;
     std::visit(overload{
                    [](const UnhandledEvent auto&) {},
-                   [&](const trace::TxnLogged& e) {
+                   [&](const TxnLogged& e) {
                        if (ProposalState* p = proposal(e.txn)) p->loggedBy.insert(r.node);
                    },
-                   [&](const trace::Persisted& e) { onPersisted(node, e); },
-                   [](const trace::SnapshotStarted&) {},
-                   [&](const trace::Proposed& e) { onProposed(e, r, tables); },
-                   [&](const trace::Committed& e) { onCommitted(e, r.at); },
-                   [&](const trace::Applied& e) { applyTxn(node, e.txn, tables, histories); },
-                   [&](const trace::TreeReset& e) { node.tree = histories.treeAfter(e.txn, tables); },
-                   [](const trace::ServingStarted&) {},
-                   [](const trace::ServingStopped&) {},
-                   [&](const trace::RoleChanged& e) { changeRole(node, e); },
-                   [&](const trace::VoteChanged& e) {
+                   [&](const Persisted& e) { onPersisted(node, e); },
+                   [](const SnapshotStarted&) {},
+                   [&](const Proposed& e) { onProposed(e, r, tables); },
+                   [&](const Committed& e) { onCommitted(e, r.at); },
+                   [&](const Applied& e) { applyTxn(node, e.txn, tables, histories); },
+                   [&](const TreeReset& e) { node.tree = histories.treeAfter(e.txn, tables); },
+                   [](const ServingStarted&) {},
+                   [](const ServingStopped&) {},
+                   [&](const RoleChanged& e) { changeRole(node, e); },
+                   [&](const VoteChanged& e) {
                        node.zab.vote = {e.voteFor, e.zxid, e.round, e.peerEpoch};
                        if (e.voteFor == node.id) node.zab.candidacy = node.zab.vote;
                    },
-                   [](const trace::EpochProposed&) {},
-                   [](const trace::EpochEstablished&) {},
-                   [&](const trace::SyncChosen& e) {
+                   [](const EpochProposed&) {},
+                   [](const EpochEstablished&) {},
+                   [&](const SyncChosen& e) {
                        for (ProposalState& p : m_proposals)
                            if (p.isCommitted) p.syncedLate.insert(e.learner);
                    },
-                   [&](const trace::ProposalAcked& e) {
+                   [&](const ProposalAcked& e) {
                        if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);
                    },
-                   [](const trace::PacketRejected&) {},
-                   [&](const trace::ReadOnlyChanged& e) { node.isReadOnly = e.on; },
+                   [](const PacketRejected&) {},
+                   [&](const ReadOnlyChanged& e) { node.isReadOnly = e.on; },
                },
                r.event);
 }
