@@ -81,10 +81,13 @@ std::optional<ClockSpan> parseClockTime(const QString& text, const QDateTime& re
     };
 
     QDateTime start = onDay(match.captured(u"date"));
-    const bool hasDate = !match.captured(u"date").isEmpty();
-    // In another zone, it can already be tomorrow.
-    for (int days = 1; !hasDate && days >= -2 && (!start.isValid() || start > reference); --days)
-        start = onDay(reference.date().addDays(days).toString(Qt::ISODate));
+    if (match.captured(u"date").isEmpty()) {
+        // In another zone, it can already be tomorrow.
+        for (const int days : {1, 0, -1, -2}) {
+            start = onDay(reference.date().addDays(days).toString(Qt::ISODate));
+            if (start.isValid() && start <= reference) break;
+        }
+    }
     if (!start.isValid()) return std::nullopt;
 
     qint64 lengthMs = second.isEmpty() ? 60'000 : 1000;

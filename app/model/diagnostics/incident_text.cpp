@@ -61,6 +61,12 @@ bool isUntimedElection(const Effect& effect) {
     return effect.isInGap || symptom.start == symptom.end;
 }
 
+/// Whether `links` also has the opposite direction of `link`.
+bool hasReverse(const std::vector<Cause>& links, const Cause& link) {
+    return std::ranges::any_of(links,
+                               [&link](const Cause& each) { return each.node == link.peer && each.peer == link.node; });
+}
+
 QString programOrClient(const ClientProcess& client, const QString& unknown) {
     const QString program = HistoryText::program(client);
     return program.isEmpty() ? unknown : program;
@@ -207,6 +213,7 @@ QString IncidentText::titleOfLags() const {
 QString IncidentText::titleOfGrowth() const {
     const Growth& growth = *m_incident.mainEffect().symptom.as<Growth>();
     const QString program = HistoryText::program(growth.client);
+
     switch (growth.resource) {
         case Resource::Sessions:
             return tr("%1 kept opening sessions").arg(program);
@@ -271,8 +278,7 @@ QStringList IncidentText::causesInBrief(const Effect& effect) const {
 QString IncidentText::slowLinksInBrief(const std::vector<Cause>& links) {
     QStringList names;
     for (const Cause& link : links) {
-        const auto isReverse = [&link](const Cause& each) { return each.node == link.peer && each.peer == link.node; };
-        const bool isTwoWay = std::ranges::any_of(links, isReverse);
+        const bool isTwoWay = hasReverse(links, link);
         if (!isTwoWay || link.node < link.peer)
             names << toQString(link.node) + (isTwoWay ? u'↔' : u'→') + toQString(link.peer);
     }
@@ -285,8 +291,8 @@ QString IncidentText::linksInBrief(const std::vector<Cause>& links) const {
     std::map<NodeId, NodeSet> oneWay;  // By sender.
     std::map<NodeId, NodeSet> bothWays;
     for (const Cause& link : links) {
-        const auto isReverse = [&link](const Cause& each) { return each.node == link.peer && each.peer == link.node; };
-        (std::ranges::any_of(links, isReverse) ? bothWays : oneWay)[link.node].insert(link.peer);
+        auto& group = hasReverse(links, link) ? bothWays : oneWay;
+        group[link.node].insert(link.peer);
     }
 
     // Name the server with the most failed links first, so that an isolated server needs only one sentence.
@@ -314,6 +320,7 @@ QString IncidentText::linksInBrief(const std::vector<Cause>& links) const {
 QString IncidentText::ofServerInBrief(const Cause& cause, const Effect& effect) const {
     const bool isLeader = effect.symptom.as<Outage>() && cause.node == effect.symptom.node;
     const QString server = (isLeader ? tr("Server %1, the leader,") : tr("Server %1")).arg(toQString(cause.node));
+
     switch (cause.kind) {
         case CauseKind::Crashed:
             return tr("%1 exited unexpectedly.").arg(server);
@@ -337,6 +344,7 @@ QString IncidentText::ofServerInBrief(const Cause& cause, const Effect& effect) 
 QString IncidentText::inBrief(const Cause& cause, const Effect& effect) const {
     const QString from = toQString(cause.node);
     const QString to = toQString(cause.peer);
+
     switch (cause.kind) {
         case CauseKind::SlowLink:
         case CauseKind::FailedLink:
@@ -411,8 +419,7 @@ QString IncidentText::evidenceOf(const Cause& cause, const Effect& effect) const
                     .arg(period, server, longest);
             }
             return tr("%1, server %2 was running but did nothing, although its timers were due. This happens when a "
-                      "process is "
-                      "stopped, is swapped out, or gets no CPU time.")
+                      "process is stopped, is swapped out, or gets no CPU time.")
                 .arg(period, server);
         case CauseKind::SlowDisk:
             if (m_run.settings.coverage.disk != trace::Evidence::Recorded)
@@ -461,10 +468,8 @@ QString IncidentText::evidenceOfClient(const Cause& cause, const Effect& effect)
         return tr("The leader did not wait for the timeout, which it does only on command.");
     if (cause.kind == CauseKind::ClientSilent) {
         return tr("The client's connection to server %1 was open, but nothing arrived on it for the whole timeout of "
-                  "%2, not even a "
-                  "ping. No fault of the servers explains that. The process was paused, for example by a signal, a "
-                  "debugger or "
-                  "garbage collection, or the network cut it off.")
+                  "%2, not even a ping. No fault of the servers explains that. The process was paused, for example by "
+                  "a signal, a debugger or garbage collection, or the network cut it off.")
             .arg(server, durationText(expiry.timeout));
     }
 
@@ -627,6 +632,7 @@ QString IncidentText::describeGrowth(const Symptom& symptom) const {
     const QString added = QString::number(growth.added);
     const QString duration = durationOf(symptom.start, symptom.end);
     const QString total = QString::number(growth.total);
+
     switch (growth.resource) {
         case Resource::Sessions:
             return tr("%1 opened %2 sessions in %3 without closing them, for a total of %4.")
@@ -655,8 +661,7 @@ QString IncidentText::describeRefusals(const Refusals& refusals) {
         case RefusalReason::ForeignZxid:
             return tr(
                 "It has seen a zxid that this cluster has not reached, so it was connected to another cluster, or to "
-                "this one "
-                "before its data was reset. Restart the client.");
+                "this one before its data was reset. Restart the client.");
         case RefusalReason::MalformedRequest:
             break;
     }
@@ -700,8 +705,8 @@ QStringList IncidentText::paragraphs(const Effect& effect) const {
     if (needsCause && !m_run.settings.coverage.isComplete()) {
         out << tr(
             "These are Apache ZooKeeper's servers, of which Quorumscope sees only the processes and the network "
-            "traffic. It "
-            "cannot see their fsyncs, timers, garbage collection or error messages. Their logs may say more.");
+            "traffic. It cannot see their fsyncs, timers, garbage collection or error messages. Their logs may say "
+            "more.");
     }
     out.removeAll(QString());
     return out;
@@ -710,15 +715,18 @@ QStringList IncidentText::paragraphs(const Effect& effect) const {
 QStringList IncidentText::paragraphs() const {
     std::vector<const Effect*> others;
     std::vector<const Effect*> expiries;
-    for (const Effect& effect : std::span(m_incident.effects).subspan(1))
-        if (!restatesCause(effect, m_incident.mainEffect()))
-            (effect.symptom.as<Expiry>() ? expiries : others).push_back(&effect);
+    for (const Effect& effect : std::span(m_incident.effects).subspan(1)) {
+        if (restatesCause(effect, m_incident.mainEffect())) continue;
+        auto& group = effect.symptom.as<Expiry>() ? expiries : others;
+        group.push_back(&effect);
+    }
 
     QStringList consequences;
     const auto describeFirst = [&](const std::vector<const Effect*>& effects, std::size_t limit) {
-        for (const Effect* effect : std::span(effects).first(std::min(effects.size(), limit)))
+        const std::size_t count = std::min(effects.size(), limit);
+        for (const Effect* effect : std::span(effects).first(count))
             consequences << describe(*effect);
-        return countOf(effects.size() - std::min(effects.size(), limit));
+        return countOf(effects.size() - count);
     };
     if (const int rest = describeFirst(expiries, MaxDescribedExpiries))
         consequences << tr("%n more session(s) expired.", nullptr, rest);

@@ -36,8 +36,8 @@ QString RequestText::result(const analysis::TracedRequest& request) {
 
 QString RequestText::txnId(Zxid zxid, const RunContext& run) {
     const ProtocolTraits& protocol = traitsOf(run.settings.protocol);
-    if (!protocol.hasRequestLog) return txnIdPhrase(zxid, model::TxnNotation::Zxid);
-    return txnIdPhrase(zxid, protocol.hasBallots ? model::TxnNotation::Slot : model::TxnNotation::Entry);
+    if (!protocol.hasRequestLog) return txnIdPhrase(zxid, TxnNotation::Zxid);
+    return txnIdPhrase(zxid, protocol.hasBallots ? TxnNotation::Slot : TxnNotation::Entry);
 }
 
 QString RequestText::labelOf(const analysis::PathStep& step, const RunContext& run) {

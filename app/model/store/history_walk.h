@@ -23,9 +23,11 @@ bool forEachChangeBackward(const tree::Txn& txn, F&& f) {
 /// At most 2000 transactions are visited. The operations of a multi are passed individually.
 template <class F>
 void walkHistoryBackward(trace::TxnRef last, const trace::Tables& tables, F&& f) {
-    for (int remaining = 2000; last && remaining > 0; last = tables.previous(last), --remaining) {
+    constexpr int MaxTxns = 2000;
+    for (int count = 0; last && count < MaxTxns; ++count) {
         const tree::Txn& txn = *tables.txn(last);
         if (!forEachChangeBackward(txn, [&](const tree::TxnBody& change) { return f(txn, change); })) return;
+        last = tables.previous(last);
     }
 }
 

@@ -17,6 +17,7 @@ void RecordStore::append(const trace::Batch& batch) {
     m_tables.append(batch);
     for (const trace::TxnEntry& entry : batch.txns)
         m_txns.push_back({0, positionOf(entry.previous) + static_cast<std::int64_t>(entry.omittedTxnCount) + 1});
+
     if (isFirst) {
         m_tables.parseCommands(m_checkpoint.retained);
         indexProposals(m_checkpoint.retained);
@@ -60,11 +61,11 @@ std::uint64_t RecordStore::proposalSeqOf(trace::TxnRef txn) const {
 
 bool RecordStore::continuesStep(std::uint64_t seq) const {
     if (seq <= firstSeq() || seq > lastSeq()) return false;
+
     const trace::Record& record = at(seq);
     const trace::Record& previous = at(seq - 1);
-    if (record.at != previous.at ||
-        isOneOf<trace::CommandIssued, trace::MessageReceived, trace::TimerFired>(record.event))
-        return false;
+    const bool isInput = isOneOf<trace::CommandIssued, trace::MessageReceived, trace::TimerFired>(record.event);
+    if (isInput || record.at != previous.at) return false;
     return record.node == previous.node || record.cause == previous.cause || at(record.cause).at == record.at;
 }
 

@@ -44,8 +44,9 @@ QString TxnText::describeMulti(const tree::MultiTxn& txn) {
 }
 
 QString TxnText::describeBriefly(const tree::TxnBody& body) {
-    const auto change = changeOf(body);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return describeMulti(*multi);
+
+    const auto change = changeOf(body);
     const auto text = change ? textOf(change->data) : std::nullopt;
     return text ? tr("%1 = \"%2\"").arg(elidedPath(change->path), *text) : describe(body);
 }
@@ -72,15 +73,18 @@ QString TxnText::timestampText(const tree::Txn& txn) {
 QString TxnText::summarize(const tree::TxnBody& body) {
     if (std::holds_alternative<tree::CreateSessionTxn>(body)) return tr("new session");
     if (std::holds_alternative<tree::CloseSessionTxn>(body)) return tr("close session");
+
     if (const auto* reconfig = std::get_if<tree::ReconfigTxn>(&body); reconfig && reconfig->configText) {
         if (const auto list = config::parseServerList(*reconfig->configText))
             return abbreviated(
                 tr("voters %1").arg(toQString(fmt::format("{}", fmt::join(list->membership().voters.nodes(), ",")))));
     }
-    const auto change = changeOf(body);
+
     // A trace that starts from existing data has a placeholder for the last transaction of a snapshot.
     if (const auto* error = std::get_if<tree::ErrorTxn>(&body); error && error->code == tree::ErrorCode::Ok)
         return tr("snapshot");
+
+    const auto change = changeOf(body);
     if (!change) return abbreviated(describeBriefly(body));
     const auto text = textOf(change->data);
     return text ? elidedPath(change->path) + u'=' + *text : elidedPath(change->path);

@@ -18,6 +18,7 @@ void ViewState::selectZnode(const QString& path) {
 void ViewState::setCursor(const std::optional<Cursor>& cursor) {
     // Emit even if already live, so that a view that has scrolled away returns to the live position.
     if (cursor && cursor == m_cursor && !m_replay) return;
+
     m_replay.reset();
     m_cursor = cursor;
     if (!cursor) selectRecord(0);

@@ -37,6 +37,13 @@ QString sessionLink(SessionId session) {
     return htmlLink(u"session:"_s + toQString(session), toQString(session));
 }
 
+/// Returns the value of a hexadecimal digit, or -1 for any other character.
+int hexDigitValue(QChar c) {
+    if (c >= u'0' && c <= u'9') return c.unicode() - '0';
+    const int lowercase = c.unicode() | 0x20;
+    return lowercase >= 'a' && lowercase <= 'f' ? lowercase - 'a' + 10 : -1;
+}
+
 }  // namespace
 
 QString longZxidText(Zxid zxid) {
@@ -54,17 +61,22 @@ bool isPlainText(std::string_view bytes) {
     // The text editor replaces or drops these characters, so data that contains them cannot be edited as text.
     constexpr std::array Lost{"\u00a0"sv, "\u2028"sv, "\u2029"sv, "\ufdd0"sv, "\ufdd1"sv};
     for (std::size_t at = 0; at < bytes.size(); ++at) {
-        const auto u = static_cast<unsigned char>(bytes[at]);
-        if ((u < 0x20 && u != '\n' && u != '\t') || u == 0x7f) return false;
+        const auto byte = static_cast<unsigned char>(bytes[at]);
+        const bool isControl = (byte < 0x20 && byte != '\n' && byte != '\t') || byte == 0x7f;
+        if (isControl) return false;
+
+        const bool mayStartLost = byte == 0xc2 || byte == 0xe2 || byte == 0xef;
         const auto isHere = [&](std::string_view lost) { return bytes.substr(at).starts_with(lost); };
-        if ((u == 0xc2 || u == 0xe2 || u == 0xef) && std::ranges::any_of(Lost, isHere)) return false;
+        if (mayStartLost && std::ranges::any_of(Lost, isHere)) return false;
     }
+
     return !bytes.starts_with("\ufeff") && QByteArrayView(bytes).isValidUtf8();
 }
 
 QString contentPreview(const tree::Data& data) {
     if (data.size() == 0) return {};
     if (!isPlainText(*data)) return ZnodeText::tr("%n byte(s)", nullptr, int(data.size()));
+
     const QString begin = QString::fromUtf8((*data).substr(0, PreviewLength * std::size_t{4})).left(PreviewLength);
     const std::string_view rest = (*data).substr(static_cast<std::size_t>(begin.toUtf8().size()));
     const bool isAll = rest.find_first_not_of(" \t\n") == std::string_view::npos;
@@ -80,23 +92,22 @@ QString toHexText(const std::string& bytes) {
 }
 
 std::optional<std::string> fromHexText(const QString& text) {
-    const auto isGap = [](QChar c) { return c == u' ' || c == u'\n' || c == u'\t'; };
-    const auto hexDigit = [](QChar c) {
-        const int letter = c.unicode() | 0x20;
-        return c >= u'0' && c <= u'9' ? c.unicode() - '0' : letter >= 'a' && letter <= 'f' ? letter - 'a' + 10 : -1;
-    };
-    std::string out(static_cast<std::size_t>(text.size() / 2), '\0');
-    char* next = out.data();
-    for (const QChar* at = text.begin(); at != text.end(); ++at) {
-        if (isGap(*at)) continue;
-        const int high = hexDigit(*at);
-        for (++at; at != text.end() && isGap(*at);)
-            ++at;
-        const int low = at == text.end() ? -1 : hexDigit(*at);
-        if (high < 0 || low < 0) return std::nullopt;
-        *next++ = static_cast<char>(high * 16 + low);
+    std::string out;
+    int high = -1;  // The first digit of an incomplete byte, or -1.
+    for (const QChar c : text) {
+        if (c == u' ' || c == u'\n' || c == u'\t') continue;
+        const int digit = hexDigitValue(c);
+        if (digit < 0) return std::nullopt;
+
+        if (high < 0) {
+            high = digit;
+        } else {
+            out += static_cast<char>(high * 16 + digit);
+            high = -1;
+        }
     }
-    out.resize(static_cast<std::size_t>(next - out.data()));
+
+    if (high >= 0) return std::nullopt;
     return out;
 }
 
@@ -134,8 +145,8 @@ QString znodeLifetimeText(const tree::Znode& znode, const QString& owner) {
 
 QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner, TxnNotation notation) {
     const tree::Stat stat = tree::statOf(znode);
-    const QLocale locale = QLocale::c();
-    const auto number = [&locale](std::int32_t n) { return locale.toString(n); };
+    const auto number = [](std::int32_t n) { return QString::number(n); };
+
     QList<StatLine> lines;
     lines.append({ZnodeText::tr("Data"),
                   ZnodeText::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(number(stat.version))});
@@ -145,11 +156,13 @@ QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QStri
     lines.append(
         {ZnodeText::tr("Modified"),
          ZnodeText::tr("%1 by %2").arg(timestampText(stat.mtimeMs, epochTimes), zxidLink(stat.mzxid, notation))});
+
     const QString children = ZnodeText::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
                                  .arg(number(stat.numChildren), zxidLink(stat.pzxid, notation));
     // The root starts with one child and a cversion of -1.
     const QString unchanged = stat.numChildren == 0 ? ZnodeText::tr("none", "children") : number(stat.numChildren);
     lines.append({ZnodeText::tr("Children"), stat.cversion > 0 ? children : unchanged});
+
     lines.append(
         {ZnodeText::tr("ACL"), ZnodeText::tr("%1, version %2").arg(aclAsRichText(znode.acl), number(stat.aversion))});
     lines.append({ZnodeText::tr("Lifetime"), znodeLifetimeText(znode, owner)});
@@ -157,68 +170,70 @@ QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QStri
 }
 
 QString errorReasonText(tree::ErrorCode error) {
+    using enum tree::ErrorCode;
     switch (error) {
-        case tree::ErrorCode::BadVersion:
+        case BadVersion:
             return ZnodeText::tr("the znode's version does not match");
-        case tree::ErrorCode::NoNode:
+        case NoNode:
             return ZnodeText::tr("the znode does not exist");
-        case tree::ErrorCode::NodeExists:
+        case NodeExists:
             return ZnodeText::tr("the znode already exists");
-        case tree::ErrorCode::NotEmpty:
+        case NotEmpty:
             return ZnodeText::tr("the znode has children");
-        case tree::ErrorCode::NoChildrenForEphemerals:
+        case NoChildrenForEphemerals:
             return ZnodeText::tr("an ephemeral znode cannot have children");
-        case tree::ErrorCode::SessionExpired:
+        case SessionExpired:
             return ZnodeText::tr("the session has expired");
-        case tree::ErrorCode::NoAuth:
+        case NoAuth:
             return ZnodeText::tr("the ACL denies access to this client");
-        case tree::ErrorCode::InvalidAcl:
+        case InvalidAcl:
             return ZnodeText::tr("the ACL has an unknown scheme or an invalid identity");
-        case tree::ErrorCode::NoWatcher:
+        case NoWatcher:
             return ZnodeText::tr("this client has no watch on that path");
-        case tree::ErrorCode::SystemError:
+        case SystemError:
             return ZnodeText::tr("the server reported an internal error");
-        case tree::ErrorCode::RuntimeInconsistency:
+        case RuntimeInconsistency:
             return ZnodeText::tr("an earlier operation of the same multi failed");
-        case tree::ErrorCode::DataInconsistency:
+        case DataInconsistency:
             return ZnodeText::tr("the server found inconsistent data");
-        case tree::ErrorCode::MarshallingError:
+        case MarshallingError:
             return ZnodeText::tr("the server could not decode the request");
-        case tree::ErrorCode::Unimplemented:
+        case Unimplemented:
             return ZnodeText::tr("the server does not support this operation");
-        case tree::ErrorCode::BadArguments:
+        case BadArguments:
             return ZnodeText::tr("the request has an invalid argument");
-        case tree::ErrorCode::UnknownSession:
+        case UnknownSession:
             return ZnodeText::tr("the server does not know the session");
-        case tree::ErrorCode::NewConfigNoQuorum:
+        case NewConfigNoQuorum:
             return ZnodeText::tr("the new configuration has no quorum that is connected and up to date");
-        case tree::ErrorCode::ReconfigInProgress:
+        case ReconfigInProgress:
             return ZnodeText::tr("another reconfiguration is in progress");
-        case tree::ErrorCode::ApiError:
+        case ApiError:
             return ZnodeText::tr("the server reported an API error");
-        case tree::ErrorCode::InvalidCallback:
+        case InvalidCallback:
             return ZnodeText::tr("the client specified an invalid callback");
-        case tree::ErrorCode::AuthFailed:
+        case AuthFailed:
             return ZnodeText::tr("authentication failed");
-        case tree::ErrorCode::SessionMoved:
+        case SessionMoved:
             return ZnodeText::tr("the session moved to another server");
-        case tree::ErrorCode::NotReadOnly:
+        case NotReadOnly:
             return ZnodeText::tr("the server is in read-only mode");
-        case tree::ErrorCode::EphemeralOnLocalSession:
+        case EphemeralOnLocalSession:
             return ZnodeText::tr("a local session cannot create ephemeral znodes");
-        case tree::ErrorCode::RequestTimeout:
+        case RequestTimeout:
             return ZnodeText::tr("the request timed out");
-        case tree::ErrorCode::ReconfigDisabled:
+        case ReconfigDisabled:
             return ZnodeText::tr("reconfiguration is disabled");
-        case tree::ErrorCode::SessionClosedRequireSaslAuth:
+        case SessionClosedRequireSaslAuth:
             return ZnodeText::tr("the server requires SASL authentication");
-        case tree::ErrorCode::QuotaExceeded:
+        case QuotaExceeded:
             return ZnodeText::tr("the quota of the subtree would be exceeded");
-        case tree::ErrorCode::Throttled:
+        case Throttled:
             return ZnodeText::tr("the server was overloaded and dropped the request");
-        case tree::ErrorCode::Ok:
+        case Ok:
             break;
     }
+
     // Client libraries report these two codes, so they are not part of the enumeration.
     constexpr tree::ErrorCode ConnectionLoss{-4};
     constexpr tree::ErrorCode OperationTimeout{-7};
@@ -228,16 +243,17 @@ QString errorReasonText(tree::ErrorCode error) {
 }
 
 QString watchTypeText(tree::WatchKind kind) {
+    using enum tree::WatchKind;
     switch (kind) {
-        case tree::WatchKind::DataWatch:
+        case DataWatch:
             return ZnodeText::tr("one-time data");
-        case tree::WatchKind::ExistsWatch:
+        case ExistsWatch:
             return ZnodeText::tr("one-time exists");
-        case tree::WatchKind::ChildWatch:
+        case ChildWatch:
             return ZnodeText::tr("one-time child");
-        case tree::WatchKind::Persistent:
+        case Persistent:
             return ZnodeText::tr("persistent");
-        case tree::WatchKind::PersistentRecursive:
+        case PersistentRecursive:
             return ZnodeText::tr("persistent recursive");
     }
     return {};

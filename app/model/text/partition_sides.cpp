@@ -23,6 +23,7 @@ bool isRunning(const NodeState& node) {
 /// not form such groups.
 std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, const std::vector<NodeId>& nodes) {
     if (cuts.empty()) return {};
+
     std::vector<NodeSet> sides;
     for (const NodeId node : nodes) {
         auto match = std::ranges::find_if(sides, [&](NodeSet side) {
@@ -31,6 +32,8 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
         if (match == sides.end()) match = sides.emplace(match);
         match->insert(node);
     }
+
+    // The links must be cut exactly between the sides.
     for (const NodeId from : nodes) {
         const auto side = std::ranges::find_if(sides, [&](NodeSet each) { return each.contains(from); });
         for (const NodeId to : nodes)
@@ -67,9 +70,11 @@ std::vector<NodeSet> sidesOf(const ClusterState& state) {
 /// running for a write.
 bool canWrite(const PartitionSide& side, const ClusterState& state) {
     if (state.isLeaderless()) return side.runningVoters.size() >= state.storeRules().writeQuorum;
+
     for (const NodeId leader : side.runningVoters.nodes()) {
-        const NodeState& view = state.node(leader);
-        if (view.role != trace::Role::Leading || !view.isServing) continue;
+        const NodeState& candidate = state.node(leader);
+        if (candidate.role != trace::Role::Leading || !candidate.isServing) continue;
+
         NodeSet followers;
         for (const NodeId node : side.runningVoters.nodes())
             if (state.node(node).leader == leader) followers.insert(node);
@@ -78,7 +83,7 @@ bool canWrite(const PartitionSide& side, const ClusterState& state) {
     return false;
 }
 
-SideStatus stateOf(const PartitionSide& side, const ClusterState& state) {
+SideStatus statusOf(const PartitionSide& side, const ClusterState& state) {
     if (canWrite(side, state)) return SideStatus::HasQuorum;
     if (state.isLeaderless()) {
         if (side.runningVoters.empty()) return SideStatus::NoQuorum;
@@ -89,20 +94,22 @@ SideStatus stateOf(const PartitionSide& side, const ClusterState& state) {
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isServing; };
     if (state.membership().isQuorum(side.runningVoters)) {
         // A Multi-Paxos node keeps its clients while it looks for a leader.
-        const bool noticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
+        const bool hasNoticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
             const NodeState& voter = state.node(node);
             const bool followsOtherSide = voter.leader && !side.nodes.contains(voter.leader);
             return voter.role == trace::Role::Looking || (!isServing(node) && !followsOtherSide);
         });
-        return noticed ? SideStatus::Electing : SideStatus::LostLeader;
+        return hasNoticed ? SideStatus::Electing : SideStatus::LostLeader;
     }
+
     const std::vector<NodeId> nodes = side.nodes.nodes();
     const auto leads = [&](NodeId node) { return isServing(node) && state.node(node).role == trace::Role::Leading; };
     if (leaderCommitsAlone(state) && std::ranges::any_of(nodes, leads)) return SideStatus::CommitsAlone;
     if (std::ranges::any_of(nodes, isServing)) return SideStatus::CannotCommit;
-    const bool reads = std::ranges::any_of(
+
+    const bool servesReads = std::ranges::any_of(
         nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isReadOnly; });
-    return reads ? SideStatus::ReadOnly : SideStatus::NoQuorum;
+    return servesReads ? SideStatus::ReadOnly : SideStatus::NoQuorum;
 }
 
 std::uint64_t weightOf(NodeSet voters, const Membership& membership) {
@@ -114,7 +121,7 @@ std::uint64_t weightOf(NodeSet voters, const Membership& membership) {
 
 /// Returns the number of groups in which `voters` have a majority.
 std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
-    return std::count_if(membership.groups.begin(), membership.groups.end(), [&](const NodeSet& group) {
+    return std::ranges::count_if(membership.groups, [&](const NodeSet& group) {
         return Membership{group, {}, membership.weights, {}}.isQuorum(voters);
     });
 }
@@ -125,6 +132,7 @@ QString connectivityTitle(const ClusterState& state) {
     if (cuts.size() == 1) return PartitionText::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
     if (cuts.size() == 2 && cuts.contains({to, from}))
         return PartitionText::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
+
     NodeSet fullyConnected;
     for (const NodeId node : state.membership().allMembers().nodes())
         if (isRunning(state.node(node))) fullyConnected.insert(node);
@@ -132,6 +140,7 @@ QString connectivityTitle(const ClusterState& state) {
         fullyConnected.erase(a);
         fullyConnected.erase(b);
     }
+
     if (fullyConnected.empty()) return PartitionText::tr("No node is connected to all others");
     return (fullyConnected.size() == 1 ? PartitionText::tr("Only node %1 can reach all others")
                                        : PartitionText::tr("Only nodes %1 can reach all others"))
@@ -142,10 +151,12 @@ QString connectivityTitle(const ClusterState& state) {
 QString storeAvailability(const ClusterState& state) {
     const StoreRules& rules = state.storeRules();
     if (rules.isAlwaysAvailable()) return PartitionText::tr("Each node serves requests on its own.");
+
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
         if (reachableVoters(node, state).size() >= std::max(rules.readQuorum, rules.writeQuorum)) able.insert(node);
+
     if (able.empty()) return PartitionText::tr("No node can reach enough peers to respond.");
     if (able == running) return PartitionText::tr("Every node can still reach enough peers to respond.");
     return PartitionText::tr("Only these nodes can reach enough peers to respond: %1.").arg(nodeListPhrase(able));
@@ -168,10 +179,12 @@ std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& sta
     const std::set<Link>& cuts = state.cutLinks();
     if (cuts.empty() || !sidesOf(state).empty()) return std::nullopt;
     if (state.isLeaderless()) return ConnectivitySummary{connectivityTitle(state), storeAvailability(state)};
+
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId voter : running.nodes())
         if (state.membership().isQuorum(reachableVoters(voter, state))) able.insert(voter);
+
     const NodeSet cutOff = nodesCutOffFromLeader(state);
     ConnectivitySummary out{connectivityTitle(state), {}};
     if (able.empty()) {
@@ -197,15 +210,17 @@ std::vector<PartitionSide> partitionSides(const ClusterState& state) {
     std::vector<PartitionSide> sides;
     // Paxos nodes are arranged by role, so they are not grouped into sides.
     if (!state.paxos().rules().allNodes().empty()) return sides;
+
     for (const NodeSet& sideNodes : sidesOf(state)) {
         PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
-        side.status = stateOf(side, state);
+        side.status = statusOf(side, state);
         side.isLeaderless = state.isLeaderless();
         side.hasElectedLeader = std::ranges::any_of(side.runningVoters.nodes(), [&state](NodeId id) {
             return state.node(id).role == trace::Role::Leading && !state.node(id).isServing;
         });
         sides.push_back(side);
     }
+
     std::ranges::stable_sort(sides, std::greater(), [](const PartitionSide& side) { return side.nodes.size(); });
     return sides;
 }

@@ -12,17 +12,20 @@ class PaxosText {
     Q_DECLARE_TR_FUNCTIONS(Paxos)
 public:
     PaxosText(const ClusterState& state, const trace::Tables& tables)
-        : m_paxos(state.paxos()), m_tables(tables), m_outlook(m_paxos.choosableValues(tables)) {}
+        : m_paxos(state.paxos()), m_tables(tables), m_choosable(m_paxos.choosableValues(tables)) {}
 
     PaxosStatus status() const {
         const auto& chosen = m_paxos.chosenValues();
         if (chosen.empty()) return undecided();
+
         const trace::TextRef value = chosen.front().value;
         if (chosen.size() > 1)
-            return {tr("%1 and %2 are both chosen, which violates agreement").arg(text(value), text(chosen[1].value)),
-                    {},
-                    true};
-        const bool isSafe = !m_outlook.isKnown || m_outlook.values == std::vector{value};
+            return {
+                .text =
+                    tr("%1 and %2 are both chosen, which violates agreement").arg(text(value), text(chosen[1].value)),
+                .isUnsafe = true};
+
+        const bool isSafe = !m_choosable.isKnown || m_choosable.values == std::vector{value};
         if (!isSafe) return {tr("%1 is chosen, but another value can still be chosen").arg(text(value)), value, true};
         return {learnersPattern(value).arg(text(value)), value};
     }
@@ -36,6 +39,7 @@ private:
         constexpr int MaxNames = 3;
         const NodeSet knowing = m_paxos.nodesThatLearned(value);
         const int count = knowing.size();
+
         if (count == 0)
             return m_paxos.wasAnyValueLearned() ? tr("%1 is chosen, but no running node knows it")
                                                 : tr("%1 is chosen, but no node knows it yet");
@@ -47,19 +51,20 @@ private:
 
     PaxosStatus undecided() const {
         if (m_paxos.values().empty()) return {tr("No proposals yet: any value can be chosen")};
-        if (!m_outlook.isKnown || (!m_outlook.allowsAnyValue && m_outlook.values.empty()))
-            return {tr("Nothing is chosen yet")};
-        if (m_outlook.allowsAnyValue) return {tr("Nothing is chosen yet: any value is possible")};
-        const trace::TextRef first = m_outlook.values.front();
-        if (m_outlook.values.size() == 1) return {tr("Only %1 can be chosen now").arg(text(first)), first};
-        QStringList values = toStringList(m_outlook.values, [&](trace::TextRef value) { return text(value); });
+        const bool isNothingChoosable = !m_choosable.allowsAnyValue && m_choosable.values.empty();
+        if (!m_choosable.isKnown || isNothingChoosable) return {tr("Nothing is chosen yet")};
+        if (m_choosable.allowsAnyValue) return {tr("Nothing is chosen yet: any value is possible")};
+
+        const trace::TextRef first = m_choosable.values.front();
+        if (m_choosable.values.size() == 1) return {tr("Only %1 can be chosen now").arg(text(first)), first};
+        QStringList values = toStringList(m_choosable.values, [&](trace::TextRef value) { return text(value); });
         const QString last = values.takeLast();
         return {tr("Only %1 or %2 can be chosen now").arg(values.join(tr(", ", "between values")), last)};
     }
 
     const PaxosState& m_paxos;
     const trace::Tables& m_tables;
-    const ChoosableValues m_outlook;
+    const ChoosableValues m_choosable;
 };
 
 /// Joins the node names into a list. `lastTwo` is the format string that attaches the last name, such as "%1 and %2".
@@ -106,6 +111,7 @@ QString ballotMessageText(MessageKind kind, const trace::SentBallot& content, co
     QString out = toQString(kind);
     if (content.ballot) out += u' ' + toQString(content.ballot);
     const QString value = toQString(tables.text(content.value));
+
     if (content.isFaulty) return PaxosText::tr("%1, vote unreadable").arg(out);
     if (content.requestsBallot) return PaxosText::tr("%1 for a new ballot").arg(out);
     if (kind == MessageKind::Promise && content.other)

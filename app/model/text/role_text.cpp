@@ -58,16 +58,19 @@ QStringList allRoleLabels() {
     using enum trace::Role;
     NodeState node;
     QStringList out{roleText(node)};
+
     node.hasStarted = true;
     for (const auto exit : {trace::ExitKind::Crash, trace::ExitKind::PowerFailure, trace::ExitKind::Shutdown}) {
         node.exitKind = exit;
         out << roleText(node);
     }
+
     node.isAlive = true;
     for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {
         node.role = role;
         out << roleText(node);
     }
+
     node.role = Leading;
     node.isServing = true;
     out << roleText(node);

@@ -19,19 +19,25 @@ public:
 
     QString text() const {
         if (m_state.isLeaderless()) return leaderlessStoreText();
+
         const NodeId leader = m_state.leader();
         if (!leader) return noLeaderText();
-        if (m_state.node(leader).isFrozen && !m_membership.isQuorum(m_state.runningVoters())) return noLeaderText();
-        if (m_state.node(leader).isFrozen)
+        if (m_state.node(leader).isFrozen) {
+            if (!m_membership.isQuorum(m_state.runningVoters())) return noLeaderText();
             return tr("The leader, node %1, is frozen. Writes stall until it is replaced.").arg(leader.value);
+        }
+
         const NodeSet linked = reachableVoters(leader, m_state);
-        if (!m_membership.isQuorum(linked) && leaderCommitsAlone(m_state))
-            return tr("The leader, node %1, has no quorum, but still commits writes.").arg(leader.value);
-        if (!m_membership.isQuorum(linked) && linked.size() == 1)
-            return tr("The leader, node %1, has no working link to a voter. Writes cannot commit.").arg(leader.value);
-        if (!m_membership.isQuorum(linked))
+        if (!m_membership.isQuorum(linked)) {
+            if (leaderCommitsAlone(m_state))
+                return tr("The leader, node %1, has no quorum, but still commits writes.").arg(leader.value);
+            if (linked.size() == 1)
+                return tr("The leader, node %1, has no working link to a voter. Writes cannot commit.")
+                    .arg(leader.value);
             return tr("The leader, node %1, can reach only %2. Writes cannot commit.")
                 .arg(toQString(leader), minorityVotersText(linked, m_membership));
+        }
+
         const NodeSet served = servedBy(leader);
         if (!m_membership.isQuorum(served) && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
@@ -44,6 +50,7 @@ private:
     QString leaderlessStoreText() const {
         const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
+
         const int needed = m_state.storeRules().writeQuorum;
         if (running.size() < needed) return tr("Writes are unavailable: a write needs %n node(s).", nullptr, needed);
         if (needed > 1)
@@ -67,23 +74,25 @@ private:
             hasConnectedQuorum = hasConnectedQuorum || reaches;
             if (reaches && node.role == trace::Role::Leading) elected = id;
         }
+
         if (!m_membership.isQuorum(running))
             return tr("Writes are unavailable with only %1.").arg(minorityVotersText(running, m_membership));
         if (elected) return electedText(elected);
+
         const auto hasNoticed = [this](NodeId id) {
             // A power failure closes no connection, so even a ZAB follower has to wait for its timeout.
             const NodeState& node = m_state.node(id);
             const bool hasLeaderLostPower = m_state.node(node.leader).exitKind == trace::ExitKind::PowerFailure;
             if (node.role == trace::Role::Following && hasLeaderLostPower) return false;
 
-            const Phase phase = node.phase;
-            const PhasePurpose purpose = typeOf(phase).purpose;
+            const PhasePurpose purpose = typeOf(node.phase).purpose;
             const bool hasTimedOut = purpose == PhasePurpose::PreVote || purpose == PhasePurpose::Election;
-            return hasTimedOut || !traitsOf(phase).hasPassiveFollowers;
+            return hasTimedOut || !traitsOf(node.phase).hasPassiveFollowers;
         };
         if (hasConnectedQuorum && std::ranges::none_of(running.nodes(), hasNoticed))
             return tr("Writes are unavailable until a node times out and wins an election.");
         if (hasConnectedQuorum) return tr("Writes are unavailable during leader election.");
+
         if (!m_membership.weights.empty() || !m_membership.groups.empty())
             return tr("Writes are unavailable: no quorum can communicate.");
         return tr("Writes are unavailable: fewer than %1 nodes can communicate.")

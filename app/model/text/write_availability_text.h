@@ -1,4 +1,4 @@
-// Returns one sentence that names the leader and the nodes that accept writes.
+// Describes whether the ensemble accepts writes, and how many voters it has.
 #pragma once
 
 #include <QString>
@@ -7,6 +7,7 @@
 
 namespace qs::model {
 
+/// Returns one sentence that names the leader and the nodes that accept writes.
 QString writeAvailabilityText(const ClusterState& state);
 
 /// Returns whether a serving leader needs no quorum to commit, because that rule is off.

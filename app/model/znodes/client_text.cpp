@@ -15,6 +15,7 @@ QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode e
     if (error == tree::ErrorCode::BadVersion)
         return QCoreApplication::translate("Rejection", "another client has modified the znode");
     if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
+
     const std::string parent(tree::parentPath(request.path));
     return QCoreApplication::translate("Rejection", "the parent %1 does not exist").arg(toQString(parent));
 }

@@ -29,7 +29,9 @@ std::vector<ClientRequest> packDeletions(const std::vector<SubtreeZnode>& znodes
     std::size_t bytes = 0;
     for (const SubtreeZnode& znode : znodes) {
         const std::size_t size = multiOperationBytes(znode.path.size());
-        if (requests.empty() || requests.back().parts.size() == MaxMultiOps || bytes + size > MaxMultiBytes) {
+        const bool needsNewMulti =
+            requests.empty() || requests.back().parts.size() == MaxMultiOps || bytes + size > MaxMultiBytes;
+        if (needsNewMulti) {
             ClientRequest& multi = requests.emplace_back();
             multi.client = GuiClient::ClientName;
             multi.verb = ClientVerb::Multi;
@@ -105,6 +107,7 @@ WritePlan planDeletion(const tree::Tree& tree, const std::vector<std::string>& p
             all.push_back(std::move(znode));
         }
     }
+
     if (all.size() == 1) return {{deleteRequest(all.front().path, all.front().version)}, 1};
     std::ranges::reverse(all);
     return {packDeletions(all), static_cast<int>(all.size())};

@@ -110,13 +110,15 @@ public:
         if (!value.isObject()) fail("expected an object");
     }
     const std::string& problem() const { return m_problem; }
+
     SubtreeZnode read() {
         SubtreeZnode out;
         out.path = m_value.value("path"_L1).toString().toStdString();
         const bool hasPath = m_value.value("path"_L1).isString();
-        const char* bad = out.path.empty() ? nullptr : tree::validatePath(out.path);
+        const char* pathError = out.path.empty() ? nullptr : tree::validatePath(out.path);
         if (!hasPath || out.path == "/") fail("expected \"path\": \"\" for the root, or \"/a/b\"");
-        if (bad) fail(std::string("invalid path: ") + bad);
+        if (pathError) fail(std::string("invalid path: ") + pathError);
+
         out.data = data();
         out.acl = acl();
         out.kind = kind();
@@ -130,9 +132,11 @@ private:
     void fail(const std::string& text) {
         if (m_problem.empty()) m_problem = text;
     }
+
     tree::Data data() {
         const QJsonValue value = m_value.value("data"_L1);
         if (value.isNull() || value.isUndefined()) return nullptr;
+
         const QJsonObject object = value.toObject();
         if (object.value("text"_L1).isString()) return tree::Data(object.value("text"_L1).toString().toStdString());
         const QByteArray encoded = object.value("base64"_L1).toString().toLatin1();
@@ -143,9 +147,11 @@ private:
         }
         return tree::Data((*decoded).toStdString());
     }
+
     tree::AclList acl() {
         const QJsonValue value = m_value.value("acl"_L1);
         if (value.isUndefined()) return tree::openAcl();
+
         auto parsed = aclOfValue(value);
         if (!parsed) {
             fail("expected \"acl\" in a form such as world:anyone:r");
@@ -156,6 +162,7 @@ private:
             fail("the ACL scheme \"auth\" names no user; use an entry such as digest:USER:HASH:cdrwa");
         return tree::makeAcl(std::move(*parsed));
     }
+
     tree::ZnodeKind kind() {
         const QJsonValue value = m_value.value("kind"_L1);
         if (value.isUndefined()) return tree::ZnodeKind::Persistent;
@@ -165,12 +172,14 @@ private:
         fail("expected \"kind\" to be persistent, ephemeral, container or ttl");
         return tree::ZnodeKind::Persistent;
     }
+
     std::int64_t ttl() {
         const auto ms = m_value.value("ttlMs"_L1).toInteger();
         if (ms < 1 || ms > tree::MaxTtlMs)
             fail("expected \"ttlMs\" to be between 1 and " + std::to_string(tree::MaxTtlMs));
         return ms;
     }
+
     std::uint32_t sequence() {
         const QJsonValue value = m_value.value("sequence"_L1);
         const qint64 number = value.isUndefined() ? 0 : value.toInteger(-1);
@@ -178,6 +187,7 @@ private:
             fail("expected \"sequence\" to be between 0 and " + std::to_string(UINT32_MAX));
         return static_cast<std::uint32_t>(number);
     }
+
     std::optional<std::string> quota() {
         const QJsonValue value = m_value.value("quota"_L1);
         if (value.isUndefined()) return std::nullopt;
@@ -292,6 +302,7 @@ bool hasTextForm(const std::vector<tree::Acl>& acl) {
 
 QJsonValue dataJson(const tree::Data& data) {
     if (!data) return QJsonValue::Null;
+
     const QByteArray bytes((*data).data(), static_cast<qsizetype>(data.size()));
     const QString text = QString::fromUtf8(bytes);
     const bool isText = text.toUtf8() == bytes && !text.contains(QChar::Null);
@@ -302,15 +313,14 @@ Result<QByteArray> serializeSubtree(const SubtreeFile& file) {
     QS_TRY(checkExpandedPaths(file));
 
     QJsonArray znodes;
-    for (const SubtreeZnode& znode : file.znodes) {
+    for (const SubtreeZnode& znode : file.znodes)
         znodes.append(znodeValue(znode));
-    }
     QJsonArray unreadable;
     for (const std::string& path : file.unreadablePaths)
         unreadable.append(toQString(path));
 
     const QJsonObject document{{u"format"_s, QString(FormatName)},    {u"version"_s, 1},
-                               {u"root"_s, toQString(file.rootPath)}, {u"zxid"_s, toQString(toString(file.zxid))},
+                               {u"root"_s, toQString(file.rootPath)}, {u"zxid"_s, toQString(file.zxid)},
                                {u"hasKinds"_s, file.hasKinds},        {u"hasQuotas"_s, file.hasQuotas},
                                {u"unreadable"_s, unreadable},         {u"znodes"_s, znodes}};
     QByteArray bytes = QJsonDocument(document).toJson();
@@ -331,13 +341,14 @@ Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
         const auto line = bytes.left(error.offset).count('\n') + 1;
         return Error{"line " + std::to_string(line), error.errorString().toStdString()};
     }
-    if (document.value("format"_L1).toString() != FormatName || document.value("version"_L1).toInt() != 1) {
+    if (document.value("format"_L1).toString() != FormatName || document.value("version"_L1).toInt() != 1)
         return Error{"line 1", "not a version 1 znode export file"};
-    }
+
     SubtreeFile out;
     out.rootPath = document.value("root"_L1).toString().toStdString();
     if (tree::validatePath(out.rootPath)) return Error{"root", "expected a valid znode path"};
     out.zxid = parseZxid(document.value("zxid"_L1).toString().toStdString()).value_or(Zxid{});
+
     auto znodes = readZnodes(document.value("znodes"_L1).toArray());
     if (!znodes) return znodes.error();
     out.znodes = std::move(znodes).value();

@@ -85,7 +85,8 @@ bool SubtreeImport::skips(const ImportStep& step) {
         case ImportAction::RaiseSequence:
             return znode.sequence >= znode.source->sequence;
         case ImportAction::SetAcl:
-            if (znode.hasAcl || mayReceiveAcl(znode)) return znode.hasAcl;
+            if (znode.hasAcl) return true;
+            if (mayReceiveAcl(znode)) return false;
             recordFailure(step, CopyDifference::Cause::WouldExposeOldData);
             // The step restores the original ACL instead, unless that could expose the new data.
             return !znode.isUnlocked || znode.mayHaveData;
@@ -126,6 +127,7 @@ client::Request SubtreeImport::requestFor(const ImportStep& step) const {
     const ImportedZnode& znode = m_plan.znodes[step.znode];
     const SubtreeZnode& source = *znode.source;
     client::Request out{.verb = client::Verb::SetAcl, .path = znode.path};
+
     switch (step.action) {
         case ImportAction::Create:
             out.verb = client::Verb::Create;
