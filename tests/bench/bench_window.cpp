@@ -139,7 +139,7 @@ const tree::Znode* atLeader(const LiveSession& session, const std::string& path)
 
 /// Adds data rows for showZnode(): the Explore tab with each of `panels` below the Znodes panel, and the Debug tab.
 void addLayoutRows(std::initializer_list<const char*> panels) {
-    QTest::addColumn<QString>("workspace");
+    QTest::addColumn<QString>("tab");
     QTest::addColumn<QString>("panel");
     for (const char* panel : panels)
         QTest::newRow(panel) << u"explore"_s << QString::fromLatin1(panel);
@@ -147,11 +147,11 @@ void addLayoutRows(std::initializer_list<const char*> panels) {
 }
 
 ZnodePanel& showZnode(LiveSession& session, const std::string& path) {
-    QFETCH(QString, workspace);
+    QFETCH(QString, tab);
     QFETCH(QString, panel);
     WindowFrame& frame = session.window().frame();
-    frame.open(workspace);
-    if (workspace == u"debug") test::openDebugPage(session.window(), "showPrograms");
+    frame.open(tab);
+    if (tab == u"debug") test::openDebugPage(session.window(), "showPrograms");
     if (!panel.isEmpty()) frame.panelColumn().setOpenPanels({u"znodes"_s, panel});
     auto& out = *session.window().findChild<ZnodePanel*>();
     out.findChild<QAbstractButton*>(u"znodeEdit"_s)->click();

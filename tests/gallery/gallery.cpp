@@ -1,4 +1,4 @@
-// Renders screenshots as PNG files for visual inspection: each workspace with and without each panel, presenter mode,
+// Renders screenshots as PNG files for visual inspection: each tab with and without each panel, presenter mode,
 // and the dialogs. Covers small and large screens, both themes and languages, and 100% and 200% scale. The images in
 // resources/readme are generated here.
 //

@@ -107,7 +107,7 @@ void BrowserWindow::addHistoryEntry(const cluster::AnyBackendOptions& options) {
 
 void BrowserWindow::updatePage() {
     if (std::exchange(m_adaptedWindow, &window()) != &window()) adaptToPage(window());
-    const ui::Workspace& tab = window().frame().currentWorkspace();
+    const ui::Tab& tab = window().frame().currentTab();
     QString address = tab.hasTimeBar && !m_link.isEmpty() ? m_link : window().currentPage();
     if (address == u"start") address.clear();
     const bool hasUnsavedRun = window().runFiles().hasUnsaved();

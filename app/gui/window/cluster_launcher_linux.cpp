@@ -19,17 +19,16 @@ ClusterLauncher::ClusterLauncher(RunFiles& files, const model::Run& run, QWidget
     connect(&files, &RunFiles::newClusterRequested, this, [this] { promptForLocalCluster(); });
     connect(&files, &RunFiles::defaultClusterRequested, this, &ClusterLauncher::startDefaultCluster);
     connect(&files, &RunFiles::clusterRequested, this,
-            [this](const QString& name, const QString& workspace) { openCluster(name, workspace, false); });
+            [this](const QString& name, const QString& tab) { openCluster(name, tab, false); });
     connect(&files, &RunFiles::configExportRequested, this, &ClusterLauncher::exportConfigs);
 }
 
-void ClusterLauncher::promptForLocalCluster(const QString& workspace) {
+void ClusterLauncher::promptForLocalCluster(const QString& tab) {
     if (m_dialog) return m_dialog->activateWindow();
     auto* dialog = new tabs::NewClusterDialog(m_files.defaultPort(), m_files.simulatorPorts(), &m_window);
     m_dialog = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this,
-            [this, dialog, workspace] { openCluster(dialog->clusterName(), workspace, true); });
+    connect(dialog, &QDialog::accepted, this, [this, dialog, tab] { openCluster(dialog->clusterName(), tab, true); });
     dialog->open();
 }
 
@@ -58,13 +57,13 @@ void ClusterLauncher::createCluster(const QString& name, const EnsembleChoice& c
     });
 }
 
-void ClusterLauncher::openCluster(const QString& name, const QString& workspace, bool starts) {
+void ClusterLauncher::openCluster(const QString& name, const QString& tab, bool starts) {
     const auto cluster = cluster::Cluster::open(name);
     const auto servers = cluster ? cluster->servers() : cluster.error();
     if (!servers) return emit m_files.noticePosted(translated(servers.error()));
     const QStringList command = starts ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
     m_files.confirmEndRun([this, what = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
-                                                       workspace}] { emit m_files.openRequested(what); });
+                                                       tab}] { emit m_files.openRequested(what); });
 }
 
 void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed) {

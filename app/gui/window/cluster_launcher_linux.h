@@ -14,14 +14,14 @@ public:
     /// Handles the requests of `files` for clusters. `window` owns this object and its dialogs.
     ClusterLauncher(RunFiles& files, const model::Run& run, QWidget& window);
 
-    /// Creates and starts a cluster, and shows it in `workspace`, or in the default tab if that is empty.
-    void promptForLocalCluster(const QString& workspace = {});
+    /// Creates and starts a cluster, and shows it in `tab`, or in the default tab if that is empty.
+    void promptForLocalCluster(const QString& tab = {});
     /// Creates a stopped cluster on free ports, and posts a notice if that fails. `apacheHome` applies only to Apache's
     /// servers.
     void createCluster(const QString& name, const EnsembleChoice& choice, const QString& apacheHome,
                        const std::function<void(bool ok)>& done);
-    /// Shows a named cluster in `workspace`. With `starts`, starts the cluster if it is stopped.
-    void openCluster(const QString& name, const QString& workspace, bool starts);
+    /// Shows a named cluster in `tab`. With `starts`, starts the cluster if it is stopped.
+    void openCluster(const QString& name, const QString& tab, bool starts);
     /// Like RunFiles::confirmEndRun(), but also asks before the clusters that this window owns stop. `shownCluster` may
     /// be empty.
     void confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed);

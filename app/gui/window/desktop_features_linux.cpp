@@ -73,7 +73,7 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
         window.openPage(u"explore"_s);
         window.playbackController().replayFrom(time);
     };
-    frame.addWorkspace(tabs::DebugTab::workspace(
+    frame.addTab(tabs::DebugTab::describe(
         window.context(), {.programs = programs,
                            .clusters = clusterHooksOf(window, launcher),
                            .host = window.info().clientHost,
@@ -131,8 +131,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
 
     constexpr int ClustersTabNumber = 6;
     const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
-    window.frame().addWorkspace(
-        {u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});
+    window.frame().addTab({u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});
     QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
                      [&window, remotes] { remotes->showConnectDialog(&window); });
     QObject::connect(remotes, &tabs::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {

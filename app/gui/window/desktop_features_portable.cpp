@@ -19,8 +19,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels&) {
                                             MainWindow::tr("Get the desktop application"), u"getDesktop"_s},
                                            [] { QDesktopServices::openUrl(aboutPageUrl()); });
         };
-        frame.addWorkspace(
-            {name, title, static_cast<int>(frame.workspaces().size()) + 1, createPage, {}, false, false});
+        frame.addTab({name, title, static_cast<int>(frame.tabs().size()) + 1, createPage, {}, false, false});
     };
     addTab(u"debug"_s, MainWindow::tr("Debug"),
            MainWindow::tr("The desktop application for Linux shows how your own program uses ZooKeeper, and tests how "

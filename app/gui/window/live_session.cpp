@@ -231,8 +231,8 @@ void LiveSession::openWindow() {
     m_saver.setWindow(*m_window);
     if (m_initialOptions) m_window->runFiles().setInitialOptions(*m_initialOptions);
     m_window->runFiles().setClientPortOverride(m_port);
-    connect(&m_window->frame(), &ui::WindowFrame::workspaceOpened, this, [this](const ui::Workspace& workspace) {
-        if (!workspace.showsEnsemble || m_started) return;
+    connect(&m_window->frame(), &ui::WindowFrame::tabOpened, this, [this](const ui::Tab& tab) {
+        if (!tab.showsEnsemble || m_started) return;
         start();
         // The user may have changed the speed on the Start tab.
         m_handle.call(&backend::TimeControl::setSpeed, m_live.speedSetting());
@@ -248,11 +248,11 @@ void LiveSession::rebuild() {
     saveLayout();
     const bool settings = m_window->isSettingsDialogOpen();
     const QString znode = m_run.viewState.selectedZnode();
-    const int workspace = m_window->frame().currentIndex();
+    const int tab = m_window->frame().currentIndex();
     openWindow();
     m_run.viewState.selectZnode(znode);  // Restore the selected znode, because a new window selects the root.
     m_window->restoreLayout();
-    m_window->frame().open(workspace);
+    m_window->frame().open(tab);
     restorePresenterMode();
     if (settings) m_window->showSettings();
 }
@@ -298,7 +298,7 @@ void LiveSession::connectBackendSignals() {
         m_live.setSpeed(now);
     });
     connect(&backend.serverSignals, &backend::ServerSignals::clusterRestarted, this, [this] {
-        emit m_window->runFiles().clusterRequested(m_info.clusterName, m_window->frame().currentWorkspace().name);
+        emit m_window->runFiles().clusterRequested(m_info.clusterName, m_window->frame().currentTab().name);
     });
     connect(&backend.serverSignals, &backend::ServerSignals::usageMeasured, &m_live,
             &model::LiveStatus::setReplicaUsage);

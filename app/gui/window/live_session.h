@@ -46,7 +46,7 @@ public:
     using ReopenCallback = std::function<void(const OpenRequest& request)>;
 
     /// When the ensemble starts. With OnDemand, the window shows the Start tab, and the ensemble starts when the user
-    /// opens a workspace that needs it.
+    /// opens a tab that needs it.
     enum class StartMode { Immediately, OnDemand };
 
     /// Shows the main window in `hostWindow`. `port` is the client port from the command line. Requires: `hostWindow`,

@@ -151,7 +151,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
 
     setCentralWidget(m_frame);
     m_panels = new WindowPanels(m_context, *m_frame);
-    addWorkspaces();
+    addTabs();
     const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
                                        *m_branchActions, *m_files,     *m_narrator,
                                        m_run.viewState,  *m_presenter, m_live};
@@ -215,22 +215,22 @@ ui::WindowFrame* MainWindow::makeFrame() {
     return frame;
 }
 
-/// Adds the workspaces in tab order.
-void MainWindow::addWorkspaces() {
+/// Adds the tabs in tab order.
+void MainWindow::addTabs() {
     m_ensembleControls = new EnsembleControls(m_info, m_context, *m_files);
     m_frame->setCornerWidget(m_ensembleControls);
-    m_frame->addWorkspace({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
+    m_frame->addTab({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
 
     const tabs::RecipeHooks recipeHooks{
         .resume = [this] { m_playback->setPaused(false); },
         .fastForward = [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }};
-    const auto createLessonView = tabs::exploreWorkspace(m_context, *m_writer, *m_proposing).createView;
+    const auto createLessonView = tabs::exploreTab(m_context, *m_writer, *m_proposing).createView;
     tabs::LearnHooks learnHooks = makeLearnHooks(*m_files, createLessonView, tabs::recipesView(m_context, recipeHooks));
     learnHooks.toggleRules = [this] { m_panels->toggleRules(); };
     learnHooks.showExercise = [this] { m_frame->open(u"explore"_s); };
     learnHooks.showLearnTab = [this] { m_frame->open(u"learn"_s); };
     addWorkshops(*this, learnHooks);
-    m_frame->addWorkspace(tabs::learnWorkspace(m_context, m_info.lesson.get(), learnHooks));
+    m_frame->addTab(tabs::learnTab(m_context, m_info.lesson.get(), learnHooks));
 
     tabs::ExploreExtras extras{.recipes = tabs::recipesView(m_context, recipeHooks)};
     if (m_info.capabilities.canSaveRuns)
@@ -245,17 +245,17 @@ void MainWindow::addWorkspaces() {
         extras.createHeader = [this, learnHooks] {
             return tabs::createExerciseHeader(m_context, *lesson(), learnHooks);
         };
-    m_frame->addWorkspace(tabs::exploreWorkspace(m_context, *m_writer, *m_proposing, extras));
+    m_frame->addTab(tabs::exploreTab(m_context, *m_writer, *m_proposing, extras));
 
-    m_frame->addWorkspace(tabs::compareWorkspace(m_live, m_info.comparison,
-                                                 [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
+    m_frame->addTab(tabs::compareTab(m_live, m_info.comparison,
+                                     [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
     addDesktopFeatures(*this, *m_panels);
 
     connect(&m_run.viewState, &model::ViewState::recipeRequested, this, &MainWindow::showAsRecipe);
     connect(&m_run.viewState, &model::ViewState::mainViewChanged, this, &MainWindow::followPage);
     connect(&m_live.branches(), &model::BranchState::comparisonChanged, this, &MainWindow::followPage);
-    connect(m_frame, &ui::WindowFrame::workspaceOpened, this, &MainWindow::followPage);
-    connect(m_frame, &ui::WindowFrame::workspaceOpened, m_narrator, &views::CaptionController::dismissStaleNotice);
+    connect(m_frame, &ui::WindowFrame::tabOpened, this, &MainWindow::followPage);
+    connect(m_frame, &ui::WindowFrame::tabOpened, m_narrator, &views::CaptionController::dismissStaleNotice);
     m_frame->open(u"explore"_s);
 }
 
@@ -267,7 +267,7 @@ void MainWindow::openPage(const QString& name) {
 }
 
 QString MainWindow::currentPage() const {
-    const QString tab = m_frame->currentWorkspace().name;
+    const QString tab = m_frame->currentTab().name;
     return tab == u"explore" && m_run.viewState.areRecipesShown() ? u"recipes"_s : tab;
 }
 

@@ -1,4 +1,4 @@
-// The main window, which assembles the workspaces, WindowPanels and WindowMenus. It does not depend on the backend:
+// The main window, which assembles the tabs, WindowPanels and WindowMenus. It does not depend on the backend:
 // commands go out through a CommandSink, and status that is not in the trace comes in through LiveStatus. The same
 // window can therefore show a live run or a static snapshot.
 #pragma once
@@ -86,7 +86,7 @@ protected:
 
 private:
     ui::WindowFrame* makeFrame();
-    void addWorkspaces();
+    void addTabs();
     QWidget* makeStartTab();
     void showAsRecipe(command::Recipe recipe, const std::string& path);
     /// Adapts the frame and the timeline to the current page.

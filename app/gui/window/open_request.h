@@ -21,7 +21,7 @@ struct ScenarioFile {
 /// A named cluster to show.
 struct ClusterRequest {
     cluster::AnyBackendOptions backend;
-    QString workspace;  ///< The tab to open.
+    QString tab;  ///< The tab to open.
 };
 
 using OpenRequest = std::variant<tabs::EnsembleOptions, ClusterRequest, ScenarioFile, backend::FileBackendOptions>;

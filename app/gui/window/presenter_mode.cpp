@@ -34,9 +34,8 @@ void PresenterMode::setPresenting(bool on) {
 }
 
 bool PresenterMode::isShortcutActive(const Shortcut& key) const {
-    const ui::Workspace& open = m_frame.currentWorkspace();
-    return key.requiredWorkspace.isEmpty() ? open.hasTimeBar || !key.requiresRunWorkspace
-                                           : key.requiredWorkspace == open.name;
+    const ui::Tab& open = m_frame.currentTab();
+    return key.requiredTab.isEmpty() ? open.hasTimeBar || !key.requiresRunTab : key.requiredTab == open.name;
 }
 
 void PresenterMode::enter() {

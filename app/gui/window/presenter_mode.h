@@ -1,4 +1,4 @@
-// Presenter mode shows only the current workspace, with fonts scaled to the screen height. Single-key shortcuts control
+// Presenter mode shows only the current tab, with fonts scaled to the screen height. Single-key shortcuts control
 // the run, and some of them work with a presentation remote. Leaving the mode restores the previous layout.
 #pragma once
 
@@ -23,16 +23,16 @@ public:
         int key;              ///< A Qt::Key, with no modifier other than Shift.
         QString description;  ///< Shown in the keyboard shortcuts dialog.
         std::function<void()> action;
-        /// Whether the shortcut is limited to workspaces that display the current run.
-        bool requiresRunWorkspace = true;
-        QString requiredWorkspace = {};  ///< If set, the key works only in this workspace.
+        /// Whether the shortcut is limited to tabs that display the current run.
+        bool requiresRunTab = true;
+        QString requiredTab = {};  ///< If set, the key works only in this tab.
     };
 
     PresenterMode(QMainWindow& window, ui::WindowFrame& frame);
 
     void addShortcut(const Shortcut& key) { m_keys.append(key); }
     const QList<Shortcut>& shortcuts() const { return m_keys; }
-    /// Returns whether the key is active in the current workspace.
+    /// Returns whether the key is active in the current tab.
     bool isShortcutActive(const Shortcut& key) const;
     bool isPresenting() const { return m_on; }
     void setPresenting(bool on);

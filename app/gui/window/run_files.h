@@ -109,8 +109,8 @@ signals:
     void faultTestRequested();
     void newClusterRequested();
     void defaultClusterRequested();
-    /// Requests a new connection to a running cluster, which is then shown in `workspace`.
-    void clusterRequested(const QString& name, const QString& workspace);
+    /// Requests a new connection to a running cluster, which is then shown in `tab`.
+    void clusterRequested(const QString& name, const QString& tab);
     void configExportRequested(const qs::tabs::EnsembleOptions& ensemble);
 
 private:

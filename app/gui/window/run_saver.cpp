@@ -42,7 +42,7 @@ std::size_t RunSaver::shownLessonPage() const {
     const LessonState* lesson = m_window->lesson();
     if (!lesson) return 0;
     if (lesson->hasAttempt() && !m_window->runFiles().hasUnsaved()) return lesson->position().pageNumber;
-    if (m_window->frame().currentWorkspace().name != u"learn") return 0;
+    if (m_window->frame().currentTab().name != u"learn") return 0;
     if (lesson->position().stage != LessonPosition::Stage::Finished) return lesson->position().pageNumber;
     return m_run.hasUnsavedChanges() || !m_run.index.isLive() ? 0 : lesson->lesson().pages.size() + 1;
 }
@@ -111,8 +111,8 @@ scenario::SavedView RunSaver::currentView() const {
         out.time = cursor->time;
         out.recordSeq = cursor->recordSeq;
     }
-    const ui::Workspace& workspace = m_window->frame().currentWorkspace();
-    if (workspace.showsEnsemble && workspace.name != u"learn") out.tab = m_window->currentPage().toStdString();
+    const ui::Tab& tab = m_window->frame().currentTab();
+    if (tab.showsEnsemble && tab.name != u"learn") out.tab = m_window->currentPage().toStdString();
     out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
     out.znode = m_run.viewState.displayedZnode().toStdString();
     return out;
@@ -125,9 +125,8 @@ void RunSaver::restoreView(const scenario::SavedView& view) {
     emit m_live.branches().comparisonRequested(view.besideBranch);
     if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
     if (view.tab == "recipes") return m_window->openPage(toQString(view.tab));
-    for (const ui::Workspace& workspace : m_window->frame().workspaces())
-        if (workspace.showsEnsemble && workspace.name == toQString(view.tab))
-            return m_window->frame().open(workspace.name);
+    for (const ui::Tab& tab : m_window->frame().tabs())
+        if (tab.showsEnsemble && tab.name == toQString(view.tab)) return m_window->frame().open(tab.name);
 }
 
 }  // namespace qs::window

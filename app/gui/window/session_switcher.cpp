@@ -40,11 +40,11 @@ void SessionSwitcher::reopen(const OpenRequest& request) {
     if (wanted && wanted->clientPort != 0 && wanted->clientPort != m_port) m_port.reset();
     const cluster::AnyBackendOptions options = backendOptionsFor(request, m_simulator);
     const auto* cluster = std::get_if<ClusterRequest>(&request);
-    QTimer::singleShot(0, this, [this, options, workspace = cluster ? cluster->workspace : QString()] {
+    QTimer::singleShot(0, this, [this, options, tab = cluster ? cluster->tab : QString()] {
         const EnsembleControls::Handover handover = m_session->window().ensembleControls().handover();
         start(options, LiveSession::StartMode::Immediately);
         m_session->window().ensembleControls().continueFrom(handover);
-        if (!workspace.isEmpty()) m_session->window().frame().open(workspace);
+        if (!tab.isEmpty()) m_session->window().frame().open(tab);
         emit sessionReplaced(options);
     });
 }

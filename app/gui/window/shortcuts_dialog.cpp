@@ -46,7 +46,7 @@ void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys
 void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const PresenterMode& presenter) {
     ShortcutList presenterKeys;
     for (const PresenterMode::Shortcut& key : presenter.shortcuts())
-        if (presenter.isPresenting() ? presenter.isShortcutActive(key) : key.requiredWorkspace.isEmpty())
+        if (presenter.isPresenting() ? presenter.isShortcutActive(key) : key.requiredTab.isEmpty())
             presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
     if (presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
     ShortcutList menuKeys;

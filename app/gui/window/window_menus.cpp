@@ -58,23 +58,23 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     addViewMenu(traits.hasLeader);
     addHelpMenu();
     targets.frame.showNoticesIn(*bar);
-    connect(&targets.frame, &ui::WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
-    updateFor(targets.frame.currentWorkspace());
+    connect(&targets.frame, &ui::WindowFrame::tabOpened, this, &WindowMenus::updateFor);
+    updateFor(targets.frame.currentTab());
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
     window.addActions(bar->actions());
     connect(&targets.frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
             [this](QWidget* panel) { panel->addActions(m_window.actions()); });
 }
 
-void WindowMenus::updateFor(const ui::Workspace& workspace) {
-    m_runActions.setEnabled(workspace.hasTimeBar || workspace.showsEnsemble);
-    m_panelActions.setEnabled(workspace.hasRail);
-    if (m_createZnode && workspace.showsEnsemble) {
+void WindowMenus::updateFor(const ui::Tab& tab) {
+    m_runActions.setEnabled(tab.hasTimeBar || tab.showsEnsemble);
+    m_panelActions.setEnabled(tab.hasRail);
+    if (m_createZnode && tab.showsEnsemble) {
         m_window.addAction(m_createZnode);
     } else if (m_createZnode) {
         m_window.removeAction(m_createZnode);
     }
-    m_find->setEnabled(workspace.hasRail || workspace.name == u"learn" ||
+    m_find->setEnabled(tab.hasRail || tab.name == u"learn" ||
                        dynamic_cast<ui::Searchable*>(m_targets.frame.currentView()));
 }
 
@@ -130,9 +130,9 @@ void WindowMenus::addEditMenu(LessonState* lesson) {
 
 void WindowMenus::addViewMenu(bool hasRecipes) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
-    for (int i = 0; i < m_targets.frame.workspaces().size(); ++i) {
-        const ui::Workspace& workspace = m_targets.frame.workspaces().at(i);
-        m_window.addAction(workspace.title, QKeySequence(u"Ctrl+%1"_s.arg(workspace.shortcutDigit)), this,
+    for (int i = 0; i < m_targets.frame.tabs().size(); ++i) {
+        const ui::Tab& tab = m_targets.frame.tabs().at(i);
+        m_window.addAction(tab.title, QKeySequence(u"Ctrl+%1"_s.arg(tab.shortcutDigit)), this,
                            [this, i] { m_targets.frame.open(i); });
     }
     QMenu* panels = menu.addMenu(tr("P&anels"));
@@ -174,8 +174,7 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
 
 void WindowMenus::addRecipesTo(QMenu& menu) {
     m_runActions.addAction(menu.addAction(tr("&Recipes"), QKeySequence(u"Ctrl+Shift+D"_s), this, [this] {
-        const bool isOpen =
-            m_targets.viewState.areRecipesShown() && m_targets.frame.currentWorkspace().name == u"explore";
+        const bool isOpen = m_targets.viewState.areRecipesShown() && m_targets.frame.currentTab().name == u"explore";
         m_targets.viewState.setRecipesShown(!isOpen);
         m_targets.frame.open(u"explore"_s);
     }));
@@ -229,7 +228,7 @@ void WindowMenus::addComparisonKeys() {
         if (tab()) tab()->setPresenterMode(m_targets.presenter.isPresenting());
     };
     connect(&m_targets.presenter, &PresenterMode::toggled, this, updateTab);
-    connect(&m_targets.frame, &ui::WindowFrame::workspaceOpened, this, updateTab);
+    connect(&m_targets.frame, &ui::WindowFrame::tabOpened, this, updateTab);
 }
 
 void WindowMenus::addPresenterKeys() {
@@ -278,7 +277,7 @@ void WindowMenus::zoom(int steps) {
 
 /// Toggles presenter mode. Turning it on also opens the highlighted lesson or demo, if any.
 void WindowMenus::togglePresenterMode() {
-    if (m_targets.frame.currentWorkspace().name == u"start") m_targets.frame.open(u"explore"_s);
+    if (m_targets.frame.currentTab().name == u"start") m_targets.frame.open(u"explore"_s);
     m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
     QWidget* view = m_targets.frame.currentView();
     auto* lessons = qobject_cast<tabs::LessonList*>(view);

@@ -1,4 +1,4 @@
-// The main window's menu bar and the presenter mode shortcuts. Entries that do not apply to the current workspace are
+// The main window's menu bar and the presenter mode shortcuts. Entries that do not apply to the current tab are
 // disabled.
 #pragma once
 
@@ -14,7 +14,7 @@ class ViewState;
 
 namespace qs::ui {
 class WindowFrame;
-struct Workspace;
+struct Tab;
 }  // namespace qs::ui
 
 namespace qs::views {
@@ -46,7 +46,7 @@ public:
         model::LiveStatus& live;
     };
 
-    /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a workspace is open.
+    /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a tab is open.
     WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, const ProtocolTraits& traits);
 
 signals:
@@ -62,7 +62,7 @@ private:
     void addHelpMenu();
     void addComparisonKeys();
     void addPresenterKeys();
-    void updateFor(const ui::Workspace& workspace);
+    void updateFor(const ui::Tab& tab);
 
     void exportWorksheet(const Lesson& lesson);
     void find();
@@ -71,13 +71,13 @@ private:
     void showShortcuts();
     void showAbout();
     void toggleSequenceDiagram();
-    /// Returns the topology view of the current workspace, or null if it has none.
+    /// Returns the topology view of the current tab, or null if it has none.
     views::TopologyCanvas* canvas() const;
 
     QMainWindow& m_window;
     const Targets m_targets;
-    QActionGroup m_runActions{this};    ///< Actions that are enabled only in workspaces that display the current run.
-    QActionGroup m_panelActions{this};  ///< Actions that are enabled only in workspaces that have panels.
+    QActionGroup m_runActions{this};    ///< Actions that are enabled only in tabs that display the current run.
+    QActionGroup m_panelActions{this};  ///< Actions that are enabled only in tabs that have panels.
     QAction* m_find = nullptr;
     QAction* m_createZnode = nullptr;  ///< Null if the protocol has no znodes.
 };

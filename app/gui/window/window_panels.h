@@ -39,9 +39,9 @@ private:
     QWidget* makeZnodes();
     QWidget* makeMessages();
     QWidget* makeRules();
-    /// Opens the panel, switching to the Explore tab first if the current workspace has no sidebar.
+    /// Opens the panel, switching to the Explore tab first if the current tab has no sidebar.
     void reveal(const QString& name);
-    bool hasRail() const { return m_frame.currentWorkspace().hasRail; }
+    bool hasRail() const { return m_frame.currentTab().hasRail; }
     bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
 
     const model::ViewContext& m_context;

@@ -7,8 +7,8 @@
 
 namespace qs::tabs {
 
-ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
-                               std::function<void(const scenario::Scenario&)> explore) {
+ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+                   std::function<void(const scenario::Scenario&)> explore) {
     const auto createTab = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
         auto* tab = new CompareTab(*comparison, live);
         QObject::connect(tab, &CompareTab::exploreRequested, tab, explore);

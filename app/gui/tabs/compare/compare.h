@@ -3,14 +3,14 @@
 #pragma once
 
 #include "app/gui/tabs/compare/shared_comparison.h"
-#include "app/gui/ui/frame/workspace.h"
+#include "app/gui/ui/frame/tab.h"
 #include "app/model/run/live_status.h"
 
 namespace qs::tabs {
 
-/// Creates the Compare tab's workspace. `live` provides the appearance settings, receives notifications, and must
-/// outlive the workspace. `explore` is called to open one of the compared runs on the Explore tab.
-ui::Workspace compareWorkspace(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
-                               std::function<void(const scenario::Scenario&)> explore);
+/// Creates the Compare tab. `live` provides the appearance settings, receives notifications, and must
+/// outlive the tab. `explore` is called to open one of the compared runs on the Explore tab.
+ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+                   std::function<void(const scenario::Scenario&)> explore);
 
 }  // namespace qs::tabs

@@ -241,7 +241,7 @@ void DebugTab::exportFailure() {
     });
 }
 
-ui::Workspace DebugTab::workspace(const model::ViewContext& context, const DebugTabHooks& hooks) {
+ui::Tab DebugTab::describe(const model::ViewContext& context, const DebugTabHooks& hooks) {
     return {.name = u"debug"_s,
             .title = tr("Debug"),
             .shortcutDigit = DebugTabNumber,

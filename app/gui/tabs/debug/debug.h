@@ -7,7 +7,7 @@
 #include "app/gui/tabs/debug/incidents/history_query.h"
 #include "app/gui/tabs/debug/incidents/history_task.h"
 #include "app/gui/tabs/debug/simulator_notice.h"
-#include "app/gui/ui/frame/workspace.h"
+#include "app/gui/ui/frame/tab.h"
 #include "app/model/index/caption_causes.h"
 
 class QComboBox;
@@ -50,7 +50,7 @@ public:
 
     DebugTab(const model::ViewContext& context, DebugTabHooks hooks);
 
-    static ui::Workspace workspace(const model::ViewContext& context, const DebugTabHooks& hooks);
+    static ui::Tab describe(const model::ViewContext& context, const DebugTabHooks& hooks);
 
     void showPage(Page page);
     /// Explains the subject of a caption on the Incidents page.

@@ -3,15 +3,15 @@
 #pragma once
 
 #include "app/gui/tabs/explore/explore_view.h"
-#include "app/gui/ui/frame/workspace.h"
+#include "app/gui/ui/frame/tab.h"
 #include "app/gui/views/playback/proposal_controller.h"
 #include "app/gui/views/playback/quick_write_controller.h"
 #include "app/model/run/view_context.h"
 
 namespace qs::tabs {
 
-/// `writer` and `proposing` must outlive the workspace.
-ui::Workspace exploreWorkspace(const model::ViewContext& context, views::QuickWriteController& writer,
-                               views::ProposalController& proposing, const ExploreExtras& extras = {});
+/// `writer` and `proposing` must outlive the tab.
+ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteController& writer,
+                   views::ProposalController& proposing, const ExploreExtras& extras = {});
 
 }  // namespace qs::tabs

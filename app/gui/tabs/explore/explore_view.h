@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "app/gui/ui/frame/workspace.h"
+#include "app/gui/ui/frame/tab.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/model/run/view_context.h"
 

@@ -21,8 +21,8 @@ LessonEntry exerciseAfter(const QString& file, const QList<LessonEntry>& lessons
 
 }  // namespace
 
-ui::Workspace learnWorkspace(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks) {
-    ui::Workspace out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
+ui::Tab learnTab(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks) {
+    ui::Tab out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
     if (lesson) {
         out.createView = [context, lesson, hooks] { return new LessonView(context, *lesson, hooks); };
     } else {

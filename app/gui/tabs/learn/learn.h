@@ -6,7 +6,7 @@
 
 #include "app/common/lesson_state.h"
 #include "app/gui/tabs/learn/lesson_list.h"
-#include "app/gui/ui/frame/workspace.h"
+#include "app/gui/ui/frame/tab.h"
 #include "app/model/run/view_context.h"
 
 namespace qs::tabs {
@@ -25,8 +25,8 @@ struct LearnHooks {
     std::function<void(qsizetype workshop)> startWorkshop = [](qsizetype) {};
 };
 
-/// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.
-ui::Workspace learnWorkspace(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks);
+/// `lesson` is the lesson being played, or null if there is none. It must outlive the tab.
+ui::Tab learnTab(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks);
 /// Creates the header of the Explore tab for a lesson that has a goal. `lesson` must outlive the header.
 QWidget* createExerciseHeader(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
 

@@ -1,4 +1,4 @@
-// The bar below the caption, with the playback controls on the left and the actions of the workspace on the right. If
+// The bar below the caption, with the playback controls on the left and the actions of the tab on the right. If
 // both do not fit side by side, the actions move to a second row.
 #pragma once
 

@@ -23,7 +23,7 @@ public:
 
     /// Returns the named panel, creating it if necessary. The name must be valid.
     QWidget* panel(const QString& name);
-    /// Detaches the named panel so that a workspace view can embed it. The column takes the panel back the next time
+    /// Detaches the named panel so that the view of a tab can embed it. The column takes the panel back the next time
     /// the panel is opened in the column.
     QWidget* releasePanel(const QString& name);
     /// Returns true if the named panel exists and is enabled.

@@ -1,4 +1,4 @@
-// The playback controls that every workspace shows above its time strip: a pause button and a clock.
+// The playback controls that every tab shows above its time strip: a pause button and a clock.
 #pragma once
 
 #include <QAction>

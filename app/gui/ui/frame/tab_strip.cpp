@@ -80,7 +80,7 @@ TabStrip::TabStrip(QWidget* parent)
     onFontChange(this, [this] { setFixedHeight(scaled(Height)); });
 }
 
-void TabStrip::addWorkspaceTab(const QString& title, const QString& tip) {
+void TabStrip::addTab(const QString& title, const QString& tip) {
     // Block signals, because Qt automatically selects the first tab that is added.
     const QSignalBlocker quiet(m_tabs);
     m_tabs->setTabToolTip(m_tabs->addTab(title), tip);

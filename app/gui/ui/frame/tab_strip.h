@@ -1,4 +1,4 @@
-// The workspace tabs, with space for a notice and a corner widget on the right. In presenter mode, an exit button
+// The main window's tabs, with space for a notice and a corner widget on the right. In presenter mode, an exit button
 // replaces the corner widget.
 #pragma once
 
@@ -19,7 +19,7 @@ public:
 
     explicit TabStrip(QWidget* parent);
 
-    void addWorkspaceTab(const QString& title, const QString& tip);
+    void addTab(const QString& title, const QString& tip);
     void setCurrentIndex(int index) { m_tabs->setCurrentIndex(index); }
     /// Places the widget at the right end of the strip.
     void setCornerWidget(QWidget* corner);

@@ -32,7 +32,7 @@ QList<QWidget*> inTabOrder(QWidget& area) {
 
 WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent)
     : QWidget(parent),
-      m_tabs(new TabStrip(this)),
+      m_tabStrip(new TabStrip(this)),
       m_body(new FrameBody(this)),
       m_captionBar(captionBar),
       m_buttonArea(new QWidget(this)),
@@ -41,8 +41,8 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
       m_lowerBars(new QWidget(this)) {
     vbox(m_lowerBars, NoMargins, {new ControlBar(playbackControls, m_buttonArea), m_timeBar})->setSpacing(0);
     m_lowerBars->setAutoFillBackground(true);
-    m_tabs->setAutoFillBackground(true);
-    keepSpaceWhenHidden(*m_tabs);
+    m_tabStrip->setAutoFillBackground(true);
+    keepSpaceWhenHidden(*m_tabStrip);
     m_revealTimer.setSingleShot(true);
     connect(&m_revealTimer, &QTimer::timeout, this, [this] {
         if (QApplication::activePopupWidget()) return revealBars(m_revealedEdges);
@@ -51,51 +51,51 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
         updateBarVisibility();
     });
     vbox(m_buttonArea, NoMargins, {});
-    vbox(this, NoMargins, {m_tabs, {m_body, 1}, m_captionBar, m_lowerBars})->setSpacing(0);
-    connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
-    connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
-    connect(&m_tabs->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
+    vbox(this, NoMargins, {m_tabStrip, {m_body, 1}, m_captionBar, m_lowerBars})->setSpacing(0);
+    connect(m_tabStrip, &TabStrip::currentChanged, this, [this](int index) { open(index); });
+    connect(m_tabStrip, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
+    connect(&m_tabStrip->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
     setBarHeights();
     onFontChange(this, [this] { setBarHeights(); });
 }
 
-void WindowFrame::addWorkspace(const Workspace& workspace) {
-    m_workspaces.append(workspace);
+void WindowFrame::addTab(const Tab& tab) {
+    m_tabs.append(tab);
     m_views.append(nullptr);
     m_rows.append(nullptr);
-    m_tabs->addWorkspaceTab(workspace.title, tr("%1 (Ctrl+%2)").arg(workspace.title).arg(workspace.shortcutDigit));
+    m_tabStrip->addTab(tab.title, tr("%1 (Ctrl+%2)").arg(tab.title).arg(tab.shortcutDigit));
 }
 
 void WindowFrame::setCornerWidget(QWidget* corner) {
-    m_tabs->setCornerWidget(corner);
+    m_tabStrip->setCornerWidget(corner);
 }
 
 void WindowFrame::showNoticesIn(QMenuBar& menuBar) {
-    m_tabs->showNoticesIn(menuBar);
+    m_tabStrip->showNoticesIn(menuBar);
 }
 
-void WindowFrame::open(int workspace) {
-    if (std::exchange(m_current, workspace) == workspace) return;
+void WindowFrame::open(int index) {
+    if (std::exchange(m_current, index) == index) return;
     m_body->saveOpenPanels();  // Save the list of open panels first, because the new view may embed one of them.
-    ensureView(workspace);
-    const bool fromTabs = m_tabs->isAncestorOf(QApplication::focusWidget());
-    m_body->setMainView(m_views.at(workspace));
-    if (!fromTabs) m_views.at(workspace)->setFocus();
-    m_tabs->setCurrentIndex(workspace);
+    ensureView(index);
+    const bool fromTabs = m_tabStrip->isAncestorOf(QApplication::focusWidget());
+    m_body->setMainView(m_views.at(index));
+    if (!fromTabs) m_views.at(index)->setFocus();
+    m_tabStrip->setCurrentIndex(index);
     updateBarVisibility();
-    emit workspaceOpened(m_workspaces.at(workspace));
+    emit tabOpened(m_tabs.at(index));
 }
 
 void WindowFrame::setEnsembleShown(bool shown, bool hasTimeBar) {
-    Workspace& current = m_workspaces[m_current];
+    Tab& current = m_tabs[m_current];
     current.showsEnsemble = shown;
     current.hasTimeBar = hasTimeBar;
     updateBarVisibility();
-    emit workspaceOpened(current);
+    emit tabOpened(current);
 }
 
 void WindowFrame::setOverlaysAllowed(const QString& name, bool allowed) {
-    if (std::exchange(m_workspaces[indexOf(name)].allowsOverlays, allowed) != allowed) updateBarVisibility();
+    if (std::exchange(m_tabs[indexOf(name)].allowsOverlays, allowed) != allowed) updateBarVisibility();
 }
 
 void WindowFrame::addBarAboveControls(QWidget* bar) {
@@ -112,7 +112,7 @@ void WindowFrame::setFooter(QWidget* footer) {
 bool WindowFrame::focusNextPrevChild(bool next) {
     QList<QWidget*> stops;
     for (QWidget* area :
-         std::initializer_list<QWidget*>{m_tabs, currentView(), m_buttonArea, m_captionBar, m_playbackControls,
+         std::initializer_list<QWidget*>{m_tabStrip, currentView(), m_buttonArea, m_captionBar, m_playbackControls,
                                          m_upperBar, m_timeBar, &rail(), &panelColumn(), m_footer})
         if (area) stops << inTabOrder(*area);
     if (stops.isEmpty()) return false;
@@ -122,32 +122,32 @@ bool WindowFrame::focusNextPrevChild(bool next) {
     return true;
 }
 
-void WindowFrame::ensureView(int workspace) {
-    if (m_views.at(workspace)) return;
-    const Workspace& wanted = m_workspaces.at(workspace);
-    m_views[workspace] = wanted.createView();
-    m_views[workspace]->setParent(m_body);
-    m_views[workspace]->hide();
+void WindowFrame::ensureView(int index) {
+    if (m_views.at(index)) return;
+    const Tab& wanted = m_tabs.at(index);
+    m_views[index] = wanted.createView();
+    m_views[index]->setParent(m_body);
+    m_views[index]->hide();
     if (!wanted.createButtonRow) return;
-    m_rows[workspace] = wanted.createButtonRow();
-    m_buttonArea->layout()->addWidget(m_rows.at(workspace));
+    m_rows[index] = wanted.createButtonRow();
+    m_buttonArea->layout()->addWidget(m_rows.at(index));
 }
 
 int WindowFrame::indexOf(const QString& name) const {
-    for (int i = 0; i < m_workspaces.size(); ++i)
-        if (m_workspaces.at(i).name == name) return i;
-    qFatal("unknown workspace: %s", qPrintable(name));
+    for (int i = 0; i < m_tabs.size(); ++i)
+        if (m_tabs.at(i).name == name) return i;
+    qFatal("unknown tab: %s", qPrintable(name));
 }
 
 QWidget* WindowFrame::view(const QString& name) {
-    const int workspace = indexOf(name);
-    ensureView(workspace);
-    return m_views.at(workspace);
+    const int index = indexOf(name);
+    ensureView(index);
+    return m_views.at(index);
 }
 
 void WindowFrame::updateBarVisibility() {
-    const Workspace& shown = m_workspaces.at(m_current);
-    m_tabs->setCornerVisible(shown.showsEnsemble && !m_presenterMode);
+    const Tab& shown = m_tabs.at(m_current);
+    m_tabStrip->setCornerVisible(shown.showsEnsemble && !m_presenterMode);
     m_body->setRailVisible(shown.hasRail && !m_presenterMode);
     for (qsizetype i = 0; i < m_rows.size(); ++i)
         if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
@@ -160,33 +160,33 @@ void WindowFrame::updateBarVisibility() {
     const bool showsTabs = !m_presenterMode || m_revealedEdges.testFlag(Qt::TopEdge);
     const bool showsLowerBars = !m_presenterMode || m_revealedEdges.testFlag(Qt::BottomEdge);
     // Hiding the focused widget would act like the Tab key, and draw a focus ring.
-    if (!showsTabs && m_tabs->isAncestorOf(focusWidget())) currentView()->setFocus();
+    if (!showsTabs && m_tabStrip->isAncestorOf(focusWidget())) currentView()->setFocus();
     if (!showsLowerBars && m_lowerBars->isAncestorOf(focusWidget())) currentView()->setFocus();
-    m_tabs->setVisible(showsTabs);
+    m_tabStrip->setVisible(showsTabs);
     m_lowerBars->setVisible((showsLowerBars || !shown.allowsOverlays) && shown.hasTimeBar && !isTight);
 
     auto* column = static_cast<QBoxLayout*>(layout());
-    column->removeWidget(m_tabs);
+    column->removeWidget(m_tabStrip);
     column->removeWidget(m_lowerBars);
     if (m_presenterMode && shown.allowsOverlays) return placeOverlays();
-    column->insertWidget(0, m_tabs);
+    column->insertWidget(0, m_tabStrip);
     column->insertWidget(column->indexOf(m_captionBar) + 1, m_lowerBars);
 }
 
 /// Positions the bars while they are not in the layout. The caption remains visible below them.
 void WindowFrame::placeOverlays() {
-    if (layout()->indexOf(m_tabs) >= 0) return;
+    if (layout()->indexOf(m_tabStrip) >= 0) return;
     const int lowerHeight = m_lowerBars->sizeHint().height();
     const int footerHeight = m_footer && !m_footer->isHidden() ? m_footer->height() : 0;
     const int captionTop = height() - footerHeight - m_captionBar->height();
-    m_tabs->setGeometry(0, 0, width(), m_tabs->height());
+    m_tabStrip->setGeometry(0, 0, width(), m_tabStrip->height());
     m_lowerBars->setGeometry(0, captionTop - lowerHeight, width(), lowerHeight);
-    m_tabs->raise();
+    m_tabStrip->raise();
     m_lowerBars->raise();
 }
 
 void WindowFrame::revealBars(Qt::Edges edges) {
-    const int durationMs = m_tabs->underMouse() || m_lowerBars->underMouse() ? 6000 : 2000;
+    const int durationMs = m_tabStrip->underMouse() || m_lowerBars->underMouse() ? 6000 : 2000;
     if (!m_presenterMode) return;
     m_revealTimer.start(durationMs);
     if (std::exchange(m_revealedEdges, edges) != edges) updateBarVisibility();
@@ -196,7 +196,7 @@ void WindowFrame::trackPointer(QPoint position) {
     constexpr int EdgeHeight = 8;
     int top = scaled(EdgeHeight);
     int bottom = height() - scaled(EdgeHeight);
-    if (m_revealedEdges.testFlag(Qt::TopEdge)) top = m_tabs->height();
+    if (m_revealedEdges.testFlag(Qt::TopEdge)) top = m_tabStrip->height();
     if (m_revealedEdges.testFlag(Qt::BottomEdge) && m_lowerBars->isVisible()) bottom = m_lowerBars->y();
 
     if (position.y() < top) revealBars(Qt::TopEdge);
@@ -207,12 +207,12 @@ void WindowFrame::setPresenterMode(bool on) {
     if (on == m_presenterMode) return;
     m_presenterMode = on;
     m_body->saveOpenPanels();
-    m_tabs->setPresenterMode(on);
+    m_tabStrip->setPresenterMode(on);
     updateBarVisibility();
 }
 
 void WindowFrame::setNotice(const QString& message) {
-    m_tabs->noticeBar().setNotice(message);
+    m_tabStrip->noticeBar().setNotice(message);
     // A visible caption shows the notice itself.
     if (!message.isEmpty() && m_captionBar->isHidden()) revealBars(Qt::TopEdge);
 }

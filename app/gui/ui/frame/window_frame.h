@@ -9,7 +9,7 @@
 
 #include "app/gui/ui/frame/caption_bar.h"
 #include "app/gui/ui/frame/frame_body.h"
-#include "app/gui/ui/frame/workspace.h"
+#include "app/gui/ui/frame/tab.h"
 
 class QMenuBar;
 
@@ -26,7 +26,7 @@ public:
     WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent = nullptr);
 
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
-    void addWorkspace(const Workspace& workspace);
+    void addTab(const Tab& tab);
     void setCornerWidget(QWidget* corner);
     /// Adds a bar that can appear at any time. Above the controls, it never moves a button away from the pointer.
     void addBarAboveControls(QWidget* bar);
@@ -35,20 +35,20 @@ public:
     /// See TabStrip::showNoticesIn().
     void showNoticesIn(QMenuBar& menuBar);
 
-    const QList<Workspace>& workspaces() const { return m_workspaces; }
-    /// Opens the workspace, creating its view on first use.
-    void open(int workspace);
-    /// Opens the named workspace, which must exist.
+    const QList<Tab>& tabs() const { return m_tabs; }
+    /// Opens the tab, creating its view on first use.
+    void open(int index);
+    /// Opens the named tab, which must exist.
     void open(const QString& name) { open(indexOf(name)); }
-    /// Reports whether the current workspace now shows the ensemble, and whether it needs the caption and the time bar.
+    /// Reports whether the current tab now shows the ensemble, and whether it needs the caption and the time bar.
     void setEnsembleShown(bool shown, bool hasTimeBar);
-    /// Changes Workspace::allowsOverlays of the named workspace.
+    /// Changes Tab::allowsOverlays of the named tab.
     void setOverlaysAllowed(const QString& name, bool allowed);
     int currentIndex() const { return m_current; }
-    const Workspace& currentWorkspace() const { return m_workspaces.at(m_current); }
-    /// Returns the main view of the current workspace.
+    const Tab& currentTab() const { return m_tabs.at(m_current); }
+    /// Returns the main view of the current tab.
     QWidget* currentView() const { return m_views.at(m_current); }
-    /// Returns the main view of the named workspace, creating it if necessary. The name must be valid.
+    /// Returns the main view of the named tab, creating it if necessary. The name must be valid.
     QWidget* view(const QString& name);
     PanelColumn& panelColumn() { return m_body->panelColumn(); }
     FrameBody& body() { return *m_body; }
@@ -64,7 +64,7 @@ public:
     void setNotice(const QString& message);
 
 signals:
-    void workspaceOpened(const qs::ui::Workspace& workspace);
+    void tabOpened(const qs::ui::Tab& tab);
     void exitPresenterModeRequested();
     void noticeCloseRequested();
 
@@ -76,12 +76,12 @@ protected:
 
 private:
     int indexOf(const QString& name) const;
-    void ensureView(int workspace);
+    void ensureView(int index);
     void setBarHeights();
     void updateBarVisibility();
     void placeOverlays();
 
-    TabStrip* m_tabs;
+    TabStrip* m_tabStrip;
     FrameBody* m_body;
     CaptionBar* m_captionBar;
     QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
@@ -92,9 +92,9 @@ private:
     QWidget* m_lowerBars;  ///< The control bar and the time bar.
     QTimer m_revealTimer;  ///< Hides the revealed bars.
     Qt::Edges m_revealedEdges;
-    QList<Workspace> m_workspaces;
+    QList<Tab> m_tabs;
     QList<QWidget*> m_views;
-    /// The button row of each workspace. An entry is null if the workspace has no row or its row has not been created
+    /// The button row of each tab. An entry is null if the tab has no row or its row has not been created
     /// yet.
     QList<QWidget*> m_rows;
     int m_current = -1;

@@ -1,4 +1,4 @@
-// A placeholder for a workspace that the current ensemble does not support. It explains why and offers to start a
+// A placeholder for a tab that the current ensemble does not support. It explains why and offers to start a
 // suitable ensemble.
 #pragma once
 

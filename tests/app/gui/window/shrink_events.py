@@ -1,5 +1,5 @@
 """Finds the few events that break the window: plays tst_random_events with ever fewer of its events (delta debugging) and
-prints the numbers that are left. usage: shrink_events.py APP_SHELL WORKSPACE SEED EVENTS"""
+prints the numbers that are left. usage: shrink_events.py APP_SHELL TAB SEED EVENTS"""
 
 import os
 import subprocess
@@ -31,8 +31,8 @@ def shrink(test, seed, events, folder):
     return events
 
 
-def main(program, workspace, seed, count):
-    test = [program, "tst_random_events", "survivesRandomEvents:" + workspace]
+def main(program, tab, seed, count):
+    test = [program, "tst_random_events", "survivesRandomEvents:" + tab]
     events = list(range(1, int(count) + 1))
     with tempfile.TemporaryDirectory() as folder:
         if not breaks(test, seed, events, folder):

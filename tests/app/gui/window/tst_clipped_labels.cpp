@@ -85,8 +85,8 @@ private slots:
         test::eachPage(*scene, inspect);
         // The test screen is smaller than the minimum window size, so the Start tab would be too small.
         if (size.isValid()) {
-            for (const QString& workspace : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
-                scene->window().openPage(workspace);
+            for (const QString& tab : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
+                scene->window().openPage(tab);
                 scene->waitForStableLayout();
                 inspect();
             }

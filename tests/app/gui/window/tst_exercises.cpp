@@ -114,7 +114,7 @@ public:
     model::LiveStatus& live() { return window().context().live; }
     const model::TraceIndex& index() { return m_sessions.session().run().index; }
     const LessonPosition& position() { return window().lesson()->position(); }
-    QString tab() { return window().frame().currentWorkspace().name; }
+    QString tab() { return window().frame().currentTab().name; }
     bool isAlive(std::uint8_t node) { return index().liveState().node(NodeId::fromByte(node)).isAlive; }
 
     template <class Widget>

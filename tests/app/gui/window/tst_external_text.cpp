@@ -364,8 +364,8 @@ private:
             m_inspector->inspectPage(window.frame().panelColumn());
             m_inspector->inspectMenus(window.frame().panelColumn());
         });
-        for (const char* workspace : {"recipes", "debug", "learn"}) {
-            window.openPage(QLatin1String(workspace));
+        for (const char* tab : {"recipes", "debug", "learn"}) {
+            window.openPage(QLatin1String(tab));
             scene.waitForStableLayout();
             m_inspector->inspectPage(window);
             m_inspector->inspectMenus(window);

@@ -78,7 +78,7 @@ private slots:
         session->saveLayout();
         session.emplace(options, m_host, m_theme, language, LiveSession::ReopenCallback());
         QTRY_VERIFY(session->window().presenterMode().isPresenting());
-        QCOMPARE(session->window().frame().workspaces().at(session->window().frame().currentIndex()).name, u"learn"_s);
+        QCOMPARE(session->window().frame().tabs().at(session->window().frame().currentIndex()).name, u"learn"_s);
         QTest::keyClick(&session->window(), Qt::Key_F5);
         QVERIFY(!session->window().presenterMode().isPresenting());
     }
@@ -103,12 +103,12 @@ private slots:
     }
 
     void ensembleStartsLazily_data() {
-        QTest::addColumn<QString>("workspace");
-        for (const char* workspace : {"explore", "recipes", "debug"})
-            QTest::newRow(workspace) << QString(QLatin1String(workspace));
+        QTest::addColumn<QString>("tab");
+        for (const char* tab : {"explore", "recipes", "debug"})
+            QTest::newRow(tab) << QString(QLatin1String(tab));
     }
     void ensembleStartsLazily() {
-        QFETCH(QString, workspace);
+        QFETCH(QString, tab);
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
@@ -117,7 +117,7 @@ private slots:
         test::finishLayout();
         QVERIFY(!session.hasStarted());
         QCOMPARE(session.run().index.records().lastSeq(), std::size_t{0});
-        session.window().openPage(workspace);
+        session.window().openPage(tab);
         QTRY_VERIFY(session.run().index.liveState().leader());
     }
 

@@ -319,7 +319,7 @@ private slots:
                                                 "propose 2 y",
                                                 "client c: multi create /m; delete /m"};
         const QStringList panels{u"znodes"_s, u"faults"_s, u"events"_s, u"charts"_s, u"rules"_s};
-        const QStringList workspaces{u"explore"_s, u"debug"_s, u"explore"_s, u"recipes"_s};
+        const QStringList tabs{u"explore"_s, u"debug"_s, u"explore"_s, u"recipes"_s};
         Rng rng(1);
         const auto pick = [&rng](const auto& list) {
             return *(list.begin() + static_cast<int>(rng.uniformBelow(static_cast<std::uint64_t>(list.size()))));
@@ -329,7 +329,7 @@ private slots:
         for (int step = 0; step < 120; ++step) {
             for (int i = 0; i < 5; ++i)
                 if (const std::string text = pick(commands); command::parse(text)) paged.execute(text, 150);
-            if (config.protocol == Protocol::Zab) window.openPage(pick(workspaces));
+            if (config.protocol == Protocol::Zab) window.openPage(pick(tabs));
             if (window.currentPage() == u"debug") test::openDebugPage(window, "showPrograms");
             if (const QString panel = pick(panels); window.frame().panelColumn().isAvailable(panel))
                 window.frame().panelColumn().open(panel);
@@ -370,9 +370,9 @@ private slots:
         QTRY_VERIFY(index.records().lastSeq() > 0 && !index.hasLaterHistory());
         QVERIFY(index.violations().at(0).text == violation && !index.checkerStatuses().empty());
         QVERIFY(!index.extent().isIncomplete);
-        for (const QString& workspace : {u"recipes"_s, u"debug"_s, u"explore"_s}) {
-            session->window().openPage(workspace);
-            if (workspace == u"debug") test::openDebugPage(session->window(), "showPrograms");
+        for (const QString& tab : {u"recipes"_s, u"debug"_s, u"explore"_s}) {
+            session->window().openPage(tab);
+            if (tab == u"debug") test::openDebugPage(session->window(), "showPrograms");
             session->window().grab();
         }
         session.reset();

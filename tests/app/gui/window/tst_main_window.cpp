@@ -107,7 +107,7 @@ private slots:
     /// The AP store has the same tabs as ZAB, but no recipes.
     void apStoreKeepsAllTabs() {
         QStringList tabs;
-        for (const Workspace& each : m_window->frame().workspaces())
+        for (const Tab& each : m_window->frame().tabs())
             tabs << each.title;
         m_window.reset();
         trace::EnsembleSettings setting = m_run->index.settings();
@@ -115,7 +115,7 @@ private slots:
         m_run = std::make_unique<Run>(setting);
         build();
         QStringList storeTabs;
-        for (const Workspace& each : m_window->frame().workspaces())
+        for (const Tab& each : m_window->frame().tabs())
             storeTabs << each.title;
         QCOMPARE(storeTabs, tabs);
         QVERIFY(!m_window->findChild<QWidget*>(u"showRecipes"_s)->isEnabled());
@@ -271,7 +271,7 @@ private slots:
         QVERIFY(bar->notice().isEmpty());
     }
 
-    void switchingWorkspaceClearsNotice() {
+    void switchingTabClearsNotice() {
         emit m_live->noticePosted(u"there is no leader"_s);
         test::fireTimer(*m_window, "sameActionTimer");  // The switch is not the action that caused the notice.
         m_window->frame().open(u"learn"_s);
@@ -564,7 +564,7 @@ private slots:
     }
 
     /// The Debug tab temporarily takes over the Znodes panel.
-    void restoresPanelAfterWorkspaceWithoutRail() {
+    void restoresPanelAfterTabWithoutRail() {
         WindowFrame& frame = m_window->frame();
         openPanel(u"znodes"_s);
         for (const QString& other : {u"start"_s, u"debug"_s}) {

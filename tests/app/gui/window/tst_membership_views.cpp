@@ -60,9 +60,9 @@ private slots:
             }
         };
         test::eachPage(*m_scene, visit);
-        for (const QString& workspace : {u"recipes"_s, u"debug"_s, u"learn"_s}) {
-            m_scene->window().openPage(workspace);
-            if (workspace == u"debug") test::openDebugPage(m_scene->window(), "showPrograms");
+        for (const QString& tab : {u"recipes"_s, u"debug"_s, u"learn"_s}) {
+            m_scene->window().openPage(tab);
+            if (tab == u"debug") test::openDebugPage(m_scene->window(), "showPrograms");
             m_scene->waitForStableLayout();
             visit();
         }

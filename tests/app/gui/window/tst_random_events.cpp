@@ -1,4 +1,4 @@
-// Sends thousands of random clicks, key presses and wheel events to each workspace while an ensemble is running. No
+// Sends thousands of random clicks, key presses and wheel events to each tab while an ensemble is running. No
 // event may crash or block the GUI. The test steps the simulator between events.
 //
 // An event's random numbers depend only on the seed and the event number. The printed seed therefore reproduces a run,
@@ -6,7 +6,7 @@
 //
 // Environment variables:
 // - QS_UI_SEED: the seed (default 1).
-// - QS_UI_EVENTS: the number of events per workspace (default 5000).
+// - QS_UI_EVENTS: the number of events per tab (default 5000).
 // - QS_UI_KEEP: a file that lists the only event numbers to play, one per line. shrink_events.py uses it to minimize a
 //   failure.
 #include <QAbstractItemView>
@@ -119,10 +119,10 @@ public:
         m_closer.start();
     }
 
-    /// Returns to `workspace` if the last event switched to another one. Periodically leaves presenter mode.
-    void stayIn(const QString& workspace, std::uint64_t number) {
+    /// Returns to `tab` if the last event switched to another one. Periodically leaves presenter mode.
+    void stayIn(const QString& tab, std::uint64_t number) {
         if (number % MaxPresenterModeEvents == 0) m_window.presenterMode().setPresenting(false);
-        m_window.openPage(workspace);
+        m_window.openPage(tab);
     }
 
     /// Returns a description of the last event.
@@ -346,12 +346,12 @@ private:
 
 private slots:
     void survivesRandomEvents_data() {
-        QTest::addColumn<QString>("workspace");
+        QTest::addColumn<QString>("tab");
         for (const char* name : {"start", "learn", "explore", "compare", "recipes", "debug"})
             QTest::newRow(name) << QString::fromLatin1(name);
     }
     void survivesRandomEvents() {
-        QFETCH(QString, workspace);
+        QFETCH(QString, tab);
         const test::TemporarySettings settings;
         QTemporaryDir home;  // for files that the random input saves
         QVERIFY(QDir::setCurrent(home.path()));
@@ -365,7 +365,7 @@ private slots:
         theme.setTheme(QStringLiteral("light"));
         LiveStatus live;
         WindowInfo info;
-        if (workspace == QStringLiteral("learn")) info.lesson = selfAdvancingLesson();
+        if (tab == QStringLiteral("learn")) info.lesson = selfAdvancingLesson();
         MainWindow window(info, ViewContext{run, simulator, live}, theme, language);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
@@ -380,7 +380,7 @@ private slots:
             // After a crash, the last line of output names the event that caused it.
             if (qEnvironmentVariableIsSet("QS_UI_KEEP")) qInfo("event %llu", static_cast<unsigned long long>(number));
             currentEvent = "event " + std::to_string(number) + " of seed " + std::to_string(seed);
-            monkey.stayIn(workspace, number);
+            monkey.stayIn(tab, number);
             const double startMs = test::cpuMs();
             monkey.play(number);
             // A user cannot reach the window while a menu or a modal dialog is open.

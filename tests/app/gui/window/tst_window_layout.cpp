@@ -196,11 +196,11 @@ private slots:
         run.viewState.setSequenceDiagramShown(true);
         inspect(*scene);
         run.viewState.setSequenceDiagramShown(false);
-        for (const Workspace& workspace : window.frame().workspaces()) {
-            window.frame().open(workspace.name);
+        for (const Tab& tab : window.frame().tabs()) {
+            window.frame().open(tab.name);
             window.frame().revealBars();
             inspect(*scene);
-            if (workspace.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
+            if (tab.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
             window.frame().panelColumn().closeAll();
         }
         test::openDeploymentsPage(window);

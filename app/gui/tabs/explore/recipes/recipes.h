@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/gui/tabs/explore/recipes/recipe_page.h"
-#include "app/gui/ui/frame/workspace.h"
+#include "app/gui/ui/frame/tab.h"
 
 namespace qs::tabs {
 

@@ -1,4 +1,4 @@
-// A workspace is a tab of the main window with one main view.
+// Describes a tab of the main window. Each tab has one main view.
 #pragma once
 
 #include <QString>
@@ -8,16 +8,16 @@ class QWidget;
 
 namespace qs::ui {
 
-/// Creates a view and its row of large buttons for a workspace that embeds them.
+/// Creates a view and its row of large buttons for a tab that embeds them.
 struct ViewFactory {
     std::function<QWidget*()> createView;
     std::function<QWidget*()> createButtonRow;
 };
 
-struct Workspace {
+struct Tab {
     QString name;  ///< Identifier used in settings and in code, such as "explore".
     QString title;
-    int shortcutDigit = 0;                      ///< Ctrl plus this digit opens the workspace.
+    int shortcutDigit = 0;                      ///< Ctrl plus this digit opens the tab.
     std::function<QWidget*()> createView;       ///< Creates the main view on first use.
     std::function<QWidget*()> createButtonRow;  ///< Creates the row of large buttons on first use. Optional.
     bool hasRail = true;                        ///< Whether the sidebar and the panels are shown next to the view.

@@ -1,4 +1,4 @@
-// Tests keyboard handling in each workspace. Shortcuts act only on what is visible, and the tab order follows the
+// Tests keyboard handling in each tab. Shortcuts act only on what is visible, and the tab order follows the
 // reading order.
 #include <QAbstractButton>
 #include <QMenu>
@@ -11,7 +11,7 @@
 #include "app/gui/window/snapshot_window.h"
 #include "tests/support/temporary_settings.h"
 
-namespace tst_workspace_keys {
+namespace tst_tab_keys {
 
 using namespace qs;
 using namespace qs::backend;
@@ -84,7 +84,7 @@ Result<std::unique_ptr<SnapshotWindow>> openAt(const QString& scenario, const Le
 
 }  // namespace
 
-class TestWorkspaceKeys : public QObject {
+class TestTabKeys : public QObject {
     Q_OBJECT
 private slots:
     /// Qt silently ignores an ambiguous shortcut, so this test checks all menus and panels.
@@ -94,14 +94,13 @@ private slots:
         WindowFrame& frame = (*scene)->window().frame();
         for (const Panel& panel : frame.panelColumn().panels())
             frame.panelColumn().panel(panel.name);
-        for (int i = 0; i < frame.workspaces().size(); ++i) {
+        for (int i = 0; i < frame.tabs().size(); ++i) {
             frame.open(i);
             QStringList keys = keysOf((*scene)->window());
             QVERIFY(keys.size() > 10);
             keys.sort();
             const auto duplicate = std::ranges::adjacent_find(keys);
-            QCOMPARE(duplicate == keys.end() ? QString() : frame.workspaces().at(i).name + u": "_s + *duplicate,
-                     QString());
+            QCOMPARE(duplicate == keys.end() ? QString() : frame.tabs().at(i).name + u": "_s + *duplicate, QString());
         }
     }
 
@@ -117,13 +116,13 @@ private slots:
         QFETCH(QString, keys);
         const auto played = playScenario(pathOf(u"zab_overview"_s), VirtualTime::ofMs(1500));
         QVERIFY(played.ok());
-        for (const QString& workspace : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
+        for (const QString& tab : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
             Fixture fixture(*played);
-            fixture.window.frame().open(workspace);
+            fixture.window.frame().open(tab);
             QVERIFY(QTest::qWaitForWindowActive(&fixture.window));
             const auto before = fixture.state();
             QTest::keySequence(&fixture.window, QKeySequence(keys));
-            QVERIFY2((fixture.state() != before) == (workspace == u"explore"_s), qPrintable(workspace));
+            QVERIFY2((fixture.state() != before) == (tab == u"explore"_s), qPrintable(tab));
         }
     }
 
@@ -151,8 +150,8 @@ private:
     test::TemporarySettings m_settings;
 };
 
-QTEST_MAIN(TestWorkspaceKeys)
+QTEST_MAIN(TestTabKeys)
 
-}  // namespace tst_workspace_keys
+}  // namespace tst_tab_keys
 
-#include "tst_workspace_keys.moc"
+#include "tst_tab_keys.moc"
