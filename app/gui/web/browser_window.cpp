@@ -36,6 +36,7 @@ Result<std::optional<window::OpenRequest>> requestAt(const QString& address, con
     // A resume link can have been written by another version of the site, and then the address still applies.
     if (const auto resumed = window::decodeLink(resume, QDir::tempPath())) return Request(*resumed);
     if (isTabName(address)) return Request();
+
     const auto file = window::decodeLink(address, QDir::tempPath());
     QS_TRY(file);
     return Request(*file);
@@ -44,12 +45,14 @@ Result<std::optional<window::OpenRequest>> requestAt(const QString& address, con
 /// Removes the minimum size, Quit, and the shortcuts that page.js leaves to the browser. Adds a link to the licenses.
 void adaptToPage(window::MainWindow& window) {
     window.setMinimumSize(1, 1);
+
     const QList<QKeySequence> reserved = QKeySequence::listFromString(u"F5; Ctrl++; Ctrl+=; Ctrl+-"_s);
     for (QAction* action : window.findChildren<QAction*>()) {
         QList<QKeySequence> keys = action->shortcuts();
         if (keys.removeIf([&](const QKeySequence& each) { return reserved.contains(each); }) > 0)
             action->setShortcuts(keys);
     }
+
     window.findChild<QAction*>(u"quit"_s)->setVisible(false);
     QMenu* help = window.menuBar()->actions().constLast()->menu();
     help->addAction(BrowserWindow::tr("&Source code and licenses"), [] { QDesktopServices::openUrl(aboutPageUrl()); });
@@ -61,9 +64,11 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
     // The window fills the page, and must not cover the dialogs that are not modal.
     m_sessions.hostWindow().setWindowFlags(Qt::FramelessWindowHint | Qt::WindowStaysOnBottomHint);
     m_sessions.hostWindow().showFullScreen();
+
     const auto request = requestAt(address, resume);
     request ? open(address, *request) : open({}, {});
     if (!request) ui::showWarning(&window(), tr("Cannot open link"), translated(request.error()));
+
     connect(&m_sessions, &window::SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
     connect(&m_pageTimer, &QTimer::timeout, this, &BrowserWindow::updatePage);
     connect(&m_resumeTimer, &QTimer::timeout, this, &BrowserWindow::requestLatestLink);
@@ -74,6 +79,7 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
 void BrowserWindow::navigate(const QString& address, const QString& resume) {
     const auto request = requestAt(address, resume);
     if (!request) return ui::showWarning(&window(), tr("Cannot open link"), translated(request.error()));
+
     window().runFiles().confirmEndRun([this, address, request] {
         QTimer::singleShot(0, this, [this, address, request] { open(address, *request); });
     });
@@ -88,6 +94,7 @@ void BrowserWindow::open(const QString& address, const std::optional<window::Ope
         m_sessions.start(simulator, window::LiveSession::StartMode::OnDemand);
         if (!address.isEmpty()) window().openPage(address);
     }
+
     m_link = isTabName(address) ? QString() : address;
     m_isSavedRun = simulator.isReplay;
     m_latestLink = QString::fromEcmaString(val::global("page")["resumeLink"]);
@@ -98,8 +105,10 @@ void BrowserWindow::addHistoryEntry(const cluster::AnyBackendOptions& options) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&options);
     QString link;
     if (simulator && simulator->scenario) link = window::builtInNameOf(toQString(simulator->scenario->file));
+
     // Going back in a lesson replaces the session, but the user stays in the same place.
     val::global("page").call<void>("useHistoryEntry", link.isEmpty() || link != m_link);
+
     m_link = link;
     m_isSavedRun = simulator && simulator->isReplay;
     m_latestLink = QString();
@@ -107,12 +116,15 @@ void BrowserWindow::addHistoryEntry(const cluster::AnyBackendOptions& options) {
 
 void BrowserWindow::updatePage() {
     if (std::exchange(m_adaptedWindow, &window()) != &window()) adaptToPage(window());
+
     const ui::Tab& tab = window().frame().currentTab();
     QString address = tab.hasTimeBar && !m_link.isEmpty() ? m_link : window().currentPage();
     if (address == u"start") address.clear();
+
     const bool hasUnsavedRun = window().runFiles().hasUnsaved();
     // A demo starts again, because a saved run would end where the demo has got to.
     const bool isUntouchedDemo = !m_link.isEmpty() && !window().lesson() && !m_isSavedRun && !hasUnsavedRun;
+
     val state = val::object();
     state.set("address", address.toStdString());
     state.set("resumeLink", m_latestLink && tab.hasTimeBar && !isUntouchedDemo ? m_latestLink->toStdString() : "");

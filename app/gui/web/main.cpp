@@ -41,6 +41,7 @@ void post(const std::function<void()>& work) {
 /// page.js downloads every file that is saved in the current directory.
 void transferFile(QWidget* parent, const FileRequest& request, const FileCallback& onChosen) {
     if (request.kind == FileRequest::Save) return onChosen(request.suggestedName);
+
     pendingUpload = [parent = QPointer(parent), onChosen](const QString& path) {
         if (parent) onChosen(path);
     };
@@ -75,6 +76,7 @@ val visibleControls() {
     for (const QWidget* widget : QApplication::allWidgets()) {
         if (!widget->isVisible() || !widget->isEnabled() || widget->window()->testAttribute(Qt::WA_DontShowOnScreen))
             continue;
+
         const auto add = [&](const QObject& object, const QRect& box) {
             val item = QRectF(widget->mapToGlobal(box.topLeft()), box.size()).toDOMRect().call<val>("toJSON");
             item.set("type", std::string(object.metaObject()->className()));
@@ -82,6 +84,7 @@ val visibleControls() {
             item.set("text", object.property("text").toString().remove(u'&').toStdString());
             if (!box.isEmpty()) out.call<void>("push", item);
         };
+
         add(*widget, widget->rect());
         for (QAction* action : widget->actions()) {
             if (const auto* menu = qobject_cast<const QMenu*>(widget)) add(*action, menu->actionGeometry(action));
@@ -108,6 +111,7 @@ int main(int argc, char** argv) {
     new QApplication(argumentCount, argv);
     QApplication::setApplicationName(u"quorumscope"_s);
     QApplication::setOrganizationName(u"Quorumscope"_s);
+
     QApplication::setFont(
         QFont(QApplication::font().family(), 10));        // The default of 12 points would enlarge the interface.
     QThreadPool::globalInstance()->setMaxThreadCount(1);  // See QT_WASM_PTHREAD_POOL_SIZE.
@@ -118,6 +122,7 @@ int main(int argc, char** argv) {
     setFileChooser(transferFile);
     if (Preferences().historyLimits().diskMiB == HistoryLimits().diskMiB)
         Preferences().setHistoryLimits(BrowserHistoryLimits);
+
     post([page] {
         browserWindow =
             new BrowserWindow(textOf(page["address"]), textOf(page["resumeLink"]), textOf(page["language"]));

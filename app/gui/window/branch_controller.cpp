@@ -76,6 +76,7 @@ private:
         backend::HistoryPagerOptions options = m_owner.m_pagerOptions;
         options.header.settings = run.index.settings();
         m_pager = std::make_unique<backend::HistoryPager>(m_handle.backend(), options);
+
         connect(m_pager.get(), &backend::HistoryPager::updateReady, &m_comparison,
                 [this, &run](const HistoryUpdatePtr& update) {
                     m_handle.backend().post([pager = m_pager.get()] { pager->acknowledge(); });
@@ -85,6 +86,7 @@ private:
             m_handle.backend().post(
                 [pager = m_pager.get(), cursor = run.viewState.cursor()] { pager->setCursor(cursor); });
         });
+
         connect(&m_owner.m_run.index, &model::TraceIndex::updated, &m_comparison,
                 [this, follow] { (this->*follow)(); });
         m_handle.start();
@@ -95,6 +97,7 @@ private:
         constexpr VirtualTime Lead = VirtualTime::ofMs(1000);
         const VirtualTime end = m_owner.m_run.index.extent().endTime;
         if (m_goal.time >= end + Lead) return;
+
         m_goal.time = end + Lead + Lead;
         m_handle.call(&backend::TimeControl::runUntil, m_goal);
     }
@@ -103,6 +106,9 @@ private:
     void mirrorCommands() {
         const model::TraceIndex& index = m_owner.m_run.index;
         if (m_isRunning || m_owner.m_change) return;
+
+        // Commands that are no longer in memory cannot be repeated. The flag blocks further calls until this run is
+        // deleted.
         m_isRunning = m_nextSeq < index.records().firstSeq();
         if (m_isRunning) {
             return QTimer::singleShot(0, &m_owner, [&owner = m_owner] {
@@ -111,6 +117,7 @@ private:
                     BranchController::tr("This run is too long to repeat with another protocol."));
             });
         }
+
         VirtualTime until = index.liveState().now();
         const VirtualTime reached = m_goal.time;
         bool hasExecuted = false;
@@ -131,6 +138,7 @@ private:
             m_commandTime = reached;
             hasExecuted = true;
         }
+
         m_isRunning = hasExecuted || until > reached;
         m_goal.time = std::max(until, reached);
         if (m_isRunning) m_handle.call(&backend::TimeControl::runUntil, m_goal);
@@ -158,6 +166,7 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
       m_tree(std::move(tree)),
       m_pagerOptions(std::move(pagerOptions)) {
     m_tree.rename(0, namedHeadersOf(m_tree).front().name);
+
     connect(&m_state, &model::BranchState::forkRequested, this, &BranchController::fork);
     connect(&m_state, &model::BranchState::switchRequested, this, [this](std::size_t index) {
         request({index, {m_run.index.isLive() ? VirtualTime::never() : m_run.index.now()}});
@@ -171,6 +180,7 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
         m_run.markModified();
         publish();
     });
+
     connect(&handle.backend().runSignals, &backend::RunSignals::runReplaced, this, &BranchController::storePrevious);
     connect(&handle.backend().runSignals, &backend::RunSignals::runNotReplaced, this, [this](const Text& reason) {
         m_change.reset();
@@ -181,6 +191,7 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
     connect(&live, &model::LiveStatus::commandFinished, this, [this](const command::Command& command, bool ok) {
         if (ok && m_isAwaitingName) nameAfterCommand(command);
     });
+
     // Painting the states that a short replay passes through would flicker, and would triple the replay's duration.
     constexpr int MaxUnpaintedMs = 400;
     m_paintDelay.setSingleShot(true);
@@ -191,6 +202,7 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
     });
     connect(&live, &model::LiveStatus::ensembleFailed, this,
             [this] { m_state.setMode(model::BranchState::Mode::Unavailable); });
+
     publish();
 }
 
@@ -201,8 +213,10 @@ BranchController::~BranchController() {
 
 void BranchController::setPainting(bool on) {
     if (m_window.updatesEnabled() == on) return;
+
     m_window.setUpdatesEnabled(on);
     if (!on) return m_paintDelay.start();
+
     m_paintDelay.stop();
     // If Qt has dropped an update request in the meantime, it posts no other one until the window is repainted.
     QTimer::singleShot(0, &m_window, qOverload<>(&QWidget::repaint));
@@ -231,6 +245,7 @@ void BranchController::request(const Change& change) {
 
     const auto clientCount = static_cast<int>(m_live.externalClients().size());
     if (clientCount == 0) return start(change);
+
     auto* box = new QMessageBox(QMessageBox::Question, tr("Disconnect external clients?"),
                                 tr("Changing the branch closes %n external connection(s). Clients will try to "
                                    "reconnect, but their sessions and "
@@ -251,6 +266,7 @@ void BranchController::start(const Change& change) {
     m_state.setMode(model::BranchState::Mode::Replaying);
     setPainting(false);
     emit m_state.replayStarted();
+
     if (!change.caption.isEmpty())
         return m_handle.call(&backend::BranchControl::insertCaption, change.position, change.caption);
     if (change.target) return m_handle.call(&backend::BranchControl::switchTo, m_tree.runOf(*change.target));
@@ -274,15 +290,18 @@ void BranchController::storePrevious(const scenario::Scenario& previous) {
 
 bool BranchController::finishReplay() {
     if (!m_change || !m_change->previous) return false;
+
     const Change change = *std::exchange(m_change, std::nullopt);
     m_run.clients.setReplaying(false);
     m_isAwaitingName = !change.target;
     m_state.setMode(model::BranchState::Mode::Ready);
+
     if (const model::BranchComparison* comparison = m_state.comparison(); comparison && comparison->rival()) {
         compareWithRival(*comparison->rival());
     } else if (comparison) {
         compareWith(!change.target || change.target == comparison->branch() ? change.previous : comparison->branch());
     }
+
     const bool isInHistory = change.position.time < m_run.index.extent().endTime || !change.caption.isEmpty();
     if (change.target && isInHistory) m_run.viewState.setCursor(change.position);
     if (change.removesPrevious) remove(*change.previous);

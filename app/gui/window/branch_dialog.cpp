@@ -25,12 +25,14 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
     auto* dialog = ui::named(new QDialog(&window), QStringLiteral("chooseFuture"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(translated(scenario.name));
+
     auto* column = new QVBoxLayout(dialog);
     auto* prompt = new ui::WrappedLabel(dialog);
     prompt->setText(
         BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
                              nullptr, static_cast<int>(scenario.branches.size())));
     column->addWidget(prompt);
+
     for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
         auto* button = new ui::PageButton(translated(scenario.branches[i].name), dialog);
         QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, i] {
@@ -39,6 +41,7 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
         });
         column->addWidget(button);
     }
+
     column->addWidget(ui::makeDialogButtons(dialog));
     dialog->open();
 }

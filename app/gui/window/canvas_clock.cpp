@@ -6,6 +6,7 @@ namespace qs::window {
 
 void CanvasClock::setSpeed(double speed, qint64 wallUs) {
     if (speed == m_speed) return;
+
     // Before changing the speed, save the time reached at the old speed as the new starting point for extrapolation.
     m_known = std::max(m_known, displayTimeAt(wallUs));
     m_knownAtUs = wallUs;

@@ -25,6 +25,7 @@ ClusterLauncher::ClusterLauncher(RunFiles& files, const model::Run& run, QWidget
 
 void ClusterLauncher::promptForLocalCluster(const QString& tab) {
     if (m_dialog) return m_dialog->activateWindow();
+
     auto* dialog = new tabs::NewClusterDialog(m_files.defaultPort(), m_files.simulatorPorts(), &m_window);
     m_dialog = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -35,6 +36,7 @@ void ClusterLauncher::promptForLocalCluster(const QString& tab) {
 void ClusterLauncher::startDefaultCluster() {
     const QString name = DefaultClusterName;
     if (cluster::Cluster::names().contains(name)) return openCluster(name, {}, true);
+
     createCluster(name, {}, {}, [this, name](bool ok) {
         if (ok) openCluster(name, {}, true);
     });
@@ -61,6 +63,7 @@ void ClusterLauncher::openCluster(const QString& name, const QString& tab, bool 
     const auto cluster = cluster::Cluster::open(name);
     const auto servers = cluster ? cluster->servers() : cluster.error();
     if (!servers) return emit m_files.noticePosted(translated(servers.error()));
+
     const QStringList command = starts ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
     m_files.confirmEndRun([this, what = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
                                                        tab}] { emit m_files.openRequested(what); });
@@ -75,6 +78,7 @@ void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::functi
                cluster.state() != cluster::Cluster::State::Running;
     });
     if (owned.isEmpty()) return m_files.confirmEndRun(onConfirmed);
+
     QString text = tr("The servers of %1 will stop. Their data will be kept.").arg(owned.join(tr(", ")));
     if (const QStringList clients = connectedClients(); owned.contains(shownCluster) && !clients.isEmpty()) {
         const QString names =
@@ -82,6 +86,7 @@ void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::functi
         text +=
             u"\n\n"_s + tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(clients.size())).arg(names);
     }
+
     m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"),
                       [this, onConfirmed] { m_files.confirmEndRun(onConfirmed); });
 }
@@ -91,6 +96,7 @@ void ClusterLauncher::exportConfigs(const tabs::EnsembleOptions& ensemble) {
     ui::chooseFile(&m_window, request, [this, ensemble](const QString& folder) {
         if (const auto error = tabs::exportServerConfigs(folder, ensemble).failure())
             return ui::showWarning(&m_window, tr("Export failed"), translated(*error));
+
         emit m_files.noticePosted(
             tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
     });

@@ -12,10 +12,12 @@ void Confirmation::ask(const QString& title, const QString& text, const QString&
                        std::function<void()> onConfirmed) {
     m_confirmed = std::move(onConfirmed);
     if (m_dialog) return m_dialog->activateWindow();
+
     auto* box = new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Cancel, &m_window);
     m_dialog = box;
     box->setObjectName(m_name);
     QPushButton* confirm = box->addButton(button, QMessageBox::DestructiveRole);
+
     connect(box, &QDialog::finished, this, [this, box, confirm] {
         m_dialog.clear();
         ui::ignoreSecondClick();
@@ -23,6 +25,7 @@ void Confirmation::ask(const QString& title, const QString& text, const QString&
         if (box->clickedButton() != confirm) return emit canceled();
         action();
     });
+
     ui::openConfirmation(box);
 }
 

@@ -69,10 +69,12 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
         [&frame] { return frame.panelColumn().releasePanel(u"znodes"_s); },
         [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); },
         [&run](const std::string& path) { emit run.viewState.recipeRequested(command::Recipe::Lock, path); }};
+
     const auto replayFrom = [&window](VirtualTime time) {
         window.openPage(u"explore"_s);
         window.playbackController().replayFrom(time);
     };
+
     frame.addTab(tabs::DebugTab::describe(
         window.context(), {.programs = programs,
                            .clusters = clusterHooksOf(window, launcher),
@@ -104,6 +106,7 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
 QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
     const WindowInfo& info = window->info();
     RunFiles& files = window->runFiles();
+
     // A recording in the directory of a cluster belongs to that cluster.
     const QFileInfo owner(QFileInfo(QFileInfo(info.recordingFile).path()).path());
     const QString current = owner.path() == cluster::Cluster::rootDirectory() ? owner.fileName() : info.clusterName;
@@ -124,6 +127,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
                  .faultTest = std::make_shared<tabs::FaultTestSession>(),
                  .debugTab = std::make_shared<tabs::DebugTabState>()};
     }
+
     tabs::RemoteEnsembles* remotes = state.remotes.get();
     auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
     new ClusterSwitcher(window, *launcher);
@@ -132,6 +136,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     constexpr int ClustersTabNumber = 6;
     const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
     window.frame().addTab({u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});
+
     QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
                      [&window, remotes] { remotes->showConnectDialog(&window); });
     QObject::connect(remotes, &tabs::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
@@ -140,6 +145,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
         window.frame().open(u"clusters"_s);
         qobject_cast<tabs::ClustersTab*>(window.frame().currentView())->showConnection(address);
     });
+
     const auto confirmClose = [&window, launcher, remotes](const std::function<void()>& onConfirmed) {
         launcher->confirmQuit(window.info().clusterName, [remotes, onConfirmed] { remotes->closeAll(onConfirmed); });
     };

@@ -21,6 +21,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels&) {
         };
         frame.addTab({name, title, static_cast<int>(frame.tabs().size()) + 1, createPage, {}, false, false});
     };
+
     addTab(u"debug"_s, MainWindow::tr("Debug"),
            MainWindow::tr("The desktop application for Linux shows how your own program uses ZooKeeper, and tests how "
                           "it handles faults."));

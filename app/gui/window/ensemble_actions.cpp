@@ -35,15 +35,18 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
         menu.addAction(title, keys, this, [this, what] { m_context.sink.submit(what); })
             ->setToolTip(model::commandText(what));
     };
+
     menu.setToolTipsVisible(true);
     menu.addActions(m_playback.actions());
     menu.addSeparator();
+
     const Protocol protocol = m_context.run.index.settings().protocol;
     const ProtocolTraits& traits = traitsOf(protocol);
     menu.addAction(traits.hasZnodes ? tr("&Write next value") : tr("&Propose next value"),
                    QKeySequence(u"Ctrl+Shift+Return"_s), this, m_writeNext);
     if (traits.hasZnodes)
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
+
     if (traits.hasLeader) {
         const model::LeaderVocabulary words = model::leaderPresenterOf(protocol).vocabulary();
         QAction* atAck =
@@ -53,6 +56,7 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
         for (QAction* action : {atAck, votes})
             action->setVisible(m_info.capabilities.hasTimeControl);
     }
+
     if (traits.hasZnodes)
         addCommand(tr("F&reeze leader"), {}, command::inject(FaultKind::Frozen, {NodeSelector::leader()}));
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+A"_s),
@@ -71,6 +75,7 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     caption->setToolTip(caption->isEnabled() ? tr("Show your own text at this moment") : captionDisabledReason());
 
     if (!m_info.capabilities.runsInBackground) return;
+
     menu.addSeparator();
     menu.addAction(tr("Stop clus&ter..."), this, &EnsembleActions::confirmStopServers)->setObjectName(u"endServers"_s);
 }
@@ -121,6 +126,7 @@ void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {
          [this] { m_faultTrigger->holdBestCandidateVotes(); }},
         {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_faultTrigger->disarm(); }},
         {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForNarration(); }}};
+
     for (const PresenterMode::Shortcut& key : keys)
         presenter.addShortcut(key);
 }

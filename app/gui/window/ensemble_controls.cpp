@@ -267,6 +267,7 @@ QString EnsembleControls::protocolText() const {
     const trace::EnsembleSettings& settings = m_context.run.index.settings();
     const auto [protocol, variant] = m_choice.protocol;
     if (m_choice.usesApache()) return tr("Apache (state inferred)");
+
     // The full name can be too long for the corner of the window. The banner has the details.
     if (variant.isUnsafe()) {
         const std::vector<Rule> rules = variant.disabledRules();
@@ -274,6 +275,7 @@ QString EnsembleControls::protocolText() const {
         if (rules.size() > 1) return tr("%1 without %2 rules").arg(name).arg(rules.size());
         return tr("%1 without rule %2").arg(name).arg(numberOf(rules.front(), variant));
     }
+
     if (traitsOf(protocol).isLeaderless() && !settings.storeRules.isAlwaysAvailable()) return tr("Leaderless store");
     return model::BranchState::nameOf(m_choice.protocol);
 }

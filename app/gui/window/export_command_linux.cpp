@@ -90,6 +90,7 @@ views::ExportRequest requestFor(const cli::ExportOptions& options, VirtualTime f
 Result<scenario::SavedView> viewFor(const cli::ExportOptions& options, const scenario::Scenario& file) {
     for (const QString& name : {options.branch, options.besideBranch}) {
         if (name.isEmpty() || scenario::findBranch(file.branches, name.toStdString())) continue;
+
         std::string known;
         for (const BranchHeader& each : file.branches)
             known += (known.empty() ? "; the branches are " : ", ") + scenario::formatQuotedText({each.name.text});
@@ -114,6 +115,7 @@ Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, Vi
     constexpr std::size_t MaxBytes = std::size_t{1} << 30U;
     const std::size_t first = std::max(recording.segmentAt(from), recording.firstSegment() + 1) - 1;
     const std::size_t last = recording.segmentAt(to);
+
     trace::TraceWindow probe(recording, first);
     for (std::size_t segment = first; segment <= last && !probe.error(); ++segment) {
         (void)probe.read(SIZE_MAX, segment);
@@ -121,6 +123,7 @@ Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, Vi
             return Error{{}, "the span is too long; select a part of it with --from and --to"};
     }
     if (probe.error()) return *probe.error();
+
     HistoryUpdate out;
     static_cast<trace::WindowPart&>(out) = trace::TraceWindow(recording, first).read(SIZE_MAX, last);
     const trace::SegmentSummary& end = recording.summary(last);

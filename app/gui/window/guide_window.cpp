@@ -33,6 +33,7 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(ui::named(ne
     m_page->setOpenLinks(false);
     const int em = fontMetrics().height();
     m_page->document()->setDocumentMargin(em);
+
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     QPushButton* contents = buttons->addButton(tr("C&ontents"), QDialogButtonBox::ActionRole);
     QPushButton* back = buttons->addButton(tr("&Back"), QDialogButtonBox::ActionRole);
@@ -42,12 +43,14 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(ui::named(ne
     back->setAutoDefault(false);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
     ui::vbox(this, {{m_page, 1}, buttons});
+
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(contents, &QPushButton::clicked, m_page, &QTextBrowser::home);
     connect(back, &QPushButton::clicked, m_page, &QTextBrowser::backward);
     connect(m_page, &QTextBrowser::backwardAvailable, back, &QPushButton::setEnabled);
     connect(m_page, &QTextBrowser::anchorClicked, this, &GuideWindow::openLink);
     connect(m_page, &QTextBrowser::sourceChanged, this, &GuideWindow::applySpacing);
+
     resize(QSize(em * 46, em * 44).boundedTo(ui::maxSizeOnScreen(*this)));
     m_page->setSource(QUrl(u"qrc%1/index.md"_s.arg(directory())));
     m_page->setFocus();
@@ -63,6 +66,7 @@ QList<tabs::LessonEntry> GuideWindow::sections() {
     for (const QFileInfo& page : QDir(directory()).entryInfoList()) {
         QFile file(page.filePath());
         if (page.baseName() == u"index" || !file.open(QIODevice::ReadOnly)) continue;
+
         QString title;
         bool isCode = false;
         for (const QString& line : QString::fromUtf8(file.readAll()).remove(linkTarget).split(u'\n')) {
@@ -89,6 +93,7 @@ void GuideWindow::openLink(const QUrl& link) {
         QDesktopServices::openUrl(page);
         return;
     }
+
     if (!page.path().isEmpty()) m_page->setSource(page.adjusted(QUrl::RemoveFragment));
     if (page.hasFragment()) scrollTo(page.fragment(QUrl::FullyDecoded));
 }
@@ -108,6 +113,7 @@ void GuideWindow::applySpacing() {
     for (QTextFrame* frame : m_page->document()->rootFrame()->childFrames()) {
         auto* table = qobject_cast<QTextTable*>(frame);
         if (!table) continue;
+
         QTextTableFormat format = table->format();
         format.setBorder(0);
         format.setCellPadding(em / 4.0);
@@ -116,6 +122,7 @@ void GuideWindow::applySpacing() {
         format.setBottomMargin(em / 2.0);
         table->setFormat(format);
     }
+
     for (QTextBlock block = m_page->document()->begin(); block.isValid(); block = block.next()) {
         QTextBlockFormat format = block.blockFormat();
         format.setLineHeight(120, QTextBlockFormat::ProportionalHeight);

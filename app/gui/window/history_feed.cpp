@@ -17,6 +17,7 @@ HistoryFeed::HistoryFeed(backend::BackendHandle& handle, model::Run& run, model:
     m_frame.setTimerType(Qt::PreciseTimer);
     m_frame.setInterval(FrameMs);
     connect(&m_frame, &QTimer::timeout, this, &HistoryFeed::updateDisplayTime);
+
     connect(&m_pager, &backend::HistoryPager::updateReady, this, [this](const HistoryUpdatePtr& update) {
         m_updates.push_back(update);
         m_nextUpdate.start();
@@ -28,6 +29,7 @@ HistoryFeed::HistoryFeed(backend::BackendHandle& handle, model::Run& run, model:
     connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] {
         callPager([cursor = m_run.viewState.cursor()](backend::HistoryPager& pager) { pager.setCursor(cursor); });
     });
+
     connect(&handle.backend().timeSignals, &backend::TimeSignals::speedChanged, this,
             [this](double speed, const Text& why) {
                 m_clock.setSpeed(speed, wallUs());
@@ -53,15 +55,18 @@ void HistoryFeed::applyPendingUpdates() {
 void HistoryFeed::applyNextUpdate() {
     const HistoryUpdatePtr update = std::move(m_updates.front());
     m_updates.pop_front();
+
     if (m_updates.empty()) {
         m_nextUpdate.stop();
     } else {
         m_nextUpdate.start();
     }
+
     callPager(&backend::HistoryPager::acknowledge);
     emit updateReady(*update);
     if (m_live.speedSetting().pausesAtCaptions && !update->batch.records.empty())
         m_handle.call(&backend::TimeControl::resumeAfter, m_run.newestSeq());
+
     m_newestTime = std::max(update->isNewRun ? VirtualTime() : m_newestTime, update->batch.endTime);
     if (update->isNewRun) return resetClock();
     m_clock.onBatchReceived(m_newestTime, wallUs());

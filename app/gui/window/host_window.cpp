@@ -27,15 +27,18 @@ HostWindow::HostWindow() : m_column(new QVBoxLayout(this)) {
 void HostWindow::setContent(QWidget& content) {
     const bool isFirst = isHidden();
     if (isFirst) resize(content.size());
+
     if (m_content) {
         m_content->hide();
         m_column->removeWidget(m_content);
     }
+
     m_content = &content;
     QWidget* focused = content.focusWidget();
     m_column->addWidget(&content);
     setWindowTitle(content.windowTitle());
     content.show();
+
     if (isFirst) {
         restoreGeometry(QSettings().value(GeometryKey).toByteArray());
         ui::ensureOnScreen(*this);  // the screen may be smaller than at the last launch

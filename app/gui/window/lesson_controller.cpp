@@ -58,6 +58,7 @@ void LessonController::followAttempt(const LessonPosition& before) {
 
     // The lesson panel saves the progress of the pages with a question.
     if (!m_lesson.isAtExercise()) return;
+
     const QString& file = m_lesson.lesson().file;
     if (before.pageNumber == 0) tabs::saveLastOpenedLesson(file);
     if (position.stage != Stage::Explanation) return;

@@ -51,6 +51,7 @@ backend::BranchTree branchesOf(const cluster::AnyBackendOptions& backendOptions)
 QString EnsembleSink::disabledReason(const command::Command& command) const {
     const Text reason = m_handle.backend().unsupportedReason(command);
     if (reason.empty()) return {};
+
     QString sentence = translated(reason);
     sentence[0] = sentence[0].toUpper();  // the reason is shown as a sentence
     return sentence;
@@ -78,33 +79,40 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, HostW
     m_info.history = [this](VirtualTime from, const auto& receive) {
         m_feed.callPager([from, receive](backend::HistoryPager& pager) { receive(pager.copyHistory(from)); });
     };
+
     connect(&m_feed, &HistoryFeed::updateReady, this, [this](const HistoryUpdate& update) {
         const bool opensFailedRun = update.extent.verdict && !m_run.index.extent().verdict;
         m_window->applyUpdate(update);
         if (!opensFailedRun) return;
+
         m_window->frame().open(u"debug"_s);
         if (update.extent.verdict->time < update.extent.endTime)
             m_run.viewState.setCursor(Cursor{update.extent.verdict->time});
     });
+
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     if (m_info.lesson) startLesson(*simulator);
     connectBackendSignals();
     if (startMode == StartMode::Immediately)
         // Start the ensemble while the window is being built. This is safe because the ensemble's signals are queued.
         start();
+
     openWindow();
     m_window->restoreLayout();
     if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
     if (m_info.lesson) showFirstLessonPage(*simulator);
+
     // The Recipes view and the Debug tab stay open when a new ensemble with a leader replaces the run.
     const QString& previous = hostWindow.previousPage();
     const bool keepsPage =
         traitsOf(m_run.index.settings().protocol).hasLeader && m_info.title.text.empty() && !m_info.lesson;
     if (keepsPage && (previous == u"recipes" || previous == u"debug")) m_window->openPage(previous);
     restorePresenterMode();
+
     // Queued, because rebuild() deletes the old window, including the menu or dialog in which the user selected the
     // language.
     connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
+
     if (simulator) startSimulator(*simulator);
     if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile, false);
     if (!m_info.exposureWarning.isEmpty()) emit m_live.noticePosted(m_info.exposureWarning);
@@ -120,6 +128,7 @@ void LiveSession::restorePresenterMode() {
 void LiveSession::startPresentation() {
     if (!m_run.viewState.isPresenting() || !std::exchange(m_awaitsPresentation, false) || m_run.hasUnsavedChanges())
         return;
+
     m_run.viewState.setCursor(m_run.index.captions().presentationStart());
     emit m_live.noticePosted(MainWindow::tr("Page Down steps. Space or the period key plays to your next caption."));
 }
@@ -144,15 +153,18 @@ void LiveSession::stopEnsemble() {
 
 void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulator) {
     m_live.setSpeedSetting(simulator.speed);
+
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
             m_window->runFiles().addRecentFile(toQString(simulator.scenario->file), simulator.isReplay);
         m_run.markAsReplay(backend::lastExternalConnection(*simulator.scenario));
     }
+
     m_isReplaying = simulator.isReplay;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
     // In Raft's paper, heartbeats are a part of the protocol.
     if (backend::configOf(simulator).variant.isBasic() && !m_info.lesson) m_run.viewState.setPingsShown(true);
+
     m_savedView = simulator.view;
     m_branches.offerRivalsOf(backend::configOf(simulator));
     if (m_savedView && m_savedView->rival && !m_isReplaying) emit m_live.branches().rivalRequested(*m_savedView->rival);
@@ -161,6 +173,7 @@ void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulat
 
 void LiveSession::startLesson(const backend::SimulatorBackendOptions& simulator) {
     m_lesson.emplace(m_handle, m_live, *m_info.lesson, simulator);
+
     connect(&*m_lesson, &LessonController::advanced, this, &LiveSession::updateBranchMode);
     connect(&*m_lesson, &LessonController::advanced, this, [this] {
         const LessonPage* page = m_info.lesson->page();
@@ -168,12 +181,14 @@ void LiveSession::startLesson(const backend::SimulatorBackendOptions& simulator)
         const model::BranchComparison* shown = m_live.branches().comparison();
         if (rival && (!shown || shown->rival() != rival)) emit m_live.branches().rivalRequested(*rival);
     });
+
     connect(&*m_lesson, &LessonController::pauseRequested, this, [this](bool isPaused) {
         if (m_live.speedSetting().paused != isPaused) m_window->playbackController().setPaused(isPaused);
     });
     connect(&*m_lesson, &LessonController::pageTurned, this, [this] {
         if (m_info.lesson->lesson().hasGoal()) m_window->openLessonTab();
     });
+
     connect(&*m_lesson, &LessonController::restartRequested, this,
             [this](const ScenarioFile& file) { m_window->runFiles().openScenario(file); });
 }
@@ -181,6 +196,7 @@ void LiveSession::startLesson(const backend::SimulatorBackendOptions& simulator)
 void LiveSession::showFirstLessonPage(const backend::SimulatorBackendOptions& simulator) {
     const Lesson& lesson = m_info.lesson->lesson();
     const QString& previous = m_hostWindow.previousPage();
+
     if (simulator.attempt.isRetry() && (previous == u"explore" || previous == u"recipes"))
         return m_window->openPage(previous);
     if (simulator.attempt.kind == AttemptStart::Kind::NextPage)
@@ -227,10 +243,12 @@ void LiveSession::openWindow() {
     auto window = std::make_unique<MainWindow>(m_info, model::ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
     if (m_window) window->takeUnsavedTextFrom(*m_window);
     m_window = std::move(window);
+
     connectWindowSignals();
     m_saver.setWindow(*m_window);
     if (m_initialOptions) m_window->runFiles().setInitialOptions(*m_initialOptions);
     m_window->runFiles().setClientPortOverride(m_port);
+
     connect(&m_window->frame(), &ui::WindowFrame::tabOpened, this, [this](const ui::Tab& tab) {
         if (!tab.showsEnsemble || m_started) return;
         start();
@@ -241,6 +259,7 @@ void LiveSession::openWindow() {
         saveLayout();
         QApplication::quit();
     });
+
     m_hostWindow.setContent(*m_window);
 }
 
@@ -249,9 +268,11 @@ void LiveSession::rebuild() {
     const bool settings = m_window->isSettingsDialogOpen();
     const QString znode = m_run.viewState.selectedZnode();
     const int tab = m_window->frame().currentIndex();
+
     openWindow();
     m_run.viewState.selectZnode(znode);  // Restore the selected znode, because a new window selects the root.
     m_window->restoreLayout();
+
     m_window->frame().open(tab);
     restorePresenterMode();
     if (settings) m_window->showSettings();
@@ -273,6 +294,7 @@ void LiveSession::connectBackendSignals() {
                 MainWindow::tr("An external client is waiting because the simulation is slowed down. Click the speed "
                                "button to run in real time."));
     });
+
     connect(
         &backend, &backend::Backend::commandFinished, this,
         [this](const trace::CommandPtr& command, bool ok, const Text& text) {
@@ -290,6 +312,7 @@ void LiveSession::connectBackendSignals() {
         if (line.phrase != Phrase::ClientResponse)  // client responses already appear in the trace
             emit m_live.noticePosted(message);
     });
+
     connect(&backend.scenarioSignals, &backend::ScenarioSignals::scenarioInterrupted, this,
             [this] { emit m_live.noticePosted(MainWindow::tr("The scenario has ended. You are in control now.")); });
     connect(&backend, &backend::Backend::rateMeasured, this, [this](double records) {
@@ -297,6 +320,7 @@ void LiveSession::connectBackendSignals() {
         now.recordsPerSecond = records;
         m_live.setSpeed(now);
     });
+
     connect(&backend.serverSignals, &backend::ServerSignals::clusterRestarted, this, [this] {
         emit m_window->runFiles().clusterRequested(m_info.clusterName, m_window->frame().currentTab().name);
     });
@@ -306,6 +330,7 @@ void LiveSession::connectBackendSignals() {
             &model::LiveStatus::setTracingReads);
     connect(&m_live, &model::LiveStatus::readTracingRequested, this,
             [this](bool on) { m_handle.call(&backend::ReadTracingControl::setReadTracing, on); });
+
     connect(&backend.timeSignals, &backend::TimeSignals::goalReached, this, &LiveSession::stopAt);
     connect(&backend, &backend::Backend::failed, this, &LiveSession::showFailure);
     connect(&backend, &backend::Backend::startFailed, this, &LiveSession::showFailure);
@@ -320,6 +345,7 @@ void LiveSession::connectBackendSignals() {
 void LiveSession::switchToRealTime() {
     SpeedSettings speed = m_live.speedSetting();
     if (!m_info.capabilities.hasTimeControl || (!speed.autoSlowMotion && speed.factor == 1)) return;
+
     speed.autoSlowMotion = false;
     speed.factor = 1;
     m_window->playbackController().requestSpeed(speed);
@@ -339,9 +365,11 @@ void LiveSession::connectWindowSignals() {
             [this] { m_handle.call(&backend::TimeControl::stepMessage); });
     connect(&time, &views::PlaybackController::runUntilRequested, this,
             [this](const StopCondition& goal) { m_handle.call(&backend::TimeControl::runUntil, goal); });
+
     connect(&m_live, &model::LiveStatus::narrationRequested, m_window.get(),
             [this](const QString& what) { m_branches.addCaption(what); });
     connect(&m_window->presenterMode(), &PresenterMode::toggled, this, &LiveSession::startPresentation);
+
     const RunFiles& files = m_window->runFiles();
     connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
     connect(&m_window->preferences(), &Preferences::changed, this, [this] {
@@ -349,6 +377,7 @@ void LiveSession::connectWindowSignals() {
             pager.setLimits(limits);
         });
     });
+
     // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
     connect(
         &files, &RunFiles::openRequested, this, [this](const OpenRequest& what) { m_reopen(what); },
@@ -359,11 +388,15 @@ void LiveSession::stopAt(quint64 record) {
     m_feed.applyPendingUpdates();
     m_window->playbackController().handleGoalReached();
     if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
+
     if (m_branches.finishReplay()) return m_feed.resetClock();
     if (!std::exchange(m_isReplaying, false)) return;
+
+    // A saved run has been replayed to its end.
     m_run.markSaved();
     updateBranchMode();
     if (m_savedView) m_saver.restoreView(*m_savedView);
+
     const bool needsNoClientHint =
         m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
     const bool opensInHistory = m_savedView && m_savedView->time;

@@ -47,10 +47,12 @@ int runGuiApplication(const cli::Invocation& invocation) {
         (new tabs::DataDirectoryWindow(options.path, Preferences().historyLimits()))->show();
         return QApplication::exec();
     }
+
     backend::SimulatorBackendOptions simulator = cli::simulatorOptionsOf(options.ensemble, Preferences().clientPort());
     simulator.speed.paused = options.startsPaused;
     simulator.speed.autoSlowMotion = !options.ensemble.speed;
     simulator.hasExampleTree = true;
+
     std::optional<backend::FileBackendOptions> recording;
     if (backend::isRecordedTrace(options.path)) {
         const auto read = backend::readFileBackendOptions(options.path);
@@ -61,10 +63,12 @@ int runGuiApplication(const cli::Invocation& invocation) {
         if (!file) return process::failWith(file.error().message());
         simulator = withScenario(
             simulator, {*file, file->view && !backend::isLesson(*file), 1, file->view ? file->view->branch : 0});
+
         const Text problem =
             net::portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
         if (options.ensemble.clientPort && !problem.empty()) return process::failWith(problem.english);
     }
+
     cluster::AnyBackendOptions backendOptions = recording ? cluster::AnyBackendOptions(*recording) : simulator;
     if (named) {
         const auto cluster = cluster::Cluster::open(named->name);
@@ -74,14 +78,17 @@ int runGuiApplication(const cli::Invocation& invocation) {
             return process::failWith(error->message(), process::ExitRefused);
         backendOptions = cluster::DaemonBackendOptions{*cluster, *servers};
     }
+
     SessionSwitcher sessions(ui, simulator, options.ensemble.clientPort);
     QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
+
     const bool startsImmediately = !remote && QSettings().value(u"window/started"_s).toBool();
     if (!remote) saveStartupMode(backendOptions);
     const bool chosen =
         options.hasChosenEnsemble || simulator.scenario || !cluster::capabilitiesOf(backendOptions).isInMemory;
     sessions.start(backendOptions, startsImmediately || chosen ? LiveSession::StartMode::Immediately
                                                                : LiveSession::StartMode::OnDemand);
+
     HostWindow& window = sessions.hostWindow();
     if (remote) window.desktopState()->remotes->connectTo(remote->connectString, &window);
     return QApplication::exec();

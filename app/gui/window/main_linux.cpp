@@ -28,6 +28,7 @@ void useBundledFonts() {
     const auto config = qs::platform::installationRoot() / "share/quorumscope/fonts/fonts.conf";
     std::error_code error;
     if (!config.is_absolute() || !std::filesystem::exists(config, error)) return;
+
     if (!qEnvironmentVariableIsSet("FONTCONFIG_FILE"))
         qputenv("FONTCONFIG_FILE", QByteArray::fromStdString(config.string()));
     // Qt would otherwise embolden the bold instance of the variable Chinese font a second time.
@@ -73,6 +74,7 @@ bool displayMissing() {
 int window(int argc, char** argv, const Invocation& invocation) {
     if (displayMissing())
         return process::failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
+
     const QApplication application(argc, argv);
     QApplication::setDesktopFileName(QStringLiteral("quorumscope"));
     return runGuiApplication(invocation);

@@ -13,11 +13,14 @@ int main(int argc, char** argv) {
     QApplication::setApplicationName(QStringLiteral("quorumscope"));
     QApplication::setOrganizationName(QStringLiteral("Quorumscope"));
     useJsonSettings();
+
     UiSettings ui;
     SessionSwitcher sessions(ui);
+
     backend::SimulatorBackendOptions simulator;
     simulator.hasExampleTree = true;
     sessions.start(simulator, LiveSession::StartMode::OnDemand);
+
     if (const QString file = QApplication::arguments().value(1); !file.isEmpty())
         sessions.session().window().runFiles().openScenarioFile(file, false);
     return QApplication::exec();

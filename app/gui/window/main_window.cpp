@@ -106,6 +106,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
     setMinimumSize(MinSize.boundedTo(ui::maxSizeOnScreen(*this)));
     resize(DefaultSize.boundedTo(ui::maxSizeOnScreen(*this)));
+
     m_live.setCapabilities(info.capabilities);
     m_files->setSavingDisabled(!info.capabilities.canSaveRuns);
     if (const LessonState* lesson = info.lesson.get()) {
@@ -115,6 +116,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
         });
         connect(lesson, &LessonState::changed, this, &MainWindow::updateRuleBanners);
     }
+
     new ui::EnterKeyFilter(this);
     connect(m_presenter, &PresenterMode::toggled, &m_run.viewState, &model::ViewState::setPresenting);
     connect(&m_sink, &model::LiveCommandSink::commandRejected, &m_live, &model::LiveStatus::noticePosted);
@@ -133,6 +135,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
             [this](const QString& name) { m_files->openScenarioFile(builtInScenarioFile(name), false); });
     connect(&m_live, &model::LiveStatus::ruleSwitchRequested, this,
             [this](Rule rule, bool isOn) { switchRule(*this, rule, isOn); });
+
     connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
     connect(&m_run.index, &model::TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &model::TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
@@ -140,6 +143,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
     connect(&m_live, &model::LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
+
     updateAppearance();
     m_files->setEndpoints(m_live.endpoints());
     if (m_run.viewState.isReplayingAction()) m_run.viewState.setCursor({});  // The previous window was playing it.
@@ -152,12 +156,14 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
     setCentralWidget(m_frame);
     m_panels = new WindowPanels(m_context, *m_frame);
     addTabs();
+
     const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
                                        *m_branchActions, *m_files,     *m_narrator,
                                        m_run.viewState,  *m_presenter, m_live};
     const auto* menus = new WindowMenus(*this, targets, m_info, traitsOf(m_run.index.settings().protocol));
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
+
     m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
     m_frame->currentView()->setFocus();
 }
@@ -177,6 +183,7 @@ ui::WindowFrame* MainWindow::makeFrame() {
     const auto updateCaption = [this, bar] {
         const views::CaptionController::CaptionParts& text = m_narrator->captionText();
         bar->setCaption({text.title, text.description, text.explanation});
+
         // Do not show the scenario's question during a lesson, which asks its own questions.
         const bool showsTopic =
             !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
@@ -189,6 +196,7 @@ ui::WindowFrame* MainWindow::makeFrame() {
         }
         bar->setRunQuestion(topic);
     };
+
     connect(m_narrator, &views::CaptionController::changed, bar, updateCaption);
     connect(&m_live, &model::LiveStatus::armedTriggerChanged, bar, updateCaption);
     connect(m_narrator, &views::CaptionController::noticeChanged, bar, updateCaption);
@@ -198,17 +206,21 @@ ui::WindowFrame* MainWindow::makeFrame() {
     auto* band = new views::TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
     band->setBranches(m_live.branches());
+
     auto* controls = new views::TimeControls(m_run.index, m_run.viewState, m_live, *m_playback);
     if (m_info.capabilities.canSaveRuns) controls->layout()->addWidget(m_branchActions->createButton());
+
     auto* timeBar = new QWidget;
     timeBar->setBackgroundRole(QPalette::Base);
     timeBar->setAutoFillBackground(true);
     timeBar->setFocusProxy(band);
     ui::vbox(timeBar, {16, 0, 0, 0}, {{band, 1}});
     auto* frame = new ui::WindowFrame(bar, controls, timeBar, this);
+
     auto* wholeHistory = new QWidget;
     ui::hbox(wholeHistory, {16, 0, 0, 0}, {new views::HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
     frame->addBarAboveControls(wholeHistory);
+
     connect(m_narrator, &views::CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
     connect(frame, &ui::WindowFrame::noticeCloseRequested, m_narrator, &views::CaptionController::dismissNotice);
@@ -305,6 +317,7 @@ QWidget* MainWindow::makeStartTab() {
         m_frame->open(u"learn"_s);
         if (auto* lesson = qobject_cast<tabs::LessonView*>(m_frame->currentView())) lesson->showList();
     });
+
     const auto updateMotion = [this, page] { page->setReducedMotion(m_live.appearance().reducedMotion); };
     connect(&m_live, &model::LiveStatus::appearanceChanged, page, updateMotion);
     updateMotion();
@@ -314,6 +327,7 @@ QWidget* MainWindow::makeStartTab() {
 void MainWindow::exploreCluster(const QString& name) {
     if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
         return emit m_files->clusterRequested(name, u"explore"_s);
+
     m_frame->open(u"explore"_s);
 }
 
@@ -361,6 +375,7 @@ void MainWindow::applyUpdate(const HistoryUpdate& update) {
         m_run.viewState.setCursor({});
         emit m_live.branches().runReplaced();
     }
+
     const std::uint64_t newestSeq = m_run.newestSeq();
     m_sink.forwardFollowUps([&] { m_run.apply(update); });
     for (const trace::Narration& narration : update.batch.narrations)
@@ -371,6 +386,7 @@ void MainWindow::restoreLayout() {
     const QSettings settings;
     m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, ui::FrameBody::DefaultPanelWidth).toInt());
     m_run.viewState.setLogCollapsed(settings.value(u"window/logCollapsed"_s).toBool());
+
     QStringList open = settings.value(openPanelsKey(*m_frame), QStringList{u"znodes"_s}).toStringList();
     open.removeIf([this](const QString& name) { return !m_frame->panelColumn().isAvailable(name); });
     if (!open.isEmpty()) m_frame->panelColumn().setOpenPanels(open);
@@ -389,6 +405,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     // window a second close event.
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
+
     emit closeRequested([this] {
         // Reset the flag afterward, because another window can still cancel the shutdown.
         const QScopedValueRollback guard(m_isClosing, true);

@@ -24,6 +24,8 @@ cluster::AnyBackendOptions resolveOptions(const OpenRequest& what, backend::Simu
 
     const auto& wanted = std::get<tabs::EnsembleOptions>(what);
     before.config = wanted.simulatorConfig;
+
+    // A new ensemble keeps nothing of the previous scenario.
     before.scenario.reset();
     before.branches = {};
     before.view.reset();
@@ -64,6 +66,8 @@ cluster::AnyBackendOptions backendOptionsFor(const OpenRequest& request,
     cluster::AnyBackendOptions out = resolveOptions(request, lastOptions);
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&out);
     if (!simulator) return out;
+
+    // The next run inherits neither the speed of a retried attempt nor the missing port of a protocol without znodes.
     const quint16 port = lastOptions.clientPort;
     const SpeedSettings speed = lastOptions.speed;
     lastOptions = *simulator;

@@ -23,9 +23,11 @@ Preferences::Preferences(QObject* parent) : QObject(parent) {
     const QSettings settings;
     m_reducedMotion = settings.value(MotionKey, false).toBool();
     m_askBeforeStopping = settings.value(AskKey, true).toBool();
+
     const quint16 defaultPort = tabs::EnsembleOptions{}.clientPort;
     const uint stored = settings.value(PortKey, defaultPort).toUInt();
     m_clientPort = stored >= 1 && stored <= MaxPort ? static_cast<quint16>(stored) : defaultPort;
+
     const auto readLimit = [&](QLatin1StringView key, int HistoryLimits::*limit) {
         const int value = settings.value(key).toInt();
         if (value >= MinHistoryLimits.*limit && value <= MaxHistoryMiB) m_historyLimits.*limit = value;

@@ -24,6 +24,7 @@ PresenterMode::PresenterMode(QMainWindow& window, ui::WindowFrame& frame)
 
 void PresenterMode::setPresenting(bool on) {
     if (on == m_on) return;
+
     m_on = on;
     if (on) {
         enter();
@@ -42,6 +43,7 @@ void PresenterMode::enter() {
     m_savedState = m_window.window()->windowState();
     m_focus = m_window.focusWidget();
     m_pointer = QCursor::pos();
+
     m_largeFont =
         std::make_unique<ui::ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
     m_window.menuBar()->hide();
@@ -77,12 +79,14 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
 
     const bool press = event->type() == QEvent::KeyPress;
     if (!press && event->type() != QEvent::ShortcutOverride) return QObject::eventFilter(watched, event);
+
     auto* key = static_cast<QKeyEvent*>(event);
     const auto* widget = qobject_cast<QWidget*>(watched);
     const bool ours = widget && widget->window() == m_window.window() && !QApplication::activeModalWidget();
     // Shift is allowed, because some keyboard layouts need it to type a character such as "?".
     const auto modifiers = key->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier);
     if (!ours || modifiers != Qt::NoModifier) return QObject::eventFilter(watched, event);
+
     for (const Shortcut& each : m_keys) {
         if (each.key != key->key() || !isShortcutActive(each)) continue;
         event->accept();

@@ -35,9 +35,11 @@ void RecentFiles::store() const {
 
 void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
     *this = RecentFiles();  // Another window may have changed the list.
+
     const QString absolute = QFileInfo(path).absoluteFilePath();
     for (const RecentFile& each : m_files)
         if (each.path == absolute && seconds == 0) seconds = each.durationSeconds;
+
     m_files.removeIf([&](const RecentFile& each) { return each.path == absolute; });
     m_files.prepend({absolute, replay, seconds});
     if (m_files.size() > MaxRecentFiles) m_files.resize(MaxRecentFiles);
@@ -86,6 +88,7 @@ QStringList uniqueDisplayNames(const QStringList& paths) {
             out[i] = paths.at(i).section(u'/', -parts.at(i));
             ++seen[out.at(i)];
         }
+
         clash = false;
         for (int i = 0; i < paths.size(); ++i) {
             if (seen.value(out.at(i)) == 1 || out.at(i) == paths.at(i)) continue;

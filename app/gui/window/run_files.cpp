@@ -41,13 +41,16 @@ void RunFiles::createNewActions() {
     simulator->setShortcut(QKeySequence(u"Ctrl+Shift+E"_s));
     simulator->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
     connect(simulator, &QAction::triggered, this, &RunFiles::promptForNewEnsemble);
+
     auto* servers = new QAction(tr("New &local cluster..."), this);
     servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
     servers->setToolTip(tr("Create a named cluster of server processes on this machine"));
     connect(servers, &QAction::triggered, this, &RunFiles::newClusterRequested);
+
     auto* window = new QAction(tr("New &window"), this);
     window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
     connect(window, &QAction::triggered, this, &RunFiles::newWindowRequested);
+
     m_newActions = {simulator};
     if (platform::HasLocalClusters) m_newActions << servers << window;
 }
@@ -58,9 +61,11 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
         ->setToolTip(platform::HasLocalClusters
                          ? tr("Open a scenario, a saved run, a recording, or a snapshot or log of a ZooKeeper server")
                          : QString());
+
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
+
     connect(&menu, &QMenu::aboutToShow, this, [this] {
         m_files = RecentFiles();  // Another window may have changed the list.
         fillRecent();
@@ -75,10 +80,12 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     if (hasRoles()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
+
     QAction* link = ui::named(menu.addAction(tr("Copy l&ink"), this, &RunFiles::linkRequested), u"copyLink"_s);
     link->setToolTip(tr("Copy an address that opens this moment in a browser. Nothing is uploaded."));
     link->setEnabled(m_save->isEnabled());
     connect(m_save, &QAction::enabledChanged, link, &QAction::setEnabled);
+
     QAction* record = menu.addAction(tr("Save recor&ding..."), this, [this] {
         ui::chooseFile(
             &m_window,
@@ -87,30 +94,35 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     });
     record->setObjectName(u"saveRecording"_s);
     record->setToolTip(tr("Save everything that has happened so far, to inspect it later"));
+
     m_export =
         menu.addAction(tr("Export &zoo.cfg files..."), this, [this] { emit configExportRequested(*m_initialOptions); });
     m_export->setVisible(platform::HasLocalClusters);
     m_export->setObjectName(u"exportConfigs"_s);
     m_export->setEnabled(false);
     m_export->setToolTip(tr("Write ZooKeeper-compatible configuration files to an empty folder"));
+
     return {m_save, record, m_export};
 }
 
 void RunFiles::setSavingDisabled(bool savingDisabled) {
     m_savingDisabled = savingDisabled;
     if (m_save) m_save->setEnabled(!savingDisabled);
+
     // A simulator that has failed never returns its scenario text.
     if (savingDisabled && m_afterKeeping) std::exchange(m_afterKeeping, {})();
 }
 
 void RunFiles::fillRecent() {
     m_recent->clear();
+
     const QStringList names = uniqueDisplayNames(toStringList(m_files.files(), &RecentFile::path));
     for (int i = 0; i < names.size(); ++i) {
         const RecentFile& file = m_files.files().at(i);
         const QString name = toButtonText(names.at(i));
         const QString title =
             file.isSavedRun ? tr("&%1  %2 (run)").arg(i + 1).arg(name) : tr("&%1  %2").arg(i + 1).arg(name);
+
         // Queued, because openRecentFile() rebuilds this menu if the file is missing, which deletes the triggered
         // action.
         QAction* action = m_recent->addAction(title);
@@ -118,6 +130,7 @@ void RunFiles::fillRecent() {
         connect(
             action, &QAction::triggered, this, [this, file] { openRecentFile(file); }, Qt::QueuedConnection);
     }
+
     m_recent->addSeparator();
     QAction* clear = m_recent->addAction(tr("C&lear list"));
     connect(
@@ -127,6 +140,7 @@ void RunFiles::fillRecent() {
             fillRecent();
         },
         Qt::QueuedConnection);
+
     m_recent->setEnabled(!names.isEmpty());
     emit recentFilesChanged();
 }
@@ -140,8 +154,10 @@ void RunFiles::setInitialOptions(const tabs::EnsembleOptions& ensemble) {
 
 void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
     if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Learn tab lists these already.
+
     const bool isKept = QFileInfo(file).absolutePath() == keptRunsFolder();
     if (!isKept && !ui::canReopenChosenFiles()) return;
+
     m_files.add(file, replay, seconds);
     if (!isKept) ui::rememberFolderOf(file);
     fillRecent();
@@ -149,6 +165,7 @@ void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
 
 void RunFiles::openRecentFile(const RecentFile& file) {
     if (QFileInfo::exists(file.path)) return openScenarioFile(file.path, file.isSavedRun);
+
     m_files.remove(file.path);
     fillRecent();
     ui::showWarning(&m_window, tr("File not found"),
@@ -157,6 +174,7 @@ void RunFiles::openRecentFile(const RecentFile& file) {
 
 void RunFiles::promptForNewEnsemble() {
     if (m_dialog) return m_dialog->activateWindow();
+
     tabs::EnsembleOptions defaults = tabs::loadEnsembleOptions(QSettings());
     // Do not reuse the last settings if they are for a different protocol than the current run.
     const std::optional<tabs::EnsembleOptions>& open = m_initialOptions;
@@ -165,6 +183,7 @@ void RunFiles::promptForNewEnsemble() {
         defaults.simulatorConfig.protocol = open->simulatorConfig.protocol;
     }
     if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
+
     m_dialog = new tabs::NewEnsembleDialog(defaults, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &QDialog::accepted, this, [this] {
@@ -221,14 +240,17 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
         if (scenario->view) return open(scenario->view->branch);
         promptForBranch(*scenario, m_window, open);
     };
+
     delete m_loader;
 #if QS_LOCAL_CLUSTERS
     if (cluster::isDataDirectoryPath(file))
         return (new tabs::DataDirectoryWindow(file, Preferences().historyLimits()))->show();
 #endif
     if (backend::isRecordedTrace(file)) return openRecording(file);
+
     const QFileInfo info(file);
     if (!info.isFile() || info.size() < LargeFileBytes) return onLoaded(backend::readScenario(file));
+
     const auto read = [file, onLoaded](const ui::BackgroundTask::Progress& progress) {
         return std::bind_front(onLoaded, backend::readScenario(file, io::PipePolicy::Refuse, progress));
     };
@@ -250,6 +272,7 @@ void RunFiles::continueRun(const scenario::Scenario& run) {
 void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
     // Check for unsaved edits last, because the user can keep typing while the run is being saved.
     auto leave = [this, onConfirmed = std::move(onConfirmed)] { confirmDiscardEdits(onConfirmed); };
+
     if (!hasUnsaved()) return leave();
     if (!std::exchange(m_afterKeeping, std::move(leave))) emit scenarioTextRequested();
 }
@@ -263,6 +286,7 @@ void RunFiles::keepRun(const QString& text) {
                                     tr("The current run could not be added to the recent files: %1").arg(reason),
                                     tr("&End without saving"), onKept);
     }
+
     m_run.markSaved();
     addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
     m_files.pruneKeptRuns();

@@ -31,11 +31,13 @@ Result<std::string> decompressLink(const QString& data) {
     const QByteArray bytes = QByteArray::fromBase64(data.toLatin1(), LinkEncoding);
     std::string out(MaxLinkTextBytes, '\0');
     std::size_t size = 0;
+
     // qUncompress() cannot limit the size of its result.
     const std::shared_ptr<libdeflate_decompressor> decompressor(libdeflate_alloc_decompressor(),
                                                                 libdeflate_free_decompressor);
     const libdeflate_result status = libdeflate_zlib_decompress(
         decompressor.get(), bytes.data(), static_cast<std::size_t>(bytes.size()), out.data(), out.size(), &size);
+
     if (status == LIBDEFLATE_INSUFFICIENT_SPACE || data.size() > MaxLinkChars)
         return plainError(RunLink::tr("This link is too large. Ask its author to send the run as a file."));
     if (status != LIBDEFLATE_SUCCESS)
@@ -50,11 +52,13 @@ Result<scenario::Scenario> readEmbeddedScenario(const QString& version, const QS
         return plainError(RunLink::tr("This link needs Quorumscope %1, but this is version %2. Reload the page while "
                                       "you are online, or ask the owner of this site to update it.")
                               .arg(abbreviated(author.toString()), QLatin1String(QS_VERSION)));
+
     const auto text = decompressLink(data);
     QS_TRY(text);
     auto out = scenario::parse(*text, {});
     if (!out) return plainError(RunLink::tr("The scenario in this link is invalid: %1").arg(translated(out.error())));
     if (!backend::isLesson(*out)) return out;
+
     // The student's progress is stored under the file name.
     const QByteArray hash = QCryptographicHash::hash(QByteArrayView(*text), QCryptographicHash::Sha256).left(6).toHex();
     const QString file = u"%1/lesson-%2.scenario"_s.arg(lessonFolder, QLatin1String(hash));
@@ -83,6 +87,7 @@ Result<QString> encodeLink(const QString& scenarioText) {
     if (text.size() > MaxLinkTextBytes || data.size() > MaxLinkChars)
         return plainError(
             RunLink::tr("This run is too long for a link. Use File > Save run, and send the file instead."));
+
     return u"run/%1/%2"_s.arg(QLatin1String(QS_VERSION), QLatin1String(data));
 }
 
@@ -92,6 +97,7 @@ Result<QString> encodeLessonLink(const QString& file, std::size_t page) {
         const auto lesson = backend::readScenario(file);
         out = lesson ? encodeLink(toQString(scenario::format(*lesson))) : lesson.error();
     }
+
     QS_TRY(out);
     return u"%1/%2"_s.arg(*out).arg(page);
 }
@@ -103,11 +109,13 @@ Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFo
                                  : readBuiltInScenario(parts.first());
     QS_TRY(file);
     if (!backend::isLesson(*file)) return ScenarioFile{*file, isEmbedded, 1, file->view ? file->view->branch : 0};
+
     const auto pageCount = static_cast<int>(scenario::lessonPages(*file).size());
     const QString step = parts.value(isEmbedded ? 3 : 1);
     const int page = step.isEmpty() ? tabs::pageToResume(toQString(file->file), pageCount) : step.toInt();
     if (page < 1 || page > pageCount + 1)
         return plainError(RunLink::tr("This lesson has no step \"%1\".").arg(abbreviated(step)));
+
     return ScenarioFile{*file, false, static_cast<std::size_t>(page)};
 }
 

@@ -41,9 +41,11 @@ void RunSaver::setWindow(MainWindow& window) {
 std::size_t RunSaver::shownLessonPage() const {
     const LessonState* lesson = m_window->lesson();
     if (!lesson) return 0;
+
     if (lesson->hasAttempt() && !m_window->runFiles().hasUnsaved()) return lesson->position().pageNumber;
     if (m_window->frame().currentTab().name != u"learn") return 0;
     if (lesson->position().stage != LessonPosition::Stage::Finished) return lesson->position().pageNumber;
+
     return m_run.hasUnsavedChanges() || !m_run.index.isLive() ? 0 : lesson->lesson().pages.size() + 1;
 }
 
@@ -60,6 +62,7 @@ void RunSaver::saveRun() {
 void RunSaver::copyLink() {
     requestLink([this](const Result<QString>& fragment) {
         if (!fragment) return ui::showWarning(m_window, RunFiles::tr("Link not copied"), translated(fragment.error()));
+
         QGuiApplication::clipboard()->setText(webSiteUrl() + u'#' + *fragment);
         const QString notice = shownLessonPage() != 0 ? RunFiles::tr("Copied a link that opens this step at %1")
                                                       : RunFiles::tr("Copied a link that opens this moment at %1");
@@ -74,6 +77,7 @@ void RunSaver::requestSavedRun(const TextCallback& onReady) {
         connect(&branches, &model::BranchState::replayFinished, this, retry, Qt::SingleShotConnection);
         return;
     }
+
     m_pending.push_back(onReady);
     m_handle.call(&backend::RunRecorder::requestRunScenario, {m_title, m_branches.tree(), currentView()});
 }
@@ -82,11 +86,13 @@ void RunSaver::saveRecordingAs(const QString& file) {
     // The pager lists the contents on its thread, and the task copies them on another.
     const auto listed = std::make_shared<std::promise<Result<std::vector<trace::FileRange>>>>();
     m_feed.callPager([listed](backend::HistoryPager& pager) { listed->set_value(pager.contents()); });
+
     const auto save = [this, file,
                        future = listed->get_future().share()](const ui::BackgroundTask::Progress& progress) {
         constexpr std::chrono::milliseconds PollInterval{20};
         while (future.wait_for(PollInterval) != std::future_status::ready)
             if (!progress(0)) return std::function<void()>();
+
         const auto& contents = future.get();
         const auto error = contents ? backend::saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
@@ -95,6 +101,7 @@ void RunSaver::saveRecordingAs(const QString& file) {
             emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
         });
     };
+
     const QString label = RunFiles::tr("Saving %1").arg(abbreviated(QFileInfo(file).fileName()));
     auto* task = new ui::BackgroundTask(RunFiles::tr("Save recording"), label, *m_window, save);
     task->setParent(this);
@@ -107,10 +114,12 @@ scenario::SavedView RunSaver::currentView() const {
         out.besideBranch = comparison->branch();
         out.rival = comparison->rival();
     }
+
     if (const std::optional<Cursor>& cursor = m_run.viewState.cursor(); cursor && !m_run.index.isLive()) {
         out.time = cursor->time;
         out.recordSeq = cursor->recordSeq;
     }
+
     const ui::Tab& tab = m_window->frame().currentTab();
     if (tab.showsEnsemble && tab.name != u"learn") out.tab = m_window->currentPage().toStdString();
     out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
@@ -122,8 +131,10 @@ void RunSaver::restoreView(const scenario::SavedView& view) {
     if (view.time) m_run.viewState.setCursor(Cursor{*view.time, view.recordSeq});
     m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
     m_run.viewState.displayZnode(toQString(view.znode));
+
     emit m_live.branches().comparisonRequested(view.besideBranch);
     if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
+
     if (view.tab == "recipes") return m_window->openPage(toQString(view.tab));
     for (const ui::Tab& tab : m_window->frame().tabs())
         if (tab.showsEnsemble && tab.name == toQString(view.tab)) return m_window->frame().open(tab.name);

@@ -16,6 +16,7 @@ UiSettings::UiSettings(const QString& languageName, const QString& themeName)
     : language(languageName.isEmpty() ? QSettings().value(u"window/language"_s).toString() : languageName) {
     QApplication::setWindowIcon(QIcon(u":/quorumscope.svg"_s));
     theme.setTheme(themeName.isEmpty() ? QSettings().value(u"window/theme"_s).toString() : themeName);
+
     QObject::connect(&theme, &ThemeManager::themeChanged, &theme,
                      [this] { QSettings().setValue(u"window/theme"_s, theme.themeName()); });
     QObject::connect(&language, &LanguageManager::languageChanged, &language,
@@ -31,6 +32,7 @@ void SessionSwitcher::start(const cluster::AnyBackendOptions& options, LiveSessi
         m_session->saveLayout();
         m_session->stopEnsemble();  // This frees its ports for the next session.
     }
+
     m_session = std::make_unique<LiveSession>(options, m_hostWindow, m_ui.theme, m_ui.language,
                                               std::bind_front(&SessionSwitcher::reopen, this), mode, m_port);
 }
@@ -38,6 +40,7 @@ void SessionSwitcher::start(const cluster::AnyBackendOptions& options, LiveSessi
 void SessionSwitcher::reopen(const OpenRequest& request) {
     const auto* wanted = std::get_if<tabs::EnsembleOptions>(&request);
     if (wanted && wanted->clientPort != 0 && wanted->clientPort != m_port) m_port.reset();
+
     const cluster::AnyBackendOptions options = backendOptionsFor(request, m_simulator);
     const auto* cluster = std::get_if<ClusterRequest>(&request);
     QTimer::singleShot(0, this, [this, options, tab = cluster ? cluster->tab : QString()] {

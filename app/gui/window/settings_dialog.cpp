@@ -42,14 +42,17 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
     form->addRow(tr("&Theme"), m_themes);
     form->addRow(tr("&Language"), m_languages);
     form->addRow(m_motion);
+
     form->addRow(m_ask);
     form->addRow(tr("First client &port"), m_port);
+
     form->addRow(tr("Memory &budget"),
                  makeLimitBox(&HistoryLimits::memoryMiB, u"settingsMemory"_s,
                               tr("History that does not fit in this budget is moved to a temporary file.")));
     form->addRow(tr("&Disk quota for history"),
                  makeLimitBox(&HistoryLimits::diskMiB, u"settingsDisk"_s,
                               tr("When the history of a run exceeds this quota, its oldest part is dropped.")));
+
     form->addRow(buttons);
     form->setRowVisible(m_ask, platform::HasLocalClusters);
     form->setRowVisible(m_port, platform::HasLocalClusters);
@@ -73,10 +76,12 @@ SettingsDialog::~SettingsDialog() {
 QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
                                         const QString& label) {
     auto* box = new QComboBox(this);
+
     // Combo boxes do not show mnemonics, so remove the ampersand and any parentheses around it.
     static const QRegularExpression bracket(u"\\(&\\w\\)"_s);
     for (const auto& [value, title] : choices)
         box->addItem(QString(title).remove(bracket).remove(u'&'), value);
+
     box->setObjectName(name);
     box->setAccessibleName(label);
     return box;
@@ -92,6 +97,7 @@ QSpinBox* SettingsDialog::makeLimitBox(int HistoryLimits::*limit, const QString&
     box->setSuffix(tr(" MB"));
     box->setKeyboardTracking(false);
     box->setValue(m_preferences.historyLimits().*limit);
+
     connect(box, &QSpinBox::valueChanged, this, [this, limit](int value) {
         HistoryLimits limits = m_preferences.historyLimits();
         limits.*limit = value;

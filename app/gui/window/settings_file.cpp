@@ -34,6 +34,7 @@ bool writeJsonSettings(QIODevice& out, const QSettings::SettingsMap& settings) {
             object[key] = QJsonValue::fromVariant(value);
         }
     }
+
     const QByteArray bytes = QJsonDocument(object).toJson();
     auto& file = static_cast<QFileDevice&>(out);
     file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);

@@ -19,13 +19,16 @@ ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
     auto* body = new QWidget;
     m_column = new QVBoxLayout(body);
     m_column->setSpacing(4);
+
     auto* scroll = new ui::StableScrollArea(this);
     scroll->setWidget(body);
     scroll->setFocusPolicy(Qt::StrongFocus);  // Accept keyboard focus so that the arrow keys scroll the list.
     scroll->setFocus();
+
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     ui::vbox(this, {{scroll, 1}, buttons});
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+
     const int em = fontMetrics().height();
     resize(QSize(em * 34, em * 36).boundedTo(ui::maxSizeOnScreen(*this)));
 }
@@ -49,40 +52,51 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
         if (presenter.isPresenting() ? presenter.isShortcutActive(key) : key.requiredTab.isEmpty())
             presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
     if (presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
+
     ShortcutList menuKeys;
     collect(actions, menuKeys);
     addSection(tr("Window"), menuKeys);
+
     addSection(tr("Topology view"),
                {{tr("Arrow keys"), tr("Select a node or link")},
                 {tr("Ctrl+K, Ctrl+Shift+K"), tr("Crash or restart the selected node")},
                 {tr("Ctrl+X, Ctrl+H"), tr("Cut or heal the selected link, or all of a node's links")},
                 {tr("+, -, 0"), tr("Zoom in, zoom out, fit to view")},
                 {tr("Shift+Arrow keys"), tr("Pan the view")}});
+
     addSection(tr("Lessons"),
                {{tr("1 to 4"), tr("Select an answer")}, {tr("Page Down"), tr("Do it for me, or continue")}});
+
     addSection(tr("Compare"), {{tr("Page Down"), tr("Go to the next fault or phase")},
                                {tr("Page Up"), tr("Go to the previous fault or phase")},
                                {tr("Ctrl+Shift+H"), tr("Heal all faults")}});
+
     addSection(tr("Sidebar"), {{tr("Up, Down"), tr("Previous or next panel")},
                                {tr("Enter"), tr("Open or close the panel")},
                                {tr("Shift+click"), tr("Open below the current panel")},
                                {tr("Esc"), tr("Return to the topology view")}});
+
     addSection(tr("Transaction log"), {{tr("Arrow keys"), tr("Select a node and transaction")},
                                        {tr("Enter"), tr("Go to the time of the cell's last change")},
                                        {tr("+, -, End"), tr("Widen or narrow the cells, follow the latest entry")}});
+
     addSection(tr("Timeline"), {{tr("Left, Right"), tr("Previous or next marker")},
                                 {tr("Home, End"), tr("Go to the start, go to live")},
                                 {tr("+, -, 0"), tr("Zoom in, zoom out, fit to view")},
                                 {tr("Enter"), tr("Open or close the sequence diagram")}});
+
     addSection(tr("Sequence diagram"),
                {{tr("Left, Right"), tr("Previous or next event in the lane")},
                 {tr("Ctrl+Left, Ctrl+Right"), tr("Go to the event's cause or effect")},
                 {tr("Enter"), tr("Go to the event in all views")},
                 {tr("+, -, Home, End"), tr("Zoom in, zoom out, go to the start, follow live")}});
+
     addSection(tr("Charts"),
                {{tr("+, -, 0"), tr("Zoom in, zoom out, reset zoom")}, {tr("Left, Right"), tr("Pan while zoomed in")}});
+
     addSection(tr("Znodes"), {{tr("Ctrl+F, Ctrl+Shift+F, Ctrl+L"), tr("Filter, search the subtree, enter a path")},
                               {tr("F8, Shift+F8"), tr("Next or previous difference between two nodes")}});
+
     if (!presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
 }
 
@@ -93,10 +107,12 @@ void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys)
     head->setFont(bold);
     head->setContentsMargins(0, 8, 0, 2);
     m_column->addWidget(head);
+
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(20);
     grid->setColumnMinimumWidth(0, fontMetrics().horizontalAdvance(QStringLiteral("Ctrl+Left, Ctrl+Right")));
     grid->setColumnStretch(1, 1);
+
     for (const auto& [key, meaning] : keys) {
         const int row = grid->rowCount();
         ui::Label* what = ui::wrappingLabel(meaning, this);

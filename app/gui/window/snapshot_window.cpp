@@ -13,6 +13,7 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
     auto played = lesson.pageNumber > 0 ? backend::playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
                                         : backend::playScenario(settings.scenarioPath, settings.time);
     if (!played) return played.error();
+
     return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(std::move(played).value(), settings));
 }
 
@@ -22,6 +23,7 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
       m_trace(std::move(played.batch)),
       m_failure(played.failure) {
     m_theme.setTheme(settings.theme);
+
     const Capabilities capabilities = settings.clusterName.isEmpty() ? SimulatorCapabilities : Capabilities();
     WindowInfo info{played.name, played.seed, settings.clusterName, capabilities, played.question};
     info.history = [this](VirtualTime from, const auto& receive) {
@@ -30,12 +32,15 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
     if (!played.pages.empty())
         info.lesson = std::make_shared<LessonState>(
             Lesson{settings.scenarioPath, played.name, played.pages, played.recap}, AttemptStart{.usesSolution = true});
+
     if (capabilities.canSaveRuns && played.pages.empty()) m_live.branches().setMode(model::BranchState::Mode::Ready);
+
     m_window = std::make_unique<MainWindow>(info, model::ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
     if (settings.size.isValid()) m_window->resize(settings.size);
     m_window->show();
     QApplication::processEvents();
     if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();
+
     m_window->appendBatch(m_trace);
     m_live.setDisplayTime(info.lesson ? m_trace.endTime : settings.time);
     if (info.lesson) {
@@ -44,6 +49,7 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
         info.lesson->setPosition(played.position);
         m_window->openLessonTab();
     }
+
     waitForStableLayout();
 }
 

@@ -68,8 +68,10 @@ private:
                 tr("step %1 of %2").arg(tabs::completedPageCount(lesson->file) + 1).arg(lesson->pageCount);
             entries.append({ui::Icon::Book, translated(lesson->name), step, [this, lesson] { openLesson(*lesson); }});
         }
+
         for (const QString& name : m_clusters)
             entries.append({ui::Icon::Servers, name, tr("running"), std::bind_front(m_showCluster, name)});
+
         QStringList names = uniqueDisplayNames(toStringList(m_files.recentFiles(), &RecentFile::path));
         for (const RecentFile& file : m_files.recentFiles()) {
             QString name = names.takeFirst();
@@ -77,6 +79,7 @@ private:
             entries.append(
                 {ui::Icon::Topology, name, descriptionOf(file), [this, file] { m_files.openRecentFile(file); }});
         }
+
         m_page.setContinueEntries(entries);
         m_page.setNextLesson(static_cast<int>(nextLesson()) + 1);
     }
@@ -110,6 +113,7 @@ tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>
             out.append({translated(each.question), each.file, static_cast<int>(each.pageCount), each.chapter, terms,
                         translated(each.name) + u' ' + keywords.value(each.file), each.isExercise});
         }
+
         const QList<tabs::Workshop> workshops = builtInWorkshops();
         for (qsizetype index = 0; index < workshops.size(); ++index)
             out.append({.question = workshops[index].title,
@@ -118,26 +122,31 @@ tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>
                         .workshop = index});
         return out + GuideWindow::sections();
     };
+
     const auto open = [&files](const QString& file, int page) {
         files.openScenarioFile(file, false, static_cast<std::size_t>(page));
     };
+
     const auto openGuide = [&files](const QString& link, const QString& search) {
         auto* guide = new GuideWindow(qobject_cast<QWidget*>(files.parent()));
         guide->setAttribute(Qt::WA_DeleteOnClose);
         guide->show();
         guide->showSection(link, search);
     };
+
     return {list, open, makeView, lockView, openGuide};
 }
 
 tabs::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster) {
     auto* page = new tabs::StartPage;
     new StartContent(*page, files, showCluster);
+
     QObject::connect(page, &tabs::StartPage::ensembleRequested, &files, [&files](Protocol protocol) {
         simulator::SimulatorConfig config;
         config.protocol = protocol;
         files.startSimulator(config);
     });
+
     QObject::connect(page, &tabs::StartPage::localClusterRequested, &files, &RunFiles::defaultClusterRequested);
     QObject::connect(page, &tabs::StartPage::faultTestRequested, &files, &RunFiles::faultTestRequested);
     QObject::connect(page, &tabs::StartPage::connectRequested, &files, &RunFiles::connectDialogRequested);

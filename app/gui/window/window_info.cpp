@@ -40,14 +40,17 @@ WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
         return out;
     }
 #endif
+
     if (const auto* file = std::get_if<backend::FileBackendOptions>(&backendOptions)) {
         out.recordingFile = file->path;
         out.title = {QFileInfo(file->path).fileName().toStdString()};
         return out;
     }
+
     const auto& simulator = std::get<backend::SimulatorBackendOptions>(backendOptions);
     out.seed = backend::configOf(simulator).seed;
     if (!simulator.scenario) return out;
+
     const scenario::Scenario& scenario = *simulator.scenario;
     out.title = titleOf(scenario, simulator.isReplay);
     out.question = scenario.question;

@@ -43,9 +43,11 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     addPresenterKeys();
+
     QMenuBar* bar = window.menuBar();
     addFileMenu(info.lesson.get());
     addEditMenu(info.lesson.get());
+
     QMenu* ensemble = bar->addMenu(tr("E&nsemble"));
     m_runActions.addAction(ensemble->menuAction());
     targets.ensembleActions.addCommandsTo(*ensemble);
@@ -53,13 +55,17 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
         ensemble->addSeparator();
         targets.branchActions.addTo(*ensemble);
     }
+
     // This shortcut also works while the Znodes panel is closed.
     if (traits.hasZnodes) m_createZnode = targets.panels.znodePanel().createAction();
+
     addViewMenu(traits.hasLeader);
     addHelpMenu();
+
     targets.frame.showNoticesIn(*bar);
     connect(&targets.frame, &ui::WindowFrame::tabOpened, this, &WindowMenus::updateFor);
     updateFor(targets.frame.currentTab());
+
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
     window.addActions(bar->actions());
     connect(&targets.frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
@@ -69,11 +75,13 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
 void WindowMenus::updateFor(const ui::Tab& tab) {
     m_runActions.setEnabled(tab.hasTimeBar || tab.showsEnsemble);
     m_panelActions.setEnabled(tab.hasRail);
+
     if (m_createZnode && tab.showsEnsemble) {
         m_window.addAction(m_createZnode);
     } else if (m_createZnode) {
         m_window.removeAction(m_createZnode);
     }
+
     m_find->setEnabled(tab.hasRail || tab.name == u"learn" ||
                        dynamic_cast<ui::Searchable*>(m_targets.frame.currentView()));
 }
@@ -84,16 +92,20 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     m_targets.files.addOpenActionsTo(menu);
     menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested)
         ->setVisible(platform::HasLocalClusters);
+
     menu.addSeparator();
     for (QAction* save : m_targets.files.addSaveActionsTo(menu))
         m_runActions.addAction(save);
+
     QAction* exportView =
         menu.addAction(tr("&Export..."), QKeySequence(u"Ctrl+E"_s), this, &WindowMenus::exportRequested);
     exportView->setObjectName(u"exportView"_s);
     exportView->setToolTip(tr("Save or copy a picture or a sequence diagram"));
     m_runActions.addAction(exportView);
+
     menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
         ->setVisible(lesson != nullptr);
+
     menu.addSeparator();
     menu.addAction(tr("&Quit"), QKeySequence::Quit, &m_window, &QWidget::close)->setObjectName(u"quit"_s);
 }
@@ -121,6 +133,7 @@ void WindowMenus::addEditMenu(LessonState* lesson) {
         updateUndo();
         menu.addSeparator();
     }
+
     m_find = menu.addAction(tr("&Find"), QKeySequence::Find, this, &WindowMenus::find);
     menu.addSeparator();
     QAction* settings =
@@ -135,8 +148,10 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
         m_window.addAction(tab.title, QKeySequence(u"Ctrl+%1"_s.arg(tab.shortcutDigit)), this,
                            [this, i] { m_targets.frame.open(i); });
     }
+
     QMenu* panels = menu.addMenu(tr("P&anels"));
     addPanelsTo(*panels);
+
     QAction* sequence =
         menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+D"_s), this, &WindowMenus::toggleSequenceDiagram);
     sequence->setCheckable(true);
@@ -146,6 +161,7 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
     connect(sequence, &QAction::triggered, this, updateCheck);
     connect(m_targets.frame.findChild<views::TimeBand*>(), &views::TimeBand::diagramRequested, this,
             &WindowMenus::toggleSequenceDiagram);
+
     if (hasRecipes) addRecipesTo(menu);
 
     // Like the other panels, this one is in the sidebar and not in a menu. Lessons hide the sidebar.
@@ -156,14 +172,17 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
 
     QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this,
                                    [this] { m_targets.panels.openEventLog().console().focusInput(); });
+
     menu.addSeparator();
     const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
                                      m_targets.narrator.goToCauseAction(), m_targets.narrator.goToLiveAction()};
     menu.addActions(navigation);
+
     for (QAction* each : navigation + QList{sequence, rules})
         m_runActions.addAction(each);
     for (QAction* each : {panels->menuAction(), line})
         m_panelActions.addAction(each);
+
     menu.addSeparator();
     QAction* present = menu.addAction(tr("&Presenter mode"), this, &WindowMenus::togglePresenterMode);
     present->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(u"Shift+F5"_s)});
@@ -184,10 +203,12 @@ void WindowMenus::addPanelsTo(QMenu& menu) {
     int number = 0;
     for (const ui::Panel& panel : m_targets.frame.panelColumn().panels()) {
         if (!panel.isAvailable) continue;
+
         QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this, [this, name = panel.name] {
             m_targets.frame.panelColumn().toggle(name, false);
         });
         action->setCheckable(true);
+
         const auto refresh = [this, action, name = panel.name] {
             action->setChecked(m_targets.frame.panelColumn().openPanels().contains(name));
         };
@@ -234,6 +255,7 @@ void WindowMenus::addComparisonKeys() {
 void WindowMenus::addPresenterKeys() {
     addComparisonKeys();
     m_targets.ensembleActions.addShortcutsTo(m_targets.presenter);
+
     const std::initializer_list<PresenterMode::Shortcut> keys{
         {Qt::Key_E, tr("Switch between the topology and the sequence diagram"), [this] { toggleSequenceDiagram(); }},
         {Qt::Key_U, tr("Show or hide the rules"), [this] { m_targets.panels.toggleRules(); }},
@@ -245,6 +267,7 @@ void WindowMenus::addPresenterKeys() {
         {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setPresenting(false); }, false}};
     for (const PresenterMode::Shortcut& key : keys)
         m_targets.presenter.addShortcut(key);
+
     connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
         // A window that replaces a presenting one can have a notice of its own, which matters more than this hint.
         if (on && m_targets.narrator.notice().isEmpty())
@@ -262,6 +285,7 @@ void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
         if (auto* here = dynamic_cast<ui::Searchable*>(at)) return here->focusSearchField();
     if (auto* here = dynamic_cast<ui::Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
+
     if (!m_panelActions.isEnabled()) return;
     m_targets.panels.openEventLog().list().focusSearchField();
 }
@@ -272,6 +296,7 @@ void WindowMenus::zoom(int steps) {
     if (auto* text = qobject_cast<QPlainTextEdit*>(focused)) return text->zoomIn(steps);
     if (auto* text = qobject_cast<QTextEdit*>(focused)) return text->zoomIn(steps);
     if (focused && focused->testAttribute(Qt::WA_InputMethodEnabled)) return;
+
     if (canvas()) canvas()->zoomBy(steps, QPointF(canvas()->rect().center()));
 }
 
@@ -279,6 +304,7 @@ void WindowMenus::zoom(int steps) {
 void WindowMenus::togglePresenterMode() {
     if (m_targets.frame.currentTab().name == u"start") m_targets.frame.open(u"explore"_s);
     m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
+
     QWidget* view = m_targets.frame.currentView();
     auto* lessons = qobject_cast<tabs::LessonList*>(view);
     if (!lessons) lessons = view->findChild<tabs::LessonList*>();
@@ -305,6 +331,7 @@ void WindowMenus::showAbout() {
 void WindowMenus::toggleSequenceDiagram() {
     const auto* diagram = m_targets.frame.currentView()->findChild<views::SequenceDiagram*>();
     const bool isAvailable = diagram && diagram->parentWidget()->isVisibleTo(&m_window);
+
     m_targets.viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
     m_targets.viewState.setRecipesShown(false);
     if (!isAvailable) m_targets.frame.open(u"explore"_s);

@@ -26,6 +26,7 @@ WindowPanels::WindowPanels(const model::ViewContext& context, ui::WindowFrame& f
       m_frame(frame),
       m_column(frame.panelColumn()) {
     m_frame.setPanels(describePanels());
+
     // Return the timeline to the live view when the user leaves the panel in which a record was selected.
     connect(&m_column, &ui::PanelColumn::focusReleased, this, [this] {
         if (m_state.cursor()) return;
@@ -68,11 +69,13 @@ QWidget* WindowPanels::makeZnodes() {
     connect(panel, &views::ZnodePanel::statusMessage, &m_live, &model::LiveStatus::noticePosted);
     connect(&m_live, &model::LiveStatus::refreshRequested, panel, &views::ZnodePanel::refreshNow);
     connect(&m_live, &model::LiveStatus::commandFinished, panel, &views::ZnodePanel::handleCommandResult);
+
     const auto updatePaused = [this, panel] {
         panel->setTimeControl(m_live.capabilities().hasTimeControl, m_live.speedSetting().paused);
     };
     connect(&m_live, &model::LiveStatus::playbackChanged, panel, updatePaused);
     updatePaused();
+
     connect(panel, &views::ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
     connect(panel, &views::ZnodePanel::showSessionRequested, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.clientNameOf(session));
@@ -105,11 +108,13 @@ QList<ui::Panel> WindowPanels::describePanels() {
         if (m_live.hasClusterStopped() && m_index.isLive()) return 0;
         return static_cast<int>(views::activeFaults(m_index).size()) + (m_live.armedTriggerText().isEmpty() ? 0 : 1);
     };
+
     const auto violated = [this] {
         const auto& checks = m_index.checkerStatuses();
         return static_cast<int>(
             std::ranges::count_if(checks, [](const auto& each) { return each.violationCount > 0; }));
     };
+
     QList<ui::Panel> panels{
         {u"znodes"_s, tr("Znodes"), ui::Icon::Znodes, tr("Browse and edit the ensemble's data"),
          [this] { return makeZnodes(); }},
@@ -121,6 +126,7 @@ QList<ui::Panel> WindowPanels::describePanels() {
          [this] { return new views::ChartsPanel(m_index, m_state, m_live); }},
         {u"rules"_s, tr("Rules"), ui::Icon::Invariants, tr("The rules of the protocol, and what they guarantee"),
          [this] { return makeRules(); }, violated}};
+
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &ui::Panel::name); };
     if (hasRoles()) {
         findPanel(u"znodes"_s)->isAvailable = false;
@@ -132,6 +138,7 @@ QList<ui::Panel> WindowPanels::describePanels() {
     if (m_index.liveState().isLeaderless()) {
         findPanel(u"znodes"_s)->isAvailable = false;
     }
+
     if (listedRules(m_index.settings().protocol).empty()) {
         findPanel(u"rules"_s)->title = tr("Invariants");
         findPanel(u"rules"_s)->toolTip = tr("Invariant checks and any violations");

@@ -14,6 +14,7 @@ ButtonRow::ButtonRow(QWidget* parent)
     : QWidget(parent), m_row(new QHBoxLayout(this)), m_statusLabel(muted(new ElidedLabel(this))) {
     m_row->setContentsMargins(0, 0, 12, 0);
     m_row->setSpacing(6);
+
     m_statusLabel->setObjectName(QStringLiteral("rowWords"));
     m_statusLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_statusLabel->setContentsMargins(8, 0, 4, 0);

@@ -39,6 +39,7 @@ qsizetype endOfSentence(const QString& text, qsizetype from) {
 QString fitSentences(const QString& text, int width, const QFont& font) {
     const QFontMetrics metrics(font);
     if (metrics.horizontalAdvance(text) <= width) return text;
+
     qsizetype fits = 0;
     for (qsizetype end = endOfSentence(text, 0); end < text.size(); end = endOfSentence(text, end)) {
         if (metrics.horizontalAdvance(text.left(end)) > width) break;
@@ -51,6 +52,7 @@ QString firstLineOf(const QString& text, int width, const QFont& font) {
     const QFontMetrics metrics(font);
     QString sentences = fitSentences(text, width, font);
     if (!sentences.isEmpty() && text.startsWith(sentences)) return sentences;
+
     const auto upTo = [&](const QString& mark) {
         qsizetype out = 0;
         for (qsizetype at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) {
@@ -60,6 +62,7 @@ QString firstLineOf(const QString& text, int width, const QFont& font) {
         }
         return out;
     };
+
     const qsizetype part = std::max(upTo(u"; "_s), upTo(u"；"_s));
     const bool restFits = part > 0 && metrics.horizontalAdvance(text.mid(part)) <= width;
     const qsizetype end = restFits ? part : std::max({part, upTo(u" "_s), upTo(u"，"_s)});
@@ -70,15 +73,18 @@ CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent
     setObjectName(u"sentenceBar"_s);
     setAccessibleName(tr("Caption"));
     m_textArea->setAttribute(Qt::WA_TransparentForMouseEvents);
+
     hbox(this, {BarMargin, 0, BarMargin, 0}, {m_leftButtons, {m_textArea, 1}, m_rightButtons})->setSpacing(12);
     QHBoxLayout* left = hbox(m_leftButtons, NoMargins, {});
     QHBoxLayout* right = hbox(m_rightButtons, NoMargins, {});
     left->setSpacing(4);
+
     if (actions.back) left->addWidget(makeStepButton(actions.back, u"sentenceBack"_s));
     if (actions.forward) left->addWidget(makeStepButton(actions.forward, u"sentenceForward"_s));
     if (actions.pauseAtCaptions) left->addWidget(makeStepButton(actions.pauseAtCaptions, u"sentenceStops"_s));
     if (actions.goLive) right->addWidget(makeGoLiveButton(actions.goLive));
     if (actions.explain) right->addWidget(makeButton(actions.explain, u"sentenceWhy"_s));
+
     setButtonsVisible(true);
     updateAppearance();
     onFontChange(this, [this] { updateAppearance(); });
@@ -96,11 +102,13 @@ QToolButton* CaptionBar::makeStepButton(QAction* action, const QString& name) {
 QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
     auto* button = named(new QPushButton(action->icon(), action->iconText(), this), name);
     button->setFocusPolicy(Qt::TabFocus);
+
     const auto refresh = [button, action] {
         button->setEnabled(action->isEnabled());
         button->setText(action->iconText());
         button->setToolTip(action->toolTip());
     };
+
     connect(action, &QAction::changed, button, refresh);
     connect(button, &QAbstractButton::clicked, action, &QAction::trigger);
     refresh();
@@ -111,6 +119,7 @@ QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
 QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
     QAbstractButton* button = makeButton(action, u"sentencePresent"_s);
     keepSpaceWhenHidden(*button);
+
     const auto refresh = [button, action] { button->setVisible(action->isEnabled()); };
     connect(action, &QAction::changed, button, refresh);
     refresh();
@@ -119,6 +128,7 @@ QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
 
 void CaptionBar::updateAppearance() {
     setFixedHeight(scaled(Height));
+
     const int side = scaled(StepButtonSize);
     for (auto* step : findChildren<QToolButton*>()) {
         step->setFixedSize(side, side);
@@ -129,6 +139,7 @@ void CaptionBar::updateAppearance() {
 
 void CaptionBar::setCaption(const CaptionContent& caption) {
     if (caption == m_caption) return;
+
     m_caption = caption;
     setAccessibleDescription(
         QStringList{caption.title, caption.description, caption.explanation}.join(u' ').simplified());
@@ -157,6 +168,7 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
     p.fillRect(0, 0, width(), 1, theme.border);
+
     const QRect box = textRect();
     const bool wraps = QFontMetrics(uiFont(FontSize::Caption, true)).horizontalAdvance(m_caption.title) +
                            scaled(TitleGap) +
@@ -200,8 +212,10 @@ void CaptionBar::paintEvent(QPaintEvent*) {
 
 bool CaptionBar::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     if (!textRect().contains(help->pos())) return QWidget::event(event);
+
     const QString fullText =
         u"%1 %2\n\n%3"_s.arg(m_caption.title, m_caption.description, m_caption.explanation).trimmed();
     QToolTip::showText(help->globalPos(), fullText, this);

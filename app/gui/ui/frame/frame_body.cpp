@@ -19,6 +19,7 @@ constexpr int MinDiagramWidth = 560;
 FrameBody::FrameBody(QWidget* parent)
     : QWidget(parent), m_rail(new NavigationRail(this)), m_column(new PanelColumn(this)), m_grip(new ResizeGrip(this)) {
     m_grip->hide();
+
     connect(m_rail, &NavigationRail::panelClicked, m_column, &PanelColumn::toggle);
     connect(m_column, &PanelColumn::openPanelsChanged, this, [this] {
         m_rail->highlightOpenPanels(m_column->openPanels());
@@ -27,9 +28,11 @@ FrameBody::FrameBody(QWidget* parent)
     connect(m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_view) m_view->setFocus(Qt::OtherFocusReason);
     });
+
     connect(m_grip, &ResizeGrip::dragged, this,
             [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / fontScale())); });
     connect(m_grip, &ResizeGrip::resetRequested, this, [this] { setPanelWidth(DefaultPanelWidth); });
+
     onFontChange(this, [this] { updateLayout(); });
     onEvent(this, QEvent::Resize, [this] { updateLayout(); });
 }
@@ -42,6 +45,7 @@ void FrameBody::setPanels(const QList<Panel>& panels) {
 void FrameBody::setMainView(QWidget* view) {
     if (m_view) m_view->hide();
     if (m_rail->isHidden()) m_column->closeAll();
+
     m_view = view;
     m_view->setParent(this);
     m_view->lower();
@@ -104,15 +108,18 @@ void FrameBody::updateLayout() {
     const int rail = m_rail->isHidden() ? 0 : m_rail->preferredWidth();
     const int available = width() - rail;
     m_rail->setGeometry(available, 0, rail, height());
+
     const bool open = !m_column->isHidden();
     const int neededByView = m_diagramCount * scaled(MinDiagramWidth) + scaled(m_viewColumnWidth);
     const bool beside = available - scaled(m_panelWidth) >= neededByView;
     const int wanted = !beside && m_viewColumnWidth > 0 ? m_viewColumnWidth : m_panelWidth;
     const int panels = open ? std::min(scaled(wanted), available) : 0;
+
     m_column->setGeometry(available - panels, 0, panels, height());
     m_grip->setVisible(open);
     m_grip->setGeometry(available - panels, 0, ResizeGrip::Thickness, height());
     m_grip->raise();
+
     if (m_view) m_view->setGeometry(0, 0, beside ? available - panels : available, height());
 }
 

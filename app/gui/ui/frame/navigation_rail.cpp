@@ -34,6 +34,7 @@ public:
     }
     void setBadge(int number) {
         if (std::exchange(m_badge, number) == number) return;
+
         setAccessibleDescription(number == 0 ? QString() : QString::number(number));
         update();
     }
@@ -58,6 +59,7 @@ protected:
         } else if (underMouse()) {
             p.fillRect(rect(), theme.surface);
         }
+
         const QColor ink = isChecked() ? theme.text : theme.mutedText;
         const QFont font = uiFont(FontSize::Small);
         const int line = QFontMetrics(font).height();
@@ -67,11 +69,14 @@ protected:
         const int gap = hasLabel ? std::clamp((height() - side - labelHeight) / 3, 0, scaled(5)) : 0;
         const int top = (height() - side - gap - labelHeight) / 2;
         const QRectF icon((width() - side) / 2.0, top, side, side);
+
         paintIcon(p, m_icon, icon, ink);
+
         p.setFont(font);
         p.setPen(ink);
         if (hasLabel) p.drawText(QRect(0, top + side + gap, width(), labelHeight), Qt::AlignCenter, text());
         if (m_badge > 0) paintBadge(p, icon.topRight() + QPointF(scaled(3), scaled(3)), theme);
+
         if (!hasFocus()) return;
         p.setPen(QPen(theme.accent, 2));
         p.setBrush(Qt::NoBrush);
@@ -82,6 +87,7 @@ private:
     void paintBadge(QPainter& p, QPointF center, const Theme& theme) const {
         const qreal radius = scaled(BadgeRadius);
         center.setY(std::max(center.y(), radius + 1));
+
         p.setRenderHint(QPainter::Antialiasing);
         drawCircle(p, Qt::NoPen, theme.statusError, center, radius);
         const QRectF box(center.x() - 2 * radius, center.y() - radius, 4 * radius, 2 * radius);
@@ -106,14 +112,17 @@ NavigationRail::NavigationRail(QWidget* parent) : QWidget(parent), m_group(new Q
 void NavigationRail::setPanels(const QList<Panel>& panels) {
     for (const Panel& panel : panels) {
         if (!panel.isAvailable) continue;
+
         m_panels << panel;
         auto* button = new RailButton(panel, this);
         m_group->addButton(button);
         m_buttons.append(button);
+
         connect(button, &QAbstractButton::clicked, this, [this, name = panel.name] {
             emit panelClicked(name, QApplication::keyboardModifiers().testFlag(Qt::ShiftModifier));
         });
     }
+
     refreshBadges();
     updateLayout();
 }
@@ -141,6 +150,7 @@ int NavigationRail::preferredWidth() const {
 /// Lays out the buttons, packing them more tightly if the sidebar is short.
 void NavigationRail::updateLayout() {
     if (m_buttons.isEmpty()) return;
+
     const int available = height() - 2 * RailMargin;
     const int pitch = std::min<int>(scaled(MaxButtonHeight), available / static_cast<int>(m_buttons.size()));
     const int top =

@@ -35,12 +35,15 @@ QFont noticeFont() {
 /// Elides the text so that it fits in two lines of the given width.
 QString elideToTwoLines(const QString& text, int width) {
     const QFontMetrics metrics(noticeFont());
+
     const auto heightOf = [&](const QString& candidate, int available) {
         return metrics.boundingRect(QRect(0, 0, available, 10'000), Qt::TextWordWrap, candidate).height();
     };
+
     // Measure the height of one line, because Chinese text is taller than the font metrics report.
     const int line = heightOf(text, 100'000);
     const auto fits = [&](const QString& candidate) { return heightOf(candidate, width) <= 2 * line; };
+
     QString out = text;
     for (int available = 2 * width; !fits(out) && available > 0; available -= width / 16 + 1)
         out = elideWords(text, noticeFont(), available);
@@ -53,11 +56,13 @@ NoticeBar::NoticeBar(QWidget* parent)
     : QWidget(parent), m_close(makeToolButton(u"noticeClose"_s, {}, tr("Dismiss notice (Esc)"), this)) {
     setObjectName(u"notice"_s);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+
     m_close->setIcon(lineIcon(Icon::Close));
     m_close->setAutoRaise(true);
     m_close->setAccessibleName(tr("Dismiss notice"));
     m_close->hide();
     connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeRequested);
+
     onFontChange(this, [this] {
         updateGeometry();
         updateLayout();
@@ -67,10 +72,12 @@ NoticeBar::NoticeBar(QWidget* parent)
 
 void NoticeBar::setNotice(const QString& message) {
     if (message == m_message) return;
+
     m_message = message;
     setAccessibleName(message);
     m_close->setVisible(!message.isEmpty());
     updateLayout();
+
     if (message.isEmpty()) return;
     QAccessibleEvent alert(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&alert);
@@ -111,10 +118,12 @@ void NoticeBar::updateLayout() {
 
 void NoticeBar::paintEvent(QPaintEvent*) {
     if (m_message.isEmpty()) return;
+
     QPainter p(this);
     const Theme theme = themeOf(palette());
     const QRect around = noticeRect();
     paintRoundedBox(p, around, theme.surface, theme.mutedText);
+
     const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
     drawText(p, noticeFont(), theme.text, textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
              hasTwoLines() ? elideToTwoLines(m_message, textRect.width())
@@ -123,6 +132,7 @@ void NoticeBar::paintEvent(QPaintEvent*) {
 
 bool NoticeBar::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     if (noticeRect().contains(help->pos())) QToolTip::showText(help->globalPos(), m_message, this);
     return true;

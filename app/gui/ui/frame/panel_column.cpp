@@ -24,12 +24,15 @@ PanelFrame* PanelColumn::frameOf(const QString& name) const {
 
 PanelFrame* PanelColumn::ensureFrame(const QString& name) {
     if (PanelFrame* frame = frameOf(name)) return frame;
+
     const auto panel = std::find_if(m_panels.begin(), m_panels.end(), [&](const Panel& p) { return p.name == name; });
     if (panel == m_panels.end()) qFatal("unknown panel: %s", qPrintable(name));
+
     auto* frame = new PanelFrame(name, panel->title, panel->createWidget());
     frame->setParent(this);
     frame->hide();
     m_frames.append(frame);
+
     connect(frame, &PanelFrame::focusReleased, this, &PanelColumn::focusReleased);
     connect(frame, &PanelFrame::closeRequested, this, [this, frame] {
         const bool wasWindow = frame->isWindow();
@@ -46,6 +49,7 @@ PanelFrame* PanelColumn::ensureFrame(const QString& name) {
         frame->setFloating(true, this);
         emit windowOpened(frame);
     });
+
     return frame;
 }
 
@@ -61,6 +65,7 @@ QWidget* PanelColumn::panel(const QString& name) {
 QWidget* PanelColumn::releasePanel(const QString& name) {
     QStringList rest = openPanels();
     if (rest.removeAll(name) > 0) setOpenPanels(rest);
+
     PanelFrame* frame = ensureFrame(name);
     frame->setFloating(false, this);
     frame->hide();
@@ -77,11 +82,13 @@ QStringList PanelColumn::openPanels() const {
 void PanelColumn::setOpenPanels(const QStringList& names) {
     const QStringList before = openPanels();
     const bool leavesFocus = closesFocusedPanel(names);
+
     for (PanelFrame* frame : m_frames) {
         if (names.contains(frame->name()) || frame->isWindow()) continue;
         frame->setParent(this);
         frame->hide();
     }
+
     for (int i = 0; i < names.size(); ++i) {
         PanelFrame* frame = ensureFrame(names.at(i));
         frame->setFloating(false, this);
@@ -89,10 +96,13 @@ void PanelColumn::setOpenPanels(const QStringList& names) {
         m_split->insertWidget(i, frame);
         frame->show();
     }
+
     distributeHeight();
     setVisible(!names.isEmpty());
     emit openPanelsChanged();
+
     if (!leavesFocus) return;
+
     if (names.isEmpty()) {
         emit focusReleased();
     } else {
@@ -108,11 +118,13 @@ void PanelColumn::distributeHeight() {
     QList<int> heights;
     for (int i = 0; i < m_split->count(); ++i)
         heights << static_cast<PanelFrame*>(m_split->widget(i))->requiredHeight();
+
     if (heights.size() == 2 && heights[0] + heights[1] > height()) {
         const int less = heights[0] < heights[1] ? 0 : 1;
         heights[less] = std::min(heights[less], height() / 2);
         heights[1 - less] = height() - heights[less];
     }
+
     m_split->setSizes(heights);
 }
 
@@ -126,6 +138,7 @@ bool PanelColumn::closesFocusedPanel(const QStringList& names) const {
 
 void PanelColumn::open(const QString& name, bool focus) {
     if (!isAvailable(name)) return;
+
     if (openPanels() != QStringList{name}) setOpenPanels({name});
     if (focus) focusPanel(name);
 }
@@ -135,11 +148,13 @@ void PanelColumn::open(const QString& name, bool focus) {
 void PanelColumn::focusPanel(const QString& name) {
     QWidget* content = panel(name);
     QWidget* other = ensureFrame(name);
+
     for (QWidget* each : QList<QWidget*>{content} + content->findChildren<QWidget*>()) {
         if (!(each->focusPolicy() & Qt::TabFocus) || !each->isVisible() || !each->isEnabled()) continue;
         if (!each->testAttribute(Qt::WA_InputMethodEnabled)) return each->setFocus(Qt::ShortcutFocusReason);
         if (other == ensureFrame(name)) other = each;
     }
+
     other->setFocus(Qt::ShortcutFocusReason);
 }
 
@@ -147,6 +162,7 @@ void PanelColumn::toggle(const QString& name, bool stacked) {
     QStringList names = openPanels();
     const bool isOpen = names.contains(name);
     if (!stacked) return setOpenPanels(isOpen && names.size() == 1 ? QStringList() : QStringList{name});
+
     if (isOpen) {
         names.removeAll(name);
     } else {

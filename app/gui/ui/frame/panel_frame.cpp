@@ -45,13 +45,16 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     setWindowTitle(title);
     static_cast<ElidedLabel*>(m_title)->setText(title);
     hbox(m_header, {16, 0, 8, 0}, {{m_title, 1}, m_floatButton, m_closeButton})->setSpacing(0);
+
     // If the column is too small for the panel, scroll the panel instead of squeezing it.
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidgetResizable(true);
     m_scroll->setWidget(content);
     vbox(this, NoMargins, {m_header, {m_scroll, 1}})->setSpacing(0);
+
     updateAppearance();
+
     connect(m_floatButton, &QAbstractButton::clicked, this, &PanelFrame::floatRequested);
     connect(m_closeButton, &QAbstractButton::clicked, this, &PanelFrame::closeRequested);
     onFontChange(this, [this] { updateAppearance(); });
@@ -77,22 +80,27 @@ void PanelFrame::updateAppearance() {
 
 void PanelFrame::setFloating(bool on, QWidget* owner) {
     if (isWindow() == on) return;
+
     for (QWidget* button : {m_floatButton, m_closeButton})
         button->setVisible(!on);  // A floating panel uses the buttons in its window's title bar instead.
+
     const QRect beside = owner->window()->frameGeometry();
     setParent(owner, on ? Qt::Window : Qt::Widget);
     if (!on) return;
+
     const QRect screen = owner->screen()->availableGeometry();
     const QSize available = maxSizeOnScreen(*this);
     resize(WindowSize.boundedTo(available));
     const QSize border(2 * WindowBorder, screen.height() - available.height() + WindowBorder);
     move(positionBeside(size() + border, beside, screen));
+
     showNormal();  // In a browser, show() would fill the page.
     m_content->setFocus(Qt::OtherFocusReason);
 }
 
 void PanelFrame::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Escape) return QWidget::keyPressEvent(event);
+
     if (isWindow() && parentWidget()) parentWidget()->window()->activateWindow();
     emit focusReleased();
 }

@@ -19,18 +19,22 @@ void PauseAction::setState(State state, const QString& toolTip) {
     if (waiting)
         defaultTip = tr("Virtual time is stopped while you read or answer. Click to keep it paused afterward (Space).");
     setToolTip(toolTip.isEmpty() ? defaultTip : toolTip);
+
     // Skip redundant updates, because setting an icon always repaints the button.
     if (std::exchange(m_state, state) == state) return;
+
     if (state == State::Stopped) {
         setText(tr("&Play"));
         setIconText(tr("Play"));
         return setIcon(lineIcon(Icon::Resume));
     }
+
     if (paused) {
         setText(tr("Resu&me"));
         setIconText(tr("Resume"));
         return setIcon(lineIcon(Icon::Resume));
     }
+
     setText(tr("&Pause"));
     setIconText(waiting ? tr("Waiting") : tr("Pause"));
     setIcon(lineIcon(waiting ? Icon::Clock : Icon::Pause));
@@ -44,9 +48,11 @@ PlaybackControls::PlaybackControls(const QString& name, QAction* pause, QWidget*
     m_clock->setObjectName(name + u"Shown"_s);
     m_clock->setAlignment(Qt::AlignCenter);
     m_clock->setAccessibleName(tr("Virtual time"));
+
     m_row->setContentsMargins(12, 0, 0, 0);
     m_row->setSpacing(6);
     m_row->addWidget(m_clock);
+
     PlaybackControls::updateSizes();
     onFontChange(this, [this] { updateSizes(); });
 }
@@ -60,12 +66,14 @@ QPushButton* PlaybackControls::addButton(const QString& name, QAction* action, i
     m_row->insertWidget(column, button);
     button->setObjectName(name);
     button->setFocusPolicy(Qt::TabFocus);
+
     const auto refresh = [button, action] {
         button->setIcon(action->icon());
         button->setText(action->iconText());
         button->setToolTip(action->toolTip());
         button->setEnabled(action->isEnabled());
     };
+
     connect(action, &QAction::changed, button, refresh);
     connect(button, &QPushButton::clicked, action, &QAction::trigger);
     refresh();

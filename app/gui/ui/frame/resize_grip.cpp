@@ -20,6 +20,7 @@ void ResizeGrip::mousePressEvent(QMouseEvent* event) {
 
 void ResizeGrip::mouseMoveEvent(QMouseEvent* event) {
     if (!(event->buttons() & Qt::LeftButton)) return;
+
     const int delta = event->globalPosition().toPoint().x() - m_lastPosition;
     m_lastPosition += delta;
     if (delta != 0) emit dragged(delta);

@@ -48,9 +48,11 @@ protected:
             const bool current = i == currentIndex();
             drawText(p, uiFont(FontSize::Body, current), current ? theme.text : theme.mutedText, tab, Qt::AlignCenter,
                      tabText(i));
+
             const int line = scaled(LineHeight);
             if (current) p.fillRect(tab.left(), tab.bottom() + 1 - line, tab.width(), line, theme.accent);
             if (!current || !hasFocus()) continue;
+
             p.setPen(QPen(theme.accent, 2));
             p.drawRoundedRect(QRectF(tab).adjusted(5, 7, -5, -8), 4, 4);
         }
@@ -66,15 +68,18 @@ TabStrip::TabStrip(QWidget* parent)
       m_notice(new NoticeBar(this)),
       m_exitButton(named(new QPushButton(tr("Exit"), this), QStringLiteral("leaveStage"))) {
     m_tabs->setAccessibleName(tr("Workspaces"));
+
     m_row->setContentsMargins(TabMargin, 0, TabMargin, 0);
     m_row->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_row->addWidget(m_notice, 1, Qt::AlignVCenter);
     m_row->addStretch();
     m_row->addWidget(m_exitButton, 0, Qt::AlignVCenter);
+
     m_exitButton->setToolTip(tr("Exit presenter mode (Esc)"));
     m_exitButton->setFocusPolicy(Qt::TabFocus);
     m_exitButton->hide();
     connect(m_exitButton, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
+
     setFixedHeight(scaled(Height));
     connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::currentChanged);
     onFontChange(this, [this] { setFixedHeight(scaled(Height)); });

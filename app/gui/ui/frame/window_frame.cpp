@@ -43,6 +43,7 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
     m_lowerBars->setAutoFillBackground(true);
     m_tabStrip->setAutoFillBackground(true);
     keepSpaceWhenHidden(*m_tabStrip);
+
     m_revealTimer.setSingleShot(true);
     connect(&m_revealTimer, &QTimer::timeout, this, [this] {
         if (QApplication::activePopupWidget()) return revealBars(m_revealedEdges);
@@ -50,11 +51,14 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
         m_revealedEdges = {};
         updateBarVisibility();
     });
+
     vbox(m_buttonArea, NoMargins, {});
     vbox(this, NoMargins, {m_tabStrip, {m_body, 1}, m_captionBar, m_lowerBars})->setSpacing(0);
+
     connect(m_tabStrip, &TabStrip::currentChanged, this, [this](int index) { open(index); });
     connect(m_tabStrip, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabStrip->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
+
     setBarHeights();
     onFontChange(this, [this] { setBarHeights(); });
 }
@@ -76,11 +80,14 @@ void WindowFrame::showNoticesIn(QMenuBar& menuBar) {
 
 void WindowFrame::open(int index) {
     if (std::exchange(m_current, index) == index) return;
+
     m_body->saveOpenPanels();  // Save the list of open panels first, because the new view may embed one of them.
     ensureView(index);
+
     const bool fromTabs = m_tabStrip->isAncestorOf(QApplication::focusWidget());
     m_body->setMainView(m_views.at(index));
     if (!fromTabs) m_views.at(index)->setFocus();
+
     m_tabStrip->setCurrentIndex(index);
     updateBarVisibility();
     emit tabOpened(m_tabs.at(index));
@@ -124,11 +131,13 @@ bool WindowFrame::focusNextPrevChild(bool next) {
 
 void WindowFrame::ensureView(int index) {
     if (m_views.at(index)) return;
+
     const Tab& wanted = m_tabs.at(index);
     m_views[index] = wanted.createView();
     m_views[index]->setParent(m_body);
     m_views[index]->hide();
     if (!wanted.createButtonRow) return;
+
     m_rows[index] = wanted.createButtonRow();
     m_buttonArea->layout()->addWidget(m_rows.at(index));
 }
@@ -149,22 +158,26 @@ void WindowFrame::updateBarVisibility() {
     const Tab& shown = m_tabs.at(m_current);
     m_tabStrip->setCornerVisible(shown.showsEnsemble && !m_presenterMode);
     m_body->setRailVisible(shown.hasRail && !m_presenterMode);
+
     for (qsizetype i = 0; i < m_rows.size(); ++i)
         if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
     m_buttonArea->setVisible(m_rows.at(m_current) != nullptr);
     m_captionBar->setVisible(shown.hasTimeBar);
+
     // Hide the lower bars when a lesson is presented in a short window. The lesson needs the space and has its own
     // navigation buttons.
     constexpr int ShortWindowHeight = 640;
     const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
     const bool showsTabs = !m_presenterMode || m_revealedEdges.testFlag(Qt::TopEdge);
     const bool showsLowerBars = !m_presenterMode || m_revealedEdges.testFlag(Qt::BottomEdge);
+
     // Hiding the focused widget would act like the Tab key, and draw a focus ring.
     if (!showsTabs && m_tabStrip->isAncestorOf(focusWidget())) currentView()->setFocus();
     if (!showsLowerBars && m_lowerBars->isAncestorOf(focusWidget())) currentView()->setFocus();
     m_tabStrip->setVisible(showsTabs);
     m_lowerBars->setVisible((showsLowerBars || !shown.allowsOverlays) && shown.hasTimeBar && !isTight);
 
+    // An overlaid bar is not in the layout, so that the view keeps its size when the bar appears.
     auto* column = static_cast<QBoxLayout*>(layout());
     column->removeWidget(m_tabStrip);
     column->removeWidget(m_lowerBars);
@@ -176,11 +189,14 @@ void WindowFrame::updateBarVisibility() {
 /// Positions the bars while they are not in the layout. The caption remains visible below them.
 void WindowFrame::placeOverlays() {
     if (layout()->indexOf(m_tabStrip) >= 0) return;
+
     const int lowerHeight = m_lowerBars->sizeHint().height();
     const int footerHeight = m_footer && !m_footer->isHidden() ? m_footer->height() : 0;
     const int captionTop = height() - footerHeight - m_captionBar->height();
+
     m_tabStrip->setGeometry(0, 0, width(), m_tabStrip->height());
     m_lowerBars->setGeometry(0, captionTop - lowerHeight, width(), lowerHeight);
+
     m_tabStrip->raise();
     m_lowerBars->raise();
 }
@@ -205,6 +221,7 @@ void WindowFrame::trackPointer(QPoint position) {
 
 void WindowFrame::setPresenterMode(bool on) {
     if (on == m_presenterMode) return;
+
     m_presenterMode = on;
     m_body->saveOpenPanels();
     m_tabStrip->setPresenterMode(on);

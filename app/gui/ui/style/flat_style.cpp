@@ -58,12 +58,14 @@ void paintButton(QPainter& painter, const QStyleOption& option) {
     const bool over = (option.state & QStyle::State_MouseOver) && (option.state & QStyle::State_Enabled);
     const bool focused = option.state & QStyle::State_HasFocus;
     const QPalette& colors = option.palette;
+
     if (isDefaultButton(option)) {
         const QColor fill = colors.color(QPalette::Link).darker(down || over ? 106 : 100);
         paintRoundedBox(painter, option.rect, fill, fill);
         if (focused) paintRoundedBox(painter, option.rect.adjusted(2, 2, -2, -2), fill, colors.color(QPalette::Base));
         return;
     }
+
     // The round corners of a segment are outside the button where it has a neighbor.
     const auto joined = option.styleObject && !focused
                             ? option.styleObject->property(JoinedEdgesProperty).value<Qt::Edges>()
@@ -73,6 +75,7 @@ void paintButton(QPainter& painter, const QStyleOption& option) {
     const auto fill = down ? QPalette::Midlight : releasedFill;
     paintRoundedBox(painter, option.rect.adjusted(-overhang(Qt::LeftEdge), 0, overhang(Qt::RightEdge), 0),
                     colors.color(fill), borderColor(option), focused ? 2 : 1);
+
     if (joined.testFlag(Qt::LeftEdge)) painter.fillRect(0, 0, 1, option.rect.height(), borderColor(option));
 }
 
@@ -84,6 +87,7 @@ void paintToolButton(QPainter& painter, const QStyleOption& option) {
     const bool focused = option.state & QStyle::State_HasFocus;
     if (!(option.state & QStyle::State_AutoRaise)) return paintButton(painter, option);
     if (!active && !over && !focused) return;
+
     const QColor fill = option.palette.color(active ? QPalette::Midlight : QPalette::AlternateBase);
     paintRoundedBox(painter, option.rect, fill, focused ? option.palette.color(QPalette::Link) : fill, focused ? 2 : 1);
 }
@@ -91,9 +95,11 @@ void paintToolButton(QPainter& painter, const QStyleOption& option) {
 /// Outlines check boxes and radio buttons in dark themes, where Fusion's outline is too dark to see.
 void outlineBox(QPainter& painter, const QStyleOption& option, bool round) {
     if (option.palette.color(QPalette::Window).lightness() >= 128) return;
+
     const QColor line =
         option.palette.color(option.state & QStyle::State_Enabled ? QPalette::PlaceholderText : QPalette::Mid);
     const QRectF frame = QRectF(option.rect).adjusted(0.5, 0.5, -0.5, -0.5);
+
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
@@ -110,6 +116,7 @@ void paintTab(QPainter& painter, const QStyleOption& option) {
     const bool selected = option.state & QStyle::State_Selected;
     const bool over = (option.state & QStyle::State_MouseOver) && !selected;
     if (over) painter.fillRect(option.rect, option.palette.color(QPalette::AlternateBase));
+
     QRect line = option.rect;
     line.setTop(line.bottom() - 1);
     if (selected) painter.fillRect(line, option.palette.color(QPalette::Link));
@@ -119,9 +126,11 @@ void paintMenuBarItem(QPainter& painter, const QStyleOptionMenuItem& item, const
     painter.fillRect(item.rect, item.palette.color(QPalette::Window));
     const bool selected = item.state & (QStyle::State_Selected | QStyle::State_Sunken);
     const QRect background = item.rect.adjusted(0, 3, 0, -3);
+
     if (selected)
         paintRoundedBox(painter, background, item.palette.color(QPalette::Midlight),
                         item.palette.color(QPalette::Midlight));
+
     style.drawItemText(&painter, item.rect, Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextSingleLine, item.palette,
                        item.state & QStyle::State_Enabled, item.text, QPalette::WindowText);
 }
@@ -139,6 +148,7 @@ void paintComboBox(QPainter& painter, const QStyleOptionComboBox& box, const QRe
     } else if (box.frame) {
         paintButton(painter, box);
     }
+
     const qreal side = std::min(arrow.width(), arrow.height()) * 0.7;
     const QRectF iconRect(QRectF(arrow).center() - QPointF(side, side) / 2, QSizeF(side, side));
     const auto group = box.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
@@ -148,6 +158,7 @@ void paintComboBox(QPainter& painter, const QStyleOptionComboBox& box, const QRe
 void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect& up, const QRect& down) {
     paintRoundedBox(painter, box.rect, box.palette.color(QPalette::Base), borderColor(box));
     if (box.buttonSymbols == QAbstractSpinBox::NoButtons) return;
+
     const auto arrow = [&](const QRect& iconRect, QAbstractSpinBox::StepEnabledFlag step, int degrees) {
         const bool enabled = (box.state & QStyle::State_Enabled) && box.stepEnabled.testFlag(step);
         const qreal side = scaled(ArrowSize);
@@ -158,6 +169,7 @@ void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect
                   box.palette.color(enabled ? QPalette::Active : QPalette::Disabled, QPalette::ButtonText));
         painter.restore();
     };
+
     arrow(up, QAbstractSpinBox::StepUpEnabled, 180);
     arrow(down, QAbstractSpinBox::StepDownEnabled, 0);
 }
@@ -169,11 +181,13 @@ QRect scrollBarPart(const QStyleOptionSlider& bar, QStyle::SubControl part) {
     const qint64 range = qint64{bar.maximum} - bar.minimum;
     const int wanted = range > 0 ? static_cast<int>(qint64{bar.pageStep} * length / (range + bar.pageStep)) : length;
     const int slider = std::clamp(wanted, std::min(MinSliderLength, length), length);
+
     const int start =
         QStyle::sliderPositionFromValue(bar.minimum, bar.maximum, bar.sliderPosition, length - slider, bar.upsideDown);
     const auto piece = [&](int from, int size) {
         return horizontal ? QRect(from, 0, size, bar.rect.height()) : QRect(0, from, bar.rect.width(), size);
     };
+
     switch (part) {
         case QStyle::SC_ScrollBarSlider:
             return piece(start, slider);
@@ -191,8 +205,10 @@ QRect scrollBarPart(const QStyleOptionSlider& bar, QStyle::SubControl part) {
 void paintScrollBar(QPainter& painter, const QStyleOptionSlider& bar) {
     painter.fillRect(bar.rect, bar.palette.color(QPalette::Window));
     if (bar.maximum <= bar.minimum) return;
+
     const QRectF slider = QRectF(scrollBarPart(bar, QStyle::SC_ScrollBarSlider)).adjusted(2, 2, -2, -2);
     const bool held = bar.state & QStyle::State_Sunken;
+
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     const qreal radius = std::min(slider.width(), slider.height()) / 2;
@@ -228,8 +244,10 @@ void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const
     const int gap = icon.isEmpty() || button.text.isEmpty() ? 0 : LabelGap;
     const int left = button.rect.x() + (button.rect.width() - icon.width() - gap - textWidth) / 2;
     const QRect iconBox(QPoint(left, button.rect.center().y() - icon.height() / 2 + 1), icon);
+
     if (!icon.isEmpty())
         button.icon.paint(&painter, iconBox, Qt::AlignCenter, enabled ? QIcon::Normal : QIcon::Disabled);
+
     const QRect text(left + icon.width() + gap, button.rect.y(), textWidth + 1, button.rect.height());
     const bool isChecked = button.state & QStyle::State_On;
     const auto plainRole = isChecked ? QPalette::Link : QPalette::ButtonText;
@@ -245,8 +263,10 @@ bool isToolTip(const QObject* object) {
 /// Wraps a tooltip at its maximum width. Qt wraps plain text only at the width of the screen.
 void wrapToolTip(QLabel& tip) {
     if (!tip.wordWrap() && tip.width() < tip.maximumWidth() && tip.text().count(u'\n') < MaxToolTipLines) return;
+
     tip.setText(toWrappableText(tip.text(), MaxToolTipLength));
     tip.setWordWrap(true);
+
     const int width =
         std::min(tip.fontMetrics().size(0, tip.text()).width() + 4 * tip.margin() + 4, tip.maximumWidth());
     tip.resize(width, tip.heightForWidth(width));
@@ -270,11 +290,13 @@ FlatStyle::FlatStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
 /// tab bars.
 void FlatStyle::polish(QWidget* widget) {
     QProxyStyle::polish(widget);
+
     const bool isField = qobject_cast<QAbstractSpinBox*>(widget) || qobject_cast<QComboBox*>(widget);
     if (isField && widget->focusPolicy() == Qt::WheelFocus) widget->setFocusPolicy(Qt::StrongFocus);
     if (isField || qobject_cast<QTabBar*>(widget)) widget->installEventFilter(this);
     if (auto* view = qobject_cast<QAbstractItemView*>(widget))
         view->setTabKeyNavigation(false);  // Tab must leave a table.
+
     auto* label = qobject_cast<QLabel*>(widget);
     // Qt creates the labels of tooltips and standard dialogs itself, and would render any text that looks like HTML.
     if (label && label->textFormat() == Qt::AutoText) label->setTextFormat(Qt::PlainText);
@@ -282,7 +304,10 @@ void FlatStyle::polish(QWidget* widget) {
         widget->setMaximumWidth(scaled(MaxToolTipWidth));
         widget->installEventFilter(this);
     }
+
     if (auto* box = qobject_cast<QMessageBox*>(widget)) box->setText(toWrappableText(box->text(), MaxMessageLength));
+
+    // A field's label is as tall as the field, so that their baselines align.
     const QWidget* field = label ? label->buddy() : nullptr;
     if (field && field->focusProxy()) field = field->focusProxy();
     if (qobject_cast<const QComboBox*>(field) || qobject_cast<const QAbstractSpinBox*>(field) ||
@@ -298,6 +323,7 @@ bool FlatStyle::eventFilter(QObject* watched, QEvent* event) {
         return false;
     }
     if (event->type() != QEvent::Wheel) return QProxyStyle::eventFilter(watched, event);
+
     const auto* spinBox = qobject_cast<QAbstractSpinBox*>(watched);
     if (spinBox && spinBox->hasFocus()) return false;
     event->ignore();  // Propagate the event to the parent.
@@ -340,6 +366,7 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption* opti
         default:
             QProxyStyle::drawPrimitive(element, option, painter, widget);
     }
+
     const bool radio = element == PE_IndicatorRadioButton;
     if (radio || element == PE_IndicatorCheckBox || element == PE_IndicatorItemViewItemCheck)
         outlineBox(*painter, *option, radio);
@@ -415,6 +442,7 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
                             subControlRect(CC_SpinBox, box, SC_SpinBoxDown, widget));
     if (const auto* bar = qstyleoption_cast<const QStyleOptionSlider*>(option); bar && control == CC_ScrollBar)
         return paintScrollBar(*painter, *bar);
+
     if (const auto* tool = qstyleoption_cast<const QStyleOptionToolButton*>(option);
         tool && control == CC_ToolButton && opensMenu(*tool)) {
         paintToolButton(*painter, *tool);
@@ -426,6 +454,7 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
         }
         return QProxyStyle::drawControl(CE_ToolButtonLabel, &label, painter, widget);
     }
+
     // Qt paints the background of a frameless button only on hover, so paint it for focus here.
     if (control == CC_ToolButton && (option->state & State_AutoRaise) && (option->state & State_HasFocus))
         paintToolButton(*painter, *option);
@@ -437,6 +466,7 @@ QRect FlatStyle::subControlRect(ComplexControl control, const QStyleOptionComple
     if (const auto* bar = qstyleoption_cast<const QStyleOptionSlider*>(option); bar && control == CC_ScrollBar)
         return scrollBarPart(*bar, part);
     const QRect out = QProxyStyle::subControlRect(control, option, part, widget);
+
     // Check the control type too, because different control types reuse the same SubControl values.
     const bool isText = (control == CC_ComboBox && part == SC_ComboBoxEditField) ||
                         (control == CC_SpinBox && part == SC_SpinBoxEditField);
@@ -455,6 +485,7 @@ QRect FlatStyle::subElementRect(SubElement element, const QStyleOption* option, 
 QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option, const QSize& size,
                                   const QWidget* widget) const {
     QSize out = QProxyStyle::sizeFromContents(type, option, size, widget);
+
     // The line edit inside a spin box or combo box is frameless and gets its height from the parent.
     const auto* line = qstyleoption_cast<const QStyleOptionFrame*>(option);
     const bool isInner = type == CT_LineEdit && line && line->lineWidth == 0;
@@ -463,12 +494,15 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
     if (type == CT_PushButton || isField) out.setHeight(std::max(out.height(), scaled(ControlHeight)));
     if (type == CT_ItemViewItem) out.rheight() += ItemRowPadding;
     if (type == CT_HeaderSection) out.rwidth() += 2 * (CellInset - BuiltInInset);
+
     if (const auto* tool = qstyleoption_cast<const QStyleOptionToolButton*>(option); tool && type == CT_ToolButton) {
         if (hasArrow(*tool)) out.rwidth() += scaled(ArrowSize) + 4;
         if (!(tool->state & State_AutoRaise)) out.setHeight(std::max(out.height(), scaled(ControlHeight)));
     }
+
     if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option); button && type == CT_PushButton)
         out.setWidth(std::max(out.width(), size.width() + scaled(20) + (button->icon.isNull() ? 0 : LabelGap / 2)));
+
     if (type == CT_MenuBarItem) out = {size.width() + scaled(MenuGap), std::max(out.height(), scaled(MenuHeight))};
     if (type == CT_MenuItem) {
         const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
@@ -478,6 +512,7 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
         if (item) out.rwidth() += item->fontMetrics.horizontalAdvance(u'&');
         out.setWidth(std::min(out.width(), scaled(MaxMenuItemWidth)));
     }
+
     if (type == CT_ComboBox) out.setWidth(std::min(out.width(), scaled(MaxComboBoxWidth)));
     return out;
 }

@@ -42,6 +42,7 @@ void installFonts() {
     if (QApplication::font().family() == InterfaceFontFamily) return;
     for (const QFileInfo& file : QDir(u":/fonts"_s).entryInfoList())
         QFontDatabase::addApplicationFont(file.filePath());
+
     // For a rare character, Qt would pick the Japanese variant of the system's font.
     const QStringList chinese{u"Quorumscope Sans SC"_s, u"Noto Sans CJK SC"_s};
     for (const QString& family :
@@ -77,6 +78,7 @@ QString elideWords(const QString& text, const QFont& font, qreal width, Qt::Text
     const QFontMetricsF metrics(font);
     // Callers round widths to whole pixels.
     if (mode == Qt::ElideNone || metrics.horizontalAdvance(text) <= width + 1) return text;
+
     const QString whole = QString(text).replace(zeros, u"…"_s);
     QString cut = metrics.elidedText(whole, mode, width);
     if (cut == whole || cut.isEmpty()) return cut;
@@ -86,12 +88,14 @@ QString elideWords(const QString& text, const QFont& font, qreal width, Qt::Text
         return i >= 0 && i < whole.size() && whole[i].isLetter() && whole[i].script() != QChar::Script_Han;
     };
     const auto isInWord = [&](qsizetype i) { return isLetter(i) || whole[i].isDigit(); };
+
     qsizetype head = mode == Qt::ElideLeft ? 0 : std::ranges::mismatch(cut.chopped(1), whole).in2 - whole.begin();
     qsizetype tail = std::max(head, whole.size() - (cut.size() - head - 1));
     while (head > 0 && head < whole.size() && isInWord(head - 1) && isInWord(head))
         --head;
     while (isLetter(tail - 1) && isLetter(tail))
         ++tail;
+
     QString words = QString(whole.left(head) + u'…' + whole.mid(tail)).replace(gap, u"…"_s);
     if (!isFragment(words)) return words;
 
@@ -115,10 +119,12 @@ qreal drawTextLine(QPainter& painter, const QRectF& box, const QString& text, Qt
     const QFontMetricsF metrics(painter.font(), painter.device());
     QString shown = text;
     qreal width = metrics.horizontalAdvance(shown);
+
     if (elision != Qt::ElideNone && width > box.width() + 1) {
         shown = elideWords(text, painter.font(), box.width(), elision);
         width = metrics.horizontalAdvance(shown);
     }
+
     painter.drawText(QPointF(box.left(), box.center().y() + (metrics.ascent() - metrics.descent()) / 2), shown);
     return width;
 }

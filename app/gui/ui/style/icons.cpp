@@ -33,11 +33,13 @@ static_assert(IconFiles.size() == static_cast<std::size_t>(Icon::Branch) + 1);
 /// substituted in the source text, and each variant is cached.
 QSvgRenderer& iconRenderer(Icon icon, const QColor& color, qreal strokeWidth) {
     static QCache<std::pair<std::size_t, QByteArray>, QSvgRenderer> cache(MaxCachedRenderers);
+
     const auto number = static_cast<std::size_t>(icon);
     const QByteArray stroke = "stroke=\"" + color.name().toLatin1() + "\" stroke-opacity=\"" +
                               QByteArray::number(color.alphaF()) + "\" stroke-width=\"" +
                               QByteArray::number(strokeWidth) + '"';
     if (QSvgRenderer* cached = cache.object({number, stroke})) return *cached;
+
     QFile file(u":/icons/%1.svg"_s.arg(QLatin1StringView(IconFiles.at(number))));
     QByteArray svg = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     auto* renderer = new QSvgRenderer(svg.replace(R"(stroke="currentColor" stroke-width="1.7")", stroke));

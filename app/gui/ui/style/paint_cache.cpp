@@ -12,6 +12,7 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
     constexpr qreal Overhang = 2;
     constexpr int MaxCachedPixels = 256 * 1024;
     constexpr qsizetype MaxCacheBytes = qsizetype{10} << 20;
+
     const QTransform toDevice = painter.deviceTransform();
     const qreal ratio = toDevice.m11();
     const QRectF exact = toDevice.mapRect(box.adjusted(-Overhang, -Overhang, Overhang, Overhang));
@@ -22,10 +23,12 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
         painter.restore();
         return;
     }
+
     // The image is copied to whole pixels, so that it stays sharp. The position within it is rounded to half a pixel.
     const QPoint corner(qFloor(exact.left()), qFloor(exact.top()));
     const QPoint halfPixels = ((exact.topLeft() - corner) * 2).toPoint();
     const std::size_t name = qHashMulti(key, box.width(), box.height(), ratio, halfPixels.x(), halfPixels.y());
+
     // Unlike QPixmapCache, this cache needs no string as its key, so a hit allocates nothing.
     thread_local QCache<std::size_t, QImage> images(MaxCacheBytes);
     QImage* image = images.object(name);
@@ -40,6 +43,7 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
         image->setDevicePixelRatio(ratio);
         if (!images.insert(name, image, image->sizeInBytes())) return;
     }
+
     painter.drawImage(toDevice.inverted().map(QPointF(corner)), *image);
 }
 

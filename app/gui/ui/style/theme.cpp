@@ -53,6 +53,7 @@ QPalette paletteOf(const Theme& theme) {
     p.setColor(QPalette::Mid, theme.border);
     p.setColor(QPalette::Dark, theme.controlBorder);
     p.setColor(QPalette::Midlight, theme.selectionBackground);
+
     // Disabled text deliberately has lower contrast than all other text.
     const QColor disabled = theme.isDark() ? QColor(0x8a, 0x97, 0xa6) : QColor(0x75, 0x81, 0x8f);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
@@ -64,6 +65,7 @@ void applyTheme(const Theme& theme) {
     installStyle();
     QPalette p = paletteOf(theme);
     QApplication::setPalette(p);
+
     // A selected row looks like a checked button.
     p.setColor(QPalette::Highlight, theme.selectionBackground);
     p.setColor(QPalette::HighlightedText, theme.text);

@@ -39,9 +39,11 @@ void paintValueMarker(QPainter& p, int number, QPointF c, qreal half, const QCol
     p.setPen(Qt::NoPen);
     p.setBrush(color);
     if (number == 0) return p.drawEllipse(c, half, half);
+
     const int corners = markerCornerCount(number);
     const qreal rotation = number == 1 ? M_PI / 4 : 0;
     const qreal radius = half * (number == 1 ? 1.28 : 1.2);
+
     QPolygonF shape;
     for (int i = 0; i < corners; ++i) {
         const qreal angle = rotation + 2 * M_PI * i / corners;
@@ -83,6 +85,7 @@ void PaxosValueLabel::paint(QPainter& p, QPointF left) const {
             paintValueMarker(p, segment.mark, {x + half, left.y()}, half, valueColor(segment.mark, m_theme));
             x += 2 * half + SegmentGap;
         }
+
         const qreal height = QFontMetricsF(segment.font).height();
         drawText(p, segment.font, segment.color, QRectF(x, left.y() - height / 2, segment.width + SegmentGap, height),
                  Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, segment.text);

@@ -21,10 +21,12 @@ BackgroundTask::BackgroundTask(const QString& title, const QString& label, QWidg
     m_dialog->setAutoReset(false);
     m_dialog->setValue(0);
     connect(m_dialog, &QProgressDialog::canceled, this, [this] { m_isCanceled = true; });
+
     connect(&m_progressTimer, &QTimer::timeout, this, [this] {
         if (m_dialog) m_dialog->setValue(m_percent);
     });
     m_progressTimer.start(PollIntervalMs);
+
     m_thread.reset(QThread::create([this, work = std::move(work)] {
         m_present = work([this](int percent) {
             m_percent = percent;
@@ -49,8 +51,10 @@ QProgressDialog& BackgroundTask::dialog() {
 void BackgroundTask::finish() {
     m_thread->wait();
     handoff::acquireFence();
+
     m_progressTimer.stop();
     delete m_dialog;  // Delete the dialog now, or it could appear next to one that presents the result.
+
     const std::function<void()> present = std::move(m_present);
     deleteLater();
     if (!m_isCanceled) present();

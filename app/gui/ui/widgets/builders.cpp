@@ -65,10 +65,12 @@ void openMenuOnPress(QToolButton& button) {
     QObject::connect(&button, &QToolButton::pressed, &button, [&button] {
         QMenu* menu = button.menu();
         if (!menu) return;
+
         button.setDown(false);
         menu->setNoReplayFor(&button);  // A second click closes the menu.
         const QRect box(button.mapToGlobal(QPoint()), button.size());
         menu->popup(box.bottomLeft());
+
         // The height is known only now, because a menu may fill itself when it opens.
         if (menu->y() < box.bottom() && box.top() - menu->height() >= button.screen()->availableGeometry().top())
             menu->move(menu->x(), box.top() - menu->height());
@@ -87,6 +89,7 @@ void showActionsInContextMenu(QAbstractScrollArea& view) {
     view.setContextMenuPolicy(Qt::CustomContextMenu);
     QObject::connect(&view, &QWidget::customContextMenuRequested, &view, [&view](QPoint position) {
         if (view.actions().isEmpty()) return;
+
         auto* menu = new QMenu(&view);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->addActions(view.actions());
@@ -132,9 +135,11 @@ void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selecti
     table.setTabKeyNavigation(false);
     table.setSelectionMode(selectionMode);
     table.setWordWrap(false);
+
     QHeaderView* header = table.horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
+
     // Qt would keep the height of the header.
     onFontChange(header, [header] {
         header->headerDataChanged(Qt::Horizontal, 0, 0);

@@ -32,6 +32,7 @@ protected:
         static const QRegularExpression token(
             uR"((?<comment>(?:# |//|/\*).*)|(?<literal>"(?:\\.|[^"])*"|'[^']*'|(?<![\w.:])\d+\b(?!\.))|#include|\b(?:as|break|catch|char|class|const|continue|)"
             uR"(def|else|except|final|finally|for|from|if|import|in|int|new|not|public|return|static|struct|throws|try|void|while|with)\b)"_s);
+
         const Theme theme = themeOf(m_editor.palette());
         for (const QRegularExpressionMatch& match : token.globalMatch(text)) {
             QColor color = theme.accent;
@@ -68,6 +69,7 @@ CodeSnippetBox::CodeSnippetBox(QWidget* parent) : QPlainTextEdit(parent) {
     setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+
     connect(this, &QPlainTextEdit::textChanged, this, &CodeSnippetBox::updateHeight);
     updateHeight();
 }
@@ -81,6 +83,7 @@ void CodeSnippetBox::resizeEvent(QResizeEvent* event) {
 void CodeSnippetBox::paintEvent(QPaintEvent* event) {
     if (hasFocus() || horizontalScrollBar()->isVisible() || horizontalScrollBar()->maximum() == 0)
         return QPlainTextEdit::paintEvent(event);
+
     const QRect line = viewport()->rect().adjusted(4, 0, -4, 0);
     QString shown = fontMetrics().elidedText(toPlainText(), Qt::ElideRight, line.width());
     shown.replace(QRegularExpression(u"(?<=[, ])[^, ]*…$"_s), u"…"_s);
@@ -100,13 +103,16 @@ QPushButton* CodeSnippetBox::makeCopyButton(const QString& tip) {
     const int longer = copy->sizeHint().width();
     copy->setText(tr("Copy"));
     copy->setMinimumWidth(std::max(longer, copy->sizeHint().width()));
+
     copy->setObjectName(objectName() + QStringLiteral("Copy"));
     copy->setToolTip(tip);
     copy->setAccessibleName(tip);
     copy->setAutoDefault(false);
+
     const auto refresh = [this, copy] { copy->setEnabled(!toPlainText().isEmpty()); };
     connect(this, &QPlainTextEdit::textChanged, copy, refresh);
     refresh();
+
     connect(copy, &QPushButton::clicked, this, [this, copy] {
         QGuiApplication::clipboard()->setText(toPlainText());
         copy->setText(tr("Copied"));

@@ -31,16 +31,21 @@ bool EnterKeyFilter::eventFilter(QObject* watched, QEvent* event) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_PageUp || key == Qt::Key_PageDown) event->accept();
     }
+
     const bool down = event->type() == QEvent::KeyPress;
     if (!down && event->type() != QEvent::KeyRelease) return false;
+
+    // Only the buttons and the read-only combo boxes outside dialogs are affected.
     auto* button = qobject_cast<QAbstractButton*>(watched);
     auto* box = qobject_cast<QComboBox*>(watched);
     if (!button && (!box || box->isEditable())) return false;
     if (qobject_cast<QDialog*>(static_cast<QWidget*>(watched)->window())) return false;
+
     const auto* key = static_cast<QKeyEvent*>(event);
     if (key->key() == Qt::Key_Space) return true;
     if (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter) return false;
     if (!down || key->isAutoRepeat()) return true;
+
     if (button) {
         press(*button);
     } else {

@@ -24,6 +24,7 @@ decltype(&chooseFile) customFileChooser = nullptr;
 QString lastUsedFolder() {
     QString last = QSettings().value(FolderKey).toString();
     if (!last.isEmpty() && QFileInfo(last).isDir()) return last;
+
     const QString documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     return QFileInfo(documents).isDir() ? documents : QDir::homePath();
 }
@@ -35,6 +36,7 @@ void rememberFolderOf(const QString& file) {
 
 void chooseFile(QWidget* parent, const FileRequest& request, const FileCallback& onChosen) {
     if (customFileChooser) return customFileChooser(parent, request, onChosen);
+
     auto* dialog = new QFileDialog(parent, request.title, request.folder.isEmpty() ? lastUsedFolder() : request.folder,
                                    request.filter);
     dialog->setOption(QFileDialog::ShowDirsOnly, request.kind == FileRequest::Directory);
@@ -45,6 +47,7 @@ void chooseFile(QWidget* parent, const FileRequest& request, const FileCallback&
     } else {
         dialog->setFileMode(request.kind == FileRequest::Open ? QFileDialog::ExistingFile : QFileDialog::Directory);
     }
+
     openDialog(dialog, [dialog, onChosen] {
         const QString path = dialog->selectedFiles().constFirst();
         rememberFolderOf(path);

@@ -34,6 +34,7 @@ Label::Label(const QString& text, QWidget* parent) : QLabel(parent) {
 
 qsizetype Label::maxLength() const {
     if (!wordWrap()) return MaxLineLength;
+
     for (const QWidget* outer = this; !outer->isWindow(); outer = outer->parentWidget()) {
         if (qobject_cast<const QScrollArea*>(outer)) return MaxScrolledLength;
     }
@@ -57,6 +58,7 @@ bool Label::isRewritten() const {
 bool Label::isElided() const {
     if (textFormat() != Qt::PlainText) return false;
     if (text().size() > maxLength()) return true;
+
     return !wordWrap() &&
            fontMetrics().size(buddy() ? Qt::TextShowMnemonic : 0, shownText()).width() > contentsRect().width() + 1;
 }
@@ -78,6 +80,7 @@ QSize Label::sizeHint() const {
 
 QSize Label::minimumSizeHint() const {
     if (isRewritten()) return {columns(MinRewrittenColumns), fontMetrics().height() + 2 * margin()};
+
     const QSize size = QLabel::minimumSizeHint();
     return size.boundedTo({columns(MaxMinimumColumns), size.height()});
 }
@@ -88,6 +91,7 @@ int Label::heightForWidth(int width) const {
 
 bool Label::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip || !toolTip().isEmpty() || !isElided()) return QLabel::event(event);
+
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), abbreviated(text(), MaxScrolledLength), this);
     return true;
 }
@@ -95,9 +99,11 @@ bool Label::event(QEvent* event) {
 void Label::paintEvent(QPaintEvent* event) {
     // Let QLabel paint the text if it is unmodified or has a selection, which only QLabel can draw.
     if (hasSelectedText() || !(isRewritten() || isElided())) return QLabel::paintEvent(event);
+
     QPainter painter(this);
     drawFrame(&painter);
     const QRect inside = contentsRect().marginsRemoved(QMargins() + margin());
+
     const QString shown = wordWrap() ? shownText() : elideWords(shownText(), font(), inside.width());
     if (shown.size() <= 3 && shown != shownText()) return;  // Such a remnant says nothing.
     const int flags =

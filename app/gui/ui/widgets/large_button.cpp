@@ -63,6 +63,7 @@ void LargeButton::paintEvent(QPaintEvent*) {
     const bool filled = m_primary && isEnabled();
     const QColor plainInk = isEnabled() ? theme.text : palette().color(QPalette::Disabled, QPalette::ButtonText);
     const QColor ink = filled ? theme.textOnAccent : plainInk;
+
     QColor fill = filled ? theme.accent : theme.surface;
     if (isEnabled() && isDown()) fill = filled ? theme.accent.darker(115) : theme.selectionBackground;
     if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raisedSurface;
@@ -70,15 +71,18 @@ void LargeButton::paintEvent(QPaintEvent*) {
     const QColor border = isEnabled() ? theme.controlBorder : theme.border;
     const QColor line = filled ? fill : border;
     paintRoundedBox(p, rect(), fill, line);
+
     if (hasFocus()) {
         const int inset = filled ? 3 : 0;
         paintRoundedBox(p, rect().adjusted(inset, inset, -inset, -inset), Qt::transparent, filled ? ink : theme.accent,
                         2);
     }
+
     const int side = scaled(IconSize);
     const QFont font = uiFont(FontSize::Body, filled);
     const int textWidth = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
     const int available = width() - menuWidth();
+
     const int left = (available - side - scaled(IconGap) - textWidth) / 2;
     paintIcon(p, m_icon, QRectF(left, (height() - side) / 2.0, side, side), ink);
     drawText(p, font, ink, QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),

@@ -132,14 +132,17 @@ void PageButton::paintEvent(QPaintEvent*) {
     if (!m_note.isEmpty()) {
         drawText(painter, uiFont(FontSize::Small), theme.mutedText, inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }
+
     const QString shown =
         isElided() ? elideWords(plainText(), labelFont(), availableTextWidth(), Qt::ElideMiddle) : plainText();
     if (m_note.isEmpty()) inside.adjust((width() - nonTextWidth() - widthOf(labelFont(), shown)) / 2, 0, 0, 0);
+
     if (m_icon) {
         const int side = scaled(ButtonIconSize);
         paintIcon(painter, *m_icon, QRect(inside.left(), inside.center().y() - side / 2, side, side), ink);
         inside.adjust(side + scaled(ButtonGap), 0, 0, 0);
     }
+
     drawText(painter, labelFont(), ink, inside, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, shown);
 }
 

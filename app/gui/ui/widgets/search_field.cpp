@@ -29,13 +29,16 @@ SearchField::SearchField(const QString& placeholder, QWidget* parent)
       m_shortcutLabel(muted(new Label(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this))) {
     setFixedHeight(scaled(FieldHeight));
     setFocusProxy(m_lineEdit);
+
     m_lineEdit->setFrame(false);
     m_lineEdit->setFont(uiFont(FontSize::Button));
     setUpFilterField(*m_lineEdit, placeholder);
     m_lineEdit->installEventFilter(this);
+
     m_shortcutLabel->setFont(uiFont(FontSize::Small));
     hbox(this, {scaled(FieldPadding + FieldIconSide + FieldGap - 2), 2, scaled(FieldPadding), 2},
          {{m_lineEdit, 1}, m_shortcutLabel});
+
     connect(m_lineEdit, &QLineEdit::textChanged, m_shortcutLabel,
             [this](const QString& text) { m_shortcutLabel->setVisible(text.isEmpty()); });
 }
@@ -51,6 +54,7 @@ void SearchField::paintEvent(QPaintEvent*) {
     const bool focused = m_lineEdit->hasFocus();
     QPainter painter(this);
     paintRoundedBox(painter, rect(), theme.surface, focused ? theme.accent : theme.controlBorder, focused ? 2 : 1);
+
     const int side = scaled(FieldIconSide);
     paintIcon(painter, Icon::Search, QRect(scaled(FieldPadding), (height() - side) / 2, side, side), theme.mutedText);
 }

@@ -14,13 +14,16 @@ SegmentedControl::SegmentedControl(QWidget* parent) : QWidget(parent) {
 QPushButton* SegmentedControl::addSegment(const QString& name, const QString& text, const QString& toolTip) {
     const int last = layout()->count();
     auto* button = named(new QPushButton(text), name);
+
     button->setToolTip(toolTip);
     button->setFocusPolicy(Qt::TabFocus);
     button->setAutoDefault(false);
     button->setCheckable(true);
     button->setChecked(last == 0);
+
     m_group.addButton(button, last);
     layout()->addWidget(button);
+
     for (int i = 0; i <= last; ++i) {
         const Qt::Edges joined = Qt::Edges().setFlag(Qt::LeftEdge, i > 0).setFlag(Qt::RightEdge, i < last);
         m_group.button(i)->setProperty(JoinedEdgesProperty, QVariant::fromValue(joined));

@@ -15,6 +15,7 @@ void TimeStrip::mousePressEvent(QMouseEvent* event) {
 
 bool TimeStrip::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), this);
     return true;
@@ -23,6 +24,7 @@ bool TimeStrip::event(QEvent* event) {
 QRectF paintBar(QPainter& p, const QRectF& span, const BarStyle& style) {
     const QRectF bar = span.adjusted(0.75, 0, -0.75, 0);
     if (bar.width() < 1) return {};
+
     QPen frame(style.color, style.frameWidth);
     if (style.isDashed) frame.setDashPattern({3, 2});
     drawRoundedRect(p, frame, style.fill, bar, 3);

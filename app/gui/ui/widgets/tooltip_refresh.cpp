@@ -9,6 +9,7 @@ namespace qs::ui {
 
 void refreshToolTip(QWidget& widget) {
     if (!QToolTip::isVisible() || QApplication::widgetAt(QCursor::pos()) != &widget) return;
+
     QHelpEvent again(QEvent::ToolTip, widget.mapFromGlobal(QCursor::pos()), QCursor::pos());
     QApplication::sendEvent(&widget, &again);
 }

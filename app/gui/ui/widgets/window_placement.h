@@ -32,6 +32,7 @@ inline QPoint positionBeside(const QSize& size, const QRect& other, const QRect&
 /// client area, because the window manager may not have reported the frame size yet.
 inline void ensureOnScreen(QWidget& window) {
     if (window.isMaximized() || window.isFullScreen()) return;
+
     const QRect screen = window.screen()->availableGeometry();
     const QSize available = maxSizeOnScreen(window);
     const int titleBar = screen.height() - available.height();
@@ -39,6 +40,7 @@ inline void ensureOnScreen(QWidget& window) {
     if (screen.adjusted(-WindowBorder, -WindowBorder, WindowBorder, WindowBorder)
             .contains(now.adjusted(0, -titleBar, 0, 0)))
         return;
+
     const QSize size = now.size().boundedTo(available);
     window.setGeometry(
         QRect(QPoint(std::clamp(now.left(), screen.left(), screen.right() + 1 - size.width()),

@@ -11,6 +11,7 @@ WrappedLabel::WrappedLabel(QWidget* parent) : Label(parent) {
 
 void WrappedLabel::setWrappedText(const QString& newText) {
     if (newText == text()) return;
+
     setText(newText);
     updateMinimumHeight();
 }
