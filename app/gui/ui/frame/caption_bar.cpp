@@ -53,7 +53,8 @@ QString firstLineOf(const QString& text, int width, const QFont& font) {
     QString sentences = fitSentences(text, width, font);
     if (!sentences.isEmpty() && text.startsWith(sentences)) return sentences;
 
-    const auto upTo = [&](const QString& mark) {
+    // Returns the offset just past the last `mark` that fits on the line, or 0 if there is none.
+    const auto breakAfter = [&](const QString& mark) {
         qsizetype out = 0;
         for (qsizetype at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) {
             const qsizetype end = at + mark.size();
@@ -63,9 +64,9 @@ QString firstLineOf(const QString& text, int width, const QFont& font) {
         return out;
     };
 
-    const qsizetype part = std::max(upTo(u"; "_s), upTo(u"；"_s));
-    const bool restFits = part > 0 && metrics.horizontalAdvance(text.mid(part)) <= width;
-    const qsizetype end = restFits ? part : std::max({part, upTo(u" "_s), upTo(u"，"_s)});
+    const qsizetype clauseEnd = std::max(breakAfter(u"; "_s), breakAfter(u"；"_s));
+    const bool restFits = clauseEnd > 0 && metrics.horizontalAdvance(text.mid(clauseEnd)) <= width;
+    const qsizetype end = restFits ? clauseEnd : std::max({clauseEnd, breakAfter(u" "_s), breakAfter(u"，"_s)});
     return text.left(end).trimmed();
 }
 
@@ -148,8 +149,8 @@ void CaptionBar::setCaption(const CaptionContent& caption) {
 }
 
 void CaptionBar::setRunQuestion(const QString& question) {
-    if (question == m_topic) return;
-    m_topic = question;
+    if (question == m_question) return;
+    m_question = question;
     update();
 }
 
@@ -169,45 +170,47 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     p.fillRect(rect(), theme.surface);
     p.fillRect(0, 0, width(), 1, theme.border);
 
+    // A question takes a separate line. Three lines fit only in smaller fonts.
     const QRect box = textRect();
-    const bool wraps = QFontMetrics(uiFont(FontSize::Caption, true)).horizontalAdvance(m_caption.title) +
-                           scaled(TitleGap) +
-                           QFontMetrics(uiFont(FontSize::Caption)).horizontalAdvance(m_caption.description) >
-                       box.width();
-    const FontSize size = wraps && !m_topic.isEmpty() ? FontSize::Body : FontSize::Caption;
+    const bool hasQuestion = !m_question.isEmpty();
+    const int unwrappedWidth = QFontMetrics(uiFont(FontSize::Caption, true)).horizontalAdvance(m_caption.title) +
+                               scaled(TitleGap) +
+                               QFontMetrics(uiFont(FontSize::Caption)).horizontalAdvance(m_caption.description);
+    const FontSize size = hasQuestion && unwrappedWidth > box.width() ? FontSize::Body : FontSize::Caption;
     const QFont bold = uiFont(size, true);
     const QFont plain = uiFont(size);
-    // Three lines fit only in smaller fonts.
-    const QFont small = uiFont(m_topic.isEmpty() ? FontSize::Body : FontSize::Small);
-    const QFont headline = uiFont(FontSize::Small, true);
+    const QFont small = uiFont(hasQuestion ? FontSize::Small : FontSize::Body);
+    const QFont questionFont = uiFont(FontSize::Small, true);
+
     const QString title = elideWords(m_caption.title, bold, box.width());
     const int indent = title.isEmpty() ? 0 : QFontMetrics(bold).horizontalAdvance(title) + scaled(TitleGap);
-    const QString what = firstLineOf(m_caption.description, box.width() - indent, plain);
-    const QString rest =
-        m_caption.description.startsWith(what) ? m_caption.description.mid(what.size()).trimmed() : QString();
-    // Text that overflows the first line replaces the explanation on the second line.
-    const bool isLong = !rest.isEmpty();
-    const QString& why = isLong ? rest : m_caption.explanation;
+    const QString firstLine = firstLineOf(m_caption.description, box.width() - indent, plain);
 
-    const int gap = scaled(m_topic.isEmpty() ? 4 : 1);
-    const int first = QFontMetrics(plain).height();
-    const QFont& below = isLong ? plain : small;
-    const int second = why.isEmpty() ? 0 : gap + QFontMetrics(below).height();
-    const int above = m_topic.isEmpty() ? 0 : QFontMetrics(headline).height() + gap;
-    QRect line(box.x(), (height() - above - first - second) / 2, box.width(), 0);
+    // Text that overflows the first line replaces the explanation on the second line.
+    const QString overflow =
+        m_caption.description.startsWith(firstLine) ? m_caption.description.mid(firstLine.size()).trimmed() : QString();
+    const bool overflows = !overflow.isEmpty();
+    const QString& secondLine = overflows ? overflow : m_caption.explanation;
+    const QFont& secondFont = overflows ? plain : small;
+
+    // The lines are centered vertically as one block.
+    const int gap = scaled(hasQuestion ? 1 : 4);
+    const int questionHeight = hasQuestion ? QFontMetrics(questionFont).height() + gap : 0;
+    const int firstHeight = QFontMetrics(plain).height();
+    const int secondHeight = secondLine.isEmpty() ? 0 : gap + QFontMetrics(secondFont).height();
+    int y = (height() - questionHeight - firstHeight - secondHeight) / 2;
     const auto draw = [&](const QFont& font, const QColor& color, const QString& text, int x) {
-        line.setHeight(QFontMetrics(font).height());
-        drawText(p, font, color, line.adjusted(x, 0, 0, 0), TextFlags, text);
+        drawText(p, font, color, QRect(box.x() + x, y, box.width() - x, QFontMetrics(font).height()), TextFlags, text);
     };
-    if (!m_topic.isEmpty()) {
-        draw(headline, theme.accent, elideWords(m_topic, headline, box.width()), 0);
-        line.moveTop(line.y() + above);
-    }
+
+    if (hasQuestion) draw(questionFont, theme.accent, elideWords(m_question, questionFont, box.width()), 0);
+    y += questionHeight;
     draw(bold, theme.text, title, 0);
-    draw(plain, theme.text, what, indent);
-    if (why.isEmpty()) return;
-    line.moveTop(line.y() + first + gap);
-    draw(below, isLong ? theme.text : theme.mutedText, fitSentences(why, box.width(), below), 0);
+    draw(plain, theme.text, firstLine, indent);
+    if (secondLine.isEmpty()) return;
+
+    y += firstHeight + gap;
+    draw(secondFont, overflows ? theme.text : theme.mutedText, fitSentences(secondLine, box.width(), secondFont), 0);
 }
 
 bool CaptionBar::event(QEvent* event) {

@@ -62,7 +62,7 @@ private:
     void updateAppearance();
 
     CaptionContent m_caption;
-    QString m_topic;
+    QString m_question;  ///< See setRunQuestion().
     QWidget* m_leftButtons = new QWidget(this);
     QWidget* m_rightButtons = new QWidget(this);
     QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.

@@ -91,7 +91,9 @@ void FrameBody::setViewColumnWidth(int width) {
 }
 
 void FrameBody::displaceCoveringPanels() {
-    if (m_diagramCount == 1 || m_rail->isHidden() || !m_view->geometry().intersects(m_column->geometry())) return;
+    const bool coversDiagram =
+        m_diagramCount != 1 && !m_rail->isHidden() && m_view->geometry().intersects(m_column->geometry());
+    if (!coversDiagram) return;
 
     m_displacedPanels = m_column->openPanels();
     m_column->closeAll();
@@ -105,22 +107,22 @@ QSize FrameBody::minimumSizeHint() const {
 /// size, never on a panel's content.
 void FrameBody::updateLayout() {
     m_rail->setShowLabels(width() >= scaled(MinWidthForLabels));
-    const int rail = m_rail->isHidden() ? 0 : m_rail->preferredWidth();
-    const int available = width() - rail;
-    m_rail->setGeometry(available, 0, rail, height());
+    const int railWidth = m_rail->isHidden() ? 0 : m_rail->preferredWidth();
+    const int available = width() - railWidth;
+    m_rail->setGeometry(available, 0, railWidth, height());
 
-    const bool open = !m_column->isHidden();
+    const bool isColumnOpen = !m_column->isHidden();
     const int neededByView = m_diagramCount * scaled(MinDiagramWidth) + scaled(m_viewColumnWidth);
-    const bool beside = available - scaled(m_panelWidth) >= neededByView;
-    const int wanted = !beside && m_viewColumnWidth > 0 ? m_viewColumnWidth : m_panelWidth;
-    const int panels = open ? std::min(scaled(wanted), available) : 0;
+    const bool fitsBesideView = available - scaled(m_panelWidth) >= neededByView;
+    const int wantedWidth = !fitsBesideView && m_viewColumnWidth > 0 ? m_viewColumnWidth : m_panelWidth;
+    const int columnWidth = isColumnOpen ? std::min(scaled(wantedWidth), available) : 0;
+    const int columnLeft = available - columnWidth;
 
-    m_column->setGeometry(available - panels, 0, panels, height());
-    m_grip->setVisible(open);
-    m_grip->setGeometry(available - panels, 0, ResizeGrip::Thickness, height());
+    m_column->setGeometry(columnLeft, 0, columnWidth, height());
+    m_grip->setVisible(isColumnOpen);
+    m_grip->setGeometry(columnLeft, 0, ResizeGrip::Thickness, height());
     m_grip->raise();
-
-    if (m_view) m_view->setGeometry(0, 0, beside ? available - panels : available, height());
+    if (m_view) m_view->setGeometry(0, 0, fitsBesideView ? columnLeft : available, height());
 }
 
 }  // namespace qs::ui

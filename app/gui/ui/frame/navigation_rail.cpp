@@ -62,9 +62,9 @@ protected:
 
         const QColor ink = isChecked() ? theme.text : theme.mutedText;
         const QFont font = uiFont(FontSize::Small);
-        const int line = QFontMetrics(font).height();
-        const bool hasLabel = m_showLabels && height() >= scaled(RailIconSize) + line;
-        const int labelHeight = hasLabel ? line : 0;
+        const int lineHeight = QFontMetrics(font).height();
+        const bool hasLabel = m_showLabels && height() >= scaled(RailIconSize) + lineHeight;
+        const int labelHeight = hasLabel ? lineHeight : 0;
         const int side = std::min(scaled(RailIconSize), height() - 2);
         const int gap = hasLabel ? std::clamp((height() - side - labelHeight) / 3, 0, scaled(5)) : 0;
         const int top = (height() - side - gap - labelHeight) / 2;
@@ -72,12 +72,10 @@ protected:
 
         paintIcon(p, m_icon, icon, ink);
 
-        p.setFont(font);
-        p.setPen(ink);
-        if (hasLabel) p.drawText(QRect(0, top + side + gap, width(), labelHeight), Qt::AlignCenter, text());
+        if (hasLabel) drawText(p, font, ink, QRect(0, top + side + gap, width(), labelHeight), Qt::AlignCenter, text());
         if (m_badge > 0) paintBadge(p, icon.topRight() + QPointF(scaled(3), scaled(3)), theme);
-
         if (!hasFocus()) return;
+
         p.setPen(QPen(theme.accent, 2));
         p.setBrush(Qt::NoBrush);
         p.drawRect(rect().adjusted(1, 1, -1, -1));
@@ -151,11 +149,10 @@ int NavigationRail::preferredWidth() const {
 void NavigationRail::updateLayout() {
     if (m_buttons.isEmpty()) return;
 
-    const int available = height() - 2 * RailMargin;
-    const int pitch = std::min<int>(scaled(MaxButtonHeight), available / static_cast<int>(m_buttons.size()));
-    const int top =
-        pitch < scaled(MaxButtonHeight) ? (height() - pitch * static_cast<int>(m_buttons.size())) / 2 : RailMargin;
-    for (int i = 0; i < m_buttons.size(); ++i)
+    const auto count = static_cast<int>(m_buttons.size());
+    const int pitch = std::min(scaled(MaxButtonHeight), (height() - 2 * RailMargin) / count);
+    const int top = pitch < scaled(MaxButtonHeight) ? (height() - pitch * count) / 2 : RailMargin;
+    for (int i = 0; i < count; ++i)
         m_buttons[i]->setGeometry(1, top + i * pitch, width() - 1, pitch);
 }
 

@@ -88,8 +88,9 @@ bool NoticeBar::hasTwoLines() const {
 }
 
 int NoticeBar::textWidth() const {
-    const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_message) + 1;
-    return !hasTwoLines() || whole <= scaled(MaxLineWidth) ? whole : whole / 2 + scaled(WrapSlack);
+    const int unwrapped = QFontMetrics(noticeFont()).horizontalAdvance(m_message) + 1;
+    const bool wraps = hasTwoLines() && unwrapped > scaled(MaxLineWidth);
+    return wraps ? unwrapped / 2 + scaled(WrapSlack) : unwrapped;
 }
 
 int NoticeBar::preferredWidth() const {
@@ -97,11 +98,11 @@ int NoticeBar::preferredWidth() const {
 }
 
 QRect NoticeBar::noticeRect() const {
-    const int wide = std::min(width(), preferredWidth());
+    const int boxWidth = std::min(width(), preferredWidth());
     const bool isLong =
-        wide < preferredWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_message) >= textWidth();
-    const int high = std::min(height(), scaled(isLong ? TwoLineHeight : OneLineHeight));
-    return {width() - wide, (height() - high) / 2, wide, high};
+        boxWidth < preferredWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_message) >= textWidth();
+    const int boxHeight = std::min(height(), scaled(isLong ? TwoLineHeight : OneLineHeight));
+    return {width() - boxWidth, (height() - boxHeight) / 2, boxWidth, boxHeight};
 }
 
 QSize NoticeBar::minimumSizeHint() const {
@@ -109,10 +110,10 @@ QSize NoticeBar::minimumSizeHint() const {
 }
 
 void NoticeBar::updateLayout() {
-    const QRect around = noticeRect();
+    const QRect box = noticeRect();
     const int side = scaled(CloseButtonSize);
     m_close->setIconSize({scaled(14), scaled(14)});
-    m_close->setGeometry(around.right() + 1 - side - scaled(6), around.center().y() - side / 2 + 1, side, side);
+    m_close->setGeometry(box.right() + 1 - side - scaled(6), box.center().y() - side / 2 + 1, side, side);
     update();
 }
 
@@ -121,10 +122,10 @@ void NoticeBar::paintEvent(QPaintEvent*) {
 
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    const QRect around = noticeRect();
-    paintRoundedBox(p, around, theme.surface, theme.mutedText);
+    const QRect box = noticeRect();
+    paintRoundedBox(p, box, theme.surface, theme.mutedText);
 
-    const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
+    const QRect textRect = box.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
     drawText(p, noticeFont(), theme.text, textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
              hasTwoLines() ? elideToTwoLines(m_message, textRect.width())
                            : elideWords(m_message, noticeFont(), textRect.width()));

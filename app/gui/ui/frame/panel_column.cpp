@@ -18,14 +18,14 @@ PanelColumn::PanelColumn(QWidget* parent) : QWidget(parent), m_split(new QSplitt
 }
 
 PanelFrame* PanelColumn::frameOf(const QString& name) const {
-    const auto it = std::find_if(m_frames.begin(), m_frames.end(), [&](auto* each) { return each->name() == name; });
+    const auto it = std::ranges::find(m_frames, name, &PanelFrame::name);
     return it == m_frames.end() ? nullptr : *it;
 }
 
 PanelFrame* PanelColumn::ensureFrame(const QString& name) {
     if (PanelFrame* frame = frameOf(name)) return frame;
 
-    const auto panel = std::find_if(m_panels.begin(), m_panels.end(), [&](const Panel& p) { return p.name == name; });
+    const auto panel = std::ranges::find(m_panels, name, &Panel::name);
     if (panel == m_panels.end()) qFatal("unknown panel: %s", qPrintable(name));
 
     auto* frame = new PanelFrame(name, panel->title, panel->createWidget());
@@ -37,15 +37,11 @@ PanelFrame* PanelColumn::ensureFrame(const QString& name) {
     connect(frame, &PanelFrame::closeRequested, this, [this, frame] {
         const bool wasWindow = frame->isWindow();
         frame->setFloating(false, this);
-        QStringList rest = openPanels();
-        rest.removeAll(frame->name());
-        setOpenPanels(rest);
+        setOpenPanels(openPanelsExcept(frame->name()));
         if (!wasWindow) emit focusReleased();
     });
     connect(frame, &PanelFrame::floatRequested, this, [this, frame] {
-        QStringList rest = openPanels();
-        rest.removeAll(frame->name());
-        setOpenPanels(rest);
+        setOpenPanels(openPanelsExcept(frame->name()));
         frame->setFloating(true, this);
         emit windowOpened(frame);
     });
@@ -54,8 +50,7 @@ PanelFrame* PanelColumn::ensureFrame(const QString& name) {
 }
 
 bool PanelColumn::isAvailable(const QString& name) const {
-    return std::any_of(m_panels.begin(), m_panels.end(),
-                       [&](const Panel& each) { return each.name == name && each.isAvailable; });
+    return std::ranges::any_of(m_panels, [&](const Panel& each) { return each.name == name && each.isAvailable; });
 }
 
 QWidget* PanelColumn::panel(const QString& name) {
@@ -63,8 +58,7 @@ QWidget* PanelColumn::panel(const QString& name) {
 }
 
 QWidget* PanelColumn::releasePanel(const QString& name) {
-    QStringList rest = openPanels();
-    if (rest.removeAll(name) > 0) setOpenPanels(rest);
+    if (openPanels().contains(name)) setOpenPanels(openPanelsExcept(name));
 
     PanelFrame* frame = ensureFrame(name);
     frame->setFloating(false, this);
@@ -79,9 +73,15 @@ QStringList PanelColumn::openPanels() const {
     return out;
 }
 
+QStringList PanelColumn::openPanelsExcept(const QString& name) const {
+    QStringList out = openPanels();
+    out.removeAll(name);
+    return out;
+}
+
 void PanelColumn::setOpenPanels(const QStringList& names) {
     const QStringList before = openPanels();
-    const bool leavesFocus = closesFocusedPanel(names);
+    const bool movesFocus = closesFocusedPanel(names);
 
     for (PanelFrame* frame : m_frames) {
         if (names.contains(frame->name()) || frame->isWindow()) continue;
@@ -101,15 +101,12 @@ void PanelColumn::setOpenPanels(const QStringList& names) {
     setVisible(!names.isEmpty());
     emit openPanelsChanged();
 
-    if (!leavesFocus) return;
+    if (!movesFocus) return;
 
-    if (names.isEmpty()) {
-        emit focusReleased();
-    } else {
-        const auto isNew = [&](const QString& name) { return !before.contains(name); };
-        const auto opened = std::find_if(names.begin(), names.end(), isNew);
-        focusPanel(opened == names.end() ? names.first() : *opened);
-    }
+    if (names.isEmpty()) return emit focusReleased();
+
+    const auto opened = std::ranges::find_if(names, [&](const QString& name) { return !before.contains(name); });
+    focusPanel(opened == names.end() ? names.first() : *opened);
 }
 
 /// Gives each panel its minimum height and distributes the rest proportionally. If two panels do not fit, the smaller
@@ -120,9 +117,9 @@ void PanelColumn::distributeHeight() {
         heights << static_cast<PanelFrame*>(m_split->widget(i))->requiredHeight();
 
     if (heights.size() == 2 && heights[0] + heights[1] > height()) {
-        const int less = heights[0] < heights[1] ? 0 : 1;
-        heights[less] = std::min(heights[less], height() / 2);
-        heights[1 - less] = height() - heights[less];
+        const int smaller = heights[0] < heights[1] ? 0 : 1;
+        heights[smaller] = std::min(heights[smaller], height() / 2);
+        heights[1 - smaller] = height() - heights[smaller];
     }
 
     m_split->setSizes(heights);
@@ -131,7 +128,7 @@ void PanelColumn::distributeHeight() {
 /// Returns true if a docked panel that is not in `names` has focus.
 bool PanelColumn::closesFocusedPanel(const QStringList& names) const {
     const QWidget* focused = window()->focusWidget();
-    return std::any_of(m_frames.begin(), m_frames.end(), [&](const PanelFrame* frame) {
+    return std::ranges::any_of(m_frames, [&](const PanelFrame* frame) {
         return !frame->isWindow() && !names.contains(frame->name()) && frame->isAncestorOf(focused);
     });
 }
@@ -147,28 +144,25 @@ void PanelColumn::open(const QString& name, bool focus) {
 /// otherwise pauses the run.
 void PanelColumn::focusPanel(const QString& name) {
     QWidget* content = panel(name);
-    QWidget* other = ensureFrame(name);
-
+    QWidget* firstField = nullptr;
     for (QWidget* each : QList<QWidget*>{content} + content->findChildren<QWidget*>()) {
-        if (!(each->focusPolicy() & Qt::TabFocus) || !each->isVisible() || !each->isEnabled()) continue;
+        const bool isFocusable = (each->focusPolicy() & Qt::TabFocus) && each->isVisible() && each->isEnabled();
+        if (!isFocusable) continue;
+
         if (!each->testAttribute(Qt::WA_InputMethodEnabled)) return each->setFocus(Qt::ShortcutFocusReason);
-        if (other == ensureFrame(name)) other = each;
+        if (!firstField) firstField = each;
     }
 
-    other->setFocus(Qt::ShortcutFocusReason);
+    QWidget* fallback = firstField ? firstField : ensureFrame(name);
+    fallback->setFocus(Qt::ShortcutFocusReason);
 }
 
 void PanelColumn::toggle(const QString& name, bool stacked) {
-    QStringList names = openPanels();
-    const bool isOpen = names.contains(name);
-    if (!stacked) return setOpenPanels(isOpen && names.size() == 1 ? QStringList() : QStringList{name});
+    const QStringList names = openPanels();
+    if (!stacked) return setOpenPanels(names == QStringList{name} ? QStringList() : QStringList{name});
+    if (names.contains(name)) return setOpenPanels(openPanelsExcept(name));
 
-    if (isOpen) {
-        names.removeAll(name);
-    } else {
-        names = names.mid(0, 1) << name;
-    }
-    setOpenPanels(names);
+    setOpenPanels(names.mid(0, 1) << name);
 }
 
 void PanelColumn::closeAll() {

@@ -54,6 +54,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    QStringList openPanelsExcept(const QString& name) const;
     PanelFrame* frameOf(const QString& name) const;
     PanelFrame* ensureFrame(const QString& name);
     void distributeHeight();

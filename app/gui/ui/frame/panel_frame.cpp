@@ -43,7 +43,7 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
       m_content(content) {
     setObjectName(u"panel_"_s + name);
     setWindowTitle(title);
-    static_cast<ElidedLabel*>(m_title)->setText(title);
+    m_title->setText(title);
     hbox(m_header, {16, 0, 8, 0}, {{m_title, 1}, m_floatButton, m_closeButton})->setSpacing(0);
 
     // If the column is too small for the panel, scroll the panel instead of squeezing it.
@@ -84,7 +84,7 @@ void PanelFrame::setFloating(bool on, QWidget* owner) {
     for (QWidget* button : {m_floatButton, m_closeButton})
         button->setVisible(!on);  // A floating panel uses the buttons in its window's title bar instead.
 
-    const QRect beside = owner->window()->frameGeometry();
+    const QRect ownerFrame = owner->window()->frameGeometry();
     setParent(owner, on ? Qt::Window : Qt::Widget);
     if (!on) return;
 
@@ -92,7 +92,7 @@ void PanelFrame::setFloating(bool on, QWidget* owner) {
     const QSize available = maxSizeOnScreen(*this);
     resize(WindowSize.boundedTo(available));
     const QSize border(2 * WindowBorder, screen.height() - available.height() + WindowBorder);
-    move(positionBeside(size() + border, beside, screen));
+    move(positionBeside(size() + border, ownerFrame, screen));
 
     showNormal();  // In a browser, show() would fill the page.
     m_content->setFocus(Qt::OtherFocusReason);

@@ -4,6 +4,7 @@
 #include <QWidget>
 
 class QAbstractButton;
+class QLabel;
 class QScrollArea;
 
 namespace qs::ui {
@@ -42,7 +43,7 @@ private:
 
     const QString m_name;
     QWidget* m_header;
-    QWidget* m_title;
+    QLabel* m_title;
     QAbstractButton* m_floatButton;
     QAbstractButton* m_closeButton;
     QScrollArea* m_scroll;

@@ -20,9 +20,9 @@ constexpr int TabMargin = 16;  ///< Padding around a tab title and at both ends 
 constexpr int LineHeight = 3;
 
 /// Frameless tabs. The current tab is bold and underlined.
-class Tabs : public QTabBar {
+class FlatTabBar : public QTabBar {
 public:
-    explicit Tabs(QWidget* parent) : QTabBar(parent) {
+    explicit FlatTabBar(QWidget* parent) : QTabBar(parent) {
         setDrawBase(false);
         setExpanding(false);
         setUsesScrollButtons(false);
@@ -63,7 +63,7 @@ protected:
 
 TabStrip::TabStrip(QWidget* parent)
     : QWidget(parent),
-      m_tabs(named(new Tabs(this), QStringLiteral("workspaces"))),
+      m_tabs(named(new FlatTabBar(this), QStringLiteral("workspaces"))),
       m_row(new QHBoxLayout(this)),
       m_notice(new NoticeBar(this)),
       m_exitButton(named(new QPushButton(tr("Exit"), this), QStringLiteral("leaveStage"))) {
@@ -130,8 +130,7 @@ void TabStrip::placeNotice() {
 }
 
 void TabStrip::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
+    QPainter(this).fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
 }
 
 }  // namespace qs::ui

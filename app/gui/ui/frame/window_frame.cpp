@@ -14,6 +14,10 @@ namespace qs::ui {
 
 namespace {
 
+/// How long presenter mode shows the bars that it has revealed.
+constexpr int RevealMs = 2000;
+constexpr int HoveredRevealMs = 6000;
+
 /// Returns the area and its descendants that have the focus or accept tab focus, in their existing tab order.
 QList<QWidget*> inTabOrder(QWidget& area) {
     QList<QWidget*> out;
@@ -59,8 +63,8 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
     connect(m_tabStrip, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabStrip->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
 
-    setBarHeights();
-    onFontChange(this, [this] { setBarHeights(); });
+    updateTimelineHeight();
+    onFontChange(this, [this] { updateTimelineHeight(); });
 }
 
 void WindowFrame::addTab(const Tab& tab) {
@@ -84,9 +88,9 @@ void WindowFrame::open(int index) {
     m_body->saveOpenPanels();  // Save the list of open panels first, because the new view may embed one of them.
     ensureView(index);
 
-    const bool fromTabs = m_tabStrip->isAncestorOf(QApplication::focusWidget());
+    const bool isFocusInTabStrip = m_tabStrip->isAncestorOf(QApplication::focusWidget());
     m_body->setMainView(m_views.at(index));
-    if (!fromTabs) m_views.at(index)->setFocus();
+    if (!isFocusInTabStrip) m_views.at(index)->setFocus();
 
     m_tabStrip->setCurrentIndex(index);
     updateBarVisibility();
@@ -117,15 +121,18 @@ void WindowFrame::setFooter(QWidget* footer) {
 
 /// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
 bool WindowFrame::focusNextPrevChild(bool next) {
+    const std::initializer_list<QWidget*> areas{m_tabStrip,         currentView(), m_buttonArea, m_captionBar,
+                                                m_playbackControls, m_upperBar,    m_timeBar,    &rail(),
+                                                &panelColumn(),     m_footer};
     QList<QWidget*> stops;
-    for (QWidget* area :
-         std::initializer_list<QWidget*>{m_tabStrip, currentView(), m_buttonArea, m_captionBar, m_playbackControls,
-                                         m_upperBar, m_timeBar, &rail(), &panelColumn(), m_footer})
+    for (QWidget* area : areas)
         if (area) stops << inTabOrder(*area);
     if (stops.isEmpty()) return false;
+
+    // `from` is -1 if no stop has the focus. The step keeps the index from becoming negative.
     const qsizetype from = stops.indexOf(window()->focusWidget());
-    stops.at((from + (next ? 1 : std::max(stops.size() - 1, -from))) % stops.size())
-        ->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+    const qsizetype step = next ? 1 : std::max(stops.size() - 1, -from);
+    stops.at((from + step) % stops.size())->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
     return true;
 }
 
@@ -202,9 +209,10 @@ void WindowFrame::placeOverlays() {
 }
 
 void WindowFrame::revealBars(Qt::Edges edges) {
-    const int durationMs = m_tabStrip->underMouse() || m_lowerBars->underMouse() ? 6000 : 2000;
     if (!m_presenterMode) return;
-    m_revealTimer.start(durationMs);
+
+    const bool isHovered = m_tabStrip->underMouse() || m_lowerBars->underMouse();
+    m_revealTimer.start(isHovered ? HoveredRevealMs : RevealMs);
     if (std::exchange(m_revealedEdges, edges) != edges) updateBarVisibility();
 }
 
@@ -234,16 +242,15 @@ void WindowFrame::setNotice(const QString& message) {
     if (!message.isEmpty() && m_captionBar->isHidden()) revealBars(Qt::TopEdge);
 }
 
-/// Sets the heights of the bars below the main view. The heights depend only on the font size.
-void WindowFrame::setBarHeights() {
-    // The bar grows when it also shows the overview of a long history.
+/// Sets the height of the timeline, which depends only on the font size.
+void WindowFrame::updateTimelineHeight() {
     m_timeBar->focusProxy()->setFixedHeight(scaled(TimeBarHeight));
 }
 
-/// Reapplies the bar heights on every layout request, because the widgets in a bar react to a font change one at a
+/// Reapplies the height on every layout request, because the widgets in a bar react to a font change one at a
 /// time.
 bool WindowFrame::event(QEvent* event) {
-    if (event->type() == QEvent::LayoutRequest) setBarHeights();
+    if (event->type() == QEvent::LayoutRequest) updateTimelineHeight();
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) placeOverlays();
     return QWidget::event(event);
 }

@@ -77,7 +77,7 @@ protected:
 private:
     int indexOf(const QString& name) const;
     void ensureView(int index);
-    void setBarHeights();
+    void updateTimelineHeight();
     void updateBarVisibility();
     void placeOverlays();
 
@@ -94,8 +94,7 @@ private:
     Qt::Edges m_revealedEdges;
     QList<Tab> m_tabs;
     QList<QWidget*> m_views;
-    /// The button row of each tab. An entry is null if the tab has no row or its row has not been created
-    /// yet.
+    /// The button row of each tab. An entry is null if the tab has no row or its row has not been created yet.
     QList<QWidget*> m_rows;
     int m_current = -1;
     bool m_presenterMode = false;

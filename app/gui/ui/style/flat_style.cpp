@@ -42,20 +42,31 @@ constexpr int MinSliderLength = 24;
 constexpr int ArrowSize = 12;  ///< Size of the drop-down arrow.
 constexpr int LabelGap = 8;
 
+bool isEnabled(const QStyleOption& option) {
+    return option.state & QStyle::State_Enabled;
+}
+
+bool isHovered(const QStyleOption& option) {
+    return (option.state & QStyle::State_MouseOver) && isEnabled(option);
+}
+
+QColor arrowColor(const QStyleOption& option, bool isActive) {
+    return option.palette.color(isActive ? QPalette::Active : QPalette::Disabled, QPalette::ButtonText);
+}
+
 QColor borderColor(const QStyleOption& option) {
-    if (!(option.state & QStyle::State_Enabled)) return option.palette.color(QPalette::Mid);
+    if (!isEnabled(option)) return option.palette.color(QPalette::Mid);
     return option.palette.color(option.state & QStyle::State_HasFocus ? QPalette::Link : QPalette::Dark);
 }
 
 bool isDefaultButton(const QStyleOption& option) {
     const auto* button = qstyleoption_cast<const QStyleOptionButton*>(&option);
-    return button && button->features.testFlag(QStyleOptionButton::DefaultButton) &&
-           (option.state & QStyle::State_Enabled);
+    return button && button->features.testFlag(QStyleOptionButton::DefaultButton) && isEnabled(option);
 }
 
 void paintButton(QPainter& painter, const QStyleOption& option) {
     const bool down = option.state & (QStyle::State_Sunken | QStyle::State_On);
-    const bool over = (option.state & QStyle::State_MouseOver) && (option.state & QStyle::State_Enabled);
+    const bool over = isHovered(option);
     const bool focused = option.state & QStyle::State_HasFocus;
     const QPalette& colors = option.palette;
 
@@ -81,12 +92,11 @@ void paintButton(QPainter& painter, const QStyleOption& option) {
 
 /// A frameless tool button has a background only while it is pressed, checked, hovered or focused.
 void paintToolButton(QPainter& painter, const QStyleOption& option) {
-    const bool enabled = option.state & QStyle::State_Enabled;
-    const bool active = option.state & (QStyle::State_Sunken | QStyle::State_On);
-    const bool over = (option.state & QStyle::State_MouseOver) && enabled;
-    const bool focused = option.state & QStyle::State_HasFocus;
     if (!(option.state & QStyle::State_AutoRaise)) return paintButton(painter, option);
-    if (!active && !over && !focused) return;
+
+    const bool active = option.state & (QStyle::State_Sunken | QStyle::State_On);
+    const bool focused = option.state & QStyle::State_HasFocus;
+    if (!active && !isHovered(option) && !focused) return;
 
     const QColor fill = option.palette.color(active ? QPalette::Midlight : QPalette::AlternateBase);
     paintRoundedBox(painter, option.rect, fill, focused ? option.palette.color(QPalette::Link) : fill, focused ? 2 : 1);
@@ -96,8 +106,7 @@ void paintToolButton(QPainter& painter, const QStyleOption& option) {
 void outlineBox(QPainter& painter, const QStyleOption& option, bool round) {
     if (option.palette.color(QPalette::Window).lightness() >= 128) return;
 
-    const QColor line =
-        option.palette.color(option.state & QStyle::State_Enabled ? QPalette::PlaceholderText : QPalette::Mid);
+    const QColor line = option.palette.color(isEnabled(option) ? QPalette::PlaceholderText : QPalette::Mid);
     const QRectF frame = QRectF(option.rect).adjusted(0.5, 0.5, -0.5, -0.5);
 
     painter.save();
@@ -122,17 +131,19 @@ void paintTab(QPainter& painter, const QStyleOption& option) {
     if (selected) painter.fillRect(line, option.palette.color(QPalette::Link));
 }
 
+void paintBottomLine(QPainter& painter, const QStyleOption& option) {
+    painter.fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1,
+                     option.palette.color(QPalette::Mid));
+}
+
 void paintMenuBarItem(QPainter& painter, const QStyleOptionMenuItem& item, const QStyle& style) {
     painter.fillRect(item.rect, item.palette.color(QPalette::Window));
     const bool selected = item.state & (QStyle::State_Selected | QStyle::State_Sunken);
-    const QRect background = item.rect.adjusted(0, 3, 0, -3);
-
-    if (selected)
-        paintRoundedBox(painter, background, item.palette.color(QPalette::Midlight),
-                        item.palette.color(QPalette::Midlight));
+    const QColor fill = item.palette.color(QPalette::Midlight);
+    if (selected) paintRoundedBox(painter, item.rect.adjusted(0, 3, 0, -3), fill, fill);
 
     style.drawItemText(&painter, item.rect, Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextSingleLine, item.palette,
-                       item.state & QStyle::State_Enabled, item.text, QPalette::WindowText);
+                       isEnabled(item), item.text, QPalette::WindowText);
 }
 
 /// Returns the mask of a rounded popup.
@@ -151,27 +162,25 @@ void paintComboBox(QPainter& painter, const QStyleOptionComboBox& box, const QRe
 
     const qreal side = std::min(arrow.width(), arrow.height()) * 0.7;
     const QRectF iconRect(QRectF(arrow).center() - QPointF(side, side) / 2, QSizeF(side, side));
-    const auto group = box.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
-    paintIcon(painter, Icon::DropDown, iconRect, box.palette.color(group, QPalette::ButtonText));
+    paintIcon(painter, Icon::DropDown, iconRect, arrowColor(box, isEnabled(box)));
 }
 
 void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect& up, const QRect& down) {
     paintRoundedBox(painter, box.rect, box.palette.color(QPalette::Base), borderColor(box));
     if (box.buttonSymbols == QAbstractSpinBox::NoButtons) return;
 
-    const auto arrow = [&](const QRect& iconRect, QAbstractSpinBox::StepEnabledFlag step, int degrees) {
-        const bool enabled = (box.state & QStyle::State_Enabled) && box.stepEnabled.testFlag(step);
+    const auto paintArrow = [&](const QRect& iconRect, QAbstractSpinBox::StepEnabledFlag step, int degrees) {
+        const bool canStep = isEnabled(box) && box.stepEnabled.testFlag(step);
         const qreal side = scaled(ArrowSize);
         painter.save();
         painter.translate(QRectF(iconRect).center());
         painter.rotate(degrees);
-        paintIcon(painter, Icon::DropDown, {-side / 2, -side / 2, side, side},
-                  box.palette.color(enabled ? QPalette::Active : QPalette::Disabled, QPalette::ButtonText));
+        paintIcon(painter, Icon::DropDown, {-side / 2, -side / 2, side, side}, arrowColor(box, canStep));
         painter.restore();
     };
 
-    arrow(up, QAbstractSpinBox::StepUpEnabled, 180);
-    arrow(down, QAbstractSpinBox::StepDownEnabled, 0);
+    paintArrow(up, QAbstractSpinBox::StepUpEnabled, 180);
+    paintArrow(down, QAbstractSpinBox::StepDownEnabled, 0);
 }
 
 /// Returns the geometry of a subcontrol of a scroll bar without arrow buttons.
@@ -232,13 +241,12 @@ void paintDropDownArrow(QPainter& painter, const QStyleOption& option) {
     const int side = scaled(ArrowSize);
     const QRectF iconRect(option.rect.right() - side - scaled(5), option.rect.center().y() - side / 2.0 + 1, side,
                           side);
-    const auto group = option.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
-    paintIcon(painter, Icon::DropDown, iconRect, option.palette.color(group, QPalette::ButtonText));
+    paintIcon(painter, Icon::DropDown, iconRect, arrowColor(option, isEnabled(option)));
 }
 
 /// Paints the button's icon and text centered, with a gap between them.
 void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const QStyle& style) {
-    const bool enabled = button.state & QStyle::State_Enabled;
+    const bool enabled = isEnabled(button);
     const int textWidth = button.fontMetrics.size(Qt::TextShowMnemonic, button.text).width();
     const QSize icon = button.icon.isNull() ? QSize(0, 0) : button.iconSize;
     const int gap = icon.isEmpty() || button.text.isEmpty() ? 0 : LabelGap;
@@ -262,7 +270,8 @@ bool isToolTip(const QObject* object) {
 
 /// Wraps a tooltip at its maximum width. Qt wraps plain text only at the width of the screen.
 void wrapToolTip(QLabel& tip) {
-    if (!tip.wordWrap() && tip.width() < tip.maximumWidth() && tip.text().count(u'\n') < MaxToolTipLines) return;
+    const bool isTooLarge = tip.width() >= tip.maximumWidth() || tip.text().count(u'\n') >= MaxToolTipLines;
+    if (!tip.wordWrap() && !isTooLarge) return;
 
     tip.setText(toWrappableText(tip.text(), MaxToolTipLength));
     tip.setWordWrap(true);
@@ -286,8 +295,7 @@ void paintRoundedBox(QPainter& painter, const QRect& rect, const QColor& fill, c
 
 FlatStyle::FlatStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
 
-/// Makes a field's label as tall as the field so that their baselines align. Also installs eventFilter() on fields and
-/// tab bars.
+/// Adjusts the focus, the text format and the size limits of the standard widgets, and installs eventFilter().
 void FlatStyle::polish(QWidget* widget) {
     QProxyStyle::polish(widget);
 
@@ -348,15 +356,13 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption* opti
             return paintRoundedBox(*painter, option->rect, option->palette.color(QPalette::Base),
                                    option->palette.color(QPalette::Dark));
         case PE_FrameMenu:
+        case PE_FrameTabWidget:
             return;
         case PE_PanelTipLabel:
             return paintRoundedBox(*painter, option->rect, option->palette.color(QPalette::ToolTipBase),
                                    option->palette.color(QPalette::Dark));
         case PE_FrameTabBarBase:
-            return painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
-                                     option->palette.color(QPalette::Mid));
-        case PE_FrameTabWidget:
-            return;
+            return paintBottomLine(*painter, *option);
         case PE_Frame:
             painter->save();
             painter->setPen(option->palette.color(QPalette::Mid));
@@ -418,8 +424,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
         case CE_HeaderSection:
         case CE_HeaderEmptyArea:
             painter->fillRect(option->rect, option->palette.color(QPalette::Base));
-            return painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
-                                     option->palette.color(QPalette::Mid));
+            return paintBottomLine(*painter, *option);
         case CE_Splitter: {
             const bool vertical = option->state & State_Horizontal;
             const QPoint middle = option->rect.center();

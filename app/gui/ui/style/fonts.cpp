@@ -89,6 +89,7 @@ QString elideWords(const QString& text, const QFont& font, qreal width, Qt::Text
     };
     const auto isInWord = [&](qsizetype i) { return isLetter(i) || whole[i].isDigit(); };
 
+    // The text from `head` to `tail` is dropped. Both move outward to the boundary of a word.
     qsizetype head = mode == Qt::ElideLeft ? 0 : std::ranges::mismatch(cut.chopped(1), whole).in2 - whole.begin();
     qsizetype tail = std::max(head, whole.size() - (cut.size() - head - 1));
     while (head > 0 && head < whole.size() && isInWord(head - 1) && isInWord(head))

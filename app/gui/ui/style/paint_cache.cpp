@@ -16,7 +16,9 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
     const QTransform toDevice = painter.deviceTransform();
     const qreal ratio = toDevice.m11();
     const QRectF exact = toDevice.mapRect(box.adjusted(-Overhang, -Overhang, Overhang, Overhang));
-    if (painter.paintEngine()->type() != QPaintEngine::Raster || exact.width() * exact.height() > MaxCachedPixels) {
+    const bool isCacheable =
+        painter.paintEngine()->type() == QPaintEngine::Raster && exact.width() * exact.height() <= MaxCachedPixels;
+    if (!isCacheable) {
         painter.save();
         painter.setRenderHint(QPainter::Antialiasing);
         paint(painter, box);
@@ -27,21 +29,21 @@ void paintCached(QPainter& painter, const QRectF& box, std::size_t key,
     // The image is copied to whole pixels, so that it stays sharp. The position within it is rounded to half a pixel.
     const QPoint corner(qFloor(exact.left()), qFloor(exact.top()));
     const QPoint halfPixels = ((exact.topLeft() - corner) * 2).toPoint();
-    const std::size_t name = qHashMulti(key, box.width(), box.height(), ratio, halfPixels.x(), halfPixels.y());
+    const std::size_t imageKey = qHashMulti(key, box.width(), box.height(), ratio, halfPixels.x(), halfPixels.y());
 
     // Unlike QPixmapCache, this cache needs no string as its key, so a hit allocates nothing.
     thread_local QCache<std::size_t, QImage> images(MaxCacheBytes);
-    QImage* image = images.object(name);
+    QImage* image = images.object(imageKey);
     if (!image) {
         image = new QImage(qCeil(exact.width()) + 1, qCeil(exact.height()) + 1, QImage::Format_ARGB32_Premultiplied);
         image->fill(Qt::transparent);
-        QPainter cache(image);
-        cache.scale(ratio, ratio);  // A painter would ignore a device pixel ratio below 1.
-        cache.setRenderHint(QPainter::Antialiasing);
-        paint(cache, {QPointF(Overhang, Overhang) + QPointF(halfPixels) / (2 * ratio), box.size()});
-        cache.end();
+        QPainter imagePainter(image);
+        imagePainter.scale(ratio, ratio);  // A painter would ignore a device pixel ratio below 1.
+        imagePainter.setRenderHint(QPainter::Antialiasing);
+        paint(imagePainter, {QPointF(Overhang, Overhang) + QPointF(halfPixels) / (2 * ratio), box.size()});
+        imagePainter.end();
         image->setDevicePixelRatio(ratio);
-        if (!images.insert(name, image, image->sizeInBytes())) return;
+        if (!images.insert(imageKey, image, image->sizeInBytes())) return;
     }
 
     painter.drawImage(toDevice.inverted().map(QPointF(corner)), *image);

@@ -13,41 +13,41 @@ namespace {
 /// Spacing between text segments, and between a value's marker and its name, in pixels.
 constexpr qreal SegmentGap = 6;
 
-int markerCornerCount(int number) {
-    if (number == 1) return 4;
-    if (number == 2) return 3;
-    return number + 2;
+int markerCornerCount(int index) {
+    if (index == 1) return 4;
+    if (index == 2) return 3;
+    return index + 2;
 }
 
 }  // namespace
 
-QColor valueColor(int number, const Theme& theme) {
-    if (number == 0) return theme.lookingNode;
-    return number == 1 ? theme.sync : theme.request;
+QColor valueColor(int index, const Theme& theme) {
+    if (index == 0) return theme.lookingNode;
+    return index == 1 ? theme.sync : theme.request;
 }
 
-QColor valueFill(int number, const Theme& theme) {
+QColor valueFill(int index, const Theme& theme) {
     constexpr qreal Opacity = 0.11;
-    const QColor ink = valueColor(number, theme);
+    const QColor ink = valueColor(index, theme);
     const auto mixed = [](int a, int b) { return static_cast<int>(std::lround(a * Opacity + b * (1 - Opacity))); };
     const QColor& background = theme.surface;
     return {mixed(ink.red(), background.red()), mixed(ink.green(), background.green()),
             mixed(ink.blue(), background.blue())};
 }
 
-void paintValueMarker(QPainter& p, int number, QPointF c, qreal half, const QColor& color) {
+void paintValueMarker(QPainter& p, int index, QPointF center, qreal half, const QColor& color) {
     p.setPen(Qt::NoPen);
     p.setBrush(color);
-    if (number == 0) return p.drawEllipse(c, half, half);
+    if (index == 0) return p.drawEllipse(center, half, half);
 
-    const int corners = markerCornerCount(number);
-    const qreal rotation = number == 1 ? M_PI / 4 : 0;
-    const qreal radius = half * (number == 1 ? 1.28 : 1.2);
+    const int corners = markerCornerCount(index);
+    const qreal rotation = index == 1 ? M_PI / 4 : 0;
+    const qreal radius = half * (index == 1 ? 1.28 : 1.2);
 
     QPolygonF shape;
     for (int i = 0; i < corners; ++i) {
         const qreal angle = rotation + 2 * M_PI * i / corners;
-        shape << c + QPointF(std::sin(angle), -std::cos(angle)) * radius;
+        shape << center + QPointF(std::sin(angle), -std::cos(angle)) * radius;
     }
     p.drawPolygon(shape);
 }

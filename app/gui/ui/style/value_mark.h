@@ -19,11 +19,11 @@ struct IndexedPaxosValue {
     bool operator==(const IndexedPaxosValue&) const = default;
 };
 
-/// Returns the color of the value whose IndexedPaxosValue::index is `number`.
-QColor valueColor(int number, const Theme& theme);
+/// Returns the color of the value with the given IndexedPaxosValue::index.
+QColor valueColor(int index, const Theme& theme);
 /// Returns the background color to use behind text and outlines drawn in valueColor().
-QColor valueFill(int number, const Theme& theme);
-void paintValueMarker(QPainter& p, int number, QPointF center, qreal half, const QColor& color);
+QColor valueFill(int index, const Theme& theme);
+void paintValueMarker(QPainter& p, int index, QPointF center, qreal half, const QColor& color);
 
 /// Paints a line of text that contains Paxos values. Each value's name is preceded by its colored marker.
 class PaxosValueLabel {

@@ -72,8 +72,9 @@ void openMenuOnPress(QToolButton& button) {
         menu->popup(box.bottomLeft());
 
         // The height is known only now, because a menu may fill itself when it opens.
-        if (menu->y() < box.bottom() && box.top() - menu->height() >= button.screen()->availableGeometry().top())
-            menu->move(menu->x(), box.top() - menu->height());
+        const int topIfAbove = box.top() - menu->height();
+        const bool coversButton = menu->y() < box.bottom();
+        if (coversButton && topIfAbove >= button.screen()->availableGeometry().top()) menu->move(menu->x(), topIfAbove);
     });
 }
 

@@ -49,7 +49,7 @@ QDialogButtonBox* makeDialogButtons(QDialog* dialog);
 /// Opens `dialog` and returns. The dialog calls `onAccepted` if the user accepts it, and deletes itself when it closes.
 /// QDialog::exec() is not an alternative, because a browser cannot run a nested event loop.
 void openDialog(QDialog* dialog, const std::function<void()>& onAccepted = {});
-/// Open a message box with plain text, and return.
+/// These two functions open a message box with plain text, and return at once.
 void showWarning(QWidget* parent, const QString& title, const QString& text);
 void showInformation(QWidget* parent, const QString& title, const QString& text);
 /// Opens `box` with Cancel as the default button. The box deletes itself when it closes.

@@ -8,8 +8,8 @@
 #include <QSyntaxHighlighter>
 #include <QTextBlock>
 #include <QTimer>
+#include <QtMath>
 #include <algorithm>
-#include <cmath>
 
 #include "app/gui/ui/style/theme.h"
 
@@ -81,8 +81,8 @@ void CodeSnippetBox::resizeEvent(QResizeEvent* event) {
 
 /// A line that neither wraps nor scrolls is elided after the last word or address that fits.
 void CodeSnippetBox::paintEvent(QPaintEvent* event) {
-    if (hasFocus() || horizontalScrollBar()->isVisible() || horizontalScrollBar()->maximum() == 0)
-        return QPlainTextEdit::paintEvent(event);
+    const bool isCutOff = !horizontalScrollBar()->isVisible() && horizontalScrollBar()->maximum() != 0;
+    if (hasFocus() || !isCutOff) return QPlainTextEdit::paintEvent(event);
 
     const QRect line = viewport()->rect().adjusted(4, 0, -4, 0);
     QString shown = fontMetrics().elidedText(toPlainText(), Qt::ElideRight, line.width());
@@ -92,17 +92,18 @@ void CodeSnippetBox::paintEvent(QPaintEvent* event) {
 
 void CodeSnippetBox::updateHeight() {
     const auto margin = static_cast<int>(document()->documentMargin());
-    const auto text = static_cast<int>(std::ceil(blockBoundingGeometry(document()->lastBlock()).bottom()));
-    const int scrollBar =
+    const int textHeight = qCeil(blockBoundingGeometry(document()->lastBlock()).bottom());
+    const int scrollBarHeight =
         horizontalScrollBarPolicy() == Qt::ScrollBarAsNeeded ? horizontalScrollBar()->sizeHint().height() : 0;
-    setFixedHeight(text + margin + 1 + 2 * frameWidth() + scrollBar);
+    setFixedHeight(textHeight + margin + 1 + 2 * frameWidth() + scrollBarHeight);
 }
 
 QPushButton* CodeSnippetBox::makeCopyButton(const QString& tip) {
+    // The button is wide enough for both of its labels.
     auto* copy = new QPushButton(tr("Copied"), parentWidget());
-    const int longer = copy->sizeHint().width();
+    const int copiedWidth = copy->sizeHint().width();
     copy->setText(tr("Copy"));
-    copy->setMinimumWidth(std::max(longer, copy->sizeHint().width()));
+    copy->setMinimumWidth(std::max(copiedWidth, copy->sizeHint().width()));
 
     copy->setObjectName(objectName() + QStringLiteral("Copy"));
     copy->setToolTip(tip);

@@ -32,8 +32,8 @@ bool EnterKeyFilter::eventFilter(QObject* watched, QEvent* event) {
         if (key == Qt::Key_PageUp || key == Qt::Key_PageDown) event->accept();
     }
 
-    const bool down = event->type() == QEvent::KeyPress;
-    if (!down && event->type() != QEvent::KeyRelease) return false;
+    const bool isPress = event->type() == QEvent::KeyPress;
+    if (!isPress && event->type() != QEvent::KeyRelease) return false;
 
     // Only the buttons and the read-only combo boxes outside dialogs are affected.
     auto* button = qobject_cast<QAbstractButton*>(watched);
@@ -44,7 +44,7 @@ bool EnterKeyFilter::eventFilter(QObject* watched, QEvent* event) {
     const auto* key = static_cast<QKeyEvent*>(event);
     if (key->key() == Qt::Key_Space) return true;
     if (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter) return false;
-    if (!down || key->isAutoRepeat()) return true;
+    if (!isPress || key->isAutoRepeat()) return true;
 
     if (button) {
         press(*button);

@@ -59,8 +59,8 @@ bool Label::isElided() const {
     if (textFormat() != Qt::PlainText) return false;
     if (text().size() > maxLength()) return true;
 
-    return !wordWrap() &&
-           fontMetrics().size(buddy() ? Qt::TextShowMnemonic : 0, shownText()).width() > contentsRect().width() + 1;
+    const int flags = buddy() ? Qt::TextShowMnemonic : 0;
+    return !wordWrap() && fontMetrics().size(flags, shownText()).width() > contentsRect().width() + 1;
 }
 
 int Label::columns(int count) const {
@@ -90,7 +90,8 @@ int Label::heightForWidth(int width) const {
 }
 
 bool Label::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip || !toolTip().isEmpty() || !isElided()) return QLabel::event(event);
+    const bool showsFullText = event->type() == QEvent::ToolTip && toolTip().isEmpty() && isElided();
+    if (!showsFullText) return QLabel::event(event);
 
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), abbreviated(text(), MaxScrolledLength), this);
     return true;

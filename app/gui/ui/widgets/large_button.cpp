@@ -65,12 +65,12 @@ void LargeButton::paintEvent(QPaintEvent*) {
     const QColor ink = filled ? theme.textOnAccent : plainInk;
 
     QColor fill = filled ? theme.accent : theme.surface;
-    if (isEnabled() && isDown()) fill = filled ? theme.accent.darker(115) : theme.selectionBackground;
-    if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raisedSurface;
+    if (underMouse()) fill = filled ? theme.accent.darker(106) : theme.raisedSurface;
+    if (isDown()) fill = filled ? theme.accent.darker(115) : theme.selectionBackground;
     if (!isEnabled()) fill = theme.background;
+
     const QColor border = isEnabled() ? theme.controlBorder : theme.border;
-    const QColor line = filled ? fill : border;
-    paintRoundedBox(p, rect(), fill, line);
+    paintRoundedBox(p, rect(), fill, filled ? fill : border);
 
     if (hasFocus()) {
         const int inset = filled ? 3 : 0;
@@ -88,10 +88,11 @@ void LargeButton::paintEvent(QPaintEvent*) {
     drawText(p, font, ink, QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),
              Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
     if (!m_menu) return;
-    QColor divider = filled ? theme.textOnAccent : theme.border;
-    p.fillRect(QRect(available, height() / 4, 1, height() / 2), divider);
-    const int open = scaled(MenuArrowSize);
-    paintIcon(p, Icon::DropDown, QRectF(available + (menuWidth() - open) / 2.0, (height() - open) / 2.0, open, open),
+
+    p.fillRect(available, height() / 4, 1, height() / 2, filled ? theme.textOnAccent : theme.border);
+    const int arrowSide = scaled(MenuArrowSize);
+    paintIcon(p, Icon::DropDown,
+              QRectF(available + (menuWidth() - arrowSide) / 2.0, (height() - arrowSide) / 2.0, arrowSide, arrowSide),
               ink);
 }
 

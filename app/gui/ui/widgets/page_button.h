@@ -1,6 +1,5 @@
 // A button with an optional icon, a label and an optional right-aligned note in a smaller font. It is at least 44
-// pixels tall, or 32 in compact mode. A label that does not
-// fit is elided in the middle and shown in the tooltip.
+// pixels tall, or 32 in compact mode. A label that does not fit is elided in the middle and shown in the tooltip.
 #pragma once
 
 #include <QPushButton>

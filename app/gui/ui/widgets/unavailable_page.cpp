@@ -14,28 +14,28 @@ constexpr int TextWidth = 560;
 
 }  // namespace
 
-QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::function<void()>& startEnsemble) {
+QWidget* makeUnavailablePage(const UnavailablePageContent& content, const std::function<void()>& startEnsemble) {
     auto* page = new QWidget;
     page->setBackgroundRole(QPalette::Base);
     page->setAutoFillBackground(true);
 
-    auto* title = new Label(reason.title, page);
+    auto* title = new Label(content.title, page);
     title->setFont(uiFont(FontSize::Heading, true));
 
     auto* explanation = new WrappedLabel(page);
     explanation->setFont(uiFont(FontSize::Caption));
     explanation->setAlignment(Qt::AlignHCenter);
     explanation->setFixedWidth(scaled(TextWidth));
-    explanation->setWrappedText(reason.explanation);
+    explanation->setWrappedText(content.explanation);
 
-    auto* another = named(new PageButton(reason.buttonText, page), reason.buttonObjectName);
-    another->setPrimary(true);
-    QObject::connect(another, &QAbstractButton::clicked, page, startEnsemble);
+    auto* button = named(new PageButton(content.buttonText, page), content.buttonObjectName);
+    button->setPrimary(true);
+    QObject::connect(button, &QAbstractButton::clicked, page, startEnsemble);
 
     constexpr Qt::Alignment Centered = Qt::AlignHCenter;
-    vbox(page, {Spacer{1}, {title, 0, Centered}, {explanation, 0, Centered}, {another, 0, Centered}, Spacer{2}})
+    vbox(page, {Spacer{1}, {title, 0, Centered}, {explanation, 0, Centered}, {button, 0, Centered}, Spacer{2}})
         ->setSpacing(scaled(16));
-    page->setFocusProxy(another);
+    page->setFocusProxy(button);
     return page;
 }
 

@@ -17,6 +17,6 @@ struct UnavailablePageContent {
 };
 
 /// Creates the page. Its button calls `startEnsemble`.
-QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::function<void()>& startEnsemble);
+QWidget* makeUnavailablePage(const UnavailablePageContent& content, const std::function<void()>& startEnsemble);
 
 }  // namespace qs::ui

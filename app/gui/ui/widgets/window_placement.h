@@ -36,16 +36,14 @@ inline void ensureOnScreen(QWidget& window) {
     const QRect screen = window.screen()->availableGeometry();
     const QSize available = maxSizeOnScreen(window);
     const int titleBar = screen.height() - available.height();
-    const QRect now = window.geometry();
-    if (screen.adjusted(-WindowBorder, -WindowBorder, WindowBorder, WindowBorder)
-            .contains(now.adjusted(0, -titleBar, 0, 0)))
-        return;
+    const QRect current = window.geometry();
+    const QRect allowed = screen.adjusted(-WindowBorder, titleBar - WindowBorder, WindowBorder, WindowBorder);
+    if (allowed.contains(current)) return;
 
-    const QSize size = now.size().boundedTo(available);
-    window.setGeometry(
-        QRect(QPoint(std::clamp(now.left(), screen.left(), screen.right() + 1 - size.width()),
-                     std::clamp(now.top(), screen.top() + titleBar, screen.bottom() + 1 - size.height())),
-              size));
+    const QSize size = current.size().boundedTo(available);
+    const int x = std::clamp(current.left(), screen.left(), screen.right() + 1 - size.width());
+    const int y = std::clamp(current.top(), screen.top() + titleBar, screen.bottom() + 1 - size.height());
+    window.setGeometry({QPoint(x, y), size});
 }
 
 }  // namespace qs::ui
