@@ -23,6 +23,8 @@ std::vector<BranchHeader> namedHeadersOf(const backend::BranchTree& tree) {
 
 namespace {
 
+using BranchMode = model::BranchState::Mode;
+
 /// Returns the moment that the views show. If they show a command without its effects, it is just before that command.
 Cursor displayedMoment(const model::TraceIndex& index) {
     const std::uint64_t seq = index.shownState().seq();
@@ -169,13 +171,13 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
 
     connect(&m_state, &model::BranchState::forkRequested, this, &BranchController::fork);
     connect(&m_state, &model::BranchState::switchRequested, this, [this](std::size_t index) {
-        request({index, {m_run.index.isLive() ? VirtualTime::never() : m_run.index.now()}});
+        request({Switch{index}, {m_run.index.isLive() ? VirtualTime::never() : m_run.index.now()}});
     });
     connect(&m_state, &model::BranchState::removeRequested, this, &BranchController::remove);
     connect(&m_state, &model::BranchState::comparisonRequested, this, &BranchController::compareWith);
     connect(&m_state, &model::BranchState::rivalRequested, this, &BranchController::compareWithRival);
     connect(&m_state, &model::BranchState::renameRequested, this, [this](std::size_t index, const QString& name) {
-        m_isAwaitingName = m_isAwaitingName && index != m_tree.current();
+        if (index == m_tree.current()) m_isAwaitingName = false;
         m_tree.rename(index, {name.toStdString()});
         m_run.markModified();
         publish();
@@ -184,7 +186,7 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
     connect(&handle.backend().runSignals, &backend::RunSignals::runReplaced, this, &BranchController::storePrevious);
     connect(&handle.backend().runSignals, &backend::RunSignals::runNotReplaced, this, [this](const Text& reason) {
         m_change.reset();
-        m_state.setMode(model::BranchState::Mode::Ready);
+        m_state.setMode(BranchMode::Ready);
         emit m_state.replayFinished(false);
         emit m_live.noticePosted(tr("This branch cannot be left: %1").arg(translated(reason)));
     });
@@ -198,10 +200,9 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
     m_paintDelay.setInterval(MaxUnpaintedMs);
     connect(&m_paintDelay, &QTimer::timeout, this, [this] { setPainting(true); });
     connect(&m_state, &model::BranchState::changed, this, [this] {
-        if (m_state.mode() != model::BranchState::Mode::Replaying) setPainting(true);
+        if (m_state.mode() != BranchMode::Replaying) setPainting(true);
     });
-    connect(&live, &model::LiveStatus::ensembleFailed, this,
-            [this] { m_state.setMode(model::BranchState::Mode::Unavailable); });
+    connect(&live, &model::LiveStatus::ensembleFailed, this, [this] { m_state.setMode(BranchMode::Unavailable); });
 
     publish();
 }
@@ -227,31 +228,30 @@ void BranchController::publish() {
 }
 
 void BranchController::fork(bool isActionPending) {
-    request({std::nullopt, {m_run.index.now(), m_run.index.shownState().seq()}, isActionPending});
+    request({Fork{isActionPending}, {m_run.index.now(), m_run.index.shownState().seq()}});
 }
 
 void BranchController::addCaption(const QString& caption) {
     if (caption.isEmpty()) return;
     m_run.markModified();
 
-    if (m_run.index.isLive() || m_state.mode() != model::BranchState::Mode::Ready)
+    if (m_run.index.isLive() || m_state.mode() != BranchMode::Ready)
         return m_handle.call(&backend::RunRecorder::showCaption, caption);
-    request({.target = m_tree.current(), .position = displayedMoment(m_run.index), .caption = caption});
+    request({InsertCaption{caption}, displayedMoment(m_run.index)});
 }
 
 void BranchController::request(const Change& change) {
-    const bool changesNothing = change.target == m_tree.current() && change.caption.isEmpty();
-    if (m_state.mode() != model::BranchState::Mode::Ready || changesNothing) return;
+    const bool changesNothing = change.asSwitch() && change.asSwitch()->branch == m_tree.current();
+    if (m_state.mode() != BranchMode::Ready || changesNothing) return;
 
     const auto clientCount = static_cast<int>(m_live.externalClients().size());
     if (clientCount == 0) return start(change);
 
     auto* box = new QMessageBox(QMessageBox::Question, tr("Disconnect external clients?"),
                                 tr("Changing the branch closes %n external connection(s). Clients will try to "
-                                   "reconnect, but their sessions and "
-                                   "writes may not exist in the other branch. A client that has seen a later write is "
-                                   "refused until you restart "
-                                   "it.\n\nThe current branch is kept, with everything that the clients have done.",
+                                   "reconnect, but their sessions and writes may not exist in the other branch. A "
+                                   "client that has seen a later write is refused until you restart it.\n\nThe "
+                                   "current branch is kept, with everything that the clients have done.",
                                    nullptr, clientCount),
                                 QMessageBox::Cancel, &m_window);
     box->setObjectName(u"disconnectClients"_s);
@@ -263,24 +263,26 @@ void BranchController::request(const Change& change) {
 void BranchController::start(const Change& change) {
     m_change = change;
     m_isAwaitingName = false;
-    m_state.setMode(model::BranchState::Mode::Replaying);
+    m_state.setMode(BranchMode::Replaying);
     setPainting(false);
     emit m_state.replayStarted();
 
-    if (!change.caption.isEmpty())
-        return m_handle.call(&backend::BranchControl::insertCaption, change.position, change.caption);
-    if (change.target) return m_handle.call(&backend::BranchControl::switchTo, m_tree.runOf(*change.target));
+    if (const auto* caption = std::get_if<InsertCaption>(&change.kind))
+        return m_handle.call(&backend::BranchControl::insertCaption, change.position, caption->text);
+    if (const Switch* target = change.asSwitch())
+        return m_handle.call(&backend::BranchControl::switchTo, m_tree.runOf(target->branch));
     m_handle.call(&backend::BranchControl::rewindTo, change.position);
 }
 
 void BranchController::storePrevious(const scenario::Scenario& previous) {
     m_change->previous = m_tree.current();
-    const bool isSwitch = m_change->target && m_change->caption.isEmpty();
-    m_run.markAsReplay(backend::lastExternalConnection(isSwitch ? m_tree.runOf(*m_change->target) : previous));
+    const Switch* target = m_change->asSwitch();
+    m_run.markAsReplay(backend::lastExternalConnection(target ? m_tree.runOf(target->branch) : previous));
     m_run.clients.setReplaying(true);
-    if (isSwitch) {
-        m_tree.switchTo(*m_change->target, previous);
-    } else if (!m_change->target) {
+
+    if (target) {
+        m_tree.switchTo(target->branch, previous);
+    } else if (m_change->isFork()) {
         const VirtualTime time = m_change->position.time;
         m_tree.fork(previous, time, {tr("from %1").arg(toQString(time)).toStdString()});
         m_run.markModified();
@@ -292,21 +294,26 @@ bool BranchController::finishReplay() {
     if (!m_change || !m_change->previous) return false;
 
     const Change change = *std::exchange(m_change, std::nullopt);
+    const Switch* target = change.asSwitch();
     m_run.clients.setReplaying(false);
-    m_isAwaitingName = !change.target;
-    m_state.setMode(model::BranchState::Mode::Ready);
+    m_isAwaitingName = change.isFork();
+    m_state.setMode(BranchMode::Ready);
 
     if (const model::BranchComparison* comparison = m_state.comparison(); comparison && comparison->rival()) {
         compareWithRival(*comparison->rival());
     } else if (comparison) {
-        compareWith(!change.target || change.target == comparison->branch() ? change.previous : comparison->branch());
+        const bool showsPrevious = change.isFork() || (target && target->branch == comparison->branch());
+        compareWith(showsPrevious ? change.previous : comparison->branch());
     }
 
-    const bool isInHistory = change.position.time < m_run.index.extent().endTime || !change.caption.isEmpty();
-    if (change.target && isInHistory) m_run.viewState.setCursor(change.position);
-    if (change.removesPrevious) remove(*change.previous);
-    if (change.isActionPending) m_run.viewState.setCursor({});  // The user may have moved it during the replay.
-    emit m_state.replayFinished(change.isActionPending);
+    const bool isInHistory = change.position.time < m_run.index.extent().endTime;
+    const bool showsPosition = target ? isInHistory : !change.isFork();
+    if (showsPosition) m_run.viewState.setCursor(change.position);
+    if (target && target->removesPrevious) remove(*change.previous);
+
+    const bool isActionPending = change.isFork() && std::get<Fork>(change.kind).isActionPending;
+    if (isActionPending) m_run.viewState.setCursor({});  // The user may have moved it during the replay.
+    emit m_state.replayFinished(isActionPending);
     return true;
 }
 
@@ -324,15 +331,19 @@ void BranchController::nameAfterCommand(const command::Command& command) {
 }
 
 void BranchController::remove(std::size_t index) {
-    if (m_state.mode() != model::BranchState::Mode::Ready) return;
-    if (index == m_tree.current()) return request({m_state.closestRelative(), {VirtualTime::never()}, false, true});
-    std::optional<std::size_t> compared;
-    if (m_state.comparison() && m_state.comparison()->branch() != index) compared = m_state.comparison()->branch();
-    if (m_state.comparison() && m_state.comparison()->branch()) compareWith(std::nullopt);
+    if (m_state.mode() != BranchMode::Ready) return;
+    if (index == m_tree.current())
+        return request({Switch{.branch = m_state.closestRelative(), .removesPrevious = true}, {VirtualTime::never()}});
+
+    // Removing a branch renumbers the later ones, so a comparison with a branch must be closed and reopened.
+    const auto compared = m_state.comparison() ? m_state.comparison()->branch() : std::nullopt;
+    if (compared) compareWith(std::nullopt);
+
     m_tree.remove(index);
     m_run.markModified();
     publish();
-    if (compared) compareWith(*compared - (*compared > index ? 1 : 0));
+
+    if (compared && *compared != index) compareWith(*compared > index ? *compared - 1 : *compared);
 }
 
 void BranchController::offerRivalsOf(const simulator::SimulatorConfig& config) {

@@ -4,6 +4,7 @@
 
 #include <QObject>
 #include <QTimer>
+#include <variant>
 
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/recording_files/history_pager.h"
@@ -21,10 +22,10 @@ public:
     /// `window` is the parent of dialogs. All references must outlive this object.
     BranchController(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live, QWidget& window,
                      backend::BranchTree tree, backend::HistoryPagerOptions pagerOptions);
-    /// Offers the protocols that can run the commands of this simulated ensemble.
-    void offerRivalsOf(const simulator::SimulatorConfig& config);
     ~BranchController() override;
 
+    /// Offers the protocols that can run the commands of this simulated ensemble.
+    void offerRivalsOf(const simulator::SimulatorConfig& config);
     const backend::BranchTree& tree() const { return m_tree; }
     /// Call this when the backend has reached a goal and the run has all of its trace. Returns false unless that goal
     /// was the end of a branch's replay.
@@ -34,14 +35,27 @@ public:
 
 private:
     class ComparedRun;
-    /// A change of branch that is in progress.
-    struct Change {
-        std::optional<std::size_t> target;  ///< The branch to switch to, or nullopt for a new one.
-        Cursor position = {};               ///< Where the new branch starts, or what to show of the other one.
-        bool isActionPending = false;
+
+    struct Fork {
+        bool isActionPending;  ///< Whether an action of the user waits for the new branch.
+    };
+    struct Switch {
+        std::size_t branch;
         bool removesPrevious = false;
-        std::optional<std::size_t> previous = {};  ///< Set once the backend has replaced its run.
-        QString caption = {};  ///< If not empty, `target` is the current branch, which gets it at `position`.
+    };
+    /// Replays the current branch with one more caption.
+    struct InsertCaption {
+        QString text;
+    };
+    /// A change for which the backend replaces its run.
+    struct Change {
+        std::variant<Fork, Switch, InsertCaption> kind;
+        /// Where the new branch starts, what to show of the other branch, or where the caption goes.
+        Cursor position;
+        std::optional<std::size_t> previous = {};  ///< The branch that was current. Set once the run has been replaced.
+
+        bool isFork() const { return std::holds_alternative<Fork>(kind); }
+        const Switch* asSwitch() const { return std::get_if<Switch>(&kind); }
     };
 
     void fork(bool isActionPending);
@@ -65,8 +79,8 @@ private:
     backend::BranchTree m_tree;
     simulator::SimulatorConfig m_config;
     backend::HistoryPagerOptions m_pagerOptions;
-    std::optional<Change> m_change;
-    bool m_isAwaitingName = false;  ///< The current branch is new, and will be named after its first command.
+    std::optional<Change> m_change;  ///< The change that is in progress.
+    bool m_isAwaitingName = false;   ///< The current branch is new, and will be named after its first command.
     std::unique_ptr<ComparedRun> m_compared;
     QTimer m_paintDelay;  ///< Active while the window is not painted.
 };
