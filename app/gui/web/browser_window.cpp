@@ -66,8 +66,12 @@ BrowserWindow::BrowserWindow(const QString& address, const QString& resume, cons
     m_sessions.hostWindow().showFullScreen();
 
     const auto request = requestAt(address, resume);
-    request ? open(address, *request) : open({}, {});
-    if (!request) ui::showWarning(&window(), tr("Cannot open link"), translated(request.error()));
+    if (request) {
+        open(address, *request);
+    } else {
+        open({}, {});
+        ui::showWarning(&window(), tr("Cannot open link"), translated(request.error()));
+    }
 
     connect(&m_sessions, &window::SessionSwitcher::sessionReplaced, this, &BrowserWindow::addHistoryEntry);
     connect(&m_pageTimer, &QTimer::timeout, this, &BrowserWindow::updatePage);

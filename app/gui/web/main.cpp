@@ -74,8 +74,8 @@ std::string traceHashes(const val& file) {
 val visibleControls() {
     val out = val::array();
     for (const QWidget* widget : QApplication::allWidgets()) {
-        if (!widget->isVisible() || !widget->isEnabled() || widget->window()->testAttribute(Qt::WA_DontShowOnScreen))
-            continue;
+        const bool isOnScreen = widget->isVisible() && !widget->window()->testAttribute(Qt::WA_DontShowOnScreen);
+        if (!isOnScreen || !widget->isEnabled()) continue;
 
         const auto add = [&](const QObject& object, const QRect& box) {
             val item = QRectF(widget->mapToGlobal(box.topLeft()), box.size()).toDOMRect().call<val>("toJSON");
@@ -112,8 +112,8 @@ int main(int argc, char** argv) {
     QApplication::setApplicationName(u"quorumscope"_s);
     QApplication::setOrganizationName(u"Quorumscope"_s);
 
-    QApplication::setFont(
-        QFont(QApplication::font().family(), 10));        // The default of 12 points would enlarge the interface.
+    // The default of 12 points would enlarge the interface.
+    QApplication::setFont(QFont(QApplication::font().family(), 10));
     QThreadPool::globalInstance()->setMaxThreadCount(1);  // See QT_WASM_PTHREAD_POOL_SIZE.
 
     const val page = val::global("page");

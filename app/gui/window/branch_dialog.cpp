@@ -23,7 +23,6 @@ struct BranchDialogText {
 void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
                      const std::function<void(std::size_t branch)>& play) {
     auto* dialog = ui::named(new QDialog(&window), QStringLiteral("chooseFuture"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(translated(scenario.name));
 
     auto* column = new QVBoxLayout(dialog);
@@ -43,7 +42,7 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
     }
 
     column->addWidget(ui::makeDialogButtons(dialog));
-    dialog->open();
+    ui::openDialog(dialog);
 }
 
 }  // namespace qs::window

@@ -28,9 +28,7 @@ void ClusterLauncher::promptForLocalCluster(const QString& tab) {
 
     auto* dialog = new tabs::NewClusterDialog(m_files.defaultPort(), m_files.simulatorPorts(), &m_window);
     m_dialog = dialog;
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, tab] { openCluster(dialog->clusterName(), tab, true); });
-    dialog->open();
+    ui::openDialog(dialog, [this, dialog, tab] { openCluster(dialog->clusterName(), tab, true); });
 }
 
 void ClusterLauncher::startDefaultCluster() {
@@ -65,8 +63,8 @@ void ClusterLauncher::openCluster(const QString& name, const QString& tab, bool 
     if (!servers) return emit m_files.noticePosted(translated(servers.error()));
 
     const QStringList command = starts ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
-    m_files.confirmEndRun([this, what = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
-                                                       tab}] { emit m_files.openRequested(what); });
+    m_files.confirmEndRun([this, request = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
+                                                          tab}] { emit m_files.openRequested(request); });
 }
 
 void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed) {
@@ -74,15 +72,15 @@ void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::functi
     QStringList owned = Preferences().confirmBeforeStoppingCluster() ? cluster::Cluster::names() : QStringList();
     owned.removeIf([](const QString& name) {
         const cluster::Cluster cluster(cluster::Cluster::rootDirectory() + u'/' + name);
-        return cluster.owner() != QCoreApplication::applicationPid() ||
-               cluster.state() != cluster::Cluster::State::Running;
+        const bool isOwned = cluster.owner() == QCoreApplication::applicationPid();
+        return !isOwned || cluster.state() != cluster::Cluster::State::Running;
     });
     if (owned.isEmpty()) return m_files.confirmEndRun(onConfirmed);
 
     QString text = tr("The servers of %1 will stop. Their data will be kept.").arg(owned.join(tr(", ")));
     if (const QStringList clients = connectedClients(); owned.contains(shownCluster) && !clients.isEmpty()) {
-        const QString names =
-            clients.mid(0, MaxListed).join(tr(", ")) + (clients.size() > MaxListed ? u" ..."_s : QString());
+        QString names = clients.mid(0, MaxListed).join(tr(", "));
+        if (clients.size() > MaxListed) names += u" ...";
         text +=
             u"\n\n"_s + tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(clients.size())).arg(names);
     }

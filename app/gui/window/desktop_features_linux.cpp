@@ -53,7 +53,8 @@ QString nameIfRestarted(const QString& name) {
 
     const auto first = backend::readTraceHeader(files.first());
     const auto last = backend::readTraceHeader(files.last());
-    return first && last && first->startUnixMs == last->startUnixMs ? QString() : name;
+    const bool isOneRun = first && last && first->startUnixMs == last->startUnixMs;
+    return isOneRun ? QString() : name;
 }
 
 tabs::DebugTab& openDebugTab(ui::WindowFrame& frame) {

@@ -31,9 +31,9 @@ EnsembleActions::EnsembleActions(const WindowInfo& info, const model::ViewContex
 
 void EnsembleActions::addCommandsTo(QMenu& menu) {
     using command::NodeSelector;
-    const auto addCommand = [&](const QString& title, const QKeySequence& keys, const command::Command& what) {
-        menu.addAction(title, keys, this, [this, what] { m_context.sink.submit(what); })
-            ->setToolTip(model::commandText(what));
+    const auto addCommand = [&](const QString& title, const QKeySequence& keys, const command::Command& command) {
+        menu.addAction(title, keys, this, [this, command] { m_context.sink.submit(command); })
+            ->setToolTip(model::commandText(command));
     };
 
     menu.setToolTipsVisible(true);
@@ -49,11 +49,11 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
 
     if (traits.hasLeader) {
         const model::LeaderVocabulary words = model::leaderPresenterOf(protocol).vocabulary();
-        QAction* atAck =
+        QAction* crashAtAck =
             menu.addAction(words.crashAtAckAction, m_faultTrigger, &views::FaultTrigger::killLeaderAtNextAck);
-        QAction* votes =
+        QAction* withholdVotes =
             menu.addAction(words.withholdVotesAction, m_faultTrigger, &views::FaultTrigger::holdBestCandidateVotes);
-        for (QAction* action : {atAck, votes})
+        for (QAction* action : {crashAtAck, withholdVotes})
             action->setVisible(m_info.capabilities.hasTimeControl);
     }
 
@@ -69,7 +69,7 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     }
 
     menu.addSeparator();
-    QAction* caption = menu.addAction(tr("Add captio&n..."), this, &EnsembleActions::promptForNarration);
+    QAction* caption = menu.addAction(tr("Add captio&n..."), this, &EnsembleActions::promptForCaption);
     caption->setObjectName(u"addCaption"_s);
     caption->setEnabled(m_info.capabilities.canSaveRuns);
     caption->setToolTip(caption->isEnabled() ? tr("Show your own text at this moment") : captionDisabledReason());
@@ -111,7 +111,9 @@ void EnsembleActions::confirmStopServers() {
 
 void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {
     using command::NodeSelector;
-    const auto submit = [this](const command::Command& what) { return [this, what] { m_context.sink.submit(what); }; };
+    const auto submit = [this](const command::Command& command) {
+        return [this, command] { m_context.sink.submit(command); };
+    };
     const std::initializer_list<PresenterMode::Shortcut> keys{
         {Qt::Key_Period, tr("Pause or resume (also Space)"), [this] { m_playback.pauseAction()->trigger(); }},
         {Qt::Key_Right, tr("Pause, then step to the next message"), [this] { m_playback.step(); }},
@@ -125,13 +127,13 @@ void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {
         {Qt::Key_V, tr("Hold the best candidate's votes until another node wins"),
          [this] { m_faultTrigger->holdBestCandidateVotes(); }},
         {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_faultTrigger->disarm(); }},
-        {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForNarration(); }}};
+        {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForCaption(); }}};
 
     for (const PresenterMode::Shortcut& key : keys)
         presenter.addShortcut(key);
 }
 
-void EnsembleActions::promptForNarration() {
+void EnsembleActions::promptForCaption() {
     const QString reason = captionDisabledReason();
     if (!reason.isEmpty()) return emit m_context.live.noticePosted(reason);
 
@@ -139,12 +141,11 @@ void EnsembleActions::promptForNarration() {
     if (m_context.live.branches().mode() != model::BranchState::Mode::Ready) m_playback.leaveHistory();
 
     auto* box = new QInputDialog(&m_window);
-    box->setAttribute(Qt::WA_DeleteOnClose);
     box->setWindowTitle(tr("Add caption"));
     box->setLabelText(tr("Caption for the audience:"));
     connect(box, &QInputDialog::textValueSelected, &m_context.live, &model::LiveStatus::narrationRequested);
     pauseWhileOpen(*box);
-    box->open();
+    ui::openDialog(box);
 }
 
 }  // namespace qs::window

@@ -36,7 +36,7 @@ private:
     /// Returns why no caption can be added, or an empty string if one can.
     QString captionDisabledReason() const;
     void confirmStopServers();
-    void promptForNarration();
+    void promptForCaption();
     /// Stops the playback of history, and pauses a running simulation until `dialog` closes. It keeps running for
     /// external clients, which would time out.
     void pauseWhileOpen(QDialog& dialog);

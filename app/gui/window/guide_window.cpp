@@ -39,9 +39,8 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(ui::named(ne
     QPushButton* back = buttons->addButton(tr("&Back"), QDialogButtonBox::ActionRole);
     back->setEnabled(false);
     // Enter must open the focused link rather than activate a button.
-    contents->setAutoDefault(false);
-    back->setAutoDefault(false);
-    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
+    for (QPushButton* button : {contents, back, buttons->button(QDialogButtonBox::Close)})
+        button->setAutoDefault(false);
     ui::vbox(this, {{m_page, 1}, buttons});
 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -102,9 +101,9 @@ void GuideWindow::scrollTo(const QString& heading) {
     for (QTextBlock block = m_page->document()->begin(); block.isValid(); block = block.next()) {
         if (block.blockFormat().headingLevel() == 0 || fragmentOf(block.text()) != heading) continue;
         m_page->setTextCursor(QTextCursor(block));
+        QScrollBar* scrollBar = m_page->verticalScrollBar();
         const int top = m_page->cursorRect().top();
-        m_page->verticalScrollBar()->setValue(m_page->verticalScrollBar()->value() + top);
-        return;
+        return scrollBar->setValue(scrollBar->value() + top);
     }
 }
 

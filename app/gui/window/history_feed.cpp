@@ -14,9 +14,9 @@ HistoryFeed::HistoryFeed(backend::BackendHandle& handle, model::Run& run, model:
                          const backend::HistoryPagerOptions& options)
     : m_handle(handle), m_run(run), m_live(live), m_pager(handle.backend(), options) {
     m_wall.start();
-    m_frame.setTimerType(Qt::PreciseTimer);
-    m_frame.setInterval(FrameMs);
-    connect(&m_frame, &QTimer::timeout, this, &HistoryFeed::updateDisplayTime);
+    m_frameTimer.setTimerType(Qt::PreciseTimer);
+    m_frameTimer.setInterval(FrameMs);
+    connect(&m_frameTimer, &QTimer::timeout, this, &HistoryFeed::updateDisplayTime);
 
     connect(&m_pager, &backend::HistoryPager::updateReady, this, [this](const HistoryUpdatePtr& update) {
         m_updates.push_back(update);
@@ -31,12 +31,12 @@ HistoryFeed::HistoryFeed(backend::BackendHandle& handle, model::Run& run, model:
     });
 
     connect(&handle.backend().timeSignals, &backend::TimeSignals::speedChanged, this,
-            [this](double speed, const Text& why) {
+            [this](double speed, const Text& reason) {
                 m_clock.setSpeed(speed, wallUs());
-                model::SpeedStatus now = m_live.speed();
-                now.currentSpeed = speed;
-                now.reason = why;
-                m_live.setSpeed(now);
+                model::SpeedStatus status = m_live.speed();
+                status.currentSpeed = speed;
+                status.reason = reason;
+                m_live.setSpeed(status);
                 updateDisplayTime();
             });
 }
@@ -83,12 +83,8 @@ void HistoryFeed::resetClock() {
 /// Updates the displayed virtual time. The animation timer runs only while that time advances between trace batches.
 void HistoryFeed::updateDisplayTime() {
     m_live.setDisplayTime(m_clock.displayTimeAt(wallUs()));
-    if (m_clock.isExtrapolating() == m_frame.isActive()) return;
-    if (m_clock.isExtrapolating()) {
-        m_frame.start();
-    } else {
-        m_frame.stop();
-    }
+    if (!m_clock.isExtrapolating()) return m_frameTimer.stop();
+    if (!m_frameTimer.isActive()) m_frameTimer.start();
 }
 
 }  // namespace qs::window

@@ -28,7 +28,7 @@ public:
     void applyPendingUpdates();
     /// Lets the displayed time go back, to the end of another branch.
     void resetClock();
-    void stopClock() { m_frame.stop(); }
+    void stopClock() { m_frameTimer.stop(); }
 
 signals:
     /// The receiver must apply the update to the run before it returns.
@@ -45,7 +45,7 @@ private:
     backend::HistoryPager m_pager;
     CanvasClock m_clock;
     QElapsedTimer m_wall;
-    QTimer m_frame;                          ///< Advances the animation between batches.
+    QTimer m_frameTimer;                     ///< Advances the animation between batches.
     VirtualTime m_newestTime;                ///< The latest time that an update has reached.
     std::deque<HistoryUpdatePtr> m_updates;  ///< Updates that have been received but not applied.
     ui::SingleShotTimer m_nextUpdate{this, &HistoryFeed::applyNextUpdate};

@@ -41,7 +41,7 @@ void HostWindow::setContent(QWidget& content) {
 
     if (isFirst) {
         restoreGeometry(QSettings().value(GeometryKey).toByteArray());
-        ui::ensureOnScreen(*this);  // the screen may be smaller than at the last launch
+        ui::ensureOnScreen(*this);  // The screen may be smaller than at the last launch.
         show();
     }
     if (focused) focused->setFocus();

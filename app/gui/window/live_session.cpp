@@ -53,7 +53,7 @@ QString EnsembleSink::disabledReason(const command::Command& command) const {
     if (reason.empty()) return {};
 
     QString sentence = translated(reason);
-    sentence[0] = sentence[0].toUpper();  // the reason is shown as a sentence
+    sentence[0] = sentence[0].toUpper();
     return sentence;
 }
 
@@ -93,9 +93,8 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, HostW
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     if (m_info.lesson) startLesson(*simulator);
     connectBackendSignals();
-    if (startMode == StartMode::Immediately)
-        // Start the ensemble while the window is being built. This is safe because the ensemble's signals are queued.
-        start();
+    // Start the ensemble while the window is being built. This is safe because the ensemble's signals are queued.
+    if (startMode == StartMode::Immediately) start();
 
     openWindow();
     m_window->restoreLayout();
@@ -126,8 +125,10 @@ void LiveSession::restorePresenterMode() {
 }
 
 void LiveSession::startPresentation() {
-    if (!m_run.viewState.isPresenting() || !std::exchange(m_awaitsPresentation, false) || m_run.hasUnsavedChanges())
-        return;
+    if (!m_run.viewState.isPresenting()) return;
+
+    const bool isFirstTime = std::exchange(m_awaitsPresentation, false);
+    if (!isFirstTime || m_run.hasUnsavedChanges()) return;
 
     m_run.viewState.setCursor(m_run.index.captions().presentationStart());
     emit m_live.noticePosted(MainWindow::tr("Page Down steps. Space or the period key plays to your next caption."));
@@ -265,7 +266,7 @@ void LiveSession::openWindow() {
 
 void LiveSession::rebuild() {
     saveLayout();
-    const bool settings = m_window->isSettingsDialogOpen();
+    const bool wasSettingsDialogOpen = m_window->isSettingsDialogOpen();
     const QString znode = m_run.viewState.selectedZnode();
     const int tab = m_window->frame().currentIndex();
 
@@ -275,14 +276,14 @@ void LiveSession::rebuild() {
 
     m_window->frame().open(tab);
     restorePresenterMode();
-    if (settings) m_window->showSettings();
+    if (wasSettingsDialogOpen) m_window->showSettings();
 }
 
 /// A simulator that has failed cannot save its run, so the other branches are kept in the recent files at once.
-void LiveSession::showFailure(const Text& why) {
+void LiveSession::showFailure(const Text& reason) {
     if (const backend::BranchTree& tree = m_branches.tree(); tree.headers().size() > 1 && m_run.hasUnsavedChanges())
         m_window->runFiles().keepRun(toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
-    m_live.setFailureReason(translated(why));
+    m_live.setFailureReason(translated(reason));
 }
 
 void LiveSession::connectBackendSignals() {
@@ -305,20 +306,20 @@ void LiveSession::connectBackendSignals() {
             emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
         });
     connect(&backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
+        const bool isResponse = line.phrase == Phrase::ClientResponse;
+        if (isResponse && m_live.branches().mode() == model::BranchState::Mode::Replaying) return;
+
         const QString message = translated(line);
-        if (line.phrase == Phrase::ClientResponse && m_live.branches().mode() == model::BranchState::Mode::Replaying)
-            return;
         m_live.appendConsoleLine(message);
-        if (line.phrase != Phrase::ClientResponse)  // client responses already appear in the trace
-            emit m_live.noticePosted(message);
+        if (!isResponse) emit m_live.noticePosted(message);  // Client responses already appear in the trace.
     });
 
     connect(&backend.scenarioSignals, &backend::ScenarioSignals::scenarioInterrupted, this,
             [this] { emit m_live.noticePosted(MainWindow::tr("The scenario has ended. You are in control now.")); });
-    connect(&backend, &backend::Backend::rateMeasured, this, [this](double records) {
-        model::SpeedStatus now = m_live.speed();
-        now.recordsPerSecond = records;
-        m_live.setSpeed(now);
+    connect(&backend, &backend::Backend::rateMeasured, this, [this](double recordsPerSecond) {
+        model::SpeedStatus status = m_live.speed();
+        status.recordsPerSecond = recordsPerSecond;
+        m_live.setSpeed(status);
     });
 
     connect(&backend.serverSignals, &backend::ServerSignals::clusterRestarted, this, [this] {
@@ -331,7 +332,7 @@ void LiveSession::connectBackendSignals() {
     connect(&m_live, &model::LiveStatus::readTracingRequested, this,
             [this](bool on) { m_handle.call(&backend::ReadTracingControl::setReadTracing, on); });
 
-    connect(&backend.timeSignals, &backend::TimeSignals::goalReached, this, &LiveSession::stopAt);
+    connect(&backend.timeSignals, &backend::TimeSignals::goalReached, this, &LiveSession::handleGoalReached);
     connect(&backend, &backend::Backend::failed, this, &LiveSession::showFailure);
     connect(&backend, &backend::Backend::startFailed, this, &LiveSession::showFailure);
     connect(&backend, &backend::Backend::endpointsChanged, &m_live, &model::LiveStatus::setEndpoints);
@@ -344,7 +345,8 @@ void LiveSession::connectBackendSignals() {
 /// An external client measures its timeouts in real time. A paused run stays paused.
 void LiveSession::switchToRealTime() {
     SpeedSettings speed = m_live.speedSetting();
-    if (!m_info.capabilities.hasTimeControl || (!speed.autoSlowMotion && speed.factor == 1)) return;
+    const bool isRealTime = !speed.autoSlowMotion && speed.factor == 1;
+    if (!m_info.capabilities.hasTimeControl || isRealTime) return;
 
     speed.autoSlowMotion = false;
     speed.factor = 1;
@@ -354,20 +356,20 @@ void LiveSession::switchToRealTime() {
 }
 
 void LiveSession::connectWindowSignals() {
-    const views::PlaybackController& time = m_window->playbackController();
-    connect(&time, &views::PlaybackController::speedRequested, this, [this](const SpeedSettings& pace) {
+    const views::PlaybackController& playback = m_window->playbackController();
+    connect(&playback, &views::PlaybackController::speedRequested, this, [this](const SpeedSettings& speed) {
         m_hasAdaptedSpeed = !m_live.externalClients().isEmpty();
-        m_handle.call(&backend::TimeControl::setSpeed, pace);
+        m_handle.call(&backend::TimeControl::setSpeed, speed);
     });
-    connect(&time, &views::PlaybackController::stepEventRequested, this,
+    connect(&playback, &views::PlaybackController::stepEventRequested, this,
             [this] { m_handle.call(&backend::TimeControl::stepEvent); });
-    connect(&time, &views::PlaybackController::stepMessageRequested, this,
+    connect(&playback, &views::PlaybackController::stepMessageRequested, this,
             [this] { m_handle.call(&backend::TimeControl::stepMessage); });
-    connect(&time, &views::PlaybackController::runUntilRequested, this,
+    connect(&playback, &views::PlaybackController::runUntilRequested, this,
             [this](const StopCondition& goal) { m_handle.call(&backend::TimeControl::runUntil, goal); });
 
     connect(&m_live, &model::LiveStatus::narrationRequested, m_window.get(),
-            [this](const QString& what) { m_branches.addCaption(what); });
+            [this](const QString& caption) { m_branches.addCaption(caption); });
     connect(&m_window->presenterMode(), &PresenterMode::toggled, this, &LiveSession::startPresentation);
 
     const RunFiles& files = m_window->runFiles();
@@ -380,11 +382,11 @@ void LiveSession::connectWindowSignals() {
 
     // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
     connect(
-        &files, &RunFiles::openRequested, this, [this](const OpenRequest& what) { m_reopen(what); },
+        &files, &RunFiles::openRequested, this, [this](const OpenRequest& request) { m_reopen(request); },
         Qt::QueuedConnection);
 }
 
-void LiveSession::stopAt(quint64 record) {
+void LiveSession::handleGoalReached(quint64 record) {
     m_feed.applyPendingUpdates();
     m_window->playbackController().handleGoalReached();
     if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
@@ -397,18 +399,18 @@ void LiveSession::stopAt(quint64 record) {
     updateBranchMode();
     if (m_savedView) m_saver.restoreView(*m_savedView);
 
-    const bool needsNoClientHint =
-        m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
+    const bool needsClientHint =
+        !m_run.clients.requests.clients().empty() && m_run.index.liveState().recipes().clients().empty();
     const bool opensInHistory = m_savedView && m_savedView->time;
+    QString notice = MainWindow::tr("The run is paused where it was saved. Press Space to continue.");
     if (opensInHistory) {
-        emit m_live.noticePosted(MainWindow::tr("The run is paused. Press Space to play it from here."));
-    } else if (needsNoClientHint) {
-        emit m_live.noticePosted(MainWindow::tr("The run is paused where it was saved. Press Space to continue."));
-    } else {
-        emit m_live.noticePosted(
-            MainWindow::tr("The run is paused where it was saved. Press Space to continue. From "
-                           "now on, clients send only the requests that you issue."));
+        notice = MainWindow::tr("The run is paused. Press Space to play it from here.");
+    } else if (needsClientHint) {
+        notice = MainWindow::tr(
+            "The run is paused where it was saved. Press Space to continue. From "
+            "now on, clients send only the requests that you issue.");
     }
+    emit m_live.noticePosted(notice);
 
     // Without captions, the moment at which the run opens is what it is meant to show.
     m_awaitsPresentation = !opensInHistory || m_run.index.captions().nextNarrationCursor(0);

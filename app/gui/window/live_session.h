@@ -78,11 +78,11 @@ private:
     /// Rewinds a saved run that the user has not changed, the first time that it is presented.
     void startPresentation();
     void rebuild();
-    void showFailure(const Text& why);
+    void showFailure(const Text& reason);
     void connectBackendSignals();
     void connectWindowSignals();
     void switchToRealTime();
-    void stopAt(quint64 record);
+    void handleGoalReached(quint64 record);
     /// Allows branches, unless a saved run is being replayed, or a lesson controls the run.
     void updateBranchMode();
 

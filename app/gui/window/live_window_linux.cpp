@@ -37,10 +37,10 @@ void saveStartupMode(const cluster::AnyBackendOptions& backendOptions) {
 }  // namespace
 
 int runGuiApplication(const cli::Invocation& invocation) {
-    const auto* given = std::get_if<cli::WindowOptions>(&invocation.options);
-    const auto* named = std::get_if<cli::ClusterOptions>(&invocation.options);
+    const auto* windowOptions = std::get_if<cli::WindowOptions>(&invocation.options);
+    const auto* namedCluster = std::get_if<cli::ClusterOptions>(&invocation.options);
     const auto* remote = std::get_if<cli::ConnectOptions>(&invocation.options);
-    const cli::WindowOptions options = given ? *given : cli::WindowOptions();
+    const cli::WindowOptions options = windowOptions ? *windowOptions : cli::WindowOptions();
 
     UiSettings ui(invocation.display.language, invocation.display.theme);
     if (cluster::isDataDirectoryPath(options.path)) {
@@ -61,8 +61,9 @@ int runGuiApplication(const cli::Invocation& invocation) {
     } else if (!options.path.isEmpty()) {
         const auto file = backend::readScenario(options.path, io::PipePolicy::Allow);
         if (!file) return process::failWith(file.error().message());
-        simulator = withScenario(
-            simulator, {*file, file->view && !backend::isLesson(*file), 1, file->view ? file->view->branch : 0});
+        simulator = withScenario(simulator, {.scenario = *file,
+                                             .shouldReplay = file->view && !backend::isLesson(*file),
+                                             .branch = file->view ? file->view->branch : 0});
 
         const Text problem =
             net::portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
@@ -70,8 +71,8 @@ int runGuiApplication(const cli::Invocation& invocation) {
     }
 
     cluster::AnyBackendOptions backendOptions = recording ? cluster::AnyBackendOptions(*recording) : simulator;
-    if (named) {
-        const auto cluster = cluster::Cluster::open(named->name);
+    if (namedCluster) {
+        const auto cluster = cluster::Cluster::open(namedCluster->name);
         const auto servers = cluster ? cluster->servers() : cluster.error();
         if (!servers) return process::failWith(servers.error().message());
         if (const auto error = cluster::DaemonConnection::checkRunning(*cluster).failure())
@@ -82,12 +83,12 @@ int runGuiApplication(const cli::Invocation& invocation) {
     SessionSwitcher sessions(ui, simulator, options.ensemble.clientPort);
     QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
 
-    const bool startsImmediately = !remote && QSettings().value(u"window/started"_s).toBool();
+    const bool hasUsedSimulator = !remote && QSettings().value(u"window/started"_s).toBool();
     if (!remote) saveStartupMode(backendOptions);
-    const bool chosen =
+    const bool hasChosenEnsemble =
         options.hasChosenEnsemble || simulator.scenario || !cluster::capabilitiesOf(backendOptions).isInMemory;
-    sessions.start(backendOptions, startsImmediately || chosen ? LiveSession::StartMode::Immediately
-                                                               : LiveSession::StartMode::OnDemand);
+    using enum LiveSession::StartMode;
+    sessions.start(backendOptions, hasUsedSimulator || hasChosenEnsemble ? Immediately : OnDemand);
 
     HostWindow& window = sessions.hostWindow();
     if (remote) window.desktopState()->remotes->connectTo(remote->connectString, &window);

@@ -17,7 +17,6 @@ namespace {
 
 using namespace qs;
 using namespace qs::cli;
-using namespace qs::process;
 using namespace qs::window;
 using namespace qs::ui;
 using namespace qs::tabs;
@@ -25,7 +24,7 @@ using namespace qs::tabs;
 /// Makes the fonts of the relocatable bundle available. Does nothing in other installations. Must be called before the
 /// QApplication is created.
 void useBundledFonts() {
-    const auto config = qs::platform::installationRoot() / "share/quorumscope/fonts/fonts.conf";
+    const auto config = platform::installationRoot() / "share/quorumscope/fonts/fonts.conf";
     std::error_code error;
     if (!config.is_absolute() || !std::filesystem::exists(config, error)) return;
 
@@ -66,13 +65,13 @@ bool opensWindow(const Invocation& invocation) {
 }
 
 /// Returns whether no display is configured. Qt would abort in that case, so the caller prints an error instead.
-bool displayMissing() {
+bool isDisplayMissing() {
     return qEnvironmentVariableIsEmpty("DISPLAY") && qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") &&
            qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM");
 }
 
-int window(int argc, char** argv, const Invocation& invocation) {
-    if (displayMissing())
+int runWindow(int argc, char** argv, const Invocation& invocation) {
+    if (isDisplayMissing())
         return process::failWith("no display: set DISPLAY, or use a subcommand such as 'run' or 'cluster'");
 
     const QApplication application(argc, argv);
@@ -80,15 +79,15 @@ int window(int argc, char** argv, const Invocation& invocation) {
     return runGuiApplication(invocation);
 }
 
-int draw(int argc, char** argv, const Invocation& invocation) {
+int runInvocation(int argc, char** argv, const Invocation& invocation) {
     useJsonSettings();
     useBundledFonts();
-    return opensWindow(invocation) ? window(argc, argv, invocation) : render(argc, argv, invocation);
+    return opensWindow(invocation) ? runWindow(argc, argv, invocation) : render(argc, argv, invocation);
 }
 
 }  // namespace
 
 // NOLINTNEXTLINE(bugprone-exception-escape): An exception is a bug, which should produce a core dump.
 int main(int argc, char** argv) {
-    return cli::runCommandLine(argc, argv, draw);
+    return cli::runCommandLine(argc, argv, runInvocation);
 }

@@ -96,7 +96,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
           m_info, m_context, *m_playback, [this] { writeNext(); }, *this)),
       m_writer(new views::QuickWriteController(m_context, *this)),
       m_proposing(new views::ProposalController(m_context, this)),
-      m_narrator(new views::CaptionController(m_context, this)),
+      m_captions(new views::CaptionController(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
       m_branchActions(new views::BranchActions(m_context, *this)),
       m_frame(makeFrame()),
@@ -118,14 +118,53 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
     }
 
     new ui::EnterKeyFilter(this);
-    connect(m_presenter, &PresenterMode::toggled, &m_run.viewState, &model::ViewState::setPresenting);
-    connect(&m_sink, &model::LiveCommandSink::commandRejected, &m_live, &model::LiveStatus::noticePosted);
-    connect(m_files, &RunFiles::noticePosted, &m_live, &model::LiveStatus::noticePosted);
-    connect(m_playback, &views::PlaybackController::manualStepRequested, this,
-            [this](const command::Command& it) { m_sink.submit(it); });
+    connectRequests();
     connect(&m_live, &model::LiveStatus::ensembleFailed, this, [this] { m_files->setSavingDisabled(true); });
     connect(&m_live, &model::LiveStatus::connectionsChanged, this,
             [this] { m_files->setEndpoints(m_live.endpoints()); });
+    m_files->setEndpoints(m_live.endpoints());
+
+    connect(&m_run.index, &model::TraceIndex::updated, this, &MainWindow::refreshBadges);
+    connect(&m_run.index, &model::TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live, &model::LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
+
+    connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
+    connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
+    updateAppearance();
+
+    connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
+    if (m_run.viewState.isReplayingAction()) m_run.viewState.setCursor({});  // The previous window was playing it.
+    m_run.seekToCursor();
+
+    setCentralWidget(m_frame);
+    m_panels = new WindowPanels(m_context, *m_frame);
+    addTabs();
+
+    const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
+                                       *m_branchActions, *m_files,     *m_captions,
+                                       m_run.viewState,  *m_presenter, m_live};
+    const auto* menus = new WindowMenus(*this, targets, m_info, traitsOf(m_run.index.settings().protocol));
+    connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
+    connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
+
+    m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
+    m_frame->currentView()->setFocus();
+}
+
+/// Routes the requests and notices of the views and controllers, which do not connect to each other.
+void MainWindow::connectRequests() {
+    connect(m_presenter, &PresenterMode::toggled, &m_run.viewState, &model::ViewState::setPresenting);
+    connect(&m_sink, &model::LiveCommandSink::commandRejected, &m_live, &model::LiveStatus::noticePosted);
+    connect(m_files, &RunFiles::noticePosted, &m_live, &model::LiveStatus::noticePosted);
+
+    connect(m_playback, &views::PlaybackController::manualStepRequested, this,
+            [this](const command::Command& step) { m_sink.submit(step); });
+    connect(&m_run.viewState, &model::ViewState::replayRequested, this, [this](quint64 callSeq) {
+        openPage(u"explore"_s);
+        m_playback->replayRequest(callSeq);
+    });
+
     connect(&m_live, &model::LiveStatus::divergingWriteRequested, this, [this] {
         m_actions->faultTrigger().isolateLeaderDuringWrite(
             views::QuickWriteController::DefaultPath,
@@ -135,37 +174,6 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
             [this](const QString& name) { m_files->openScenarioFile(builtInScenarioFile(name), false); });
     connect(&m_live, &model::LiveStatus::ruleSwitchRequested, this,
             [this](Rule rule, bool isOn) { switchRule(*this, rule, isOn); });
-
-    connect(&m_run.viewState, &model::ViewState::cursorChanged, this, [this] { m_run.seekToCursor(); });
-    connect(&m_run.index, &model::TraceIndex::updated, this, &MainWindow::refreshBadges);
-    connect(&m_run.index, &model::TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live, &model::LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live, &model::LiveStatus::ensembleFailed, this, &MainWindow::refreshBadges);
-    connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
-    connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
-
-    updateAppearance();
-    m_files->setEndpoints(m_live.endpoints());
-    if (m_run.viewState.isReplayingAction()) m_run.viewState.setCursor({});  // The previous window was playing it.
-    m_run.seekToCursor();
-    connect(&m_run.viewState, &model::ViewState::replayRequested, this, [this](quint64 callSeq) {
-        openPage(u"explore"_s);
-        m_playback->replayRequest(callSeq);
-    });
-
-    setCentralWidget(m_frame);
-    m_panels = new WindowPanels(m_context, *m_frame);
-    addTabs();
-
-    const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
-                                       *m_branchActions, *m_files,     *m_narrator,
-                                       m_run.viewState,  *m_presenter, m_live};
-    const auto* menus = new WindowMenus(*this, targets, m_info, traitsOf(m_run.index.settings().protocol));
-    connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
-    connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
-
-    m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
-    m_frame->currentView()->setFocus();
 }
 
 MainWindow::~MainWindow() {
@@ -176,33 +184,39 @@ MainWindow::~MainWindow() {
     delete findChild<views::ExportDialog*>();  // It restores the selection of the run.
 }
 
-ui::WindowFrame* MainWindow::makeFrame() {
+ui::CaptionBar* MainWindow::makeCaptionBar() {
     auto* bar =
-        new ui::CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->goToCauseAction(),
-                            m_narrator->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
+        new ui::CaptionBar({m_captions->backAction(), m_captions->forwardAction(), m_captions->goToCauseAction(),
+                            m_captions->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
     const auto updateCaption = [this, bar] {
-        const views::CaptionController::CaptionParts& text = m_narrator->captionText();
+        const views::CaptionController::CaptionParts& text = m_captions->captionText();
         bar->setCaption({text.title, text.description, text.explanation});
 
         // Do not show the scenario's question during a lesson, which asks its own questions.
-        const bool showsTopic =
+        const bool showsQuestion =
             !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
-        QString topic = showsTopic ? translated(m_info.question) : QString();
+        QString question = showsQuestion ? translated(m_info.question) : QString();
 
         // Presenter mode hides the bars that show an armed trigger and a notice.
         if (m_run.viewState.isPresenting()) {
-            if (!m_live.armedTriggerText().isEmpty()) topic = m_live.armedTriggerText();
-            if (!m_narrator->notice().isEmpty()) topic = m_narrator->notice();
+            if (!m_live.armedTriggerText().isEmpty()) question = m_live.armedTriggerText();
+            if (!m_captions->notice().isEmpty()) question = m_captions->notice();
         }
-        bar->setRunQuestion(topic);
+        bar->setRunQuestion(question);
     };
 
-    connect(m_narrator, &views::CaptionController::changed, bar, updateCaption);
+    connect(m_captions, &views::CaptionController::changed, bar, updateCaption);
     connect(&m_live, &model::LiveStatus::armedTriggerChanged, bar, updateCaption);
-    connect(m_narrator, &views::CaptionController::noticeChanged, bar, updateCaption);
+    connect(m_captions, &views::CaptionController::noticeChanged, bar, updateCaption);
     connect(&m_run.viewState, &model::ViewState::mainViewChanged, bar,
             [this, bar] { bar->setButtonsVisible(!m_run.viewState.isPresenting()); });
     updateCaption();
+    return bar;
+}
+
+ui::WindowFrame* MainWindow::makeFrame() {
+    ui::CaptionBar* captionBar = makeCaptionBar();
+
     auto* band = new views::TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
     band->setBranches(m_live.branches());
@@ -215,19 +229,19 @@ ui::WindowFrame* MainWindow::makeFrame() {
     timeBar->setAutoFillBackground(true);
     timeBar->setFocusProxy(band);
     ui::vbox(timeBar, {16, 0, 0, 0}, {{band, 1}});
-    auto* frame = new ui::WindowFrame(bar, controls, timeBar, this);
+    auto* frame = new ui::WindowFrame(captionBar, controls, timeBar, this);
 
     auto* wholeHistory = new QWidget;
     ui::hbox(wholeHistory, {16, 0, 0, 0}, {new views::HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
     frame->addBarAboveControls(wholeHistory);
 
-    connect(m_narrator, &views::CaptionController::noticeChanged, frame,
-            [this, frame] { frame->setNotice(m_narrator->notice()); });
-    connect(frame, &ui::WindowFrame::noticeCloseRequested, m_narrator, &views::CaptionController::dismissNotice);
+    connect(m_captions, &views::CaptionController::noticeChanged, frame,
+            [this, frame] { frame->setNotice(m_captions->notice()); });
+    connect(frame, &ui::WindowFrame::noticeCloseRequested, m_captions, &views::CaptionController::dismissNotice);
     return frame;
 }
 
-/// Adds the tabs in tab order.
+/// Adds the tabs from left to right.
 void MainWindow::addTabs() {
     m_ensembleControls = new EnsembleControls(m_info, m_context, *m_files);
     m_frame->setCornerWidget(m_ensembleControls);
@@ -267,7 +281,7 @@ void MainWindow::addTabs() {
     connect(&m_run.viewState, &model::ViewState::mainViewChanged, this, &MainWindow::followPage);
     connect(&m_live.branches(), &model::BranchState::comparisonChanged, this, &MainWindow::followPage);
     connect(m_frame, &ui::WindowFrame::tabOpened, this, &MainWindow::followPage);
-    connect(m_frame, &ui::WindowFrame::tabOpened, m_narrator, &views::CaptionController::dismissStaleNotice);
+    connect(m_frame, &ui::WindowFrame::tabOpened, m_captions, &views::CaptionController::dismissStaleNotice);
     m_frame->open(u"explore"_s);
 }
 
@@ -325,8 +339,8 @@ QWidget* MainWindow::makeStartTab() {
 }
 
 void MainWindow::exploreCluster(const QString& name) {
-    if (name != m_info.clusterName || !m_live.failureReason().isEmpty())
-        return emit m_files->clusterRequested(name, u"explore"_s);
+    const bool isShown = name == m_info.clusterName && m_live.failureReason().isEmpty();
+    if (!isShown) return emit m_files->clusterRequested(name, u"explore"_s);
 
     m_frame->open(u"explore"_s);
 }

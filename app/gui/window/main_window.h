@@ -15,8 +15,9 @@
 #include "engine/trace/command/command.h"
 
 namespace qs::ui {
+class CaptionBar;
 class WindowFrame;
-}
+}  // namespace qs::ui
 
 namespace qs::views {
 class BranchActions;
@@ -70,7 +71,7 @@ public:
     ui::WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenterMode() { return *m_presenter; }
     views::PlaybackController& playbackController() { return *m_playback; }
-    views::CaptionController& captionController() { return *m_narrator; }
+    views::CaptionController& captionController() { return *m_captions; }
     const Preferences& preferences() const { return m_preferences; }
     EnsembleControls& ensembleControls() { return *m_ensembleControls; }
     RunFiles& runFiles() { return *m_files; }
@@ -85,6 +86,8 @@ protected:
     void closeEvent(QCloseEvent* event) override;
 
 private:
+    void connectRequests();
+    ui::CaptionBar* makeCaptionBar();
     ui::WindowFrame* makeFrame();
     void addTabs();
     QWidget* makeStartTab();
@@ -110,7 +113,7 @@ private:
     EnsembleActions* m_actions;
     views::QuickWriteController* m_writer;
     views::ProposalController* m_proposing;
-    views::CaptionController* m_narrator;
+    views::CaptionController* m_captions;
     RunFiles* m_files;
     views::BranchActions* m_branchActions;
     ui::WindowFrame* m_frame;

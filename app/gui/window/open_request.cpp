@@ -15,28 +15,28 @@ bool startsInManualDelivery(const ScenarioFile& file) {
     return page.goalOptions && page.goalOptions->isManual && (page.isExercise() || file.attempt.isRetry());
 }
 
-cluster::AnyBackendOptions resolveOptions(const OpenRequest& what, backend::SimulatorBackendOptions before) {
-    if (const auto* cluster = std::get_if<ClusterRequest>(&what)) return cluster->backend;
-    if (const auto* recording = std::get_if<backend::FileBackendOptions>(&what)) return *recording;
+cluster::AnyBackendOptions resolveOptions(const OpenRequest& request, backend::SimulatorBackendOptions options) {
+    if (const auto* cluster = std::get_if<ClusterRequest>(&request)) return cluster->backend;
+    if (const auto* recording = std::get_if<backend::FileBackendOptions>(&request)) return *recording;
 
-    before.speed.paused = before.speed.manualDelivery = false;  // start playing immediately
-    if (const auto* file = std::get_if<ScenarioFile>(&what)) return withScenario(std::move(before), *file);
+    options.speed.paused = options.speed.manualDelivery = false;  // Start playing immediately.
+    if (const auto* file = std::get_if<ScenarioFile>(&request)) return withScenario(std::move(options), *file);
 
-    const auto& wanted = std::get<tabs::EnsembleOptions>(what);
-    before.config = wanted.simulatorConfig;
+    const auto& wanted = std::get<tabs::EnsembleOptions>(request);
+    options.config = wanted.simulatorConfig;
 
     // A new ensemble keeps nothing of the previous scenario.
-    before.scenario.reset();
-    before.branches = {};
-    before.view.reset();
-    before.isReplay = false;
-    before.lessonPage = 0;
-    before.attempt = {};
-    before.wholeLesson.reset();
-    before.hasExampleTree = true;
-    before.clientPort = wanted.clientPort;
-    before.speed.paused = wanted.startsPaused;
-    return before;
+    options.scenario.reset();
+    options.branches = {};
+    options.view.reset();
+    options.isReplay = false;
+    options.lessonPage = 0;
+    options.attempt = {};
+    options.wholeLesson.reset();
+    options.hasExampleTree = true;
+    options.clientPort = wanted.clientPort;
+    options.speed.paused = wanted.startsPaused;
+    return options;
 }
 
 }  // namespace

@@ -23,9 +23,9 @@ PresenterMode::PresenterMode(QMainWindow& window, ui::WindowFrame& frame)
 }
 
 void PresenterMode::setPresenting(bool on) {
-    if (on == m_on) return;
+    if (on == m_isPresenting) return;
 
-    m_on = on;
+    m_isPresenting = on;
     if (on) {
         enter();
     } else {
@@ -35,8 +35,9 @@ void PresenterMode::setPresenting(bool on) {
 }
 
 bool PresenterMode::isShortcutActive(const Shortcut& key) const {
-    const ui::Tab& open = m_frame.currentTab();
-    return key.requiredTab.isEmpty() ? open.hasTimeBar || !key.requiresRunTab : key.requiredTab == open.name;
+    const ui::Tab& tab = m_frame.currentTab();
+    if (!key.requiredTab.isEmpty()) return key.requiredTab == tab.name;
+    return tab.hasTimeBar || !key.requiresRunTab;
 }
 
 void PresenterMode::enter() {
@@ -77,23 +78,23 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     // The pointer rests on the caption after it has reached the bottom edge. A tooltip would cover the caption.
     if (event->type() == QEvent::ToolTip && qobject_cast<ui::CaptionBar*>(watched)) return true;
 
-    const bool press = event->type() == QEvent::KeyPress;
-    if (!press && event->type() != QEvent::ShortcutOverride) return QObject::eventFilter(watched, event);
+    const bool isPress = event->type() == QEvent::KeyPress;
+    if (!isPress && event->type() != QEvent::ShortcutOverride) return false;
 
     auto* key = static_cast<QKeyEvent*>(event);
     const auto* widget = qobject_cast<QWidget*>(watched);
-    const bool ours = widget && widget->window() == m_window.window() && !QApplication::activeModalWidget();
+    const bool isForThisWindow = widget && widget->window() == m_window.window() && !QApplication::activeModalWidget();
     // Shift is allowed, because some keyboard layouts need it to type a character such as "?".
     const auto modifiers = key->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier);
-    if (!ours || modifiers != Qt::NoModifier) return QObject::eventFilter(watched, event);
+    if (!isForThisWindow || modifiers != Qt::NoModifier) return false;
 
     for (const Shortcut& each : m_keys) {
         if (each.key != key->key() || !isShortcutActive(each)) continue;
         event->accept();
-        if (press && !key->isAutoRepeat()) each.action();
+        if (isPress && !key->isAutoRepeat()) each.action();
         return true;
     }
-    return QObject::eventFilter(watched, event);
+    return false;
 }
 
 }  // namespace qs::window

@@ -34,7 +34,7 @@ public:
     const QList<Shortcut>& shortcuts() const { return m_keys; }
     /// Returns whether the key is active in the current tab.
     bool isShortcutActive(const Shortcut& key) const;
-    bool isPresenting() const { return m_on; }
+    bool isPresenting() const { return m_isPresenting; }
     void setPresenting(bool on);
 
 signals:
@@ -50,7 +50,7 @@ private:
     QMainWindow& m_window;
     ui::WindowFrame& m_frame;
     QList<Shortcut> m_keys;
-    bool m_on = false;
+    bool m_isPresenting = false;
     QPoint m_pointer;
     std::unique_ptr<ui::ScopedFontScale> m_largeFont;
     /// The window state and focus widget to restore on exit.

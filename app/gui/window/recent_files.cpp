@@ -33,7 +33,7 @@ void RecentFiles::store() const {
     }
 }
 
-void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
+void RecentFiles::add(const QString& path, bool isSavedRun, qint64 seconds) {
     *this = RecentFiles();  // Another window may have changed the list.
 
     const QString absolute = QFileInfo(path).absoluteFilePath();
@@ -41,7 +41,7 @@ void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
         if (each.path == absolute && seconds == 0) seconds = each.durationSeconds;
 
     m_files.removeIf([&](const RecentFile& each) { return each.path == absolute; });
-    m_files.prepend({absolute, replay, seconds});
+    m_files.prepend({absolute, isSavedRun, seconds});
     if (m_files.size() > MaxRecentFiles) m_files.resize(MaxRecentFiles);
     store();
 }
@@ -82,6 +82,8 @@ QString newKeptRunPath(const QString& baseName) {
 QStringList uniqueDisplayNames(const QStringList& paths) {
     QStringList out(paths.size());
     QList<int> parts(paths.size(), 1);
+
+    // Each round adds one parent folder to the names that still clash.
     for (bool clash = true; clash;) {
         QHash<QString, int> seen;
         for (int i = 0; i < paths.size(); ++i) {

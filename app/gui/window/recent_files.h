@@ -22,7 +22,7 @@ public:
 
     const QList<RecentFile>& files() const { return m_files; }
     /// Adds the file or moves it to the front. `path` may be relative. If `seconds` is 0, the stored duration is kept.
-    void add(const QString& path, bool replay, qint64 seconds = 0);
+    void add(const QString& path, bool isSavedRun, qint64 seconds = 0);
     void remove(const QString& path);
     void clear();
     /// Deletes the oldest kept runs in keptRunsFolder() beyond twice MaxRecentFiles, except those that are listed.

@@ -62,15 +62,15 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
                          ? tr("Open a scenario, a saved run, a recording, or a snapshot or log of a ZooKeeper server")
                          : QString());
 
-    m_recent = menu.addMenu(tr("Open re&cent"));
-    m_recent->setObjectName(u"recentFiles"_s);
-    m_recent->setToolTipsVisible(true);
+    m_recentMenu = menu.addMenu(tr("Open re&cent"));
+    m_recentMenu->setObjectName(u"recentFiles"_s);
+    m_recentMenu->setToolTipsVisible(true);
 
     connect(&menu, &QMenu::aboutToShow, this, [this] {
-        m_files = RecentFiles();  // Another window may have changed the list.
-        fillRecent();
+        m_recentFiles = RecentFiles();  // Another window may have changed the list.
+        fillRecentMenu();
     });
-    fillRecent();
+    fillRecentMenu();
 }
 
 QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
@@ -113,35 +113,35 @@ void RunFiles::setSavingDisabled(bool savingDisabled) {
     if (savingDisabled && m_afterKeeping) std::exchange(m_afterKeeping, {})();
 }
 
-void RunFiles::fillRecent() {
-    m_recent->clear();
+void RunFiles::fillRecentMenu() {
+    m_recentMenu->clear();
 
-    const QStringList names = uniqueDisplayNames(toStringList(m_files.files(), &RecentFile::path));
+    const QStringList names = uniqueDisplayNames(toStringList(m_recentFiles.files(), &RecentFile::path));
     for (int i = 0; i < names.size(); ++i) {
-        const RecentFile& file = m_files.files().at(i);
+        const RecentFile& file = m_recentFiles.files().at(i);
         const QString name = toButtonText(names.at(i));
         const QString title =
             file.isSavedRun ? tr("&%1  %2 (run)").arg(i + 1).arg(name) : tr("&%1  %2").arg(i + 1).arg(name);
 
         // Queued, because openRecentFile() rebuilds this menu if the file is missing, which deletes the triggered
         // action.
-        QAction* action = m_recent->addAction(title);
+        QAction* action = m_recentMenu->addAction(title);
         action->setToolTip(QDir::toNativeSeparators(file.path));
         connect(
             action, &QAction::triggered, this, [this, file] { openRecentFile(file); }, Qt::QueuedConnection);
     }
 
-    m_recent->addSeparator();
-    QAction* clear = m_recent->addAction(tr("C&lear list"));
+    m_recentMenu->addSeparator();
+    QAction* clear = m_recentMenu->addAction(tr("C&lear list"));
     connect(
         clear, &QAction::triggered, this,
         [this] {
-            m_files.clear();
-            fillRecent();
+            m_recentFiles.clear();
+            fillRecentMenu();
         },
         Qt::QueuedConnection);
 
-    m_recent->setEnabled(!names.isEmpty());
+    m_recentMenu->setEnabled(!names.isEmpty());
     emit recentFilesChanged();
 }
 
@@ -158,16 +158,16 @@ void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
     const bool isKept = QFileInfo(file).absolutePath() == keptRunsFolder();
     if (!isKept && !ui::canReopenChosenFiles()) return;
 
-    m_files.add(file, replay, seconds);
+    m_recentFiles.add(file, replay, seconds);
     if (!isKept) ui::rememberFolderOf(file);
-    fillRecent();
+    fillRecentMenu();
 }
 
 void RunFiles::openRecentFile(const RecentFile& file) {
     if (QFileInfo::exists(file.path)) return openScenarioFile(file.path, file.isSavedRun);
 
-    m_files.remove(file.path);
-    fillRecent();
+    m_recentFiles.remove(file.path);
+    fillRecentMenu();
     ui::showWarning(&m_window, tr("File not found"),
                     tr("%1 no longer exists and has been removed from the recent files.").arg(file.path));
 }
@@ -177,16 +177,14 @@ void RunFiles::promptForNewEnsemble() {
 
     tabs::EnsembleOptions defaults = tabs::loadEnsembleOptions(QSettings());
     // Do not reuse the last settings if they are for a different protocol than the current run.
-    const std::optional<tabs::EnsembleOptions>& open = m_initialOptions;
-    if (open && open->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
+    if (m_initialOptions && m_initialOptions->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
         defaults.simulatorConfig = {};
-        defaults.simulatorConfig.protocol = open->simulatorConfig.protocol;
+        defaults.simulatorConfig.protocol = m_initialOptions->simulatorConfig.protocol;
     }
     if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
 
     m_dialog = new tabs::NewEnsembleDialog(defaults, &m_window);
-    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_dialog, &QDialog::accepted, this, [this] {
+    ui::openDialog(m_dialog, [this] {
         const tabs::EnsembleOptions chosen = m_dialog->options();
         QSettings settings;
         tabs::saveEnsembleOptions(settings, chosen);
@@ -194,12 +192,13 @@ void RunFiles::promptForNewEnsemble() {
             m_preferences.setClientPort(chosen.clientPort);
         confirmEndRun([this, chosen] { emit openRequested(chosen); });
     });
-    m_dialog->open();
 }
 
 std::set<quint16> RunFiles::simulatorPorts() const {
+    if (!m_initialOptions) return {};
+
     std::set<quint16> out;
-    for (const ReplicaEndpoint& each : m_initialOptions ? m_endpoints : QList<ReplicaEndpoint>())
+    for (const ReplicaEndpoint& each : m_endpoints)
         out.insert(each.port);
     return out;
 }
@@ -222,12 +221,10 @@ void RunFiles::promptForFile() {
 }
 
 void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t page) {
-    constexpr qint64 LargeFileBytes = 1 << 20;  // larger files would block the UI noticeably
+    constexpr qint64 LargeFileBytes = 1 << 20;  // Larger files would block the UI noticeably.
     const auto onLoaded = [this, replay, page](const Result<scenario::Scenario>& scenario) {
-        if (!scenario) {
-            ui::showWarning(&m_window, tr("Cannot play file"), toQString(scenario.error().message()));
-            return;
-        }
+        if (!scenario) return ui::showWarning(&m_window, tr("Cannot play file"), toQString(scenario.error().message()));
+
         // A file that the recent files list as a saved run may since have been edited into a lesson.
         const bool isLesson = backend::isLesson(*scenario);
         const bool isBuiltIn = toQString(scenario->file).startsWith(builtInScenarioDirectory());
@@ -262,7 +259,7 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
 void RunFiles::openRecording(const QString& file) {
     const auto options = backend::readFileBackendOptions(file);
     if (!options) return ui::showWarning(&m_window, tr("Cannot open recording"), translated(options.error()));
-    confirmEndRun([this, what = *options] { emit openRequested(what); });
+    confirmEndRun([this, request = *options] { emit openRequested(request); });
 }
 
 void RunFiles::continueRun(const scenario::Scenario& run) {
@@ -274,7 +271,8 @@ void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
     auto leave = [this, onConfirmed = std::move(onConfirmed)] { confirmDiscardEdits(onConfirmed); };
 
     if (!hasUnsaved()) return leave();
-    if (!std::exchange(m_afterKeeping, std::move(leave))) emit scenarioTextRequested();
+    const bool isAlreadyWaiting = std::exchange(m_afterKeeping, std::move(leave)) != nullptr;
+    if (!isAlreadyWaiting) emit scenarioTextRequested();
 }
 
 void RunFiles::keepRun(const QString& text) {
@@ -289,12 +287,12 @@ void RunFiles::keepRun(const QString& text) {
 
     m_run.markSaved();
     addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
-    m_files.pruneKeptRuns();
+    m_recentFiles.pruneKeptRuns();
     onKept();
 }
 
 void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
-    const QString unsaved = m_unsavedTexts();
+    const QString unsaved = m_unsavedEdits();
     if (unsaved.isEmpty()) return onConfirmed();
 
     const QString text = tr("If you leave this ensemble, your unsaved edits will be lost: %1").arg(unsaved);

@@ -54,11 +54,11 @@ public:
 
     /// Sets the callback that lists the znodes with unsaved edits. The callback returns an empty string if there are
     /// none.
-    void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
+    void setUnsavedEditsProvider(std::function<QString()> provider) { m_unsavedEdits = std::move(provider); }
 
     /// Returns whether the run would be kept if it ended now.
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
-    bool hasUnsavedEdits() const { return !m_unsavedTexts().isEmpty(); }
+    bool hasUnsavedEdits() const { return !m_unsavedEdits().isEmpty(); }
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
     /// the recent files. The user is asked only before unsaved znode edits are discarded.
     void confirmEndRun(std::function<void()> onConfirmed);
@@ -70,7 +70,7 @@ public:
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
     void addRecentFile(const QString& file, bool replay, qint64 seconds = 0);
-    const QList<RecentFile>& recentFiles() const { return m_files.files(); }
+    const QList<RecentFile>& recentFiles() const { return m_recentFiles.files(); }
 
     /// The following functions replace the current run. Those whose names start with "promptFor" show a dialog first.
     void promptForNewEnsemble();
@@ -82,9 +82,10 @@ public:
     void openRecentFile(const RecentFile& file);
     void startSimulator(const simulator::SimulatorConfig& config);
     void openScenario(const ScenarioFile& file);
-    /// Sets whether saving is disabled. If it is, the run is not kept when it ends. Saving is
-    /// disabled for a local cluster, which cannot be replayed. It is also disabled after an internal error, when the
-    /// commands have already been saved. Discarding unsaved znode edits still needs confirmation.
+
+    /// Sets whether saving is disabled. If it is, the run is not kept when it ends. Saving is disabled for a local
+    /// cluster, which cannot be replayed. It is also disabled after an internal error, when the commands have already
+    /// been saved. Discarding unsaved znode edits still needs confirmation.
     void setSavingDisabled(bool savingDisabled);
     /// A lesson in progress is not kept, because it can always be replayed. Commands after the lesson are unsaved
     /// changes.
@@ -116,7 +117,7 @@ signals:
 private:
     void createNewActions();
     void openRecording(const QString& file);
-    void fillRecent();
+    void fillRecentMenu();
     bool hasRoles() const { return traitsOf(m_run.index.settings().protocol).hasRoles; }
     QString defaultFileName() const;
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
@@ -125,16 +126,16 @@ private:
     model::Run& m_run;
     Preferences& m_preferences;
     QWidget& m_window;
-    RecentFiles m_files;
+    RecentFiles m_recentFiles;
     QList<QAction*> m_newActions;  ///< The "New ensemble", "New local cluster" and "New window" menu actions.
-    QMenu* m_recent = nullptr;
+    QMenu* m_recentMenu = nullptr;
     QAction* m_export = nullptr;
     std::optional<tabs::EnsembleOptions> m_initialOptions;
     std::optional<quint16> m_port;
     QList<ReplicaEndpoint> m_endpoints;
     QPointer<tabs::NewEnsembleDialog> m_dialog;
     std::function<void()> m_afterKeeping;  ///< Set while confirmEndRun() waits for the scenario text.
-    std::function<QString()> m_unsavedTexts = [] { return QString(); };
+    std::function<QString()> m_unsavedEdits = [] { return QString(); };
     bool m_savingDisabled = false;
     bool m_isLesson = false;
     QPointer<ui::BackgroundTask> m_loader;  ///< Set while a large file is loading.

@@ -46,7 +46,8 @@ std::size_t RunSaver::shownLessonPage() const {
     if (m_window->frame().currentTab().name != u"learn") return 0;
     if (lesson->position().stage != LessonPosition::Stage::Finished) return lesson->position().pageNumber;
 
-    return m_run.hasUnsavedChanges() || !m_run.index.isLive() ? 0 : lesson->lesson().pages.size() + 1;
+    const bool showsOwnRun = m_run.hasUnsavedChanges() || !m_run.index.isLive();
+    return showsOwnRun ? 0 : lesson->lesson().pages.size() + 1;
 }
 
 void RunSaver::requestLink(const std::function<void(const Result<QString>&)>& onReady) {

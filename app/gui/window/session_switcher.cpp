@@ -39,7 +39,8 @@ void SessionSwitcher::start(const cluster::AnyBackendOptions& options, LiveSessi
 
 void SessionSwitcher::reopen(const OpenRequest& request) {
     const auto* wanted = std::get_if<tabs::EnsembleOptions>(&request);
-    if (wanted && wanted->clientPort != 0 && wanted->clientPort != m_port) m_port.reset();
+    const bool selectsOtherPort = wanted && wanted->clientPort != 0 && wanted->clientPort != m_port;
+    if (selectsOtherPort) m_port.reset();
 
     const cluster::AnyBackendOptions options = backendOptionsFor(request, m_simulator);
     const auto* cluster = std::get_if<ClusterRequest>(&request);

@@ -27,24 +27,40 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
       m_language(language),
       m_themes(makeComboBox(ThemeManager::availableThemes(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeComboBox(LanguageManager::availableLanguages(), u"settingsLanguage"_s, tr("Language"))),
-      m_motion(ui::named(new QCheckBox(tr("Reduced &motion"), this), u"settingsMotion"_s)),
-      m_ask(ui::named(new QCheckBox(tr("&Ask before stopping a local cluster"), this), u"settingsAsk"_s)),
+      m_reducedMotion(ui::named(new QCheckBox(tr("Reduced &motion"), this), u"settingsMotion"_s)),
+      m_askBeforeStopping(ui::named(new QCheckBox(tr("&Ask before stopping a local cluster"), this), u"settingsAsk"_s)),
       m_port(ui::named(new QSpinBox(this), u"settingsPort"_s)) {
     setWindowTitle(tr("Settings"));
-    m_motion->setToolTip(tr("Show messages without movement or pulsing"));
+    m_reducedMotion->setToolTip(tr("Show messages without movement or pulsing"));
+
     m_port->setRange(1, std::numeric_limits<quint16>::max());
     m_port->setAccessibleName(tr("First client port"));
     m_port->setToolTip(
         tr("Client port for node 1 of the next ensemble you start. The other nodes use consecutive ports. The "
            "--port option overrides this setting."));
+
+    createForm();
+    connectControls();
+    refresh();
+}
+
+SettingsDialog::~SettingsDialog() {
+    ui::disconnectChildren(*this);
+}
+
+void SettingsDialog::createForm() {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+
     auto* form = new QFormLayout(this);
     form->addRow(tr("&Theme"), m_themes);
     form->addRow(tr("&Language"), m_languages);
-    form->addRow(m_motion);
+    form->addRow(m_reducedMotion);
 
-    form->addRow(m_ask);
+    form->addRow(m_askBeforeStopping);
     form->addRow(tr("First client &port"), m_port);
+    form->setRowVisible(m_askBeforeStopping, platform::HasLocalClusters);
+    form->setRowVisible(m_port, platform::HasLocalClusters);
 
     form->addRow(tr("Memory &budget"),
                  makeLimitBox(&HistoryLimits::memoryMiB, u"settingsMemory"_s,
@@ -54,36 +70,32 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
                               tr("When the history of a run exceeds this quota, its oldest part is dropped.")));
 
     form->addRow(buttons);
-    form->setRowVisible(m_ask, platform::HasLocalClusters);
-    form->setRowVisible(m_port, platform::HasLocalClusters);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
-    connect(m_motion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);
-    connect(m_ask, &QCheckBox::toggled, &m_preferences, &Preferences::setConfirmBeforeStoppingCluster);
-    connect(m_port, &QSpinBox::valueChanged, &m_preferences,
-            [this](int port) { m_preferences.setClientPort(static_cast<quint16>(port)); });
-    connect(m_languages, &QComboBox::activated, this,
-            [this] { m_language.setLanguage(m_languages->currentData().toString()); });
-    connect(&m_preferences, &Preferences::changed, this, &SettingsDialog::refresh);
-    connect(&m_theme, &ThemeManager::themeChanged, this, &SettingsDialog::refresh);
-    refresh();
 }
 
-SettingsDialog::~SettingsDialog() {
-    ui::disconnectChildren(*this);
+/// Applies each change at once, and shows the changes that are made elsewhere.
+void SettingsDialog::connectControls() {
+    connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
+    connect(m_languages, &QComboBox::activated, this,
+            [this] { m_language.setLanguage(m_languages->currentData().toString()); });
+
+    connect(m_reducedMotion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);
+    connect(m_askBeforeStopping, &QCheckBox::toggled, &m_preferences, &Preferences::setConfirmBeforeStoppingCluster);
+    connect(m_port, &QSpinBox::valueChanged, &m_preferences,
+            [this](int port) { m_preferences.setClientPort(static_cast<quint16>(port)); });
+
+    connect(&m_preferences, &Preferences::changed, this, &SettingsDialog::refresh);
+    connect(&m_theme, &ThemeManager::themeChanged, this, &SettingsDialog::refresh);
 }
 
 QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
                                         const QString& label) {
-    auto* box = new QComboBox(this);
+    auto* box = ui::named(new QComboBox(this), name);
+    box->setAccessibleName(label);
 
     // Combo boxes do not show mnemonics, so remove the ampersand and any parentheses around it.
     static const QRegularExpression bracket(u"\\(&\\w\\)"_s);
     for (const auto& [value, title] : choices)
         box->addItem(QString(title).remove(bracket).remove(u'&'), value);
-
-    box->setObjectName(name);
-    box->setAccessibleName(label);
     return box;
 }
 
@@ -109,8 +121,8 @@ QSpinBox* SettingsDialog::makeLimitBox(int HistoryLimits::*limit, const QString&
 void SettingsDialog::refresh() {
     m_themes->setCurrentIndex(m_themes->findData(m_theme.themeName()));
     m_languages->setCurrentIndex(m_languages->findData(m_language.languageName()));
-    m_motion->setChecked(m_preferences.reducedMotion());
-    m_ask->setChecked(m_preferences.confirmBeforeStoppingCluster());
+    m_reducedMotion->setChecked(m_preferences.reducedMotion());
+    m_askBeforeStopping->setChecked(m_preferences.confirmBeforeStoppingCluster());
     if (m_port->value() != m_preferences.clientPort()) m_port->setValue(m_preferences.clientPort());
 }
 

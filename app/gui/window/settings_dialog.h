@@ -24,6 +24,8 @@ public:
     ~SettingsDialog() override;
 
 private:
+    void createForm();
+    void connectControls();
     QComboBox* makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
                             const QString& label);
     QSpinBox* makeLimitBox(int HistoryLimits::*limit, const QString& name, const QString& toolTip);
@@ -34,8 +36,8 @@ private:
     LanguageManager& m_language;
     QComboBox* m_themes;
     QComboBox* m_languages;
-    QCheckBox* m_motion;
-    QCheckBox* m_ask;
+    QCheckBox* m_reducedMotion;
+    QCheckBox* m_askBeforeStopping;
     QSpinBox* m_port;
 };
 

@@ -48,9 +48,12 @@ void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys
 
 void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const PresenterMode& presenter) {
     ShortcutList presenterKeys;
-    for (const PresenterMode::Shortcut& key : presenter.shortcuts())
-        if (presenter.isPresenting() ? presenter.isShortcutActive(key) : key.requiredTab.isEmpty())
-            presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
+    for (const PresenterMode::Shortcut& key : presenter.shortcuts()) {
+        const bool isListed = presenter.isPresenting() ? presenter.isShortcutActive(key) : key.requiredTab.isEmpty();
+        if (isListed) presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
+    }
+
+    // The presenter's keys come first while they are in use, and otherwise last.
     if (presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
 
     ShortcutList menuKeys;
@@ -101,12 +104,12 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
 }
 
 void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys) {
-    auto* head = new ui::Label(title, this);
-    QFont bold = head->font();
+    auto* heading = new ui::Label(title, this);
+    QFont bold = heading->font();
     bold.setBold(true);
-    head->setFont(bold);
-    head->setContentsMargins(0, 8, 0, 2);
-    m_column->addWidget(head);
+    heading->setFont(bold);
+    heading->setContentsMargins(0, 8, 0, 2);
+    m_column->addWidget(heading);
 
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(20);

@@ -75,7 +75,7 @@ private:
         QStringList names = uniqueDisplayNames(toStringList(m_files.recentFiles(), &RecentFile::path));
         for (const RecentFile& file : m_files.recentFiles()) {
             QString name = names.takeFirst();
-            if (name.endsWith(u".scenario")) name.chop(9);
+            if (name.endsWith(u".scenario")) name.truncate(name.lastIndexOf(u'.'));
             entries.append(
                 {ui::Icon::Topology, name, descriptionOf(file), [this, file] { m_files.openRecentFile(file); }});
         }

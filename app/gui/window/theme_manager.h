@@ -1,5 +1,4 @@
-// Manages the color theme (light, dark or the system default) and the resulting Theme for
-// custom-painted widgets.
+// Manages the color theme (light, dark or the system default) and the resulting Theme for custom-painted widgets.
 #pragma once
 
 #include <QObject>

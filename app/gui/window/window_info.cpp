@@ -16,7 +16,8 @@ namespace {
 /// Returns the window title for a scenario. This is the file name for a saved run or an unnamed scenario, and the
 /// scenario's name otherwise.
 BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
-    if ((!isRun || scenario.file.empty()) && !scenario.name.text.empty()) return scenario.name;
+    const bool prefersFileName = isRun && !scenario.file.empty();
+    if (!prefersFileName && !scenario.name.text.empty()) return scenario.name;
     return {QFileInfo(toQString(scenario.file)).completeBaseName().toStdString()};
 }
 

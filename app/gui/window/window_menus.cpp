@@ -39,7 +39,7 @@ using namespace Qt::StringLiterals;
 
 WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info,
                          const ProtocolTraits& traits)
-    : QObject(&window), m_window(window), m_targets(targets) {
+    : QObject(&window), m_window(window), m_targets(targets), m_frame(targets.frame), m_presenter(targets.presenter) {
     m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     addPresenterKeys();
@@ -62,13 +62,13 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     addViewMenu(traits.hasLeader);
     addHelpMenu();
 
-    targets.frame.showNoticesIn(*bar);
-    connect(&targets.frame, &ui::WindowFrame::tabOpened, this, &WindowMenus::updateFor);
-    updateFor(targets.frame.currentTab());
+    m_frame.showNoticesIn(*bar);
+    connect(&m_frame, &ui::WindowFrame::tabOpened, this, &WindowMenus::updateFor);
+    updateFor(m_frame.currentTab());
 
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
     window.addActions(bar->actions());
-    connect(&targets.frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
+    connect(&m_frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
             [this](QWidget* panel) { panel->addActions(m_window.actions()); });
 }
 
@@ -82,8 +82,7 @@ void WindowMenus::updateFor(const ui::Tab& tab) {
         m_window.removeAction(m_createZnode);
     }
 
-    m_find->setEnabled(tab.hasRail || tab.name == u"learn" ||
-                       dynamic_cast<ui::Searchable*>(m_targets.frame.currentView()));
+    m_find->setEnabled(tab.hasRail || tab.name == u"learn" || dynamic_cast<ui::Searchable*>(m_frame.currentView()));
 }
 
 void WindowMenus::addFileMenu(const LessonState* lesson) {
@@ -143,10 +142,10 @@ void WindowMenus::addEditMenu(LessonState* lesson) {
 
 void WindowMenus::addViewMenu(bool hasRecipes) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
-    for (int i = 0; i < m_targets.frame.tabs().size(); ++i) {
-        const ui::Tab& tab = m_targets.frame.tabs().at(i);
+    for (int i = 0; i < m_frame.tabs().size(); ++i) {
+        const ui::Tab& tab = m_frame.tabs().at(i);
         m_window.addAction(tab.title, QKeySequence(u"Ctrl+%1"_s.arg(tab.shortcutDigit)), this,
-                           [this, i] { m_targets.frame.open(i); });
+                           [this, i] { m_frame.open(i); });
     }
 
     QMenu* panels = menu.addMenu(tr("P&anels"));
@@ -159,7 +158,7 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
     updateCheck();
     connect(&m_targets.viewState, &model::ViewState::mainViewChanged, sequence, updateCheck);
     connect(sequence, &QAction::triggered, this, updateCheck);
-    connect(m_targets.frame.findChild<views::TimeBand*>(), &views::TimeBand::diagramRequested, this,
+    connect(m_frame.findChild<views::TimeBand*>(), &views::TimeBand::diagramRequested, this,
             &WindowMenus::toggleSequenceDiagram);
 
     if (hasRecipes) addRecipesTo(menu);
@@ -168,19 +167,19 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
     auto* rules = new QAction(tr("Ru&les"), &menu);
     rules->setShortcut(QKeySequence(u"Ctrl+Shift+U"_s));
     connect(rules, &QAction::triggered, &m_targets.panels, &WindowPanels::toggleRules);
-    m_targets.frame.addAction(rules);
+    m_frame.addAction(rules);
 
-    QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this,
-                                   [this] { m_targets.panels.openEventLog().console().focusInput(); });
+    QAction* console = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this,
+                                      [this] { m_targets.panels.openEventLog().console().focusInput(); });
 
     menu.addSeparator();
-    const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
-                                     m_targets.narrator.goToCauseAction(), m_targets.narrator.goToLiveAction()};
+    const QList<QAction*> navigation{m_targets.captions.backAction(), m_targets.captions.forwardAction(),
+                                     m_targets.captions.goToCauseAction(), m_targets.captions.goToLiveAction()};
     menu.addActions(navigation);
 
     for (QAction* each : navigation + QList{sequence, rules})
         m_runActions.addAction(each);
-    for (QAction* each : {panels->menuAction(), line})
+    for (QAction* each : {panels->menuAction(), console})
         m_panelActions.addAction(each);
 
     menu.addSeparator();
@@ -193,26 +192,25 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
 
 void WindowMenus::addRecipesTo(QMenu& menu) {
     m_runActions.addAction(menu.addAction(tr("&Recipes"), QKeySequence(u"Ctrl+Shift+D"_s), this, [this] {
-        const bool isOpen = m_targets.viewState.areRecipesShown() && m_targets.frame.currentTab().name == u"explore";
+        const bool isOpen = m_targets.viewState.areRecipesShown() && m_frame.currentTab().name == u"explore";
         m_targets.viewState.setRecipesShown(!isOpen);
-        m_targets.frame.open(u"explore"_s);
+        m_frame.open(u"explore"_s);
     }));
 }
 
 void WindowMenus::addPanelsTo(QMenu& menu) {
     int number = 0;
-    for (const ui::Panel& panel : m_targets.frame.panelColumn().panels()) {
+    for (const ui::Panel& panel : m_frame.panelColumn().panels()) {
         if (!panel.isAvailable) continue;
 
-        QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this, [this, name = panel.name] {
-            m_targets.frame.panelColumn().toggle(name, false);
-        });
+        QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this,
+                                         [this, name = panel.name] { m_frame.panelColumn().toggle(name, false); });
         action->setCheckable(true);
 
         const auto refresh = [this, action, name = panel.name] {
-            action->setChecked(m_targets.frame.panelColumn().openPanels().contains(name));
+            action->setChecked(m_frame.panelColumn().openPanels().contains(name));
         };
-        connect(&m_targets.frame.panelColumn(), &ui::PanelColumn::openPanelsChanged, action, refresh);
+        connect(&m_frame.panelColumn(), &ui::PanelColumn::openPanelsChanged, action, refresh);
         refresh();
     }
 }
@@ -235,26 +233,26 @@ void WindowMenus::addComparisonKeys() {
         const bool showsPartition = tab()->currentPage() == ComparisonPage::Partition;
         tab()->showPage(showsPartition ? ComparisonPage::Deployments : ComparisonPage::Partition);
     };
-    m_targets.presenter.addShortcut(
+    m_presenter.addShortcut(
         {Qt::Key_D, tr("switch between data centers and partitions"), switchPage, false, u"compare"_s});
 
     for (const tabs::ComparePage::PresenterShortcut& key : tabs::ComparePage::presenterShortcuts()) {
         const auto handle = [tab, key] {
             if (tab()->currentPage() == ComparisonPage::Partition) key.handler(tab()->partitionPage());
         };
-        m_targets.presenter.addShortcut({key.key, key.description, handle, false, u"compare"_s});
+        m_presenter.addShortcut({key.key, key.description, handle, false, u"compare"_s});
     }
 
     const auto updateTab = [this, tab] {
-        if (tab()) tab()->setPresenterMode(m_targets.presenter.isPresenting());
+        if (tab()) tab()->setPresenterMode(m_presenter.isPresenting());
     };
-    connect(&m_targets.presenter, &PresenterMode::toggled, this, updateTab);
-    connect(&m_targets.frame, &ui::WindowFrame::tabOpened, this, updateTab);
+    connect(&m_presenter, &PresenterMode::toggled, this, updateTab);
+    connect(&m_frame, &ui::WindowFrame::tabOpened, this, updateTab);
 }
 
 void WindowMenus::addPresenterKeys() {
     addComparisonKeys();
-    m_targets.ensembleActions.addShortcutsTo(m_targets.presenter);
+    m_targets.ensembleActions.addShortcutsTo(m_presenter);
 
     const std::initializer_list<PresenterMode::Shortcut> keys{
         {Qt::Key_E, tr("Switch between the topology and the sequence diagram"), [this] { toggleSequenceDiagram(); }},
@@ -264,17 +262,17 @@ void WindowMenus::addPresenterKeys() {
              if (canvas()) canvas()->setSpotlightEnabled(!canvas()->isSpotlightEnabled());
          }},
         {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showShortcuts(); }, false},
-        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setPresenting(false); }, false}};
+        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_presenter.setPresenting(false); }, false}};
     for (const PresenterMode::Shortcut& key : keys)
-        m_targets.presenter.addShortcut(key);
+        m_presenter.addShortcut(key);
 
-    connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
+    connect(&m_presenter, &PresenterMode::toggled, this, [this](bool on) {
         // A window that replaces a presenting one can have a notice of its own, which matters more than this hint.
-        if (on && m_targets.narrator.notice().isEmpty())
+        if (on && m_targets.captions.notice().isEmpty())
             emit m_targets.live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
         if (on) return;
 
-        m_targets.narrator.dismissNotice();
+        m_targets.captions.dismissNotice();
         for (views::TopologyCanvas* each : m_window.findChildren<views::TopologyCanvas*>())
             each->setSpotlightEnabled(false);
     });
@@ -283,8 +281,8 @@ void WindowMenus::addPresenterKeys() {
 /// Starts a search in the focused view, or in the Events panel if the focused view does not support searching.
 void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
-        if (auto* here = dynamic_cast<ui::Searchable*>(at)) return here->focusSearchField();
-    if (auto* here = dynamic_cast<ui::Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
+        if (auto* view = dynamic_cast<ui::Searchable*>(at)) return view->focusSearchField();
+    if (auto* view = dynamic_cast<ui::Searchable*>(m_frame.currentView())) return view->focusSearchField();
 
     if (!m_panelActions.isEnabled()) return;
     m_targets.panels.openEventLog().list().focusSearchField();
@@ -302,43 +300,41 @@ void WindowMenus::zoom(int steps) {
 
 /// Toggles presenter mode. Turning it on also opens the highlighted lesson or demo, if any.
 void WindowMenus::togglePresenterMode() {
-    if (m_targets.frame.currentTab().name == u"start") m_targets.frame.open(u"explore"_s);
-    m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
+    if (m_frame.currentTab().name == u"start") m_frame.open(u"explore"_s);
+    m_presenter.setPresenting(!m_presenter.isPresenting());
 
-    QWidget* view = m_targets.frame.currentView();
+    QWidget* view = m_frame.currentView();
     auto* lessons = qobject_cast<tabs::LessonList*>(view);
     if (!lessons) lessons = view->findChild<tabs::LessonList*>();
-    if (m_targets.presenter.isPresenting() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
+    if (m_presenter.isPresenting() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
 }
 
 void WindowMenus::showShortcuts() {
-    auto* sheet = new ShortcutsDialog(&m_window);
-    sheet->addAllSections(m_window.actions(), m_targets.presenter);
-    ui::openDialog(sheet);
+    auto* dialog = new ShortcutsDialog(&m_window);
+    dialog->addAllSections(m_window.actions(), m_presenter);
+    ui::openDialog(dialog);
 }
 
 void WindowMenus::showAbout() {
     ui::showInformation(&m_window, tr("About Quorumscope"),
-                        tr("Quorumscope %1\n\nAn application for learning, visualizing and testing "
-                           "consensus.\n\nThe source code is "
-                           "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
-                           "whole is licensed under the "
-                           "GNU General Public License 3.0.")
+                        tr("Quorumscope %1\n\nAn application for learning, visualizing and testing consensus.\n\n"
+                           "The source code is licensed under the Apache License 2.0. This program links Qt Charts, "
+                           "so the program as a whole is licensed under the GNU General Public License 3.0.")
                             .arg(QStringLiteral(QS_VERSION)));
 }
 
 /// On a tab that has no sequence diagram, opens the diagram on the Explore tab.
 void WindowMenus::toggleSequenceDiagram() {
-    const auto* diagram = m_targets.frame.currentView()->findChild<views::SequenceDiagram*>();
+    const auto* diagram = m_frame.currentView()->findChild<views::SequenceDiagram*>();
     const bool isAvailable = diagram && diagram->parentWidget()->isVisibleTo(&m_window);
 
     m_targets.viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
     m_targets.viewState.setRecipesShown(false);
-    if (!isAvailable) m_targets.frame.open(u"explore"_s);
+    if (!isAvailable) m_frame.open(u"explore"_s);
 }
 
 views::TopologyCanvas* WindowMenus::canvas() const {
-    QWidget* shown = m_targets.frame.currentView();
+    QWidget* shown = m_frame.currentView();
     while (shown->focusProxy())
         shown = shown->focusProxy();
     return qobject_cast<views::TopologyCanvas*>(shown);

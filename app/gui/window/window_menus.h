@@ -40,7 +40,7 @@ public:
         EnsembleActions& ensembleActions;
         views::BranchActions& branchActions;
         RunFiles& files;
-        views::CaptionController& narrator;
+        views::CaptionController& captions;
         model::ViewState& viewState;
         PresenterMode& presenter;
         model::LiveStatus& live;
@@ -76,6 +76,8 @@ private:
 
     QMainWindow& m_window;
     const Targets m_targets;
+    ui::WindowFrame& m_frame;
+    PresenterMode& m_presenter;
     QActionGroup m_runActions{this};    ///< Actions that are enabled only in tabs that display the current run.
     QActionGroup m_panelActions{this};  ///< Actions that are enabled only in tabs that have panels.
     QAction* m_find = nullptr;

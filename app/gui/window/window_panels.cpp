@@ -60,7 +60,7 @@ void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {
 }
 
 void WindowPanels::reveal(const QString& name) {
-    if (!hasRail()) m_frame.open(u"explore"_s);
+    if (!m_frame.currentTab().hasRail) m_frame.open(u"explore"_s);
     m_column.open(name);
 }
 
@@ -84,19 +84,16 @@ QWidget* WindowPanels::makeZnodes() {
     return panel;
 }
 
-QWidget* WindowPanels::makeMessages() {
-    return new views::InboxPanel(m_index, m_state, m_context.sink, m_live);
-}
-
 QWidget* WindowPanels::makeRules() {
     auto* panel = new views::RulesPanel(m_context);
-    connect(panel, &views::RulesPanel::ruleSwitchRequested, &m_context.live, &model::LiveStatus::ruleSwitchRequested);
+    connect(panel, &views::RulesPanel::ruleSwitchRequested, &m_live, &model::LiveStatus::ruleSwitchRequested);
     connect(panel, &views::RulesPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
         openEventLog();
-        const model::TraceIndex& index = m_context.run.index;
-        if (record < index.records().firstSeq() || record > index.records().lastSeq()) {
-            m_context.run.viewState.selectRecord(record);
-            return m_context.run.viewState.setCursor(Cursor{index.extent().endTime, record});  // Loads the record.
+
+        const bool isLoaded = record >= m_index.records().firstSeq() && record <= m_index.records().lastSeq();
+        if (!isLoaded) {
+            m_state.selectRecord(record);
+            return m_state.setCursor(Cursor{m_index.extent().endTime, record});  // Loads the record.
         }
         eventsPanel().list().showRecord(record);
     });
@@ -104,12 +101,12 @@ QWidget* WindowPanels::makeRules() {
 }
 
 QList<ui::Panel> WindowPanels::describePanels() {
-    const auto faults = [this] {
+    const auto countFaults = [this] {
         if (m_live.hasClusterStopped() && m_index.isLive()) return 0;
         return static_cast<int>(views::activeFaults(m_index).size()) + (m_live.armedTriggerText().isEmpty() ? 0 : 1);
     };
 
-    const auto violated = [this] {
+    const auto countViolatedRules = [this] {
         const auto& checks = m_index.checkerStatuses();
         return static_cast<int>(
             std::ranges::count_if(checks, [](const auto& each) { return each.violationCount > 0; }));
@@ -119,24 +116,23 @@ QList<ui::Panel> WindowPanels::describePanels() {
         {u"znodes"_s, tr("Znodes"), ui::Icon::Znodes, tr("Browse and edit the ensemble's data"),
          [this] { return makeZnodes(); }},
         {u"faults"_s, tr("Faults"), ui::Icon::Fault, tr("Inject faults and see which are active"),
-         [this] { return new views::FaultsPanel(m_context); }, faults},
+         [this] { return new views::FaultsPanel(m_context); }, countFaults},
         {u"events"_s, tr("Events"), ui::Icon::Events, tr("The event log, the console and pending messages"),
-         [this] { return new views::EventsPanel(m_context, makeMessages()); }},
+         [this] {
+             return new views::EventsPanel(m_context, new views::InboxPanel(m_index, m_state, m_context.sink, m_live));
+         }},
         {u"charts"_s, tr("Charts"), ui::Icon::Charts, tr("Throughput, latency and other metrics"),
          [this] { return new views::ChartsPanel(m_index, m_state, m_live); }},
         {u"rules"_s, tr("Rules"), ui::Icon::Invariants, tr("The rules of the protocol, and what they guarantee"),
-         [this] { return makeRules(); }, violated}};
+         [this] { return makeRules(); }, countViolatedRules}};
 
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &ui::Panel::name); };
-    if (hasRoles()) {
-        findPanel(u"znodes"_s)->isAvailable = false;
-        const auto events = findPanel(u"events"_s);
-        panels.insert(events, {u"ballots"_s, tr("Ballots"), ui::Icon::TransactionLog,
-                               tr("What each acceptor has promised and accepted"),
-                               [this] { return new views::BallotGrid(m_index, m_state); }});
-    }
-    if (m_index.liveState().isLeaderless()) {
-        findPanel(u"znodes"_s)->isAvailable = false;
+    const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
+    if (hasRoles || m_index.liveState().isLeaderless()) findPanel(u"znodes"_s)->isAvailable = false;
+    if (hasRoles) {
+        panels.insert(findPanel(u"events"_s), {u"ballots"_s, tr("Ballots"), ui::Icon::TransactionLog,
+                                               tr("What each acceptor has promised and accepted"),
+                                               [this] { return new views::BallotGrid(m_index, m_state); }});
     }
 
     if (listedRules(m_index.settings().protocol).empty()) {

@@ -37,12 +37,9 @@ private:
     /// Returns the panels in sidebar order.
     QList<ui::Panel> describePanels();
     QWidget* makeZnodes();
-    QWidget* makeMessages();
     QWidget* makeRules();
     /// Opens the panel, switching to the Explore tab first if the current tab has no sidebar.
     void reveal(const QString& name);
-    bool hasRail() const { return m_frame.currentTab().hasRail; }
-    bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
 
     const model::ViewContext& m_context;
     model::TraceIndex& m_index;
