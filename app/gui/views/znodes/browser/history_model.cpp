@@ -16,25 +16,22 @@ namespace {
 /// rescanned.
 constexpr int MaxIncrementalTxns = 10'000;
 
-class ChangeCollector {
-public:
-    explicit ChangeCollector(const std::string& path) : m_path(path) {}
-
+/// Collects a transaction's effects on the znode at `path`, in order.
+struct ChangeCollector {
     void operator()(const tree::CreateTxn& t) {
-        using enum ZnodeChange::Kind;
-        if (t.path == m_path) add({Created, t.data, {}, 0, false});
-        if (isChild(t.path)) add({ChildCreated, nullptr, std::string(tree::baseName(t.path)), 0, false});
+        if (t.path == path) changes.push_back({ZnodeChange::Created{t.data}});
+        if (listsChild(t.path)) changes.push_back({ZnodeChange::ChildCreated{std::string(tree::baseName(t.path))}});
     }
-    void operator()(const tree::DeleteTxn& t) { removed(t.path, false); }
+    void operator()(const tree::DeleteTxn& t) { addDeletion(t.path, false); }
     void operator()(const tree::SetDataTxn& t) {
-        if (t.path == m_path) add({ZnodeChange::Kind::DataSet, t.data, {}, t.version, false});
+        if (t.path == path) changes.push_back({ZnodeChange::DataSet{t.data, t.version}});
     }
     void operator()(const tree::SetAclTxn& t) {
-        if (t.path == m_path) add({ZnodeChange::Kind::AclSet, nullptr, {}, t.version, false});
+        if (t.path == path) changes.push_back({ZnodeChange::AclSet{t.version}});
     }
     void operator()(const tree::CloseSessionTxn& t) {
-        for (const std::string& path : t.paths)
-            removed(path, true);
+        for (const std::string& ephemeral : t.paths)
+            addDeletion(ephemeral, true);
     }
     void operator()(const tree::MultiTxn& t) {
         if (t.hasFailed()) return;
@@ -46,31 +43,26 @@ public:
     void operator()(const tree::ReconfigTxn& t) { (*this)(t.asSetData()); }
     void operator()(const tree::ErrorTxn&) {}
 
-    std::vector<ZnodeChange> take() { return std::move(m_out); }
-
-private:
-    void add(ZnodeChange change) { m_out.push_back(std::move(change)); }
-    bool isChild(const std::string& path) const { return path != "/" && tree::parentPath(path) == m_path; }
-    void removed(const std::string& path, bool sessionEnded) {
-        using enum ZnodeChange::Kind;
-        if (path == m_path) add({Deleted, nullptr, {}, 0, sessionEnded});
-        if (isChild(path)) add({ChildDeleted, nullptr, std::string(tree::baseName(path)), 0, sessionEnded});
+    bool listsChild(const std::string& other) const {
+        return includesChildren && other != "/" && tree::parentPath(other) == path;
+    }
+    void addDeletion(const std::string& deleted, bool isSessionCleanup) {
+        if (deleted == path) changes.push_back({ZnodeChange::Deleted{isSessionCleanup}});
+        if (listsChild(deleted))
+            changes.push_back({ZnodeChange::ChildDeleted{std::string(tree::baseName(deleted)), isSessionCleanup}});
     }
 
-    const std::string& m_path;
-    std::vector<ZnodeChange> m_out;
+    const std::string& path;
+    const bool includesChildren;
+    std::vector<ZnodeChange> changes = {};
 };
-
-bool isChildChange(const ZnodeChange& change) {
-    return change.kind == ZnodeChange::Kind::ChildCreated || change.kind == ZnodeChange::Kind::ChildDeleted;
-}
 
 }  // namespace
 
-std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path) {
-    ChangeCollector changes(path);
-    std::visit(changes, txn.body);
-    return changes.take();
+const tree::Data* ZnodeChange::writtenData() const {
+    if (const auto* created = std::get_if<Created>(&effect)) return &created->data;
+    if (const auto* set = std::get_if<DataSet>(&effect)) return &set->data;
+    return nullptr;
 }
 
 HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent, model::TxnNotation notation)
@@ -83,6 +75,7 @@ HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent, model::
 
 void HistoryModel::setPathAndHead(const std::string& path, trace::TxnRef head) {
     if (path == m_path && head == m_head) return;
+
     if (path == m_path && !isScanning() && extendsHistory(head)) {
         m_end = m_head;
         m_head = m_at = head;
@@ -90,6 +83,7 @@ void HistoryModel::setPathAndHead(const std::string& path, trace::TxnRef head) {
         m_timer.start();
         return;
     }
+
     m_path = path;
     m_head = head;
     restart();
@@ -105,6 +99,7 @@ void HistoryModel::restart() {
     beginResetModel();
     m_rows.clear();
     endResetModel();
+
     m_end = {};
     m_at = m_path.empty() ? trace::TxnRef{} : m_head;
     m_insertAt = 0;
@@ -125,12 +120,13 @@ void HistoryModel::step() {
     const model::TimeSlice slice;
     std::vector<Row> found;
     while (m_at != m_end && m_at && !slice.hasExpired()) {
-        auto changes = changesOf(*m_tables.txn(m_at), m_path);
-        for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
-            if (m_includeChildren || !isChildChange(*change)) found.push_back({m_at, std::move(*change)});
-        }
+        ChangeCollector collector{m_path, m_includeChildren};
+        std::visit(collector, m_tables.txn(m_at)->body);
+        for (auto change = collector.changes.rbegin(); change != collector.changes.rend(); ++change)
+            found.push_back({m_at, std::move(*change)});
         m_at = m_tables.previous(m_at);
     }
+
     if (!found.empty()) {
         const int count = static_cast<int>(found.size());
         beginInsertRows({}, m_insertAt, m_insertAt + count - 1);
@@ -139,33 +135,32 @@ void HistoryModel::step() {
         endInsertRows();
         m_insertAt += count;
     }
+
     if (m_at == m_end || !m_at) m_timer.stop();
     emit scanProgressed();
 }
 
 int HistoryModel::rowOf(Zxid zxid) const {
-    const auto same = [&](const Row& row) { return m_tables.zxid(row.txn) == zxid; };
-    const auto found = std::find_if(m_rows.begin(), m_rows.end(), same);
+    const auto found = std::ranges::find(m_rows, zxid, [this](const Row& row) { return m_tables.zxid(row.txn); });
     return found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
 }
 
 QString HistoryModel::describe(const ZnodeChange& change) const {
-    switch (change.kind) {
-        case ZnodeChange::Kind::Created:
-            return tr("created");
-        case ZnodeChange::Kind::DataSet:
-            return tr("version %1").arg(change.version);
-        case ZnodeChange::Kind::AclSet:
-            return tr("ACL set, version %1").arg(change.version);
-        case ZnodeChange::Kind::Deleted:
-            return change.isSessionCleanup ? tr("deleted (session ended)") : tr("deleted");
-        case ZnodeChange::Kind::ChildCreated:
-            return tr("child %1 created").arg(toQString(change.childName));
-        case ZnodeChange::Kind::ChildDeleted:
-            return change.isSessionCleanup ? tr("child %1 deleted (session ended)").arg(toQString(change.childName))
-                                           : tr("child %1 deleted").arg(toQString(change.childName));
-    }
-    return {};
+    const overload textOf{
+        [](const ZnodeChange::Created&) { return tr("created"); },
+        [](const ZnodeChange::DataSet& set) { return tr("version %1").arg(set.version); },
+        [](const ZnodeChange::AclSet& set) { return tr("ACL set, version %1").arg(set.version); },
+        [](const ZnodeChange::Deleted& deleted) {
+            return deleted.isSessionCleanup ? tr("deleted (session ended)") : tr("deleted");
+        },
+        [](const ZnodeChange::ChildCreated& child) { return tr("child %1 created").arg(toQString(child.name)); },
+        [](const ZnodeChange::ChildDeleted& child) {
+            const QString pattern =
+                child.isSessionCleanup ? tr("child %1 deleted (session ended)") : tr("child %1 deleted");
+            return pattern.arg(toQString(child.name));
+        },
+    };
+    return std::visit(textOf, change.effect);
 }
 
 QString HistoryModel::actor(const Row& row) const {
@@ -176,6 +171,7 @@ QString HistoryModel::actor(const Row& row) const {
 
 QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
+
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
     switch (static_cast<Column>(index.column())) {
         case ZxidColumn:
@@ -185,7 +181,7 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
         case Change:
             return describe(row.change);
         case Value:
-            return dataPreviewText(row.change.data);
+            return dataPreviewText(row.change.writtenData() ? *row.change.writtenData() : tree::Data());
         case Author:
             return actor(row);
     }

@@ -5,6 +5,7 @@
 #include <QTimer>
 #include <functional>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "app/gui/ui/widgets/table_model.h"
@@ -15,15 +16,32 @@ namespace qs::views {
 
 /// One transaction's effect on one znode.
 struct ZnodeChange {
-    enum class Kind { Created, DataSet, AclSet, Deleted, ChildCreated, ChildDeleted };
-    Kind kind = Kind::Created;
-    tree::Data data;                ///< The data written, for Created and DataSet.
-    std::string childName;          ///< The child's name, for ChildCreated and ChildDeleted.
-    std::int32_t version = 0;       ///< The new version, for DataSet and AclSet.
-    bool isSessionCleanup = false;  ///< True if an ephemeral znode was deleted because its session ended.
+    struct Created {
+        tree::Data data;
+    };
+    struct DataSet {
+        tree::Data data;
+        std::int32_t version = 0;  ///< The new version.
+    };
+    struct AclSet {
+        std::int32_t version = 0;  ///< The new version of the ACL.
+    };
+    struct Deleted {
+        bool isSessionCleanup = false;  ///< True if an ephemeral znode was deleted because its session ended.
+    };
+    struct ChildCreated {
+        std::string name;
+    };
+    struct ChildDeleted {
+        std::string name;
+        bool isSessionCleanup = false;
+    };
+
+    /// Returns the data that the change wrote, or null if it wrote none.
+    const tree::Data* writtenData() const;
+
+    std::variant<Created, DataSet, AclSet, Deleted, ChildCreated, ChildDeleted> effect;
 };
-/// Returns the transaction's effects on the znode at `path`, in order. Empty if the znode is not affected.
-std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path);
 
 class HistoryModel : public ui::TableModel {
     Q_OBJECT

@@ -38,6 +38,7 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
       m_goToButton(ui::named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
     m_model->setSessionNameLookup(
         [this](SessionId session) { return model::clientListName(session, m_clients.requests); });
+
     m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
@@ -46,12 +47,14 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
     // Put the value and the time last, because a narrow panel shows only the first columns.
     for (const int column : {HistoryModel::Value, HistoryModel::Time})
         m_view->header()->moveSection(m_view->header()->visualIndex(column), m_view->header()->count() - 1);
+
     m_compare->setToolTip(tr("Compare this version's data with the current data"));
     m_editButton->setToolTip(tr("Load this version's data into the editor to view or restore it"));
     m_goToButton->setToolTip(tr("Go to the proposal for this write (Enter)"));
     auto* head = ui::hbox({{m_summary, 1}, m_children});
     auto* bar = ui::hbox({ui::Spacer{1}, m_compare, m_editButton, m_goToButton});
     ui::vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
+
     connect(&index, &model::TraceIndex::restarted, this, [this] { m_model->setPathAndHead({}, {}); });
     connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setIncludeChildren);
     connect(m_model, &HistoryModel::scanProgressed, this, &HistoryView::updateControls);
@@ -61,10 +64,12 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
     connect(m_compare, &QPushButton::clicked, this, [this] {
         const tree::Data* selected = selectedData();
         if (!selected) return;
-        const QModelIndex row = m_view->currentIndex();
-        emit comparisonRequested(
-            tr("Version %1 (%2)").arg(m_model->changeAt(row.row()).version).arg(m_model->txnPhraseAt(row.row())),
-            std::string(**selected));
+
+        const int row = m_view->currentIndex().row();
+        const auto* set = std::get_if<ZnodeChange::DataSet>(&m_model->changeAt(row).effect);
+        const std::int32_t version = set ? set->version : 0;  // A znode is created with version 0.
+        emit comparisonRequested(tr("Version %1 (%2)").arg(version).arg(m_model->txnPhraseAt(row)),
+                                 std::string(**selected));
     });
     connect(m_editButton, &QPushButton::clicked, this, [this] {
         if (const tree::Data* selected = selectedData()) emit editRequested(std::string(**selected));
@@ -95,6 +100,7 @@ void HistoryView::updateControls() {
     } else {
         m_summary->setText(rows == 0 ? tr("No changes in this run.") : tr("%n change(s)", nullptr, rows));
     }
+
     const int wanted = m_pendingZxid == Zxid{} ? -1 : m_model->rowOf(m_pendingZxid);
     if (wanted >= 0) {
         m_pendingZxid = {};
@@ -103,6 +109,7 @@ void HistoryView::updateControls() {
     } else if (!m_model->isScanning()) {
         m_pendingZxid = {};
     }
+
     m_goToButton->setEnabled(m_view->currentIndex().isValid());
     m_compare->setEnabled(selectedData() != nullptr);
     m_editButton->setEnabled(selectedData() != nullptr);
@@ -110,15 +117,13 @@ void HistoryView::updateControls() {
 
 const tree::Data* HistoryView::selectedData() const {
     const QModelIndex row = m_view->currentIndex();
-    if (!row.isValid()) return nullptr;
-    const ZnodeChange& change = m_model->changeAt(row.row());
-    const bool wrote = change.kind == ZnodeChange::Kind::Created || change.kind == ZnodeChange::Kind::DataSet;
-    return wrote ? &change.data : nullptr;
+    return row.isValid() ? m_model->changeAt(row.row()).writtenData() : nullptr;
 }
 
 void HistoryView::goToProposal() {
     const QModelIndex row = m_view->currentIndex();
     if (!row.isValid()) return;
+
     const std::uint64_t record = m_records.proposalSeqOf(m_model->txnAt(row.row()));
     if (record != 0) m_state.selectRecord(record);
 }
