@@ -108,12 +108,12 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
 
     auto* syntax = ui::wrappingLabel(
         tr("Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa "
-           "for "
-           "the users you are signed in as. The letters stand for create, delete, read, write and admin."),
+           "for the users you are signed in as. The letters stand for create, delete, read, write and admin."),
         this);
     auto* scope = ui::wrappingLabel(tr("An ACL applies only to this znode and is not inherited. Deleting this znode "
                                        "requires the Delete permission on its parent."),
                                     this);
+
     auto* buttons = ui::makeDialogButtons(this);
     m_save = ui::named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
     ui::vbox(this, {m_errorLabel,
@@ -291,16 +291,18 @@ void AclDialog::accept() {
         warnings << tr(
             "Only the users listed in the ACL will have access to this znode, and you are not signed in as one of "
             "them. A mistyped password cannot be corrected later.");
-    if (isRecursive())
-        warnings
-            << (!m_descendantCount
-                    ? tr("This replaces the ACL of all descendants, even if the existing ACL is stricter. Znodes are "
-                         "updated one at a time, and the operation stops at the first error. This cannot be undone.")
-                    : tr("This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are "
-                         "updated one "
-                         "at a time, and the operation stops at the first error. This cannot be undone.",
-                         nullptr, *m_descendantCount));
+    if (isRecursive() && m_descendantCount) {
+        warnings << tr(
+            "This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are "
+            "updated one at a time, and the operation stops at the first error. This cannot be undone.",
+            nullptr, *m_descendantCount);
+    } else if (isRecursive()) {
+        warnings << tr(
+            "This replaces the ACL of all descendants, even if the existing ACL is stricter. Znodes are "
+            "updated one at a time, and the operation stops at the first error. This cannot be undone.");
+    }
     if (warnings.isEmpty()) return QDialog::accept();
+
     auto* box =
         new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
                         warnings.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
@@ -329,13 +331,15 @@ command::ClientRequest AclDialog::request() const {
 void AclDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) {
     QString message =
         (isOutcomeKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(reason);
-    if (current && (current->aversion != m_aversion || current->czxid != m_czxid)) {
+    const bool hasAclChanged = current && (current->aversion != m_aversion || current->czxid != m_czxid);
+    if (hasAclChanged) {
         m_czxid = current->czxid;
         m_aversion = current->aversion;
         m_originalAcl = tree::formatAcl(*current->acl);
         message = tr("%1 Saving again will replace the current ACL: %2")
                       .arg(message, toQString(m_originalAcl).replace(u',', u", "_s));
     }
+
     m_errorLabel->setText(message);
     m_errorLabel->show();
     refresh();

@@ -42,6 +42,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     m_ttl->setSuffix(tr(" ms"));
     m_data->setPlaceholderText(tr("data (optional)"));
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
+
     auto* buttons = ui::makeDialogButtons(this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);
@@ -59,12 +60,14 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     form->addRow(tr("AC&L"), m_acl);
     form->addRow(QString(), m_hint);
     form->addRow(buttons);
+
     connect(m_name, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     connect(m_mode, &QComboBox::currentIndexChanged, this, &CreateZnodeDialog::validate);
     connect(m_ttl, &QSpinBox::valueChanged, this, &CreateZnodeDialog::validate);
     connect(m_data, &ZnodeDataEdit::changed, this, &CreateZnodeDialog::validate);
     connect(m_hex, &QCheckBox::toggled, this, &CreateZnodeDialog::validate);
     connect(m_acl, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
+
     resize(500, 400);
     validate();
 }
@@ -73,13 +76,15 @@ void CreateZnodeDialog::fillModes() {
     const auto add = [this](const QString& label, model::CreateMode mode) {
         m_mode->addItem(label, static_cast<int>(mode));
     };
-    add(tr("Persistent: kept until deleted"), model::CreateMode::Persistent);
-    add(tr("Persistent sequential: the leader appends a number"), model::CreateMode::PersistentSequential);
-    add(tr("Ephemeral: deleted when your session ends"), model::CreateMode::Ephemeral);
-    add(tr("Ephemeral sequential"), model::CreateMode::EphemeralSequential);
-    add(tr("Container: deleted after its last child"), model::CreateMode::Container);
-    add(tr("TTL: expires if unmodified and childless"), model::CreateMode::Ttl);
-    add(tr("TTL sequential"), model::CreateMode::TtlSequential);
+
+    using enum model::CreateMode;
+    add(tr("Persistent: kept until deleted"), Persistent);
+    add(tr("Persistent sequential: the leader appends a number"), PersistentSequential);
+    add(tr("Ephemeral: deleted when your session ends"), Ephemeral);
+    add(tr("Ephemeral sequential"), EphemeralSequential);
+    add(tr("Container: deleted after its last child"), Container);
+    add(tr("TTL: expires if unmodified and childless"), Ttl);
+    add(tr("TTL sequential"), TtlSequential);
 }
 
 model::CreateMode CreateZnodeDialog::mode() const {
@@ -87,8 +92,8 @@ model::CreateMode CreateZnodeDialog::mode() const {
 }
 
 bool CreateZnodeDialog::isSequential() const {
-    return mode() == model::CreateMode::PersistentSequential || mode() == model::CreateMode::EphemeralSequential ||
-           mode() == model::CreateMode::TtlSequential;
+    using enum model::CreateMode;
+    return mode() == PersistentSequential || mode() == EphemeralSequential || mode() == TtlSequential;
 }
 
 std::string CreateZnodeDialog::path() const {
@@ -122,6 +127,7 @@ void CreateZnodeDialog::showFailure(const QString& reason, bool isOutcomeKnown, 
 void CreateZnodeDialog::reject() {
     const bool isTyped = !m_name->text().isEmpty() || !m_data->draft().text.isEmpty() || !m_acl->text().isEmpty();
     if (!isTyped) return QDialog::reject();
+
     askToDiscard(*this, tr("Discard the new znode?"), tr("Your input will be lost."), [this] { QDialog::reject(); });
 }
 
@@ -131,8 +137,8 @@ void CreateZnodeDialog::validate() {
 
     const QString error = validationError();
     m_create->setEnabled(error.isEmpty());
-    const QString command = error.isEmpty() ? model::GuiClient::requestPreviewText(request()) : QString();
-    m_create->setToolTip(command);
+    m_create->setToolTip(error.isEmpty() ? model::GuiClient::requestPreviewText(request()) : QString());
+
     if (!error.isEmpty()) {
         m_hint->setText(error);
     } else if (m_data->isTooLong()) {

@@ -31,21 +31,23 @@ QString atomicityText(const model::WritePlan& plan) {
 DeleteDialog::DeleteDialog(const QStringList& paths, const model::WritePlan& plan, QWidget* parent)
     : QDialog(parent), m_count(plan.deleteCount) {
     setWindowTitle(tr("Delete"));
+
     constexpr int MaxListedNames = 5;
-    QString names = QStringList(paths.mid(0, MaxListedNames)).join(u", "_s);
+    QString names = paths.mid(0, MaxListedNames).join(u", "_s);
     const auto others = static_cast<int>(paths.size()) - MaxListedNames;
     if (others > 0) names = tr("%1 and %n more znode(s)", nullptr, others).arg(names);
-    const int below = m_count - static_cast<int>(paths.size());
-    auto* question =
-        ui::named(ui::wrappingLabel(below <= 0 ? tr("Delete %1?").arg(names)
-                                               : tr("Delete %1 and %n descendant(s)?", nullptr, below).arg(names),
-                                    this),
-                  u"deleteQuestion"_s);
+
+    const int descendants = m_count - static_cast<int>(paths.size());
+    const QString pattern =
+        descendants <= 0 ? tr("Delete %1?") : tr("Delete %1 and %n descendant(s)?", nullptr, descendants);
+    auto* question = ui::named(ui::wrappingLabel(pattern.arg(names), this), u"deleteQuestion"_s);
     QFont bold = question->font();
     bold.setBold(true);
     question->setFont(bold);
+
     auto* how = ui::wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this);
     auto* column = ui::vbox(this, {question, how});
+
     if (m_count >= TypedConfirmationThreshold) {
         auto* ask = new ui::Label(tr("&Type the number of znodes (%1) to confirm:").arg(m_count), this);
         m_typed = ui::named(new QLineEdit(this), u"deleteCount"_s);
@@ -54,14 +56,19 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const model::WritePlan& pla
         column->addWidget(m_typed);
         connect(m_typed, &QLineEdit::textChanged, this, &DeleteDialog::validate);
     }
+
     auto* buttons = ui::makeDialogButtons(this);
     m_delete = ui::named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
     m_delete->setToolTip(model::GuiClient::requestPreviewText(plan.requests.front()));
     m_delete->setAutoDefault(false);
+
     // If the user must type the znode count to confirm, Enter triggers Delete instead of Cancel. Delete is disabled
     // until the count is correct.
-    buttons->button(QDialogButtonBox::Cancel)->setAutoDefault(!m_typed);
-    (m_typed ? m_delete : buttons->button(QDialogButtonBox::Cancel))->setDefault(true);
+    QPushButton* cancel = buttons->button(QDialogButtonBox::Cancel);
+    QPushButton* defaultButton = m_typed ? m_delete : cancel;
+    cancel->setAutoDefault(!m_typed);
+    defaultButton->setDefault(true);
+
     column->addStretch(1);
     column->addWidget(buttons);
     constexpr int Width = 440;

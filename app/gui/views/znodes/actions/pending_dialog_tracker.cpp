@@ -29,6 +29,7 @@ void PendingDialogTracker::track(RequestDialog* dialog) {
         // box closes.
         m_panel.activateWindow();
     });
+
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         ui::ignoreSecondClick();
         forget(dialog);
@@ -55,6 +56,7 @@ void PendingDialogTracker::handleResponse(const command::ClientRequest& request,
         return !each.hasResponse && each.sent.verb == request.verb && each.sent.path == request.path;
     });
     if (entry == m_entries.end()) return;
+
     RequestDialog* dialog = entry->dialog;
     entry->hasResponse = true;
     if (reason.isEmpty()) {
@@ -64,18 +66,18 @@ void PendingDialogTracker::handleResponse(const command::ClientRequest& request,
         forget(dialog);
         return emit succeeded(*dialog);
     }
+
     dialog->showFailure(reason, isOutcomeKnown, current);
     if (dialog != m_entries.back().dialog) return;
     // Defer to the event loop, because the response may arrive before the dialog has closed.
     QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
-        if (dialog && !dialog->isVisible() && m_input.isUserIdle() && !QApplication::activeModalWidget())
-            dialog->reopenUnfocused();
+        const bool isUserWaiting = m_input.isUserIdle() && !QApplication::activeModalWidget();
+        if (dialog && !dialog->isVisible() && isUserWaiting) dialog->reopenUnfocused();
     });
 }
 
 std::vector<std::string> PendingDialogTracker::paths() const {
     std::vector<std::string> out;
-    out.reserve(m_entries.size());
     for (const Entry& entry : m_entries)
         out.push_back(entry.sent.path);
     return out;
@@ -84,6 +86,7 @@ std::vector<std::string> PendingDialogTracker::paths() const {
 bool PendingDialogTracker::reopen(const std::string& path) {
     const auto entry = std::ranges::find_if(m_entries, [&path](const Entry& each) { return each.sent.path == path; });
     if (entry == m_entries.end()) return false;
+
     if (!entry->hasResponse) entry->dialog->showFailure(tr("no response yet"), false, nullptr);
     entry->dialog->reopenUnfocused();
     return true;

@@ -45,8 +45,10 @@ QStringList differenceLines(const model::SubtreeImport& copy) {
     const auto& differences = copy.plan().differences;
 
     QStringList lines;
-    for (auto each = differences.begin(); each != differences.end() && lines.size() < MaxLines; ++each)
-        lines << abbreviated(model::differenceText(each->second), MaxLineLength);
+    for (const auto& entry : differences) {
+        if (lines.size() == MaxLines) break;
+        lines << abbreviated(model::differenceText(entry.second), MaxLineLength);
+    }
 
     const int omitted = static_cast<int>(std::ssize(differences) - lines.size());
     if (omitted > 0)
@@ -74,16 +76,17 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, model::TreeReader reader, mode
     m_readActions << add(tr("Export data to &file..."), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
     m_fromFile = add(tr("&Load data from file..."), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
     m_readActions << add(tr("&Export subtree..."), u"znodeExport"_s, {}, [this] { promptExport(); });
+
     connect(&m_batch, &WriteBatch::changed, this, &SubtreeActions::refresh);
     connect(&m_batch, &WriteBatch::importEnded, this, &SubtreeActions::showDifferences);
     SubtreeActions::refresh();
 }
 
 QAction* SubtreeActions::add(const QString& text, const QString& name, const QKeySequence& keys,
-                             std::function<void()> f) {
+                             std::function<void()> onTriggered) {
     auto* action = ui::named(new QAction(text, this), name);
     action->setShortcut(keys);
-    connect(action, &QAction::triggered, this, std::move(f));
+    connect(action, &QAction::triggered, this, std::move(onTriggered));
     m_all.append(action);
     return action;
 }
@@ -118,6 +121,7 @@ void SubtreeActions::refresh() {
     updateWriteAction(m_pasteTree, isUserZnode,
                       tr("Paste znodes copied from this or another ensemble. Existing znodes are not overwritten."));
     updateWriteAction(m_fromFile, exists, tr("Load the file into the editor for review before saving"));
+
     m_copyPath->setEnabled(!m_path.empty());
     for (QAction* action : m_readActions)
         action->setEnabled(exists);
@@ -164,6 +168,7 @@ Result<SubtreeActions::Export> SubtreeActions::exportOf(const tree::Tree& tree, 
                                                         model::EnsembleAccess access) {
     const Result<model::SubtreeFile> subtree = model::exportSubtree(tree, path, access);
     if (!subtree) return subtree.error();
+
     const Result<QByteArray> bytes = model::serializeSubtree(*subtree);
     if (!bytes) return bytes.error();
     return Export{.bytes = *bytes,
@@ -215,14 +220,16 @@ void SubtreeActions::startRecursiveAcl() {
 void SubtreeActions::copyData() {
     const tree::Znode* node = znode();
     if (!node) return;
+
     const std::string bytes(*node->data);
     auto* mime = new QMimeData;
     mime->setData(u"application/octet-stream"_s, QByteArray::fromStdString(bytes));
-    const bool text = detectFormat(bytes) != DataFormat::Hex;
-    mime->setText(text ? toQString(bytes) : toDisplayText(bytes, {DataFormat::Hex}));
+    const bool isText = detectFormat(bytes) != DataFormat::Hex;
+    mime->setText(isText ? toQString(bytes) : toDisplayText(bytes, {DataFormat::Hex}));
     QGuiApplication::clipboard()->setMimeData(mime);
-    emit statusMessage(text ? tr("Copied the data of %1 to the clipboard.").arg(toQString(m_path))
-                            : tr("Copied the data of %1 to the clipboard as hex.").arg(toQString(m_path)));
+
+    emit statusMessage(isText ? tr("Copied the data of %1 to the clipboard.").arg(toQString(m_path))
+                              : tr("Copied the data of %1 to the clipboard as hex.").arg(toQString(m_path)));
 }
 
 void SubtreeActions::writeDataFile() {
@@ -230,9 +237,11 @@ void SubtreeActions::writeDataFile() {
     const QString name = toQString(path.substr(path.rfind('/') + 1));
     const ui::FileRequest request{ui::FileRequest::Save, tr("Save the data of %1").arg(toQString(path)),
                                   tr("All files (*)"), name.isEmpty() ? u"data"_s : name};
+
     ui::chooseFile(m_window, request, [this, path](const QString& file) {
         const tree::Znode* node = znode();
         if (!node || path != m_path) return;
+
         const std::string_view bytes = *node->data;
         if (const auto error = model::saveExport(file, bytes).failure())
             return ui::showWarning(m_window, tr("Save failed"), translated(*error));
@@ -243,6 +252,7 @@ void SubtreeActions::writeDataFile() {
 void SubtreeActions::readDataFile() {
     // This is more than a znode can hold. The editor reports the actual limit.
     constexpr std::size_t MaxDataFileBytes = std::size_t{2} * 1024 * 1024;
+
     ui::chooseFile(m_window, {ui::FileRequest::Open, tr("Load data from file")}, [this](const QString& file) {
         const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
         if (data) return emit dataImported(*data);
@@ -273,6 +283,7 @@ void SubtreeActions::pasteSubtree() {
         pasteAt(name.empty() ? parent : model::childPath(parent, name),
                 std::make_shared<model::SubtreeFile>(std::move(subtree).value()));
     };
+
     runWithProgress(m_window, bytes.size() > LargeFileBytes, std::bind_front(model::parseSubtree, bytes), paste);
 }
 
@@ -306,11 +317,13 @@ void SubtreeActions::promptExport() {
 void SubtreeActions::exportTo(const QString& file) {
     serialize(m_path, [this, file](const Export& exported) {
         const QString done = tr("%n znode(s) exported to %1.", nullptr, exported.znodeCount).arg(file);
+
         const auto report =
             [this, message = joinSentences(QStringList{done} + exported.unchecked)](const Result<void>& saved) {
                 if (!saved.ok()) return ui::showWarning(m_window, tr("Export failed"), translated(saved.error()));
                 emit statusMessage(message);
             };
+
         runWithProgress(
             m_window, exported.bytes.size() > LargeFileBytes,
             [file, bytes = exported.bytes] { return model::saveExport(file, bytes); }, report,

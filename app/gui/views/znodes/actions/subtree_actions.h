@@ -45,7 +45,7 @@ signals:
     void statusMessage(const QString& message);
 
 protected:
-    QAction* add(const QString& text, const QString& name, const QKeySequence& keys, std::function<void()> f);
+    QAction* add(const QString& text, const QString& name, const QKeySequence& keys, std::function<void()> onTriggered);
     void addSeparator();
     /// Enables the actions that apply to the selection.
     virtual void refresh();

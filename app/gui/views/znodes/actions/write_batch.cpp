@@ -25,6 +25,7 @@ WriteBatch::WriteBatch(model::GuiClient& client, QObject* parent)
 
 void WriteBatch::start(const QString& title, std::vector<command::ClientRequest> requests) {
     if (isRunning() || requests.empty()) return;
+
     m_title = abbreviated(title, MaxTitleLength);
     m_requests = std::move(requests);
     sendNext();
@@ -32,6 +33,7 @@ void WriteBatch::start(const QString& title, std::vector<command::ClientRequest>
 
 void WriteBatch::start(const QString& title, std::shared_ptr<model::SubtreeImport> copy) {
     if (isRunning()) return;
+
     m_title = abbreviated(title, MaxTitleLength);
     m_import = std::move(copy);
     continueImport();
@@ -47,6 +49,7 @@ int WriteBatch::totalCount() const {
 
 QString WriteBatch::appendRemainingWork(const QString& unsaved) const {
     if (!isRunning()) return unsaved;
+
     const QString rest = tr("the rest of \"%1\"").arg(m_title);
     return unsaved.isEmpty() ? rest : tr("%1, and %2").arg(unsaved, rest);
 }
@@ -76,6 +79,7 @@ void WriteBatch::continueImport() {
 
 bool WriteBatch::isWaitingFor(const command::ClientRequest& request) const {
     if (!isRunning() || !model::isGuiClient(request.client)) return false;
+
     command::ClientRequest awaited = m_awaited;
     awaited.client = request.client;
     return request == awaited;
@@ -83,6 +87,7 @@ bool WriteBatch::isWaitingFor(const command::ClientRequest& request) const {
 
 void WriteBatch::handleRejection(const command::ClientRequest& request, const QString& cause) {
     if (!isWaitingFor(request)) return;
+
     if (m_import) {
         m_import->handleResult(client::OperationTimeout);  // The request was never sent.
         return continueImport();
@@ -95,6 +100,7 @@ void WriteBatch::handleRejection(const command::ClientRequest& request, const QS
 
 void WriteBatch::handleResponse(const analysis::RequestOutcome& response) {
     if (!isWaitingFor(response.request)) return;
+
     if (m_import) {
         m_import->handleResult(response.isOutcomeKnown ? response.error : client::ConnectionLoss);
         continueImport();
@@ -112,6 +118,7 @@ void WriteBatch::handleResponse(const analysis::RequestOutcome& response) {
 
 void WriteBatch::cancel() {
     if (!isRunning()) return;
+
     if (m_import) {
         m_import->stop();
         return continueImport();

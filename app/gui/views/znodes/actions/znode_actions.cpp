@@ -38,15 +38,18 @@ void ZnodeActions::makeActions() {
     m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveRequested(); });
     m_all += subtreeActions;
     addSeparator();
+
     makeWatchMenu();
     m_acl = add(tr("&ACL..."), u"znodeAcl"_s, {}, [this] { editAcl(); });
     m_history = add(tr("&History"), u"znodeHistoryAction"_s, {}, [this] { emit historyRequested(); });
     makeRecipeMenu();
     addSeparator();
+
     m_delete = add(tr("&Delete..."), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteSelected(); });
     m_delete->setIconText(tr("Delete"));
     m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addSeparator();
+
     add(tr("&Go to path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit goToPathRequested(); });
     add(tr("Sea&rch all znodes"), u"znodeSearchAll"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F,
         [this] { emit searchRequested(); });
@@ -60,12 +63,14 @@ void ZnodeActions::makeWatchMenu() {
     m_watchMenu.menuAction()->setObjectName(u"znodeWatch"_s);
     m_watchTitle = m_watchMenu.addAction(QString());
     m_watchTitle->setEnabled(false);
+
     int number = 0;
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
-        QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(model::watchTypeText(kind)), this,
-                                             [this, kind] { m_client.send(model::watchRequest(m_path, kind)); });
-        one->setToolTip(model::GuiClient::requestPreviewText(model::watchRequest("PATH", kind)));
+        QAction* action = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(model::watchTypeText(kind)), this,
+                                                [this, kind] { m_client.send(model::watchRequest(m_path, kind)); });
+        action->setToolTip(model::GuiClient::requestPreviewText(model::watchRequest("PATH", kind)));
     }
+
     m_watchMenu.addSeparator();
     QAction* stop =
         m_watchMenu.addAction(tr("&Stop watching"), this, [this] { m_client.send(model::unwatchRequest(m_path)); });
@@ -77,6 +82,7 @@ void ZnodeActions::makeRecipeMenu() {
     using enum command::Recipe;
     m_recipeMenu.setTitle(tr("Show as recipe"));
     m_recipeMenu.menuAction()->setObjectName(u"znodeShowAs"_s);
+
     for (const auto& [recipe, text] :
          {std::pair{Lock, tr("&Lock")}, std::pair{Election, tr("Leader &election")},
           std::pair{Registry, tr("Service &registry")}, std::pair{Config, tr("&Configuration")}})
@@ -102,28 +108,27 @@ void ZnodeActions::disableWatches(const QString& reason) {
 
 void ZnodeActions::refresh() {
     SubtreeActions::refresh();
+
     const tree::Znode* node = znode();
     const bool exists = node != nullptr;
     const bool isUserZnode = exists && !model::isReservedPath(m_path);
+
+    // Each tooltip previews the request that the action sends.
+    constexpr auto preview = &model::GuiClient::requestPreviewText;
     const std::string path = m_path.empty() ? "PATH" : m_path;
     const std::string child = model::childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;
-    updateWriteAction(m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
-                      tr("New child (Ctrl+I): %1")
-                          .arg(model::GuiClient::requestPreviewText(
-                              model::createRequest(child, "DATA", model::CreateMode::Persistent))));
     updateWriteAction(
-        m_save, m_savable,
-        tr("Save (Ctrl+S): %1").arg(model::GuiClient::requestPreviewText(model::setRequest(path, "DATA", version))));
-    updateWriteAction(
-        m_acl, exists,
-        model::GuiClient::requestPreviewText(model::setAclRequest(path, "ACL", node ? node->aversion : -1)));
+        m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
+        tr("New child (Ctrl+I): %1").arg(preview(model::createRequest(child, "DATA", model::CreateMode::Persistent))));
+    updateWriteAction(m_save, m_savable,
+                      tr("Save (Ctrl+S): %1").arg(preview(model::setRequest(path, "DATA", version))));
+    updateWriteAction(m_acl, exists, preview(model::setAclRequest(path, "ACL", node ? node->aversion : -1)));
     const bool hasWatches = m_noWatchesReason.isEmpty();
     updateWriteAction(m_watchMenu.menuAction(), exists && hasWatches,
                       hasWatches ? tr("Set a watch to be notified of changes") : m_noWatchesReason);
-    updateWriteAction(
-        m_delete, canDelete(),
-        tr("Delete (Del): %1").arg(model::GuiClient::requestPreviewText(model::deleteRequest(path, version))));
+    updateWriteAction(m_delete, canDelete(), tr("Delete (Del): %1").arg(preview(model::deleteRequest(path, version))));
+
     m_watchTitle->setText(tr("Watch %1").arg(toButtonText(toQString(m_path))));
     m_history->setEnabled(!m_path.empty());
     m_recipeMenu.menuAction()->setEnabled(exists);
@@ -137,17 +142,19 @@ void ZnodeActions::createChild() {
 
 void ZnodeActions::send(const RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
-    if (const auto* access = qobject_cast<const AclDialog*>(&dialog)) {
+    if (const auto* aclDialog = qobject_cast<const AclDialog*>(&dialog)) {
         const tree::Znode* current = m_tree().find(request.path);
-        const QString reason = access->znodeMismatchError(current);
+        const QString reason = aclDialog->znodeMismatchError(current);
         if (!reason.isEmpty()) return m_dialogs.handleResponse(request, reason, true, current);
     }
+
     if (request.verb == command::ClientVerb::Create && !request.sequential) emit aboutToCreate(request.path);
     m_client.send(request);
 }
 
 void ZnodeActions::deleteSelected() {
     if (!canDelete()) return;
+
     const QStringList paths = selectedPaths();
     const auto isLarge = [this](const std::string& path) { return model::isLargeSubtree(m_tree(), path); };
     const auto confirm = [this, paths](model::WritePlan result) {
@@ -158,6 +165,7 @@ void ZnodeActions::deleteSelected() {
             m_batch.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
         });
     };
+
     runWithProgress(
         m_window, m_paths.size() > model::LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
         [tree = m_tree(), all = m_paths] { return model::planDeletion(tree, all); }, confirm);
@@ -178,10 +186,12 @@ void ZnodeActions::takeStateFrom(ZnodeActions& other) {
 void ZnodeActions::editAcl() {
     const tree::Znode* node = znode();
     if (!node) return;
+
     auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
-    const int ofServer = m_path == "/" ? 1 + m_tree().descendantCount("/zookeeper") : 0;
-    const int below = model::isReservedPath(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
-    if (below > 0) dialog->enableRecursiveOption(below);
+    const int reservedCount = m_path == "/" ? 1 + m_tree().descendantCount("/zookeeper") : 0;
+    const int descendants = model::isReservedPath(m_path) ? 0 : m_tree().descendantCount(m_path) - reservedCount;
+    if (descendants > 0) dialog->enableRecursiveOption(descendants);
+
     connectAuthSignals(*dialog);
     m_dialogs.track(dialog);
     dialog->open();
@@ -202,11 +212,12 @@ void ZnodeActions::connectAuthSignals(const AclDialog& dialog) {
 
 /// Called after an ACL has been saved. Applies it to the descendants if the user requested that.
 void ZnodeActions::finishAcl(const RequestDialog& dialog) {
-    const auto* access = qobject_cast<const AclDialog*>(&dialog);
-    if (!access) return;
-    const std::string path = access->request().path;
-    if (!access->isRecursive()) return emit statusMessage(tr("Saved the ACL of %1.").arg(toQString(path)));
-    applyAclBelow(path, access->acl());
+    const auto* aclDialog = qobject_cast<const AclDialog*>(&dialog);
+    if (!aclDialog) return;
+
+    const std::string path = aclDialog->request().path;
+    if (!aclDialog->isRecursive()) return emit statusMessage(tr("Saved the ACL of %1.").arg(toQString(path)));
+    applyAclBelow(path, aclDialog->acl());
 }
 
 }  // namespace qs::views

@@ -23,9 +23,11 @@ PathBar::PathBar(std::function<const tree::Tree&()> tree, QWidget* parent)
     setAccessibleName(tr("Znode path"));
     setPlaceholderText(u"/"_s);
     setToolTip(tr("Path of the selected znode. Type a path and press Enter to go to it (Ctrl+L)."));
+
     auto* completer = new QCompleter(&m_names, this);
     completer->setCompletionMode(QCompleter::PopupCompletion);
     setCompleter(completer);
+
     connect(this, &QLineEdit::textEdited, this, &PathBar::complete);
     connect(this, &QLineEdit::returnPressed, this, [this] {
         QString path = text().trimmed();
@@ -53,6 +55,7 @@ void PathBar::complete(const QString& typed) {
     const auto slash = typed.lastIndexOf(u'/');
     const std::string folder = slash <= 0 ? "/" : typed.left(slash).toStdString();
     const std::string prefix = typed.mid(slash + 1).toStdString();
+
     QStringList names;
     m_tree().forEachChild(folder, [&](std::string_view name, const tree::Znode&) {
         if (name.starts_with(prefix)) names.append(toQString(model::childPath(folder, name)));

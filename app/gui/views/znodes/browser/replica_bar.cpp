@@ -12,6 +12,15 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns the node that an item stands for. Requires: it is not the first item.
+NodeId nodeOfItem(const QVariant& data) {
+    return NodeId{static_cast<std::uint8_t>(data.toInt())};
+}
+
+}  // namespace
+
 ReplicaBar::ReplicaBar(const model::TraceIndex& index, QWidget* parent)
     : QWidget(parent),
       m_index(index),
@@ -30,15 +39,18 @@ ReplicaBar::ReplicaBar(const model::TraceIndex& index, QWidget* parent)
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     // Set a small minimum width, so that a long difference count cannot widen the panel.
     m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);
+
     m_previous->setAccessibleName(tr("Previous difference"));
     m_next->setAccessibleName(tr("Next difference"));
+    m_other->hide();
     m_topRow->setSpacing(8);
     ui::vbox(this, ui::NoMargins, {m_topRow, ui::hbox({{m_other, 1}, m_count, m_previous, m_next})})->setSpacing(8);
+
     connect(m_replica, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
     connect(m_other, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
-    m_other->hide();
     connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextDifferenceRequested);
     connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousDifferenceRequested);
+
     refresh();
     setDifferenceCounter(0, 0);
 }
@@ -62,27 +74,30 @@ QString ReplicaBar::replicaLabel(const model::NodeState& node) const {
 void ReplicaBar::refresh() {
     for (QComboBox* box : {m_replica, m_other}) {
         if (box->count() == 0) box->addItem(box == m_other ? tr("Compare with...") : QString(), 0);
+
+        // Remove the nodes that have left the ensemble, and insert those that have joined it.
         for (int i = box->count() - 1; i > 0; --i) {
-            if (m_index.nodes().contains(NodeId{static_cast<std::uint8_t>(box->itemData(i).toInt())})) continue;
+            if (m_index.nodes().contains(nodeOfItem(box->itemData(i)))) continue;
             if (box->currentIndex() == i) box->setCurrentIndex(0);
             box->removeItem(i);
         }
+
         int row = 0;
         for (const auto& [id, node] : m_index.nodes())
             if (box->itemData(++row).toInt() != id.value) box->insertItem(row, QString(), int(id.value));
     }
+
     const NodeId leader = m_index.leader();
     m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(toQString(leader)) : tr("Leader (none)"));
     for (int i = 1; i < m_replica->count(); ++i) {
-        const model::NodeState& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
+        const model::NodeState& node = m_index.node(nodeOfItem(m_replica->itemData(i)));
         m_replica->setItemText(i, replicaLabel(node));
         m_other->setItemText(i, replicaLabel(node));
     }
 }
 
 NodeId ReplicaBar::selectedReplica() const {
-    const int id = m_replica->currentData().toInt();
-    return id == 0 ? m_index.leader() : NodeId{static_cast<std::uint8_t>(id)};
+    return m_replica->currentData().toInt() == 0 ? m_index.leader() : nodeOfItem(m_replica->currentData());
 }
 
 NodeId ReplicaBar::comparedReplica() const {
@@ -99,11 +114,13 @@ void ReplicaBar::setDifferenceCounter(std::optional<int> found, int current) {
     const int count = found.value_or(0);
     const bool comparing = comparedReplica() != NodeId{};
     if (comparing || !m_other->view()->isVisible()) m_other->setVisible(comparing);
+
     m_count->setVisible(comparing);
     m_previous->setVisible(comparing);
     m_next->setVisible(comparing);
     m_previous->setEnabled(count > 0);
     m_next->setEnabled(count > 0);
+
     if (!found) {
         m_count->setText(tr("comparing..."));
         m_count->setToolTip({});

@@ -18,6 +18,7 @@ public:
         if (m_scrolled > 0) return;
         m_scrolled = m_view.verticalScrollBar()->value();
         if (m_scrolled == 0) return;
+
         const QModelIndex current = m_view.currentIndex();
         m_row = m_view.visualRect(current).intersects(m_view.viewport()->rect()) ? current : m_view.indexAt({0, 0});
         m_top = m_view.visualRect(m_row).top();
@@ -30,6 +31,7 @@ private:
         const QModelIndex row = std::exchange(m_row, {});
         // Do not restore the position if the view has been scrolled since the anchor was captured.
         if (std::exchange(m_scrolled, 0) != bar.value()) return;
+
         const QRect now = m_view.visualRect(row);
         if (now.height() <= 0) return;
         const int step = m_view.verticalScrollMode() == QAbstractItemView::ScrollPerItem ? now.height() : 1;

@@ -30,9 +30,11 @@ StatView::StatView(QWidget* parent, model::TxnNotation notation)
     m_form->setHorizontalSpacing(10);
     m_form->setVerticalSpacing(4);
     m_form->setRowWrapPolicy(QFormLayout::DontWrapRows);
+
     auto* whole = new QWidget;
     ui::vbox(whole, {4, 6, 4, 4}, {m_empty, m_form, m_epoch, ui::Spacer{1}});
     setWidget(whole);
+
     connect(m_epoch, &QCheckBox::toggled, this, &StatView::updateRows);
     updateRows();
 }
@@ -41,6 +43,7 @@ void StatView::setZnode(const std::string& path, const tree::Znode* znode, const
     const bool isSameZnode = znode && m_znode && path == m_path;
     const bool same = isSameZnode && haveSameStat(*znode, *m_znode) && owner == m_owner;
     if (same || (!znode && !m_znode)) return;
+
     m_path = path;
     m_owner = owner;
     m_znode = znode ? std::optional(*znode) : std::nullopt;
@@ -50,6 +53,7 @@ void StatView::setZnode(const std::string& path, const tree::Znode* znode, const
 void StatView::updateRows() {
     const QList<model::StatLine> lines =
         m_znode ? model::statLines(*m_znode, m_epoch->isChecked(), m_owner, m_notation) : QList<model::StatLine>();
+
     while (m_rows.size() < lines.size()) {
         auto* field = new ui::WrappedLabel(this);
         field->setTextFormat(Qt::RichText);
@@ -61,27 +65,29 @@ void StatView::updateRows() {
         m_form->addRow(label, field);
         m_rows.append(std::pair{label, field});
     }
+
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
         const bool used = i < lines.size();
         const auto [label, field] = m_rows[i];
         label->setVisible(used);
         field->setVisible(used);
         if (!used) continue;
+
         label->setText(lines[i].label);
         field->setWrappedText(lines[i].text);
         field->setAccessibleName(lines[i].label);
         field->setObjectName(u"stat%1"_s.arg(i));
     }
+
     m_empty->setVisible(lines.isEmpty());
     m_epoch->setVisible(!lines.isEmpty());
 }
 
 void StatView::openLink(const QString& link) {
-    const QString kind = link.section(u':', 0, 0);
-    const QString value = link.section(u':', 1);
     if (!m_znode) return;
-    if (kind == u"zxid") {
-        const auto zxid = parseZxid(value.toStdString());
+
+    if (link.section(u':', 0, 0) == u"zxid") {
+        const auto zxid = parseZxid(link.section(u':', 1).toStdString());
         if (zxid) emit zxidClicked(*zxid, *zxid != m_znode->czxid && *zxid != m_znode->mzxid);
     } else {
         emit sessionClicked(m_znode->owner);

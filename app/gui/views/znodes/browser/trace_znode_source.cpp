@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/views/znodes/browser/znode_annotations.h"
 #include "app/gui/views/znodes/editor/data_format.h"
@@ -39,6 +40,7 @@ std::vector<Child> childrenFrom(const tree::Tree& tree, const std::string& path,
         // Skip the root, which is the only znode that can appear in the range of its own children.
         if (child == path) return true;
         if (!child.starts_with(prefix) || child.find('/', prefix.size()) != std::string_view::npos) return false;
+
         out.push_back({child.substr(prefix.size()), &znode});
         return out.size() <= ZnodeSource::MaxEntriesPerPage;
     });
@@ -61,10 +63,11 @@ private:
         m_tree.forEachFrom(std::exchange(m_next, {}), [&](std::string_view path, const tree::Znode& znode) {
             isPaused = m_isStopped || slice.hasExpired();
             m_next = path;
-            if (!isPaused && (levels == 0 || tree::ancestorAtDepth(path, levels) == m_root))
-                emit znodeVisited(m_next, znode);
+            const bool isInSubtree = levels == 0 || tree::ancestorAtDepth(path, levels) == m_root;
+            if (!isPaused && isInSubtree) emit znodeVisited(m_next, znode);
             return !isPaused;
         });
+
         if (m_isStopped) return;
         if (!isPaused) return emit finished({});
         QTimer::singleShot(0, this, &SnapshotWalk::step);
@@ -84,7 +87,9 @@ TraceZnodeSource::TraceZnodeSource(QObject* parent) : ZnodeSource(parent) {
 
 void TraceZnodeSource::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
     const bool isUpdate = std::exchange(m_hasTree, true) && m_other.has_value() == other.has_value();
-    if (!isUpdate || !haveSameFingerprint(m_tree, tree) || (other && !haveSameFingerprint(*m_other, *other))) {
+    const bool isUnchanged =
+        isUpdate && haveSameFingerprint(m_tree, tree) && (!other || haveSameFingerprint(*m_other, *other));
+    if (!isUnchanged) {
         const tree::Tree before = std::exchange(m_tree, tree);
         const std::optional<tree::Tree> otherBefore = std::exchange(m_other, other);
         if (!isUpdate) {
@@ -93,6 +98,7 @@ void TraceZnodeSource::setTrees(const tree::Tree& tree, const std::optional<tree
             reportChanges(*otherBefore, *other);
         }
     }
+
     if (other) {
         m_comparison.compare(tree, *other);
     } else {
@@ -109,6 +115,7 @@ bool TraceZnodeSource::reportChanges(const tree::Tree& before, const tree::Tree&
         if (!was || !is || was->mzxid != is->mzxid || was->childCount != is->childCount) paths.emplace_back(path);
         return ++seen <= MaxEntriesPerPage;
     });
+
     emit entriesChanged(paths, seen <= MaxEntriesPerPage);
     return seen <= MaxEntriesPerPage;
 }
@@ -142,6 +149,8 @@ std::optional<ZnodeSource::Entry> TraceZnodeSource::entry(const std::string& pat
 std::optional<ZnodeSource::Page> TraceZnodeSource::children(const std::string& path, const std::string& from) {
     const std::vector<Child> here = childrenFrom(m_tree, path, from);
     const std::vector<Child> there = m_other ? childrenFrom(*m_other, path, from) : std::vector<Child>();
+
+    // Merge the two sorted lists.
     Page page;
     auto a = here.begin();
     auto b = there.begin();
@@ -150,6 +159,7 @@ std::optional<ZnodeSource::Page> TraceZnodeSource::children(const std::string& p
         const bool isThere = b != there.end() && (a == here.end() || b->name <= a->name);
         const std::string_view name = isHere ? a->name : b->name;
         if (page.entries.size() == MaxEntriesPerPage) return Page{std::move(page.entries), std::string(name)};
+
         const tree::Znode* left = isHere ? a++->znode : nullptr;
         const tree::Znode* right = isThere ? b++->znode : nullptr;
         page.entries.push_back(combinedEntry(name, left, right));
@@ -167,7 +177,7 @@ QStringList TraceZnodeSource::columnTitles() const {
 
 QVariant TraceZnodeSource::data(const std::string& path, int, int role) const {
     constexpr qsizetype MaxShownLength = 2000;  // A name can have a million characters.
-    if (role == Qt::DisplayRole) return abbreviated(percentDecoded(QString::fromUtf8(znodeName(path))), MaxShownLength);
+    if (role == Qt::DisplayRole) return abbreviated(percentDecoded(toQString(znodeName(path))), MaxShownLength);
 
     const bool isDescription = role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole;
     if (!isDescription && role != Qt::DecorationRole && role != ZnodeRow::Role) return {};

@@ -4,6 +4,7 @@ namespace qs::views {
 
 void TreeComparison::compare(const tree::Tree& left, const tree::Tree& right) {
     if (m_latest && haveSameFingerprint(m_latest->first, left) && haveSameFingerprint(m_latest->second, right)) return;
+
     m_latest.emplace(left, right);
     const bool isLong = left.size() + right.size() > MaxSynchronousZnodes && !haveSameFingerprint(left, right);
     m_diff.submit(isLong, [left, right] { return TreeDiff(left, right); });

@@ -17,11 +17,9 @@ DifferenceKind compare(const tree::Znode& a, const tree::Znode& b) {
 }  // namespace
 
 bool pathLessInTreeOrder(std::string_view a, std::string_view b) {
-    return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) {
-        // A slash ends a name, so it sorts before every character of a name.
-        const auto weight = [](char c) { return c == '/' ? 0 : 1 + static_cast<unsigned char>(c); };
-        return weight(x) < weight(y);
-    });
+    // A slash ends a name, so it sorts before every character of a name.
+    const auto weight = [](char c) { return c == '/' ? 0 : 1 + static_cast<unsigned char>(c); };
+    return std::ranges::lexicographical_compare(a, b, {}, weight, weight);
 }
 
 bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b) {
@@ -30,6 +28,7 @@ bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b) {
 
 TreeDiff::TreeDiff(const tree::Tree& left, const tree::Tree& right) {
     if (haveSameFingerprint(left, right)) return;
+
     right.forEachDifference(left, [this](std::string_view path, const tree::Znode* here, const tree::Znode* there) {
         const DifferenceKind onlyOneSide = there ? DifferenceKind::OnlyRight : DifferenceKind::OnlyLeft;
         const DifferenceKind kind = here && there ? compare(*here, *there) : onlyOneSide;
@@ -59,6 +58,7 @@ int TreeDiff::differenceCountBelow(std::string_view path) const {
 int TreeDiff::step(std::string_view path, bool forward) const {
     const int count = static_cast<int>(m_all.size());
     if (count == 0) return -1;
+
     const auto at = lowerBound(path);
     int index = static_cast<int>(at - m_all.begin());
     const bool isAtDifference = at != m_all.end() && at->path == path;

@@ -100,6 +100,7 @@ TreePage::TreePage(QWidget* parent)
         connect(view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::currentPathChanged);
         connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::currentPathChanged);
     }
+
     m_empty->setAlignment(Qt::AlignCenter);
     m_stack->addWidget(m_empty);
     layout()->setSpacing(4);
@@ -157,9 +158,10 @@ void TreePage::addContextActions(const QList<QAction*>& actions) {
 }
 
 void TreePage::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
-    const bool first = m_model->rowCount() == 0;
+    const bool wasEmpty = m_model->rowCount() == 0;
     source().setTrees(tree, other);
-    if (first) m_view->expand(m_model->index(0, 0));
+    if (wasEmpty) m_view->expand(m_model->index(0, 0));
+
     expandSmallTree();
     if (m_stack->currentWidget() == m_empty) m_stack->setCurrentWidget(m_view);
     showFilterCount();
@@ -193,6 +195,7 @@ void TreePage::clearSelection() {
 
 bool TreePage::goToPath(const std::string& path) {
     if (!source().find(path)) return false;
+
     QModelIndex index = m_model->loadPath(path);
     if (!index.isValid() || isShowingResults()) {
         m_find->hide();
@@ -200,6 +203,7 @@ bool TreePage::goToPath(const std::string& path) {
         index = m_model->loadPath(path);
     }
     if (!index.isValid()) return false;
+
     m_view->setCurrentIndex(index);
     scrollToCurrent();
     return true;
@@ -211,7 +215,7 @@ void TreePage::scrollToCurrent() {
 }
 
 void TreePage::selectIfVisible(const std::string& path) {
-    if (path.empty() || path == this->currentPath()) return;
+    if (path.empty() || path == currentPath()) return;
     const QModelIndex index = m_model->loadPath(path);
     if (index.isValid()) m_view->setCurrentIndex(index);
 }
@@ -236,8 +240,13 @@ void TreePage::openFilter() {
     m_find->open(FindBar::Mode::Filter, toQString(m_folder));
 }
 
+bool TreePage::isFiltering() const {
+    return m_find->isVisible() && m_find->mode() == FindBar::Mode::Filter;
+}
+
 void TreePage::applyFilter() {
-    if (!m_find->isVisible() || m_find->mode() != FindBar::Mode::Filter) return;
+    if (!isFiltering()) return;
+
     m_model->setFilter(m_folder, m_find->text());
     const QModelIndex row = m_model->loadPath(m_folder);
     if (row.isValid()) m_view->expand(row);
@@ -245,7 +254,8 @@ void TreePage::applyFilter() {
 }
 
 void TreePage::showFilterCount() {
-    if (!m_find->isVisible() || m_find->mode() != FindBar::Mode::Filter) return;
+    if (!isFiltering()) return;
+
     const tree::Znode* folder = source().find(m_folder);
     const int all = folder ? folder->childCount : 0;
     m_find->setStatus(tr("%1 of %n child(ren)", nullptr, all).arg(m_model->filteredChildCount()), false);
@@ -259,6 +269,7 @@ void TreePage::closeFind() {
     } else {
         m_search->clear();
     }
+
     selectIfVisible(selected);
     m_view->setFocus();
     scrollToCurrent();

@@ -54,6 +54,7 @@ protected:
 private:
     void reportSelectionLimit();
     void expandSmallTree();
+    bool isFiltering() const;
     void applyFilter();
     void showFilterCount();
     void scrollToCurrent();

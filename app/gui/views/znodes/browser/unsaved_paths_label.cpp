@@ -3,6 +3,7 @@
 #include <QMenu>
 #include <QResizeEvent>
 #include <algorithm>
+#include <span>
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
@@ -28,10 +29,8 @@ std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std:
 QString formatPathList(const std::vector<std::string>& paths) {
     constexpr std::size_t MaxListed = 5;
     QStringList out;
-    for (const std::string& path : paths) {
-        if (static_cast<std::size_t>(out.size()) == MaxListed) break;
+    for (const std::string& path : std::span(paths).first(std::min(paths.size(), MaxListed)))
         out << abbreviated(toQString(path));
-    }
     if (paths.size() > MaxListed)
         out << UnsavedPathsLabel::tr("%n more", nullptr, static_cast<int>(paths.size() - MaxListed));
     return out.join(u", "_s);
@@ -74,11 +73,13 @@ void UnsavedPathsLabel::showPaths() {
     constexpr std::size_t MaxListed = 3;
     const std::size_t count = std::min(m_paths.size(), MaxListed);
     if (count == 0) return clear();
+
     const QString line = tr("Not saved: %1");
     const int more = static_cast<int>(m_paths.size() - count);
     const QString rest = more > 0 ? tr("%n more", nullptr, more) : QString();
     const int available = width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);
     const int share = available / static_cast<int>(count) - fontMetrics().horizontalAdvance(u", "_s);
+
     const auto link = [](const QString& target, const QString& label) {
         return u"<a href=\"%1\">%2</a>"_s.arg(target.toHtmlEscaped(), label.toHtmlEscaped());
     };
@@ -88,6 +89,7 @@ void UnsavedPathsLabel::showPaths() {
         const QString label = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
         links << link(path, label);
     }
+
     if (more > 0) links << link(MoreLink, rest);
     setText(line.arg(links.join(u", "_s)));
 }

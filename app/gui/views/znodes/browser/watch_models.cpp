@@ -76,11 +76,10 @@ void ActiveWatchModel::setRows(std::vector<Row> rows) {
 
 std::set<SessionId> ActiveWatchModel::watchersOf(std::string_view path) const {
     std::set<SessionId> out;
+    const auto byPath = std::bind_front(&ActiveWatchModel::pathOf, this);
     for (std::string_view watched = path;; watched = tree::parentPath(watched)) {
-        const auto byPath = std::bind_front(&ActiveWatchModel::pathOf, this);
-        for (auto row = std::ranges::lower_bound(m_rows, watched, {}, byPath);
-             row != m_rows.end() && pathOf(*row) == watched; ++row)
-            if (watched == path || row->kind == tree::WatchKind::PersistentRecursive) out.insert(row->session);
+        for (const Row& row : std::ranges::equal_range(m_rows, watched, {}, byPath))
+            if (watched == path || row.kind == tree::WatchKind::PersistentRecursive) out.insert(row.session);
         if (watched == "/") return out;
     }
 }

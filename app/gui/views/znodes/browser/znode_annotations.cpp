@@ -72,6 +72,7 @@ QList<ZnodeBadge> ZnodeAnnotations::replicaBadges(const std::string& path, const
         const QString list = nodes.join(u", "_s);
         text = values.front() ? other.arg(list, model::TxnText::describeData(*values.front())) : missing.arg(list);
     }
+
     const QString shortText = isOne ? tr("\u2260 node %1").arg(nodes.first()) : tr("\u2260 %1 nodes").arg(nodes.size());
     return {{.kind = ZnodeBadge::Kind::Difference, .text = text, .shortText = shortText}};
 }

@@ -20,6 +20,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
       m_view(view),
       m_results(ui::named(new QTreeView(m_stack), u"znodeResults"_s)) {
     source->setParent(m_model);
+
     // Connect before setting the model, so that this handler runs before the view's.
     connect(m_model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
             [this](const QModelIndex& folder, int first, int last) {
@@ -28,6 +29,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
                     row = row.parent();
                 if (row.isValid() && row.row() >= first && row.row() <= last) emit currentAboutToBeRemoved(folder);
             });
+
     setModelWithRowAnchor(*m_view, *m_model);
     m_view->setAccessibleName(tr("Znodes"));
     m_view->setUniformRowHeights(true);
@@ -56,6 +58,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
 
 void ZnodeBrowser::openSearch() {
     if (m_model->rowCount() == 0) return;
+
     m_model->setFilter({}, {});
     const bool isRemote = m_model->source().isRemote();
     const QSignalBlocker blocker(isRemote ? m_find : nullptr);  // Do not cancel a running remote search.
@@ -81,7 +84,12 @@ bool ZnodeBrowser::isShowingResults() const {
 
 void ZnodeBrowser::onQueryChanged() {
     if (!m_find->isVisible() || m_find->mode() == FindBar::Mode::Filter) return;
-    if (!m_model->source().isRemote()) return m_find->text().trimmed().isEmpty() ? showTree() : startSearch();
+
+    if (!m_model->source().isRemote()) {
+        if (m_find->text().trimmed().isEmpty()) return showTree();
+        return startSearch();
+    }
+
     m_isQueryStarted = false;
     m_search->cancel();  // Stop the search, but keep its results until the next search starts.
     showSearchState();
@@ -106,6 +114,7 @@ void ZnodeBrowser::focusResults() {
     const bool isEmpty = m_search->rowCount() == 0;
     // Repeat a local search that found nothing, because the tree may have changed.
     if (isEmpty && isShowingResults() && !m_model->source().isRemote()) return startSearch();
+
     m_stack->currentWidget()->setFocus();
     if (!isEmpty) m_results->setCurrentIndex(m_search->index(0, 0));
 }

@@ -128,17 +128,20 @@ ZnodePanel::ZnodePanel(const model::TraceIndex& index, model::ViewState& state, 
         m_actions->disableWatches(tr("Basic Raft has no watches. To use them, select Raft in the protocol menu."));
     m_tree->source().setAnnotations(m_annotations);
     m_replicas->addTrailingWidget(m_position);
+
     auto* column = ui::vbox(this, {16, 0, 16 - ScrollBarWidth, 8},
                             {m_replicas, makeTools(), {makeTree(), 2}, m_unsaved, {m_watches, 3}});
     column->setSpacing(6);
     auto* strip = new BatchProgressBar(m_batch, this);
     column->addWidget(strip);
+
     // Repeat status messages in a floating panel, because the panel may cover the main window's status line.
     connect(this, &ZnodePanel::statusMessage, strip, [this, strip](const QString& message) {
         if (window()->parentWidget()) strip->showResult(message);
     });
     for (QWidget* part : std::initializer_list<QWidget*>{m_replicas, m_tree, m_editor, m_watches})
         part->setContentsMargins(0, 0, ScrollBarWidth, 0);
+
     connectTree();
     connectDetails();
     connectNavigationActions();
@@ -151,6 +154,7 @@ ZnodePanel::ZnodePanel(const model::TraceIndex& index, model::ViewState& state, 
         if (reason != m_readOnly) return setReadOnly(reason);
         followCursor();
     });
+
     setReadOnly(sink.disabledReason(command::ClientRequest{}));
     updateLayout();
     ui::onEvent(this, QEvent::Resize, [this] { updateLayout(); });
@@ -194,14 +198,17 @@ void ZnodePanel::openDetails(int tab) {
 QHBoxLayout* ZnodePanel::makeTools() {
     m_tree->addContextActions(m_actions->allActions());
     addActions({m_actions->createAction()});
+
     auto* create = new QToolButton(this);
     create->setDefaultAction(m_actions->createAction());
     create->setFocusPolicy(Qt::TabFocus);
+
     auto* search = ui::makeToolButton(
         u"znodeSearch"_s, {}, tr("Search all znodes (Ctrl+Shift+F) or filter one znode's children (Ctrl+F)"), this);
     search->setIcon(ui::lineIcon(ui::Icon::Search));
     search->setAccessibleName(tr("Search all znodes"));
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
+
     auto* more = ui::makeToolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
     more->setAccessibleName(more->toolTip());
     ui::openMenuOnPress(*more);
@@ -209,6 +216,7 @@ QHBoxLayout* ZnodePanel::makeTools() {
     menu->setToolTipsVisible(true);
     menu->addActions(m_actions->allActions());
     more->setMenu(menu);
+
     m_editButton->setCheckable(true);
     setTabOrder(m_path, search);
     setTabOrder(search, create);
@@ -217,6 +225,7 @@ QHBoxLayout* ZnodePanel::makeTools() {
     auto* line = ui::hbox({{m_path, 1}, search, create, m_editButton, more});
     line->setSpacing(4);
     line->setContentsMargins(0, 0, ScrollBarWidth, 0);
+
     // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
     for (QComboBox* box : findChildren<QComboBox*>())
         box->installEventFilter(this);
@@ -256,6 +265,7 @@ void ZnodePanel::connectDetails() {
     });
     connect(m_details, &QTabWidget::currentChanged, this, &ZnodePanel::showDetails);
     connect(m_actions, &ZnodeActions::saveRequested, m_editor, &ZnodeEditor::save);
+
     const auto editBytes = [this](const std::string& bytes) {
         openDetails(DataTab);
         m_editor->editBytesWithConfirmation(bytes);
@@ -268,6 +278,7 @@ void ZnodePanel::connectDetails() {
         showSideBySide(m_tree->currentPath(), {title, bytes},
                        {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
+
     connect(m_actions, &ZnodeActions::recipeRequested, &m_state, &model::ViewState::recipeRequested);
     connect(m_actions, &ZnodeActions::aboutToCreate, this, [this](const std::string& path) {
         m_pendingPath = path;
@@ -275,6 +286,7 @@ void ZnodePanel::connectDetails() {
     });
     connect(&m_actions->pendingDialogs(), &PendingDialogTracker::pathsChanged, this, &ZnodePanel::showUnsaved);
     connect(m_actions, &ZnodeActions::statusMessage, this, &ZnodePanel::statusMessage);
+
     connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSaveEnabled(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {
@@ -284,6 +296,7 @@ void ZnodePanel::connectDetails() {
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
                 m_client.send(model::createRequest(path, bytes, model::CreateMode::Persistent, 0, acl));
             });
+
     connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::showSessionRequested);
     connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool isChildChange) {
         openDetails(HistoryTab);
@@ -306,6 +319,7 @@ void ZnodePanel::connectNavigationActions() {
             emit showRequested();
         });
     }
+
     connect(m_actions, &ZnodeActions::historyRequested, this, [this] { openDetails(HistoryTab); });
     connect(m_actions, &ZnodeActions::editorRequested, this, [this] { openDetails(DataTab); });
     connect(m_actions, &ZnodeActions::goToPathRequested, this, &ZnodePanel::focusPathBar);
@@ -340,6 +354,7 @@ void ZnodePanel::setReadOnly(const QString& reason) {
 
 bool ZnodePanel::handleKey(const QKeyEvent& event) {
     if (!isPanelKey(event)) return false;
+
     const bool shift = (event.modifiers() & Qt::ShiftModifier) != 0;
     if (isUndoKey(event)) {
         emit statusMessage(tr("Znode writes cannot be undone. See the History tab for earlier values."));
@@ -424,12 +439,15 @@ void ZnodePanel::refreshNow() {
     refreshTrees();
     if (m_annotations.refresh(m_shown, m_tree->source().tree())) m_tree->repaintRows();
     m_firedWatches.refresh();
+
     showPosition();
     m_tree->selectIfVisible(m_state.selectedZnode().toStdString());
     showSelectedZnode();
+
     if (!m_input.isUserIdle()) m_pendingPath.clear();
-    if (!m_pendingPath.empty() && m_tree->source().tree().find(m_pendingPath))
-        revealZnode(std::exchange(m_pendingPath, {}));
+    const bool hasPendingAppeared = !m_pendingPath.empty() && m_tree->source().tree().find(m_pendingPath);
+    if (hasPendingAppeared) revealZnode(std::exchange(m_pendingPath, {}));
+
     const auto rest = static_cast<int>(cost.elapsed()) * BackoffFactor;
     if (rest > RefreshMs) m_timer.start(rest);
 }
@@ -451,14 +469,18 @@ void ZnodePanel::refreshTrees() {
     const bool isCurrent = wanted && replica.isAlive && !model::hasTentativeChanges(m_index, replica);
     m_shownTxn = isCurrent ? replica.lastAppliedTxn : replica.lastCommittedTxn;
     const tree::Tree here = isCurrent ? replica.tree : m_index.treeAfter(m_shownTxn);
+
     const NodeId other = m_replicas->comparedReplica();
     const auto there = other ? std::optional(model::effectiveTreeOf(m_index, m_index.node(other))) : std::nullopt;
+
     for (const std::string& path : m_editor->unsavedPaths())
         if (const tree::Znode* znode = here.find(path)) m_editor->recordAcl(path, znode->acl);
     const std::string edited = m_editor->isDirtyOrFocused() ? m_editor->path() : std::string();
     // Clear the selection. Otherwise, the tree would select the deleted znode's parent and replace the text that the
     // user is editing.
-    if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->clearSelection();
+    const bool isEditedDeleted = !edited.empty() && !here.find(edited) && !(there && there->find(edited));
+    if (isEditedDeleted) m_tree->clearSelection();
+
     m_tree->source().setReplicaNames(toQString(m_shown), toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
@@ -481,6 +503,7 @@ void ZnodePanel::showPosition() {
         position = at == Zxid{} ? tr("No writes yet.")
                                 : format.arg(model::txnIdPhrase(at, model::presenterOf(m_index).txnNotation()));
     }
+
     // In history, the control bar has the read-only notice. Here it would push the tree down.
     const QString notice = m_index.isLive() ? m_readOnly : QString();
     if (!notice.isEmpty()) position = tr("%1 %2").arg(position, asSentence(notice));
@@ -495,6 +518,7 @@ void ZnodePanel::showDifferences() {
     const std::string path = m_tree->currentPath();
     const bool isAtDifference = diff.kindOf(path) != DifferenceKind::None;
     const auto count = static_cast<int>(diff.differences().size());
+
     int current = 0;
     if (isAtDifference) {
         const int next = diff.nextDifferenceIndex(path);
@@ -556,8 +580,10 @@ void ZnodePanel::showSelectedZnode() {
     const std::string path = m_tree->currentPath();
     const std::string edited = path.empty() ? m_editor->path() : path;
     if (!path.empty()) m_state.selectZnode(toQString(path));
+
     // A closed editor follows the znode only to complete a save.
-    if (!edited.empty() && (m_editButton->isChecked() || m_editor->isDirty())) {
+    const bool editorFollows = m_editButton->isChecked() || m_editor->isDirty();
+    if (!edited.empty() && editorFollows) {
         // During a replay, the editor shows the same value as the tree until the user starts to edit the live one.
         const tree::Znode* shown = m_tree->source().tree().find(edited);
         const tree::Znode* znode = shown && !m_editor->isDirtyOrFocused() ? shown : writableTree().find(edited);
@@ -568,6 +594,7 @@ void ZnodePanel::showSelectedZnode() {
             m_editor->setHistoricalZnode(edited, znode);
         }
     }
+
     m_path->showPath(toQString(edited));
     showUnsaved();
     m_actions->setSelection(path, m_tree->selectedPaths());
@@ -587,7 +614,7 @@ void ZnodePanel::showDetails() {
     if (m_details->currentIndex() == HistoryTab) m_history->refresh(path, m_shownTxn);
 }
 
-// --- Responses and events ---
+// --- Responses and events ------------------------------------------------------------------------------------------
 
 void ZnodePanel::setTimeControl(bool isSimulated, bool isPaused) {
     m_editor->setSaveDelayReason(
@@ -598,6 +625,7 @@ void ZnodePanel::handleCommandResult(const command::Command& command, bool ok, c
     if (ok) return;  // The outcome of an accepted command arrives later through the trace.
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (!request || !model::isGuiClient(request->client)) return;
+
     m_batch.handleRejection(*request, text);
     m_editor->handleResponse(request->path, request->data, text);
     m_actions->pendingDialogs().handleResponse(*request, text);
@@ -614,15 +642,18 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
     if (!response.isOutcomeKnown) reason = tr("the connection was lost");
     if (refused && response.error == tree::ErrorCode::NoAuth)
         reason = tr("%1 (right-click the znode and select ACL to sign in)").arg(reason);
+
     const std::string& path = response.request.path;
     if (isSave || response.request.verb == command::ClientVerb::Create)
         m_editor->handleResponse(path, response.request.data, reason, response.isOutcomeKnown);
     const NodeId leader = m_index.leader();
     m_actions->pendingDialogs().handleResponse(response.request, reason, response.isOutcomeKnown,
                                                leader ? m_index.node(leader).tree.find(path) : nullptr);
+
     if (reason.isEmpty()) return;
     if (path == m_pendingPath) m_pendingPath.clear();
     if (inBatch) return;  // The batch reports its own result.
+
     // Ignore responses until this GUI has sent a request. Reattaching to a cluster replays the responses to earlier GUI
     // instances.
     if (!m_client.hasSentRequest()) return;
@@ -636,10 +667,11 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
                                : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
 
-/// Reports the GUI client's fired watches, starting at index `firstNew` of ClientIndex::fired(). Watches set by an
+/// Reports the GUI client's fired watches, starting at index `firstNew` of watchEvents(). Watches set by an
 /// earlier GUI instance are ignored.
 void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     if (!m_client.hasSentRequest()) return;
+
     const std::vector<analysis::WatchEvent>& fired = m_clients.sessions.watchEvents();
     for (std::size_t i = firstNew; i < fired.size(); ++i) {
         if (!model::isGuiClient(m_clients.requests.builtInClientNameOf(fired[i].session))) continue;

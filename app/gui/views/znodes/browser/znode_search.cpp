@@ -29,9 +29,10 @@ void ZnodeSearch::start(const std::string& root, const QString& text, bool inDat
     clear();
     for (const QString& word : text.simplified().split(u' ')) {
         std::string bytes = word.toStdString();
-        std::transform(bytes.begin(), bytes.end(), bytes.begin(), lower);
+        std::ranges::transform(bytes, bytes.begin(), lower);
         m_words.push_back({word, std::move(bytes)});
     }
+
     m_inData = inData;
     m_state = State::Running;
     m_walk = m_source.startWalk(root, inData, this);
@@ -46,6 +47,7 @@ void ZnodeSearch::start(const std::string& root, const QString& text, bool inDat
 
 void ZnodeSearch::finish(State state) {
     if (!isRunning()) return;
+
     stopWalk();
     m_state = state;
     report();
@@ -64,6 +66,7 @@ void ZnodeSearch::clear() {
     m_found.clear();
     m_rows = 0;
     endResetModel();
+
     m_words.clear();
     m_visited = 0;
     m_skipped = 0;
@@ -75,6 +78,7 @@ void ZnodeSearch::clear() {
 bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
     const qsizetype nameSize = path.size() - path.lastIndexOf(u'/') - 1;
     const QString decodedName = path.contains(u'%') ? percentDecoded(path.right(nameSize)) : QString();
+
     bool matchesThisZnode = false;  // True if a term matches this znode and not just an ancestor.
     for (const Word& word : m_words) {
         // Search only the end of the path, so that any match overlaps the znode's own name or ends at the slash before
@@ -91,6 +95,7 @@ bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
 
 void ZnodeSearch::visit(const std::string& path, const tree::Znode& znode) {
     if (path == "/") return;
+
     ++m_visited;
     const QString text = toQString(path);
     if (matches(text, *znode.data)) m_found.push_back({text, dataPreviewText(znode.data)});
@@ -108,20 +113,19 @@ void ZnodeSearch::report() {
 
 QString ZnodeSearch::statusText() const {
     if (m_state == State::None) return {};
+
     QString counts = m_state == State::Stopped ? tr("Stopped: %1 found, %2 searched.") : tr("%1 found, %2 searched.");
     if (isRunning()) counts = tr("%1 found, %2 searched...");
     QStringList sentences{m_rows == MaxMatches ? tr("Showing the first %1 matches. Refine your search.").arg(m_rows)
                                                : counts.arg(m_rows).arg(m_visited)};
+
     if (m_skipped > 0) sentences << tr("%1 skipped (access denied).").arg(m_skipped);
     if (!m_problem.isEmpty()) sentences << m_problem;
     return joinSentences(sentences);
 }
 
 QStringList ZnodeSearch::dataSearchTerms() const {
-    QStringList out;
-    for (const Word& word : m_words)
-        if (m_inData) out << word.text;
-    return out;
+    return m_inData ? toStringList(m_words, &Word::text) : QStringList();
 }
 
 QVariant ZnodeSearch::data(const QModelIndex& index, int role) const {

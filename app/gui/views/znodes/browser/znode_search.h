@@ -23,8 +23,7 @@ public:
     /// Searches the subtree at `root` for paths that contain every word of `text`, ignoring case. At least one word
     /// must match the znode's own name. `text` must not be blank.
     ///
-    /// If `includesData` is true, a word may match the data instead. In data, case is
-    /// ignored only for ASCII letters.
+    /// If `inData` is true, a word may match the data instead. In data, case is ignored only for ASCII letters.
     void start(const std::string& root, const QString& text, bool inData);
     /// Stops the search and keeps the matches found so far.
     void cancel() { finish(State::Stopped); }

@@ -10,7 +10,7 @@ std::string_view znodeName(std::string_view path) {
 }
 
 QString pathToolTip(const std::string& path) {
-    const QString name = QString::fromUtf8(znodeName(path));
+    const QString name = toQString(znodeName(path));
     const QString decoded = percentDecoded(name);
     return toQString(path) + (decoded == name ? QString() : u'\n' + decoded);
 }

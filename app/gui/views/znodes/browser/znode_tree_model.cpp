@@ -79,6 +79,7 @@ ZnodeTreeModel::~ZnodeTreeModel() = default;
 void ZnodeTreeModel::setFilter(const std::string& folder, const QString& text) {
     const std::string previous = std::exchange(m_filterFolder, folder);
     if (std::exchange(m_filterText, text).isEmpty() && text.isEmpty()) return;
+
     for (const std::string& path : std::set{previous, folder}) {
         m_passes.erase(path);
         if (Item* item = findItem(path); item && item->state == LoadState::Loaded) merge(*item, path);
@@ -104,6 +105,7 @@ void ZnodeTreeModel::applyChanges(const std::vector<std::string>& paths, bool is
     while (path != paths.end() && splice.runs <= MaxRuns)
         applyChange(*path++, splice);
     flush(splice);
+
     if (!isComplete || path != paths.end()) {
         std::optional<Entry> root = m_source.entry("/");
         mergeRows(*m_top, root ? std::span<Entry>(&*root, 1) : std::span<Entry>(), 0, 0);
@@ -114,25 +116,35 @@ void ZnodeTreeModel::applyChanges(const std::vector<std::string>& paths, bool is
 void ZnodeTreeModel::applyChange(const std::string& path, Splice& splice) {
     std::optional<Entry> entry = m_source.entry(path);
     if (path == "/") return update(*m_top->children.front(), *entry);
+
     const std::string_view parentPath = tree::parentPath(path);
     if (findItem(parentPath) != splice.folder) flush(splice);
     Item* folder = findItem(parentPath);
     if (!folder || folder->state != LoadState::Loaded) return;
+
     const std::string_view name = tree::baseName(path);
     Item* item = folder->child(name);
     if (item && entry) {
         ++splice.runs;
         return update(*item, *entry);
     }
-    if (!item && !(entry && passesFilter(parentPath, entry->name))) return;
-    if (folder->rowOf(name) != splice.at + splice.removed) flush(splice);
+
+    const bool isAdded = !item && entry && passesFilter(parentPath, entry->name);
+    if (!item && !isAdded) return;
+
+    const bool extendsSplice = folder->rowOf(name) == splice.at + splice.removed;
+    if (!extendsSplice) flush(splice);
     if (!std::exchange(splice.folder, folder)) splice.at = folder->rowOf(name);
-    if (item) ++splice.removed;
-    if (!item) splice.added.push_back(std::move(*entry));
+    if (isAdded) {
+        splice.added.push_back(std::move(*entry));
+    } else {
+        ++splice.removed;
+    }
 }
 
 void ZnodeTreeModel::flush(Splice& splice) {
     if (!splice.folder) return;
+
     Item& folder = *std::exchange(splice.folder, nullptr);
     splice.runs += 1 + folder.children.size() / RowsPerRun;
     if (splice.removed > 0) removeRun(folder, splice.at, std::exchange(splice.removed, 0));
@@ -154,6 +166,7 @@ void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
 void ZnodeTreeModel::mergePage(Item& folder, const std::string& path, const std::string& from) {
     std::optional<ZnodeSource::Page> page = m_source.children(path, from);
     if (!page) return void(m_passes.erase(path));
+
     folder.state = LoadState::Loaded;
     std::erase_if(page->entries, [&](const Entry& entry) { return !passesFilter(path, entry.name); });
     if (page->nextPageStart) {
@@ -161,6 +174,7 @@ void ZnodeTreeModel::mergePage(Item& folder, const std::string& path, const std:
     } else if (const auto ended = m_passes.extract(path); ended && ended.mapped().isStale) {
         m_passes[path] = {};
     }
+
     const std::size_t tail = page->nextPageStart ? folder.children.size() - folder.rowOf(*page->nextPageStart) : 0;
     mergeRows(folder, page->entries, folder.rowOf(from), tail);
     if (isLoadingPages()) m_nextPage.start();
@@ -175,6 +189,7 @@ void ZnodeTreeModel::mergeRows(Item& folder, std::span<Entry> entries, std::size
     const auto isAdded = [&](std::size_t entry) {
         return entry < entries.size() && (at + tail == rows.size() || entries[entry].name < rows[at]->name);
     };
+
     bool isBulk = false;
     for (std::size_t runs = 0; at + tail < rows.size() || !entries.empty();) {
         std::size_t count = 0;
@@ -256,6 +271,7 @@ void ZnodeTreeModel::removeUnreferenced(Item& folder, std::size_t begin, std::si
         for (const Item* item = itemOf(index); item->parent; item = item->parent)
             if (item->parent == &folder) referenced.insert(folder.rowOf(item->name));
     }
+
     for (const std::size_t row : referenced) {
         if (row < begin || row >= end) continue;
         if (row + 1 < end) removeRun(folder, row + 1, end - row - 1);
@@ -266,12 +282,14 @@ void ZnodeTreeModel::removeUnreferenced(Item& folder, std::size_t begin, std::si
 
 void ZnodeTreeModel::update(Item& item, const Entry& entry) {
     if (item.mzxid == entry.mzxid && item.childCount == entry.childCount) return;
+
     item.mzxid = entry.mzxid;
     item.childCount = entry.childCount;
     if (item.state == LoadState::Unloaded && entry.childCount == 0) {
         item.state = LoadState::Loaded;
         m_needsLayout = true;
     }
+
     if (item.parent->children.size() > ZnodeSource::MaxEntriesPerPage) {
         // Request one relayout instead of emitting dataChanged(), which makes the view search all of its rows each
         // time.
@@ -341,6 +359,7 @@ QModelIndex ZnodeTreeModel::index(int row, int column, const QModelIndex& parent
     // A view requests every row during a layout, so avoid the virtual calls in hasIndex().
     const Items& rows = itemOf(parent)->children;
     if (row < 0 || row >= std::ssize(rows) || column < 0 || column >= m_columnCount || parent.column() > 0) return {};
+
     // Prefetch upcoming rows, because the view's layout calls hasChildren() on each row in turn. Without prefetching,
     // cache misses take half of the layout time.
     constexpr int Ahead = 16;

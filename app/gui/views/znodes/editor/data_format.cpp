@@ -121,9 +121,11 @@ std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat forma
             return jsonSyntaxError(text);
         case DataFormat::Hex: {
             if (model::fromHexText(text)) return std::nullopt;
-            const auto bad = std::find_if(text.begin(), text.end(), [](QChar c) {
-                return !c.isSpace() && !(c.unicode() < 128 && std::isxdigit(static_cast<unsigned char>(c.toLatin1())));
-            });
+
+            const auto isAllowed = [](QChar c) {
+                return c.isSpace() || (c.unicode() < 128 && std::isxdigit(c.unicode()));
+            };
+            const auto bad = std::ranges::find_if_not(text, isAllowed);
             const QString message = bad == text.end() ? FormatText::tr("odd number of hex digits")
                                                       : FormatText::tr("not a hex digit (0-9, a-f)");
             return errorAt(text, bad - text.begin(), message);

@@ -56,7 +56,8 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     ui::vbox(this, ui::NoMargins,
              {ui::hbox({m_formatBox, m_pretty, ui::Spacer{1}, button}), notice, {m_text, 1}, m_problem});
     setTabOrder(m_pretty, button);
-    for (QWidget* previous = button; QPushButton * next : notice->findChildren<QPushButton*>())
+    QWidget* previous = button;
+    for (QPushButton* next : notice->findChildren<QPushButton*>())
         setTabOrder(std::exchange(previous, next), next);
 
     connect(m_formatBox, &QComboBox::currentIndexChanged, this, &DataPane::changeFormat);
@@ -184,8 +185,10 @@ void DataPane::findFrom(int position) {
 bool DataPane::event(QEvent* event) {
     if (event->type() == QEvent::PaletteChange)
         QTimer::singleShot(0, this, [this] { refresh(m_formatBox->isEnabled()); });
+
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Find)) return QWidget::event(event);
+
     if (event->type() == QEvent::KeyPress) openFind();
     event->accept();
     return true;

@@ -16,6 +16,7 @@ EditorNotice::EditorNotice(QWidget* parent)
         connect(button, &QPushButton::clicked, this, onClick);
         return button;
     };
+
     m_compare = addButton(tr("Compare..."), u"znodeCompareConflict"_s, &EditorNotice::comparisonRequested);
     m_compare->setToolTip(tr("Show the other client's version beside your text"));
     m_overwrite = addButton(tr("Overwrite"), u"znodeOverwrite"_s, &EditorNotice::overwriteRequested);
@@ -26,6 +27,7 @@ EditorNotice::EditorNotice(QWidget* parent)
     m_create->setToolTip(tr("Recreate the znode with this text and its previous ACL"));
     m_discard = addButton(tr("Discard..."), u"znodeDiscard"_s,
                           [this] { emit discardRequested(tr("The znode will not be changed.")); });
+
     ui::vbox(this, ui::NoMargins,
              {m_label, ui::hbox({m_compare, m_overwrite, m_theirs, m_create, m_discard, ui::Spacer{1}})});
 }
@@ -35,6 +37,7 @@ void EditorNotice::showMessage(const QString& text, OfferedAction offer, Kind ki
     m_age.start();
     m_label->setText(text);
     setVisible(!text.isEmpty());
+
     for (QPushButton* button : {m_compare, m_overwrite, m_theirs})
         button->setVisible(offer == OfferedAction::Resolve);
     m_create->setVisible(offer == OfferedAction::Create);

@@ -42,6 +42,7 @@ FindBar::FindBar(QWidget* parent)
       m_stop(ui::named(new QToolButton(this), u"znodeFindStop"_s)) {
     m_edit->setClearButtonEnabled(true);
     m_edit->installEventFilter(this);
+
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(2);
@@ -53,6 +54,7 @@ FindBar::FindBar(QWidget* parent)
     last->addSpacing(8);
     last->addWidget(m_state, 1);
     grid->addLayout(last, 2, 0, 1, 3);
+
     connect(m_edit, &QLineEdit::textChanged, this, &FindBar::queryChanged);
     connect(m_data, &QCheckBox::toggled, this, [this] {
         updatePlaceholder();
@@ -64,10 +66,11 @@ FindBar::FindBar(QWidget* parent)
         emit startRequested();
     });
     connect(m_stop, &QToolButton::clicked, this, [this] {
-        if (!m_stop->property("stops").toBool()) return close();
+        if (!m_isStoppable) return close();
         ui::ignoreSecondClick();
         emit stopRequested();
     });
+
     setStatus({}, false);
     hide();
 }
@@ -80,6 +83,7 @@ void FindBar::open(Mode mode, const QString& folder) {
     m_data->setVisible(mode == Mode::Search || mode == Mode::Subtree);
     m_start->setVisible(mode == Mode::Subtree);
     m_state->setWordWrap(mode == Mode::Subtree);
+
     show();
     m_edit->selectAll();
     m_edit->setFocus(Qt::ShortcutFocusReason);
@@ -111,7 +115,7 @@ void FindBar::setStatus(const QString& status, bool stoppable) {
     m_state->setText(status);
     m_state->setVisible(!status.isEmpty());
     m_start->setEnabled(!stoppable && !text().trimmed().isEmpty());
-    m_stop->setProperty("stops", stoppable);
+    m_isStoppable = stoppable;
     m_stop->setText(stoppable ? tr("Stop") : tr("Close"));
     m_stop->setToolTip(stoppable ? tr("Stop searching and keep the results so far") : tr("Close (Esc)"));
 }
@@ -129,19 +133,16 @@ void FindBar::keyPressEvent(QKeyEvent* event) {
 }
 
 bool FindBar::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == m_edit && event->type() == QEvent::KeyPress) {
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        if (key == Qt::Key_Down || key == Qt::Key_Return || key == Qt::Key_Enter) {
-            const bool starts = m_mode == Mode::Subtree && m_isChanged && key != Qt::Key_Down;
-            if (starts) {
-                m_start->click();
-            } else {
-                emit focusResultsRequested();
-            }
-            return true;
-        }
+    const int key = watched == m_edit && event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    if (!isEnter && key != Qt::Key_Down) return QWidget::eventFilter(watched, event);
+
+    if (isEnter && m_mode == Mode::Subtree && m_isChanged) {
+        m_start->click();
+    } else {
+        emit focusResultsRequested();
     }
-    return QWidget::eventFilter(watched, event);
+    return true;
 }
 
 }  // namespace qs::views

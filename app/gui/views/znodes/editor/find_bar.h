@@ -55,7 +55,8 @@ private:
     QLabel* m_state;
     QToolButton* m_start;
     QToolButton* m_stop;
-    bool m_isChanged = false;  ///< True if the query or the scope has changed since startRequested().
+    bool m_isStoppable = false;  ///< True if m_stop stops a search instead of closing the bar.
+    bool m_isChanged = false;    ///< True if the query or the scope has changed since startRequested().
 };
 
 }  // namespace qs::views

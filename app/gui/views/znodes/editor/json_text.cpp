@@ -9,14 +9,14 @@ namespace qs::views {
 
 namespace {
 
-enum class JsonKind : std::uint8_t { Value, Open, Close, OpenList, CloseList, Colon, Comma, End, Space };
+enum class JsonKind : std::uint8_t { Value, OpenObject, CloseObject, OpenList, CloseList, Colon, Comma, End, Space };
 
 constexpr std::array<JsonKind, 256> JsonKinds = [] {
     using enum JsonKind;
     std::array<JsonKind, 256> out{};
     out[' '] = out['\t'] = out['\n'] = out['\r'] = Space;
-    out['{'] = Open;
-    out['}'] = Close;
+    out['{'] = OpenObject;
+    out['}'] = CloseObject;
     out['['] = OpenList;
     out[']'] = CloseList;
     out[':'] = Colon;
@@ -47,6 +47,7 @@ public:
         while (at < size && jsonKindOf(m_text[at]) == JsonKind::Space)
             ++at;
         m_begin = at;
+
         if (at < size && m_text[at] == '"') {
             for (++at; at < size && m_text[at] != '"'; ++at)
                 if (m_text[at] == '\\') ++at;
@@ -84,6 +85,7 @@ bool isJsonNumber(std::string_view rest) {
         rest.remove_prefix(static_cast<std::size_t>(count));
         return count > 0;
     };
+
     skip("-");
     if (!skip("0") && !skipDigits()) return false;
     if (skip(".") && !skipDigits()) return false;
@@ -97,6 +99,7 @@ QJsonParseError::ParseError errorInString(std::string_view token) {
     for (std::size_t at = 1; at < token.size() && static_cast<unsigned char>(token[at]) >= ' '; ++at) {
         if (token[at] == '"') return QJsonParseError::NoError;
         if (token[at] != '\\' || ++at == token.size()) continue;
+
         const bool isKnown = token[at] == 'u' ? std::ranges::count_if(token.substr(at + 1, 4), isHex) == 4
                                               : std::string_view("\"\\/bfnrt").find(token[at]) != token.npos;
         if (!isKnown) return QJsonParseError::IllegalEscapeSequence;
@@ -109,6 +112,7 @@ QJsonParseError::ParseError errorInValue(JsonTokenizer& tokenizer, int depth) {
     using enum JsonKind;
     using Error = QJsonParseError;
     constexpr int MaxDepth = 1024;
+
     if (tokenizer.kind() == Value) {
         const std::string_view token = tokenizer.token();
         const bool isBare = token.front() != '"';
@@ -118,10 +122,11 @@ QJsonParseError::ParseError errorInValue(JsonTokenizer& tokenizer, int depth) {
         tokenizer.step();
         return Error::NoError;
     }
-    if (tokenizer.kind() != Open && tokenizer.kind() != OpenList) return Error::IllegalValue;
+
+    if (tokenizer.kind() != OpenObject && tokenizer.kind() != OpenList) return Error::IllegalValue;
     if (depth == MaxDepth) return Error::DeepNesting;
-    const bool isObject = tokenizer.kind() == Open;
-    const JsonKind last = isObject ? Close : CloseList;
+    const bool isObject = tokenizer.kind() == OpenObject;
+    const JsonKind last = isObject ? CloseObject : CloseList;
     tokenizer.step();
     for (bool isFirst = true; tokenizer.kind() != last; isFirst = false) {
         if (tokenizer.kind() == End) return isObject ? Error::UnterminatedObject : Error::UnterminatedArray;
@@ -136,6 +141,7 @@ QJsonParseError::ParseError errorInValue(JsonTokenizer& tokenizer, int depth) {
         }
         if (const auto error = errorInValue(tokenizer, depth + 1)) return error;
     }
+
     tokenizer.step();
     return Error::NoError;
 }
@@ -179,16 +185,18 @@ std::optional<QJsonParseError> findJsonError(std::string_view text) {
 std::string formattedJson(std::string_view text) {
     using enum JsonKind;
     constexpr std::size_t MaxIndentLevels = 16;  // Without a limit, deep nesting multiplies the size by up to 1,000.
+
     // Prefill the output with spaces, so that indenting only needs to advance the write position.
     std::string out(2 * text.size(), ' ');
     std::size_t at = 0;
     std::size_t depth = 0;
     JsonKind last = End;
     for (JsonTokenizer tokenizer(text); tokenizer.kind() != End; tokenizer.step()) {
-        const bool hasOpened = last == Open || last == OpenList;
-        const bool closes = tokenizer.kind() == Close || tokenizer.kind() == CloseList;
+        const bool hasOpened = last == OpenObject || last == OpenList;
+        const bool closes = tokenizer.kind() == CloseObject || tokenizer.kind() == CloseList;
         if (hasOpened) ++depth;
         if (closes) --depth;
+
         const std::string_view token = tokenizer.token();
         const std::size_t indent = 2 * std::min(depth, MaxIndentLevels);
         if (const std::size_t needed = at + indent + 1 + token.size(); needed > out.size()) out.resize(2 * needed, ' ');
@@ -201,6 +209,7 @@ std::string formattedJson(std::string_view text) {
             out[at++] = c;
         last = tokenizer.kind();
     }
+
     out.resize(at);
     return out;
 }
@@ -214,12 +223,17 @@ std::string restoreJsonWhitespace(std::string_view text, std::string_view before
         last = now.kind();
         if (last == JsonKind::End) return std::string(before);
     }
+
     std::string out(before.substr(0, old.gapOffset()));
     JsonTokenizer changed = now;
     const std::size_t nowLeft = now.tokensLeft();
     const std::size_t oldLeft = old.tokensLeft();
+
+    // Align the ends of the two texts, and find where their common tail begins.
+    JsonTokenizer& longer = nowLeft > oldLeft ? now : old;
     for (std::size_t left = std::max(nowLeft, oldLeft); left > std::min(nowLeft, oldLeft); --left)
-        (nowLeft > oldLeft ? now : old).step();
+        longer.step();
+
     std::size_t nowTail = now.offset();
     std::size_t oldTail = old.gapOffset();
     while (now.kind() != JsonKind::End) {
@@ -230,12 +244,15 @@ std::string restoreJsonWhitespace(std::string_view text, std::string_view before
         nowTail = now.offset();
         oldTail = old.gapOffset();
     }
+
+    // The changed tokens get the spacing that is usual in `before`.
     const JsonSpacing spacing(before);
     for (; changed.offset() < nowTail; changed.step()) {
         out += last == JsonKind::End ? changed.gap() : spacing.before(changed, last);
         out += changed.token();
         last = changed.kind();
     }
+
     // Invalid JSON can contain two adjacent values, which would merge into one token without whitespace between them.
     const bool wouldJoin = last == JsonKind::Value && changed.kind() == last;
     if (wouldJoin && JsonTokenizer(before.substr(oldTail)).gap().empty()) out += changed.gap();

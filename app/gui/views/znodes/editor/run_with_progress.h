@@ -39,6 +39,7 @@ template <class Work, class OnDone>
 void runWithProgress(QWidget* parent, bool isSlow, Work work, const OnDone& onDone,
                      const std::function<void()>& onCanceled = {}) {
     if (!isSlow) return onDone(work());
+
     using Value = decltype(work());
     auto* dialog = new WaitDialog(QCoreApplication::translate("RunWithProgress", "Scanning znodes..."), parent);
     if (onCanceled) QObject::connect(dialog, &QDialog::rejected, dialog, onCanceled, Qt::SingleShotConnection);

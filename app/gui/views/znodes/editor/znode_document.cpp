@@ -13,19 +13,23 @@ ZnodeDocument::UpdateResult ZnodeDocument::update(const tree::Znode& znode, cons
     const bool hadConflict = !m_latest || hasConflict();
     const std::string_view data = *znode.data;
     m_latest = znode;
+
     if (text == data) {
         const bool wasUnsaved = isModified(text) || m_inFlight;
         load(znode);
         return wasUnsaved ? UpdateResult::Saved : UpdateResult::MatchesUnmodifiedText;
     }
+
     if (m_inFlight == data) {
         rebase(znode);
         return UpdateResult::EarlierTextSaved;
     }
+
     if (data == *m_base->data) {
         m_base = znode;
         return hadConflict && !m_inFlight ? UpdateResult::ConflictResolved : UpdateResult::SameAsBase;
     }
+
     cancelSaves();
     return isModified(text) ? UpdateResult::Conflict : UpdateResult::Outdated;
 }

@@ -56,6 +56,7 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
         reset(path);
     }
     if (znode && znode->acl) recordAcl(path, znode->acl);
+
     if (!znode) {
         if (!m_document.baseZnode()) restoreDraft(nullptr);
         if (m_document.latestZnode() || !m_document.baseZnode()) showDeleted();
@@ -76,15 +77,16 @@ void ZnodeEditor::recordAcl(const std::string& path, const tree::AclList& acl) {
 
 void ZnodeEditor::showUnsavedText(const std::string& path) {
     if (path == m_document.path() && m_document.baseZnode()) return;
+
     storeDraft();
     reset(path);
     restoreDraft(nullptr);
 }
 
 void ZnodeEditor::setHistoricalZnode(const std::string& path, const tree::Znode* znode) {
-    if (m_isHistorical && path == m_document.path() &&
-        (znode ? m_document.isLatest(*znode) : !m_document.latestZnode()))
-        return;
+    const bool isSameVersion = znode ? m_document.isLatest(*znode) : !m_document.latestZnode();
+    if (m_isHistorical && path == m_document.path() && isSameVersion) return;
+
     storeDraft();
     reset(path);
     m_isHistorical = true;
@@ -93,18 +95,23 @@ void ZnodeEditor::setHistoricalZnode(const std::string& path, const tree::Znode*
     } else {
         showDeleted();
     }
+
     if (m_drafts.contains(path)) m_notice->showMessage(tr("Click \"Go to live\" to return to your unsaved changes."));
     refreshState();
 }
 
 void ZnodeEditor::storeDraft() {
     if (m_isHistorical || !m_document.baseZnode()) return;
-    if (isDirty() || m_document.inFlightData()) (m_drafts[path()] = m_document).suspend(m_text.draft());
+    if (!isDirty() && !m_document.inFlightData()) return;
+
+    m_drafts[path()] = m_document;
+    m_drafts[path()].suspend(m_text.draft());
 }
 
 bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
     const auto stored = m_drafts.extract(path());
     if (!stored) return false;
+
     m_document = std::move(stored.mapped());
     m_text.showDraft(m_document.resume());
     if (m_document.inFlightData()) {
@@ -112,6 +119,7 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
     } else {
         m_notice->showMessage(tr("Restored your unsaved changes."), Offer::Discard);
     }
+
     if (znode) applyUpdate(*znode);
     refreshState();
     return true;
@@ -119,6 +127,7 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
 
 void ZnodeEditor::reload() {
     if (path().empty() || m_isHistorical) return;
+
     const std::string shown = path();
     const std::optional<tree::Znode> latest = m_document.latestZnode();
     reset(shown);
@@ -147,6 +156,7 @@ void ZnodeEditor::load(const tree::Znode& znode) {
 /// cursor are preserved, because the user may be typing.
 void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
     if (m_document.isLatest(znode)) return;
+
     using enum ZnodeDocument::UpdateResult;
     switch (m_document.update(znode, m_text.bytes())) {
         case Saved:
@@ -161,6 +171,7 @@ void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
         case EarlierTextSaved:
             m_notice->showMessage(tr("Saved as version %1. Your later edits are not saved.").arg(znode.version),
                                   Offer::None, EditorNotice::Kind::Saved);
+
             if (!m_document.hasQueuedSave()) break;
             m_document.beginQueuedSave();
             send(m_document.currentSave());
@@ -219,14 +230,16 @@ void ZnodeEditor::refreshState() {
     const bool hasText = isOpen || isDirtyOrFocused();
     m_text.setReadOnly(!hasText || m_isHistorical || !m_readOnly.isEmpty() || !m_text.readOnlyReason().isEmpty());
     m_text.setEnabled(hasText);
+
     m_pane->refresh(isOpen);
     m_save->setEnabled(canSave());
     m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && m_text.bytes(), isOpen);
-    const QString command =
-        isOpen
-            ? model::GuiClient::requestPreviewText(model::setRequest(path(), "DATA", m_document.baseZnode()->version))
-            : QString();
-    const QString saveTip = isOpen ? tr("Save (Ctrl+S): %1").arg(command) : tr("Save (Ctrl+S)");
+
+    QString saveTip = tr("Save (Ctrl+S)");
+    if (isOpen) {
+        const auto request = model::setRequest(path(), "DATA", m_document.baseZnode()->version);
+        saveTip = tr("Save (Ctrl+S): %1").arg(model::GuiClient::requestPreviewText(request));
+    }
     m_save->setToolTip(m_readOnly.isEmpty() ? saveTip : m_readOnly);
     emit stateChanged();
 }
@@ -239,7 +252,7 @@ void ZnodeEditor::setReadOnly(const QString& reason) {
 }
 
 bool ZnodeEditor::isDirty() const {
-    return m_document.baseZnode() && !m_isHistorical && m_document.isModified(m_text.bytes());
+    return !m_isHistorical && m_document.isModified(m_text.bytes());
 }
 
 std::vector<std::string> ZnodeEditor::unsavedPaths() const {
@@ -262,16 +275,19 @@ void ZnodeEditor::save() {
     if (!canSave()) return refreshState();
     if (m_document.isRecreated()) return showConflict();
     if (!confirmSyntax()) return;
+
     if (m_document.inFlightData()) {
         m_document.queueSave(*bytes);
         return m_notice->showMessage(tr("Your latest changes will be saved after the current save."));
     }
+
     m_document.beginSave(*bytes);
     send(m_document.currentSave());
 }
 
 bool ZnodeEditor::confirmSyntax() {
     if (!m_text.syntaxError()) return true;
+
     // Saving again confirms the syntax warning. The second click of a double-click is ignored, because the user has not
     // read the warning yet.
     if (m_notice->kind() == EditorNotice::Kind::SyntaxWarning)
@@ -303,8 +319,10 @@ void ZnodeEditor::handleResponse(const std::string& path, const std::string& byt
         }
         return;
     }
+
     // For the shown znode, applyUpdate() completes a successful save once the selected replica has the data.
     if (path != m_document.path() || m_document.inFlightData() != bytes || problem.isEmpty()) return;
+
     m_document.cancelSaves();
     Offer offer = Offer::None;
     if (!m_document.latestZnode()) {
@@ -320,6 +338,7 @@ void ZnodeEditor::handleResponse(const std::string& path, const std::string& byt
 void ZnodeEditor::recreate() {
     const std::optional<std::string> bytes = m_text.bytes();
     if (!bytes || m_document.latestZnode() || !confirmSyntax()) return;
+
     m_document.beginSave(*bytes);
     m_notice->showSaveInProgress();
     const auto acl = m_acls.find(path());
@@ -354,6 +373,7 @@ void ZnodeEditor::editBytes(const std::string& bytes) {
 void ZnodeEditor::editBytesWithConfirmation(const std::string& bytes) {
     if (!canEdit()) return;
     if (!isDirty()) return editBytes(bytes);
+
     confirmDiscard(tr("The new data will replace your changes."), [this, bytes] {
         if (canEdit()) editBytes(bytes);
     });
