@@ -36,11 +36,14 @@ VirtualTime electionStart(const model::TraceIndex& index, NodeId leader, std::ui
     VirtualTime out = index.records().at(seq).at;
     for (const NodeId node : index.liveState().membershipTracker().allServers().nodes()) {
         if (intervals.isCut(node, leader, seq)) continue;
+
         bool hasLooked = false;
         for (const analysis::NodeSpan* span = &intervals.roles().spanAt(node, seq - 1); span->seq > 0 && span->isAlive;
              span = &intervals.roles().spanAt(node, span->seq - 1)) {
             const bool isLooking = span->role == trace::Role::Looking;
-            if (!isLooking && (hasLooked || (span->isServing && span->role != trace::Role::Leading))) break;
+            const bool followsLeader = span->isServing && span->role != trace::Role::Leading;
+            if (!isLooking && (hasLooked || followsLeader)) break;
+
             if (isLooking) out = std::min(out, span->startTime);
             hasLooked = isLooking;
         }
@@ -150,25 +153,33 @@ void ExportDialog::addSpans(const TimeBandIndex& timeline) {
     m_spans.push_back({index.records().checkpoint().time, end});
     m_spanBox->addItem(index.hasEarlierHistory() || index.hasLaterHistory() ? tr("History in memory")
                                                                             : tr("Whole run"));
+
     const std::vector<LeaderSpan>& bars = timeline.leaderSpans();
     const auto startOf = [&](std::size_t bar) { return timeline.events()[bars[bar].startEventIndex].startTime; };
-    const bool hasElections = traitsOf(index.settings().protocol).hasLeader;
+    const std::size_t maxBars = traitsOf(index.settings().protocol).hasLeader ? 2 * MaxElections : 0;
     std::size_t previous = 0;  // The last bar with a leader.
-    for (std::size_t i = bars.size() - std::min(bars.size(), 2 * MaxElections); hasElections && i < bars.size(); ++i) {
+    for (std::size_t i = bars.size() - std::min(bars.size(), maxBars); i < bars.size(); ++i) {
         const NodeId leader = bars[i].leader;
+        const bool isFinishedGap = !leader && i + 1 < bars.size();
         // A leader that thaws continues its term without an election.
-        if (leader ? leader == bars[previous].leader && bars[i].epoch == bars[previous].epoch : i + 1 < bars.size())
-            continue;
+        const bool continuesTerm = leader && leader == bars[previous].leader && bars[i].epoch == bars[previous].epoch;
+        if (isFinishedGap || continuesTerm) continue;
+
         VirtualTime start = startOf(leader && !bars[i - 1].leader ? i - 1 : i);
-        if (leader)
+        if (leader) {
             start = std::clamp(electionStart(index, leader, timeline.events()[bars[i].startEventIndex].lastSeq),
                                startOf(previous), start);
-        m_spans.push_back({start, leader ? std::min(end, startOf(i) + LastFollowerDelay) : end});
-        m_spanBox->addItem(leader ? tr("Election at %1, won by node %2").arg(toQString(start), toQString(leader))
-                                  : tr("Election at %1, not finished").arg(toQString(start)));
+            m_spans.push_back({start, std::min(end, startOf(i) + LastFollowerDelay)});
+            m_spanBox->addItem(tr("Election at %1, won by node %2").arg(toQString(start), toQString(leader)));
+        } else {
+            m_spans.push_back({start, end});
+            m_spanBox->addItem(tr("Election at %1, not finished").arg(toQString(start)));
+        }
+
         if (bars[previous].leader && start <= index.now()) m_spanBox->setCurrentIndex(m_spanBox->count() - 1);
         previous = i;
     }
+
     m_spanBox->addItem(tr("Custom"));
 }
 
@@ -187,6 +198,7 @@ void ExportDialog::showContent() {
 void ExportDialog::showSpan() {
     const auto index = static_cast<std::size_t>(m_spanBox->currentIndex());
     if (index >= m_spans.size()) return;
+
     const QSignalBlocker fromBlocker(m_from);
     const QSignalBlocker toBlocker(m_to);
     m_from->setValue(std::floor(secondsOf(m_spans[index].from) * 1000) / 1000);
@@ -207,6 +219,7 @@ void ExportDialog::updatePreview() {
     m_job = std::make_unique<ExportJob>(m_context, m_slide, picture, QString());
     connect(m_job.get(), &ExportJob::finished, this, [this](const QString& error) {
         if (!error.isEmpty()) return m_preview->setText(tr("No preview is available."));
+
         QPixmap image = QPixmap::fromImage(QImage::fromData(m_job->bytes())
                                                .scaled(m_preview->contentsRect().size() * devicePixelRatioF(),
                                                        Qt::KeepAspectRatio, Qt::SmoothTransformation));

@@ -50,10 +50,12 @@ QByteArray paintDocument(const ExportRequest& request, QSize size, int pageCount
         QSvgGenerator svg;
         svg.setOutputDevice(&out);
         svg.setResolution(DotsPerInch);
+
         svg.setSize(size);
         svg.setViewBox(QRect(QPoint(), size));
         svg.setTitle(u"Quorumscope"_s);  // Qt 6.4 does not escape the title, so it must not be external text.
         svg.setDescription(u" "_s);
+
         QPainter p(&svg);
         paint(p, 0);
         p.end();
@@ -66,6 +68,7 @@ QByteArray paintDocument(const ExportRequest& request, QSize size, int pageCount
         pdf.setResolution(DotsPerInch);
         pdf.setPageSize(QPageSize(SlidePoints, QPageSize::Point, {}, QPageSize::ExactMatch));
         pdf.setPageMargins({});
+
         QPainter p(&pdf);
         const qreal ratio = static_cast<qreal>(pdf.width()) / size.width();
         p.scale(ratio, ratio);
@@ -121,6 +124,7 @@ Result<QByteArray> exportSequence(const SequenceExcerpt& excerpt, const ExportRe
 Cursor fixedCursorAt(const model::TraceIndex& index, VirtualTime time) {
     const VirtualTime end = index.liveState().now();
     if (time < end) return {time};
+
     const std::uint64_t seq = index.records().lastSeq();
     return index.records().at(seq).at == end ? Cursor{end, seq} : Cursor{end - VirtualTime{1}};
 }

@@ -39,6 +39,7 @@ SequenceExcerpt::SequenceExcerpt(const model::ViewContext& context, VirtualTime 
 
 bool SequenceExcerpt::readMore() {
     if (!m_sequence.readNewRecords()) return false;
+
     const model::RecordStore& records = m_context.run.index.records();
     m_firstRow = m_sequence.rowCountAt(records.lastSeqAt(m_from - VirtualTime{1}));
     m_endRow = std::max(m_firstRow, m_sequence.rowCountAt(records.lastSeqAt(m_to)));
@@ -73,14 +74,18 @@ QString SequenceExcerpt::toMermaid() const {
     const SequenceText text(m_context.run.index, m_context.run.clients, true);
     const std::map<NodeId, qreal> lifelines = geometryOf({}, 0).lifelines;
     const QString everyone = participantOf(lifelines.begin()->first) + u',' + participantOf(lifelines.rbegin()->first);
+
     QStringList lines{u"sequenceDiagram"_s};
     for (const auto& [node, x] : lifelines)
         lines << u"participant %1 as %2"_s.arg(participantOf(node), toMermaidText(text.lifelineName(node)));
+
     SequencePhase phase = SequencePhase::None;
     for (std::size_t i = m_firstRow; i < m_endRow; ++i) {
         const SequenceRow& row = m_sequence.rows()[i];
-        if (std::exchange(phase, row.phase) != row.phase && phase != SequencePhase::None)
+        const bool beginsPhase = std::exchange(phase, row.phase) != row.phase;
+        if (beginsPhase && phase != SequencePhase::None)
             lines << u"Note over %1: %2"_s.arg(everyone, toMermaidText(SequenceText::phaseText(phase).name));
+
         const SequenceRowContent content = text.contentOf(row);
         const QString label = toMermaidText(content.name + u' ' + content.detail);
         const bool isLocal = row.kind == SequenceRow::Kind::Note && lifelines.contains(content.from);

@@ -36,13 +36,16 @@ Slide::Slide(const model::ViewContext& context, QWidget* view)
     : m_context(context), m_view(view), m_captions(context), m_panes(context) {
     context.run.viewState.selectRecord(0);
     context.run.viewState.selectNode({});
+
     const QSize whole = (context.live.branches().comparison() ? SideBySideSlideSize : SlideSize) * ui::fontScale();
     m_captionBar.setFixedSize(whole.width(), ui::scaled(ui::CaptionBar::Height));
     m_panes.setFixedSize(whole.width(), whole.height() - m_captionBar.height());
+
     for (QAbstractScrollArea* area : m_panes.findChildren<QAbstractScrollArea*>()) {
         area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         area->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     }
+
     showOffScreen(m_panes);
     showOffScreen(m_captionBar);
 }

@@ -1,5 +1,3 @@
-#include "app/gui/ui/style/event_watcher.h"
-#include "app/gui/views/common/catching_up.h"
 #include "app/gui/views/sequence/sequence_diagram.h"
 
 #include <QHelpEvent>
@@ -8,6 +6,9 @@
 #include <QScrollBar>
 #include <QToolTip>
 #include <algorithm>
+
+#include "app/gui/ui/style/event_watcher.h"
+#include "app/gui/views/common/catching_up.h"
 
 namespace qs::views {
 
@@ -20,10 +21,12 @@ SequenceDiagram::SequenceDiagram(const model::TraceIndex& index, const model::Cl
     setAccessibleName(tr("Sequence diagram"));
     setAccessibleDescription(tr("Press Up or Down to go to the previous or next message, and End to go live."));
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
+
     connect(&index, &model::TraceIndex::restarted, this, &SequenceDiagram::rebuild);
     connect(&index, &model::TraceIndex::updated, this, &SequenceDiagram::readNewRecords);
     connect(&index, &model::TraceIndex::cursorChanged, this, &SequenceDiagram::revealCursor);
     connect(&state, &model::ViewState::messageFilterChanged, this, &SequenceDiagram::rebuild);
+
     rebuild();
     ui::onEvent(this, QEvent::Show, [this] {
         readNewRecords();
@@ -43,15 +46,21 @@ void SequenceDiagram::rebuild() {
     revealCursor();
 }
 
+bool SequenceDiagram::isFarBehind() const {
+    return m_sequence->lastReadSeq() + MaxRecordsBehind < m_index.shownState().seq();
+}
+
 /// A hidden diagram catches up when it is shown.
 void SequenceDiagram::readNewRecords() {
     if (!isVisible()) return;
+
     const auto& rows = m_sequence->rows();
     const std::uint64_t revision = m_sequence->revision();
     const auto lastFoldSize = [&rows] { return rows.empty() ? 0 : rows.back().foldedPings + rows.back().foldedVotes; };
     const std::uint32_t foldSize = lastFoldSize();
     const bool wasBeforeCursor = rows.empty() || rows.back().seq < m_index.shownState().seq();
-    const bool wasBehind = m_sequence->lastReadSeq() + MaxRecordsBehind < m_index.shownState().seq();
+    const bool wasBehind = isFarBehind();
+
     if (!m_sequence->readNewRecords()) m_catchUpTimer.start();
     if (wasBehind || m_sequence->revision() != revision) {
         updateScrollBar();
@@ -66,6 +75,7 @@ void SequenceDiagram::updateScrollBar() {
     QScrollBar* bar = verticalScrollBar();
     const bool follows = m_index.isLive() && bar->value() == bar->maximum();
     const auto page = static_cast<int>(sequenceGeometry().rowsPerPage());
+
     bar->setRange(0, std::max(0, static_cast<int>(m_sequence->rows().size()) - page));
     bar->setPageStep(page);
     if (follows) bar->setValue(bar->maximum());
@@ -75,7 +85,9 @@ void SequenceDiagram::revealCursor() {
     QScrollBar* bar = verticalScrollBar();
     const int row = static_cast<int>(m_sequence->rowCountAt(m_index.shownState().seq())) - 1;
     const int page = bar->pageStep();
-    if (row < bar->value() - 1 || row > bar->value() + page) {
+    const bool isFarFromPage = row < bar->value() - 1 || row > bar->value() + page;
+
+    if (isFarFromPage) {
         bar->setValue(row - page * 2 / 3);
     } else {
         bar->setValue(std::clamp(bar->value(), row - std::max(1, page) + 1, row));
@@ -98,8 +110,8 @@ std::optional<std::size_t> SequenceDiagram::rowAt(QPointF point) const {
 void SequenceDiagram::paintEvent(QPaintEvent* event) {
     const Theme theme = ui::themeOf(palette());
     QPainter p(viewport());
-    if (m_sequence->lastReadSeq() + MaxRecordsBehind < m_index.shownState().seq())
-        return paintCatchingUp(p, viewport()->rect(), theme);
+    if (isFarBehind()) return paintCatchingUp(p, viewport()->rect(), theme);
+
     SequencePainter(p, m_index, m_clients, *m_sequence, sequenceGeometry(), theme).paint(event->rect());
 }
 
@@ -134,6 +146,7 @@ void SequenceDiagram::keyPressEvent(QKeyEvent* event) {
 
 bool SequenceDiagram::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto row = rowAt(help->pos());
     QToolTip::showText(help->globalPos(),

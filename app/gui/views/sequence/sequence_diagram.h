@@ -30,6 +30,8 @@ protected:
 
 private:
     void rebuild();
+    /// Returns true if the rows end so far before the cursor that a placeholder is shown instead.
+    bool isFarBehind() const;
     void readNewRecords();
     void updateScrollBar();
     void revealCursor();

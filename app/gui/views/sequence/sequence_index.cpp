@@ -47,9 +47,10 @@ SequenceIndex::SequenceIndex(const model::RecordStore& records, const trace::Ens
       m_phases(model::presenterOf(settings.protocol).sequencePhases()),
       m_foldsPings(foldsPings) {
     // The retained records provide the initial roles, but get no rows.
-    for (const trace::Record& r : records.checkpoint().retained)
-        if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r) || trace::as<trace::RoleChanged>(r))
-            apply(r);
+    using RoleEvents = trace::EventFamily<trace::NodeStarted, trace::NodeKilled, trace::RoleChanged>;
+    for (const trace::Record& record : records.checkpoint().retained)
+        if (isInEventFamily<RoleEvents>(record)) apply(record);
+
     m_rows.clear();
     m_read = records.firstSeq() - 1;
 }
@@ -71,91 +72,101 @@ trace::Role SequenceIndex::roleOf(const SequenceRow& row, NodeId node) const {
     return found == roles.end() ? trace::Role::Down : found->second;
 }
 
-void SequenceIndex::apply(const trace::Record& r) {
+void SequenceIndex::apply(const trace::Record& record) {
     using enum SequenceRow::Kind;
-    if (const auto* sent = trace::as<trace::MessageSent>(r)) {
-        addMessage(r, *sent);
-    } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+    if (const auto* sent = trace::as<trace::MessageSent>(record)) {
+        addMessage(record, *sent);
+    } else if (const auto* received = trace::as<trace::MessageReceived>(record)) {
         // If the vote that was drawn got lost, draw the repetition that arrives instead.
         const bool replacesLostVote =
-            typeOf(received->kind).isRepeatedVote && m_linksWithLostVote.erase({received->from, r.node}) > 0;
+            typeOf(received->kind).isRepeatedVote && m_linksWithLostVote.erase({received->from, record.node}) > 0;
         if (replacesLostVote && m_records.contains(received->sent) && !m_rowsInFlight.contains(received->sent))
-            addRow(r.seq, Message, SequencePhase::Election);
-        endMessage(received->sent, r.seq);
-    } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+            addRow(record.seq, Message, SequencePhase::Election);
+        endMessage(received->sent, record.seq);
+    } else if (const auto* dropped = trace::as<trace::MessageDropped>(record)) {
         if (m_rowsInFlight.contains(dropped->sent)) {
             const trace::Record& origin = m_records.at(dropped->sent);
             const auto& message = std::get<trace::MessageSent>(origin.event);
             if (message.vote()) m_linksWithLostVote.emplace(origin.node, message.to);
         }
-        endMessage(dropped->sent, r.seq);
-    } else if (trace::as<trace::MessageHeld>(r) || trace::as<trace::MessageReleased>(r)) {
+        endMessage(dropped->sent, record.seq);
+    } else if (trace::as<trace::MessageHeld>(record) || trace::as<trace::MessageReleased>(record)) {
         ++m_revision;
-    } else if (trace::as<trace::NodeStarted>(r)) {
-        setRole(r.node, m_hasLeader ? trace::Role::Looking : trace::Role::Following);
-        addRow(r.seq, Note, SequencePhase::None);
-    } else if (trace::as<trace::NodeKilled>(r)) {
-        setRole(r.node, trace::Role::Down);
-        addRow(r.seq, Note, SequencePhase::None);
-    } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
+    } else if (trace::as<trace::NodeStarted>(record)) {
+        setRole(record.node, m_hasLeader ? trace::Role::Looking : trace::Role::Following);
+        addRow(record.seq, Note, SequencePhase::None);
+    } else if (trace::as<trace::NodeKilled>(record)) {
+        setRole(record.node, trace::Role::Down);
+        addRow(record.seq, Note, SequencePhase::None);
+    } else if (const auto* role = trace::as<trace::RoleChanged>(record)) {
         // A follower without a leader already has the role Looking when it becomes a candidate.
         const bool becomesCandidate =
             traitsOf(role->phase).hasPassiveFollowers && typeOf(role->phase).purpose == PhasePurpose::Election;
-        if (setRole(r.node, role->role) || becomesCandidate)
-            addRow(r.seq, Note, m_phases.roleChange.value_or(lastPhase()));
-    } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
+        if (setRole(record.node, role->role) || becomesCandidate)
+            addRow(record.seq, Note, m_phases.roleChange.value_or(lastPhase()));
+    } else if (const auto* persisted = trace::as<trace::Persisted>(record)) {
         const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
                              persisted->what == trace::PersistedKind::CurrentEpoch;
-        if (!isEpoch) addRow(r.seq, Note, lastPhase());
-    } else if (trace::asFault(r, FaultKind::Cut)) {
+        if (!isEpoch) addRow(record.seq, Note, lastPhase());
+    } else if (trace::asFault(record, FaultKind::Cut)) {
         // One command changes many links.
         const bool isSameCommand =
-            !m_rows.empty() && m_rows.back().kind == Network && m_records.at(m_rows.back().seq).cause == r.cause;
-        if (!isSameCommand) addRow(r.seq, Network, SequencePhase::None);
-    } else if (isInEventFamily<ClientArrowEvents>(r)) {
-        addRow(r.seq, Client, m_phases.clientMessage.value_or(lastPhase()));
-    } else if (isInEventFamily<NotedEvents>(r) || trace::asFault(r, FaultKind::Frozen) || isNotableSlotEvent(r)) {
-        addRow(r.seq, Note, lastPhase());
+            !m_rows.empty() && m_rows.back().kind == Network && m_records.at(m_rows.back().seq).cause == record.cause;
+        if (!isSameCommand) addRow(record.seq, Network, SequencePhase::None);
+    } else if (isInEventFamily<ClientArrowEvents>(record)) {
+        addRow(record.seq, Client, m_phases.clientMessage.value_or(lastPhase()));
+    } else if (isInEventFamily<NotedEvents>(record) || trace::asFault(record, FaultKind::Frozen) ||
+               isNotableSlotEvent(record)) {
+        addRow(record.seq, Note, lastPhase());
     }
 }
 
-void SequenceIndex::addMessage(const trace::Record& r, const trace::MessageSent& message) {
+void SequenceIndex::addMessage(const trace::Record& record, const trace::MessageSent& message) {
     const bool isPing = m_foldsPings && trace::isHeartbeat(message.kind);
     const std::optional<trace::SentVote> vote = voteIn(message);
-    if (isPing || (vote && isRepeatedVote({r.node, message.to}, *vote))) {
-        // During a burst of other messages, add to the previous fold instead of interrupting the burst.
-        const bool isLast = m_lastFold && *m_lastFold + 1 == m_rows.size();
-        if (!isLast && (!m_lastFold || r.at - m_records.at(m_rows.back().seq).at > BurstGap)) {
-            m_lastFold = m_rows.size();
-            addRow(r.seq, SequenceRow::Kind::Fold, lastPhase());
-        }
-        if (!isLast) ++m_revision;
-        SequenceRow& fold = m_rows[*m_lastFold];
-        ++(isPing ? fold.foldedPings : fold.foldedVotes);
-        return;
+    const bool isFolded = isPing || (vote && isRepeatedVote({record.node, message.to}, *vote));
+    if (!isFolded) {
+        m_rowsInFlight[record.seq] = m_rows.size();
+        return addRow(record.seq, SequenceRow::Kind::Message, phaseOf(message));
     }
-    m_rowsInFlight[r.seq] = m_rows.size();
-    addRow(r.seq, SequenceRow::Kind::Message, phaseOf(message));
+
+    const bool endsWithFold = m_lastFold && *m_lastFold + 1 == m_rows.size();
+    if (!endsWithFold) {
+        // During a burst of other messages, add to the previous fold instead of interrupting the burst.
+        const bool needsNewFold = !m_lastFold || record.at - m_records.at(m_rows.back().seq).at > BurstGap;
+        if (needsNewFold) {
+            m_lastFold = m_rows.size();
+            addRow(record.seq, SequenceRow::Kind::Fold, lastPhase());
+        }
+        ++m_revision;
+    }
+
+    SequenceRow& fold = m_rows[*m_lastFold];
+    std::uint32_t& count = isPing ? fold.foldedPings : fold.foldedVotes;
+    ++count;
 }
 
 void SequenceIndex::endMessage(std::uint64_t sent, std::uint64_t seq) {
     const auto row = m_rowsInFlight.find(sent);
     if (row == m_rowsInFlight.end()) return;
+
     m_rows[row->second].endSeq = seq;
     m_rowsInFlight.erase(row);
     ++m_revision;
 }
 
-SequenceRow& SequenceIndex::addRow(std::uint64_t seq, SequenceRow::Kind kind, SequencePhase phase) {
+void SequenceIndex::addRow(std::uint64_t seq, SequenceRow::Kind kind, SequencePhase phase) {
     ++m_revision;
-    m_rows.push_back({seq, 0, 0, 0, static_cast<std::uint32_t>(m_roles.size() - 1), kind, phase});
-    return m_rows.back();
+    m_rows.push_back(
+        {.seq = seq, .rolesIndex = static_cast<std::uint32_t>(m_roles.size() - 1), .kind = kind, .phase = phase});
 }
 
 bool SequenceIndex::setRole(NodeId node, trace::Role role) {
     std::map<NodeId, trace::Role> roles = m_roles.back();
     if (std::exchange(roles[node], role) == role) return false;
+
     m_roles.push_back(std::move(roles));
+
     // A node that starts over needs the votes again, so they do not count as repetitions.
     if (role == trace::Role::Looking)
         std::erase_if(m_lastVotes,

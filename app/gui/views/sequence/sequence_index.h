@@ -57,7 +57,7 @@ private:
     void apply(const trace::Record& record) override;
     void addMessage(const trace::Record& record, const trace::MessageSent& message);
     void endMessage(std::uint64_t sent, std::uint64_t seq);
-    SequenceRow& addRow(std::uint64_t seq, SequenceRow::Kind kind, SequencePhase phase);
+    void addRow(std::uint64_t seq, SequenceRow::Kind kind, SequencePhase phase);
     /// Returns true if the role has changed.
     bool setRole(NodeId node, trace::Role role);
     bool isRepeatedVote(Link link, const trace::SentVote& vote);

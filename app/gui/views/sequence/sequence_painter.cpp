@@ -22,6 +22,11 @@ bool hasRoomForPhaseNames(QSize viewport) {
     return viewport.width() >= ui::scaled(700);
 }
 
+int phaseColumnWidth(Protocol protocol, QSize viewport) {
+    const bool showsNames = !traitsOf(protocol).isLeaderless() && hasRoomForPhaseNames(viewport);
+    return showsNames ? 156 : 16;
+}
+
 QColor colorOf(SequencePhase phase, const Theme& theme) {
     switch (phase) {
         case SequencePhase::None:
@@ -51,10 +56,10 @@ SequenceGeometry::SequenceGeometry(Protocol protocol, NodeSet nodes, QSize viewp
       headerHeight(ui::scaled(34)),
       rowHeight(ui::scaled(22)),
       left(ui::scaled(76)),
-      right(viewport.width() -
-            (traitsOf(protocol).isLeaderless() || !hasRoomForPhaseNames(viewport) ? ui::scaled(16) : ui::scaled(156))) {
+      right(viewport.width() - ui::scaled(phaseColumnWidth(protocol, viewport))) {
     std::vector<NodeId> lanes = nodes.nodes();
     if (traitsOf(protocol).hasZnodes) lanes.insert(lanes.begin(), NodeId{});
+
     // The outer lifelines need only enough space for their headings.
     const auto count = static_cast<qreal>(lanes.size());
     const qreal margin = std::min<qreal>(ui::scaled(90), (right - left) / count / 2);
@@ -98,47 +103,55 @@ qreal SequencePainter::widthOf(const QString& text, bool isBold) const {
 void SequencePainter::paint(const QRect& area) {
     m_p.fillRect(area, m_theme.surface);
     m_p.setRenderHint(QPainter::Antialiasing);
+
     const auto& rows = m_sequence.rows();
     const std::size_t last = std::min(m_rowCount, m_geometry.firstRow + m_geometry.rowsPerPage() + 1);
     for (std::size_t begin = m_geometry.firstRow, end = begin; begin < last; begin = end) {
-        const SequencePhase phase = rows[begin].phase;
-        while (end < last && rows[end].phase == phase)
+        while (end < last && rows[end].phase == rows[begin].phase)
             ++end;
-        paintPhase(begin, end,
-                   phase == SequencePhase::Election || phase == SequencePhase::Synchronization ||
-                       phase == SequencePhase::Prepare);
+        paintPhase(begin, end);
     }
+
     for (std::size_t row = m_geometry.firstRow; row < last; ++row) {
         const QRectF rect = m_geometry.rowRect(row);
         if (!rect.intersects(area)) continue;
+
         if (row + 1 == m_reachedRowCount) {
             m_p.fillRect(QRectF(0, rect.top(), m_geometry.right, rect.height()), m_theme.selectionBackground);
             m_p.fillRect(QRectF(0, rect.top(), 3, rect.height()), m_theme.accent);
         }
+
         m_p.setOpacity(row < m_reachedRowCount ? 1 : FutureRowOpacity);
         paintLifelines(rows[row], rect);
         if (rect.bottom() <= m_geometry.size.height()) paintRow(rows[row], rect);
         m_p.setOpacity(1);
     }
+
     if (area.top() < m_geometry.headerHeight) paintHeader();
 }
 
 /// Paints the bracket and the name of a phase beside the rows [begin, end).
-void SequencePainter::paintPhase(std::size_t begin, std::size_t end, bool isShaded) {
+void SequencePainter::paintPhase(std::size_t begin, std::size_t end) {
+    using enum SequencePhase;
     const SequencePhase phase = m_sequence.rows()[begin].phase;
-    if (phase == SequencePhase::None) return;
+    if (phase == None) return;
+
     const QRectF band = m_geometry.rowRect(begin) | m_geometry.rowRect(end - 1);
+    const bool isShaded = phase == Election || phase == Synchronization || phase == Prepare;
     if (isShaded) m_p.fillRect(band, m_theme.background);
+
     const qreal x = m_geometry.right + ui::scaled(12);
     const qreal top = band.top() + 3;
     const qreal bottom = band.bottom() - 3;
     m_p.setPen(QPen(colorOf(phase, m_theme), 1.6));
     m_p.drawPolyline(QPolygonF{QPointF(x - 6, top), QPointF(x, top), QPointF(x, bottom), QPointF(x - 6, bottom)});
     if (!hasRoomForPhaseNames(m_geometry.size)) return;
+
     QRectF label(x + ui::scaled(8), band.top(), band.right() - x - ui::scaled(10), m_geometry.rowHeight);
     m_p.setFont(m_boldFont);
     m_p.drawText(label, OneLineText, SequenceText::phaseText(phase).name);
-    if (end - begin < 3) return;
+    if (end - begin < 3) return;  // The summary needs two more rows.
+
     label.setTop(label.bottom() - 2);
     label.setBottom(band.bottom());
     ui::drawText(m_p, m_font, m_theme.mutedText, label, Qt::TextWordWrap, SequenceText::phaseText(phase).summary);
@@ -154,6 +167,7 @@ void SequencePainter::paintLifelines(const SequenceRow& row, const QRectF& rect)
             m_p.drawLine(QPointF(x + 0.5, rect.top() + 1), QPointF(x + 0.5, rect.bottom()));
             continue;
         }
+
         const qreal half = role == trace::Role::Leading ? LifelineHalfWidth + 1 : LifelineHalfWidth - 1;
         const QRectF bar(x - half, rect.top(), 2 * half, rect.height());
         m_p.fillRect(bar, colorOf(role, m_theme));
@@ -165,14 +179,18 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
     const trace::Record& record = m_index.records().at(row.seq);
     ui::drawText(m_p, m_font, m_theme.mutedText, QRectF(0, rect.top(), m_geometry.left - ui::scaled(8), rect.height()),
                  OneLineText | Qt::AlignRight, QString::number(static_cast<double>(record.at.ms()) / 1e3, 'f', 3));
+
     const SequenceRowContent content = m_text.contentOf(row);
     if (!content.name.isEmpty()) return paintArrow(content, rect);
 
     QRectF box(m_geometry.left + 0.5, rect.top() + 2.5, m_geometry.right - m_geometry.left - 4, rect.height() - 5);
-    if (row.kind != SequenceRow::Kind::Note)
-        return paintBox(content.detail, box, row.kind == SequenceRow::Kind::Fold ? m_theme.mutedText : m_theme.accent,
-                        box.height() / 2);
-    // A note goes on the right of its lifeline if there is space, and otherwise on the roomier side.
+    if (row.kind == SequenceRow::Kind::Note) return paintNote(record, content, box);
+    paintBox(content.detail, box, row.kind == SequenceRow::Kind::Fold ? m_theme.mutedText : m_theme.accent,
+             box.height() / 2);
+}
+
+/// A note goes on the right of its lifeline if there is space, and otherwise on the roomier side.
+void SequencePainter::paintNote(const trace::Record& record, const SequenceRowContent& content, QRectF box) {
     const auto lifeline = m_geometry.lifelines.find(content.from);
     const qreal x = lifeline == m_geometry.lifelines.end() ? box.left() : lifeline->second;
     const qreal width = widthOf(content.detail, false) + ui::scaled(14);
@@ -184,6 +202,7 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
         box.setRight(x - gap);
         box.setLeft(std::max(box.left(), box.right() - width));
     }
+
     const QColor color = trace::as<trace::NodeKilled>(record) ? m_theme.statusError : m_theme.text;
     if (lifeline != m_geometry.lifelines.end()) {  // A note can cover other lifelines, so a dot marks its own.
         const QPointF anchor(x, box.center().y());
@@ -191,15 +210,15 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
         m_p.drawLine(anchor, QPointF(std::clamp(x, box.left(), box.right()), anchor.y()));
         ui::drawCircle(m_p, QPen(m_theme.surface, 1), color, anchor, LifelineHalfWidth);
     }
+
     const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
     paintBox(content.detail, box, color, 4, isInferred ? Qt::DashLine : Qt::SolidLine);
 }
 
 void SequencePainter::paintBox(const QString& text, QRectF box, const QColor& color, qreal radius,
                                Qt::PenStyle border) {
-    ui::drawRoundedRect(
-        m_p, QPen(color == m_theme.text || color == m_theme.mutedText ? m_theme.controlBorder : color, 1, border),
-        m_theme.surface, box, radius);
+    const bool isNeutral = color == m_theme.text || color == m_theme.mutedText;
+    ui::drawRoundedRect(m_p, QPen(isNeutral ? m_theme.controlBorder : color, 1, border), m_theme.surface, box, radius);
     ui::drawText(m_p, m_font, color, box, OneLineText | Qt::AlignHCenter,
                  ui::elideWords(text, m_font, box.width() - 8));
 }
@@ -211,6 +230,7 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     const auto from = m_geometry.lifelines.find(content.from);
     const auto to = m_geometry.lifelines.find(content.to);
     if (from == m_geometry.lifelines.end() || to == m_geometry.lifelines.end()) return;
+
     const QColor color = colorOf(content.purpose, m_theme);
     const qreal direction = to->second > from->second ? 1 : -1;
     const bool isStub = content.delivery != Delivered && content.delivery != InFlight;
@@ -228,15 +248,19 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
                                 : std::max(width / 2 + 4, m_geometry.lifelineSpacing / 2 - LifelineHalfWidth);
     const qreal left =
         std::max(m_geometry.left, std::min(start + direction * offset - width / 2, m_geometry.right - width));
+
     // If there is no room beside the stub, the label goes above it.
     const bool isBesideStub = isStub && (direction > 0 ? left > end : left + width < end);
     QRectF label(left, rect.top() + (isBesideStub ? 6 : 1), width, rect.height() - 7);
+
+    // Fade the lifelines behind the label.
     QColor backdrop = m_theme.surface;
     backdrop.setAlpha(215);
     for (const auto& [node, x] : m_geometry.lifelines)
         m_p.fillRect(
             label.intersected(QRectF(x - LifelineHalfWidth - 1, rect.top(), 2 * LifelineHalfWidth + 2, rect.height())),
             backdrop);
+
     ui::drawText(m_p, m_boldFont, color, label, OneLineText, content.name);
     ui::drawText(m_p, m_font, content.delivery == Lost ? m_theme.statusError : m_theme.text,
                  label.adjusted(nameWidth, 0, 0, 0), OneLineText, detail);
@@ -246,6 +270,7 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     m_p.drawLine(QPointF(start, lineY), QPointF(end - direction * 4, lineY));
     if (!isStub) return paintArrowhead(m_p, {end - direction * 3.5, y}, direction > 0 ? 0 : M_PI, 7, color);
     if (content.delivery == Superseded || content.delivery == Unrecorded) return;
+
     const qreal side = ui::scaled(13);
     ui::paintIcon(m_p, content.delivery == Lost ? ui::Icon::Close : ui::Icon::Pause,
                   {end + direction * 2 - side / 2, lineY - side / 2, side, side},
@@ -258,21 +283,26 @@ void SequencePainter::paintHeader() {
     m_p.fillRect(header, m_theme.surface);
     ui::drawText(m_p, m_font, m_theme.mutedText, QRectF(0, 0, m_geometry.left - ui::scaled(8), header.height()),
                  OneLineText | Qt::AlignRight, tr("Time (s)"));
-    const bool showsRoles = m_reachedRowCount > m_geometry.firstRow &&
-                            m_reachedRowCount <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
+
+    const bool isCursorInView = m_reachedRowCount > m_geometry.firstRow &&
+                                m_reachedRowCount <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
     const bool hasRoles = traitsOf(m_index.settings().protocol).hasLeader;
+
     for (const auto& [id, x] : m_geometry.lifelines) {
         QStringList titles{m_text.lifelineName(id)};
         QColor color = m_theme.request;
         if (id) {
             const model::NodeState& node = m_index.node(id);
             titles << model::nodeDisplayName(id, m_index.tables());
-            if (showsRoles && (hasRoles || !node.isAlive || node.isFrozen))
-                titles.prepend(tr("%1: %2").arg(titles.first(), model::roleText(node)));
+            const bool hasRoleText = hasRoles || !node.isAlive || node.isFrozen;
+            if (isCursorInView && hasRoleText) titles.prepend(tr("%1: %2").arg(titles.first(), model::roleText(node)));
+
             trace::Role role = hasRoles ? node.role : trace::Role::Following;
             if (!node.isAlive) role = trace::Role::Down;
-            color = showsRoles ? colorOf(role, m_theme) : m_theme.text;
+            color = isCursorInView ? colorOf(role, m_theme) : m_theme.text;
         }
+
+        // Use the longest title that fits.
         while (titles.size() > 1 && widthOf(titles.first(), true) + ui::scaled(24) > m_geometry.lifelineSpacing)
             titles.removeFirst();
         QRectF box(0, 0, widthOf(titles.first(), true) + ui::scaled(18), header.height() - ui::scaled(8));

@@ -44,9 +44,11 @@ public:
     void paint(const QRect& area);
 
 private:
-    void paintPhase(std::size_t begin, std::size_t end, bool isShaded);
+    void paintPhase(std::size_t begin, std::size_t end);
     void paintLifelines(const SequenceRow& row, const QRectF& rect);
     void paintRow(const SequenceRow& row, const QRectF& rect);
+    /// `box` is the space that the note may take.
+    void paintNote(const trace::Record& record, const SequenceRowContent& content, QRectF box);
     void paintArrow(const SequenceRowContent& content, const QRectF& rect);
     void paintBox(const QString& text, QRectF box, const QColor& color, qreal radius,
                   Qt::PenStyle border = Qt::SolidLine);

@@ -31,6 +31,7 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Note:
             break;
     }
+
     const QString note = abbreviated(model::RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength);
     const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
     return {record.node, {}, {}, isInferred ? tr("%1 (inferred)").arg(note) : note};
@@ -49,8 +50,9 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     const auto& message = std::get<trace::MessageSent>(record.event);
     SequenceRowContent out{record.node, message.to, messageName(message), messageDetail(message),
                            typeOf(message.kind).purpose};
-    const model::ClusterState& state =
-        !m_ignoresCursor && row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
+
+    const bool isUpToCursor = !m_ignoresCursor && row.seq <= m_index.shownState().seq();
+    const model::ClusterState& state = isUpToCursor ? m_index.shownState() : m_index.liveState();
     if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
         out.delivery = flight->second.isBlocked ? Blocked : InFlight;
     } else if (const auto* dropped =
@@ -60,6 +62,7 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
         if (dropped->reason == trace::DropReason::Unrecorded) out.delivery = Unrecorded;
     }
     if (out.delivery == Delivered || out.delivery == InFlight) return out;
+
     // A stub does not reach its receiver, so the label names the receiver.
     QString pattern = tr("%1 (to %2, lost)");
     if (out.delivery == Blocked) pattern = tr("%1 (to %2, blocked)");
@@ -72,14 +75,18 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
 QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     const trace::Tables& tables = m_index.tables();
     if (message.slot()) return model::slotMessageDetail(message.kind, *message.slot(), tables);
+
+    if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor) {
+        if (!candidateOf(message)) return tr("node %1 already leads").arg(vote->voteFor.value);
+        return tr("for node %1, epoch %2, zxid %3")
+            .arg(toQString(vote->voteFor), toQString(vote->epoch), toQString(vote->zxid));
+    }
+
     QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
-    if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
-        return candidateOf(message) ? tr("for node %1, epoch %2, zxid %3")
-                                          .arg(toQString(vote->voteFor), toQString(vote->epoch), toQString(vote->zxid))
-                                    : tr("node %1 already leads").arg(vote->voteFor.value);
     if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
         return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(toQString(tables.text(ballot->value))));
     if (message.txn()) return brief + u' ' + model::TxnText::summarize(tables.txn(message.txn())->body);
+
     const trace::SentPacket* packet = message.packet();
     if (!packet) return brief;
 
@@ -93,16 +100,19 @@ QString SequenceText::messageDetail(const trace::MessageSent& message) const {
 SequenceRowContent SequenceText::clientContent(const trace::Record& record) const {
     const auto pathOf = [this](trace::TextRef path) { return model::TxnText::elidedPath(m_index.tables().text(path)); };
     const auto nameOf = [this](SessionId session) { return model::shortSessionName(session, m_clients.requests); };
-    if (const auto* call = trace::as<trace::ClientCall>(record))
+
+    if (const auto* call = trace::as<trace::ClientCall>(record)) {
+        const QString path = trace::hasOperations(call->opcode) ? QString() : pathOf(call->path);
         return {{},
                 record.node,
                 toQString(trace::opcodeName(call->opcode)),
-                tr("%1 from %2")
-                    .arg(trace::hasOperations(call->opcode) ? QString() : pathOf(call->path), nameOf(call->session))
-                    .trimmed()};
+                tr("%1 from %2").arg(path, nameOf(call->session)).trimmed()};
+    }
+
     if (const auto* fired = trace::as<trace::WatchFired>(record))
         return {
             record.node, {}, toQString(fired->type), tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
+
     const auto& response = std::get<trace::ClientReturn>(record.event);
     const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);
     // An AP store sends no zxid. That of Multi-Paxos is a slot, which the adjacent rows show.
@@ -121,6 +131,7 @@ QString SequenceText::foldText(const SequenceRow& row) {
 
 QString SequenceText::toolTip(const SequenceRow& row) const {
     if (row.kind == SequenceRow::Kind::Fold) return foldText(row);
+
     QStringList lines;
     for (const std::uint64_t seq : {row.seq, row.endSeq})
         if (seq != 0) lines << model::RecordText::describeLine(m_index.records().at(seq), m_index.tables(), &m_clients);
