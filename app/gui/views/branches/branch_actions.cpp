@@ -30,11 +30,15 @@ BranchActions::BranchActions(const model::ViewContext& context, QWidget& window)
     m_sideBySide->setShortcut(QKeySequence(u"Ctrl+Shift+B"_s));
     m_sideBySide->setToolTip(tr("Show two branches, or two protocols, with one playhead (Ctrl+Shift+B)"));
     m_sideBySide->setCheckable(true);
+
     connect(m_fork, &QAction::triggered, this, [this] { emit m_branches.forkRequested(false); });
     connect(m_sideBySide, &QAction::triggered, this, [this](bool on) {
-        if (on && m_branches.all().size() == 1) return emit m_branches.rivalRequested(m_branches.protocols().at(1));
+        const bool needsRival = on && m_branches.all().size() == 1;
+        if (needsRival) return emit m_branches.rivalRequested(m_branches.protocols().at(1));
+
         emit m_branches.comparisonRequested(on ? std::optional(m_branches.closestRelative()) : std::nullopt);
     });
+
     connect(&m_branches, &model::BranchState::changed, this, &BranchActions::refresh);
     connect(&m_branches, &model::BranchState::comparisonChanged, this, &BranchActions::refresh);
     refresh();
@@ -50,6 +54,7 @@ void BranchActions::refresh() {
     } else {
         m_fork->setToolTip(tr("Branches require the simulator, outside a lesson or exercise."));
     }
+
     m_sideBySide->setEnabled(isReady && (m_branches.all().size() > 1 || m_branches.protocols().size() > 1));
     m_sideBySide->setChecked(m_branches.comparison());
 }
@@ -61,15 +66,18 @@ void BranchActions::addTo(QMenu& menu) {
 QWidget* BranchActions::createButton() {
     QToolButton* button =
         ui::makeToolButton(u"timeBranch"_s, {}, tr("Start a branch, or switch to another one"), nullptr);
+
     ui::openMenuOnPress(*button);
     button->setMenu(new QMenu(button));
     connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillMenu(*button->menu()); });
+
     const auto showBranch = [this, button] {
         button->setText(tr("Branch %1").arg(model::BranchState::letterOf(m_branches.current())));
         button->setFixedWidth(ui::scaled(92));
         // The end of a replay can remove a branch, which would invalidate the index that a menu or dialog holds.
         button->setEnabled(m_branches.mode() == model::BranchState::Mode::Ready);
     };
+
     connect(&m_branches, &model::BranchState::changed, button, showBranch);
     ui::onFontChange(button, showBranch);
     showBranch();
@@ -82,6 +90,7 @@ void BranchActions::fillMenu(QMenu& menu) {
     for (std::size_t i = 0; i < m_branches.all().size(); ++i)
         ui::addCheckableAction(menu, toButtonText(m_branches.labelOf(i)), i == current,
                                [this, i] { emit m_branches.switchRequested(i); });
+
     menu.addSeparator();
     menu.addAction(m_fork);
     menu.addAction(tr("&Rename..."), this, [this, current] { promptForName(current); });
@@ -149,9 +158,11 @@ void BranchActions::promptForName(std::size_t branch) {
     dialog->setWindowTitle(tr("Rename branch"));
     dialog->setLabelText(tr("Name of branch %1:").arg(model::BranchState::letterOf(branch)));
     dialog->setTextValue(translated(m_branches.all()[branch].name));
+
     connect(dialog, &QInputDialog::textValueSelected, this, [this, branch](const QString& name) {
         if (!name.simplified().isEmpty()) emit m_branches.renameRequested(branch, name.simplified());
     });
+
     dialog->resize(ui::scaled(420), dialog->sizeHint().height());
     dialog->open();
 }
@@ -163,6 +174,7 @@ void BranchActions::confirmRemove(std::size_t branch) {
                                 QMessageBox::Cancel, &m_window);
     box->setObjectName(u"deleteBranch"_s);
     box->setTextFormat(Qt::PlainText);
+
     connect(box->addButton(tr("&Delete"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
             [this, branch] { emit m_branches.removeRequested(branch); });
     ui::openConfirmation(box);

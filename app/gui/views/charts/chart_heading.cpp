@@ -1,5 +1,6 @@
 #include "app/gui/views/charts/chart_heading.h"
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/painting.h"
 
 namespace qs::views {
@@ -93,10 +94,7 @@ void ChartHeading::placeEntries(int width) {
 }
 
 QStringList ChartHeading::texts() const {
-    QStringList out;
-    for (const Entry& entry : m_entries)
-        out << entry.text;
-    return out;
+    return toStringList(m_entries, &Entry::text);
 }
 
 void ChartHeading::paint(QPainter& painter, const Theme& theme) const {

@@ -6,6 +6,7 @@
 #include <QToolButton>
 
 #include "app/common/save_file.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -89,10 +90,8 @@ void ChartsPanel::toggleChart(ChartKind kind) {
         m_selected.removeOne(kind);
     }
 
-    QStringList ids;
-    for (const ChartKind each : std::as_const(m_selected))
-        ids << ActivityCharts::describe(each).id;
-    QSettings().setValue(SelectedChartsKey, ids);
+    const auto idOf = [](ChartKind each) { return ActivityCharts::describe(each).id; };
+    QSettings().setValue(SelectedChartsKey, toStringList(m_selected, idOf));
     refreshNow();
 }
 

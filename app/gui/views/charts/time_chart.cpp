@@ -103,6 +103,7 @@ void TimeChart::redraw() {
 
     fillSeries();
     labelValueAxis();
+
     int labelWidth = ui::scaled(MinValueLabelWidth);
     for (const QString& label : m_valueAxis->categoriesLabels())
         labelWidth = std::max(labelWidth, QFontMetrics(m_valueAxis->labelsFont()).horizontalAdvance(label));
@@ -276,8 +277,8 @@ void TimeChart::paintBandLabels(QPainter& painter, const Theme& theme) const {
         if (box.left() < freeFrom || labelEnd > box.right()) continue;
 
         const auto coveredCount = std::ranges::count_if(m_content.bands, [&](const ChartBand& other) {
-            return !other.lane && &other != &band && other.span.from >= band.span.from &&
-                   xOf(other.span.from) < labelEnd;
+            if (other.lane || &other == &band) return false;
+            return other.span.from >= band.span.from && xOf(other.span.from) < labelEnd;
         });
 
         const QString label = coveredCount == 0 ? band.label : u"%1 +%2"_s.arg(band.label).arg(coveredCount);
@@ -344,7 +345,8 @@ void TimeChart::wheelEvent(QWheelEvent* event) {
     if (!m_window) return event->ignore();  // The page scrolls.
 
     const QPointF notches = QPointF(event->angleDelta()) / QWheelEvent::DefaultDeltasPerStep;
-    if (event->modifiers().testFlag(Qt::ShiftModifier) || std::abs(notches.x()) > std::abs(notches.y())) {
+    const bool isSideways = std::abs(notches.x()) > std::abs(notches.y());
+    if (isSideways || event->modifiers().testFlag(Qt::ShiftModifier)) {
         m_window->pan(-(notches.x() + notches.y()) * PanStep);
     } else {
         m_window->zoom(std::pow(ZoomStep, notches.y()), timeAt(event->position().x()));

@@ -58,6 +58,7 @@ bool isClientIsolated(const std::string& client, const model::ClusterState& stat
 ClientMenuItem isolateClientMenuItem(const std::string& client, const model::ClusterState& state) {
     if (isClientIsolated(client, state))
         return reconnectAction(client, state.faults().ofClient(client).unreachableNodes);
+
     return {ui::Icon::Partition, ClientActions::tr("Isolate from all servers"),
             command::injectOnClient(FaultKind::ClientCut, client),
             ClientActions::tr("will expire", "the session of a client")};
@@ -66,6 +67,7 @@ ClientMenuItem isolateClientMenuItem(const std::string& client, const model::Clu
 ClientMenuItem cutClientMenuItem(const std::string& client, NodeId node, const model::ClusterState& state) {
     const NodeSet cutFrom = state.faults().ofClient(client).unreachableNodes;
     if (!cutFrom.empty() && !isClientIsolated(client, state)) return reconnectAction(client, cutFrom);
+
     return {ui::Icon::Partition, ClientActions::tr("Cut off from node %1").arg(node.value),
             command::injectOnClient(FaultKind::ClientCut, client, command::selectNode(node)),
             ClientActions::tr("fails over")};

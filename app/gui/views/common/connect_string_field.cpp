@@ -27,6 +27,7 @@ ConnectStringField::ConnectStringField(const model::LiveStatus& live, QString ho
 void ConnectStringField::refresh() {
     m_endpoints = withLastKnownPorts(m_live.endpoints(), m_endpoints);
     const QString address = text();
+
     if (m_address->toPlainText() != address) m_address->setPlainText(address);
 
     m_address->setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small)));

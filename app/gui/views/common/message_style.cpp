@@ -31,57 +31,58 @@ QString slotMessageLabel(const MessageType& type, const QString& name, const tra
 
 }  // namespace
 
-QColor colorOf(MessagePurpose purpose, const Theme& t) {
+QColor colorOf(MessagePurpose purpose, const Theme& theme) {
     switch (purpose) {
         case MessagePurpose::Vote:
-            return t.vote;
+            return theme.vote;
         case MessagePurpose::Sync:
-            return t.sync;
+            return theme.sync;
         case MessagePurpose::Proposal:
-            return t.proposal;
+            return theme.proposal;
         case MessagePurpose::Ack:
-            return t.ack;
+            return theme.ack;
         case MessagePurpose::Commit:
-            return t.commit;
+            return theme.commit;
         case MessagePurpose::Request:
-            return t.request;
+            return theme.request;
         case MessagePurpose::Heartbeat:
-            return t.heartbeat;
+            return theme.heartbeat;
     }
-    return t.mutedText;
+    return theme.mutedText;
 }
 
-QColor colorOf(trace::Role role, const Theme& t) {
+QColor colorOf(trace::Role role, const Theme& theme) {
     switch (role) {
         case trace::Role::Down:
-            return t.downNode;
+            return theme.downNode;
         case trace::Role::Looking:
-            return t.lookingNode;
+            return theme.lookingNode;
         case trace::Role::Following:
-            return t.followerNode;
+            return theme.followerNode;
         case trace::Role::Leading:
-            return t.leaderNode;
+            return theme.leaderNode;
         case trace::Role::Observing:
-            return t.observerNode;
+            return theme.observerNode;
     }
-    return t.mutedText;
+    return theme.mutedText;
 }
 
-QColor candidateColor(NodeId candidate, const Theme& t) {
-    const std::array hues{t.request, t.followerNode, t.vote, t.accent, t.sync};
+QColor candidateColor(NodeId candidate, const Theme& theme) {
+    const std::array hues{theme.request, theme.followerNode, theme.vote, theme.accent, theme.sync};
     return hues[candidate.value % hues.size()];
 }
 
 NodeId candidateOf(const trace::MessageSent& message) {
     if (message.slot() && typeOf(message.kind).phase == SequencePhase::Prepare)
         return message.slot()->ballot.proposer();
+
     const trace::SentVote* vote = message.vote();
     return vote && vote->senderRole == trace::Role::Looking ? vote->voteFor : NodeId();
 }
 
 QString messageName(const trace::MessageSent& message) {
-    return message.vote() && message.vote()->senderRole != trace::Role::Looking ? QStringLiteral("REPLY")
-                                                                                : messageName(message.kind);
+    const bool isReply = message.vote() && message.vote()->senderRole != trace::Role::Looking;
+    return isReply ? QStringLiteral("REPLY") : messageName(message.kind);
 }
 
 QString messageName(MessageKind kind) {
@@ -91,6 +92,7 @@ QString messageName(MessageKind kind) {
 QString messageLabel(const trace::MessageSent& message) {
     const MessageType& type = typeOf(message.kind);
     QString name = messageName(message.kind);
+
     if (const trace::SentBallot* ballot = message.ballot())
         return ballot->ballot ? name + u' ' + toQString(ballot->ballot) : name;
     if (const trace::SentSlot* content = message.slot()) return slotMessageLabel(type, name, *content);

@@ -35,7 +35,8 @@ const QString HistoryKey = u"console/history"_s;
 void addPaths(const tree::Tree& tree, const std::string& at, QStringList& out) {
     for (const std::string& name : tree.children(at)) {
         if (out.size() >= MaxPaths) return;
-        const std::string path = std::string(at).append(at == "/" ? "" : "/").append(name);
+
+        const std::string path = (at == "/" ? at : at + '/') + name;
         out.append(toQString(path));
         addPaths(tree, path, out);
     }
@@ -47,6 +48,7 @@ QString withoutPassword(const QString& line) {
     const QString word = u" auth "_s;
     const auto command = command::parse(line.toStdString());
     if (!command) return line.left(line.contains(word) ? line.indexOf(word) + word.size() - 1 : line.size());
+
     const auto* request = std::get_if<command::ClientRequest>(&*command);
     const bool isAuth = request && request->verb == command::ClientVerb::Auth;
     return isAuth ? toQString(command::formatRedacted(*command)) : line;
@@ -63,20 +65,22 @@ CommandConsole::CommandConsole(const model::TraceIndex& index, model::CommandSin
       m_line(ui::named(new QLineEdit(this), u"console"_s)),
       m_response(ui::named(ui::wrappingLabel(this), u"consoleAnswer"_s)),
       m_log(ui::named(new QPlainTextEdit(this), u"consoleLog"_s)),
-      m_more(ui::named(new QToolButton(this), u"consoleMore"_s)),
+      m_logToggle(ui::named(new QToolButton(this), u"consoleMore"_s)),
       m_candidates(new QStringListModel(this)),
       m_completer(new QCompleter(m_candidates, this)),
       m_history(QSettings().value(HistoryKey).toStringList()),
       m_historyIndex(m_history.size()) {
     makeLog();
     makeInput();
-    ui::vbox(this, {16, 0, 16, 16}, {m_log, ui::hbox({m_more, {m_line, 1}}), m_response})->setSpacing(4);
+    ui::vbox(this, {16, 0, 16, 16}, {m_log, ui::hbox({m_logToggle, {m_line, 1}}), m_response})->setSpacing(4);
+
     connect(&m_live, &model::LiveStatus::consoleLineAppended, this,
             [this] { m_flushTimer.startIfIdle(FlushIntervalMs); });
     connect(&m_live, &model::LiveStatus::commandFinished, this,
             [this](const command::Command&, bool ok, const QString& text) {
                 if (!ok) showError(text);
             });
+
     flushLog();
 }
 
@@ -89,14 +93,16 @@ void CommandConsole::makeLog() {
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
     m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));
     m_log->hide();
-    m_more->setCheckable(true);
-    m_more->setArrowType(Qt::UpArrow);
-    m_more->setAutoRaise(true);
-    m_more->setAccessibleName(tr("Show command log"));
-    m_more->setToolTip(tr("Show or hide the command log"));
-    connect(m_more, &QToolButton::toggled, this, [this](bool on) {
+
+    m_logToggle->setCheckable(true);
+    m_logToggle->setArrowType(Qt::UpArrow);
+    m_logToggle->setAutoRaise(true);
+    m_logToggle->setAccessibleName(tr("Show command log"));
+    m_logToggle->setToolTip(tr("Show or hide the command log"));
+
+    connect(m_logToggle, &QToolButton::toggled, this, [this](bool on) {
         m_log->setVisible(on);
-        m_more->setArrowType(on ? Qt::DownArrow : Qt::UpArrow);
+        m_logToggle->setArrowType(on ? Qt::DownArrow : Qt::UpArrow);
     });
 }
 
@@ -116,10 +122,12 @@ void CommandConsole::makeInput() {
            "NODES: a node ID, a comma-separated list, leader, site:NAME, or all\n"
            "Press Tab to complete a word, and Up or Down to browse the history."));
     m_line->installEventFilter(this);
+
     m_completer->setWidget(m_line);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_response->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_response->hide();
+
     connect(m_line, &QLineEdit::returnPressed, this, &CommandConsole::run);
     connect(m_line, &QLineEdit::textEdited, this, [this] {
         if (m_completer->popup()->isVisible()) complete();
@@ -140,19 +148,24 @@ void CommandConsole::focusInput() {
 void CommandConsole::run() {
     const QString text = m_line->text().trimmed();
     if (text.isEmpty()) return;
+
     const QString redacted = withoutPassword(text);
     if (m_history.isEmpty() || m_history.last() != redacted) m_history.append(redacted);
     if (m_history.size() > MaxHistorySize) m_history.removeFirst();
     QSettings().setValue(HistoryKey, m_history);
     m_historyIndex = m_history.size();
+
+    // The console handles these three commands itself.
     if (text.startsWith(u"say ")) {
         m_line->clear();
         return emit m_live.narrationRequested(text.mid(4).remove(u'"').trimmed());
     }
     if (text == u"help") return showResponse(m_line->toolTip());
     if (text == u"status") return showResponse(statusText());
+
     const auto command = command::parse(text.toStdString());
     if (!command) return showError(translated(command.error()));
+
     m_line->clear();
     m_draft.clear();
     m_response->hide();
@@ -168,10 +181,8 @@ void CommandConsole::showResponse(const QString& response) {
 
 /// Returns the state of each node at the displayed time, one line per node.
 QString CommandConsole::statusText() const {
-    QStringList out;
-    for (const auto& [id, node] : m_index.nodes())
-        out << toQString(m_index.shownState().statusLine(id));
-    return out.join(u'\n');
+    const auto lineOf = [this](const auto& node) { return toQString(m_index.shownState().statusLine(node.first)); };
+    return toStringList(m_index.nodes(), lineOf).join(u'\n');
 }
 
 void CommandConsole::showError(const QString& problem) {
@@ -186,6 +197,7 @@ void CommandConsole::flushLog() {
     const quint64 fresh = std::min<quint64>(m_live.totalLineCount() - m_written, lines.size());
     m_written = m_live.totalLineCount();
     if (fresh == 0) return;
+
     const QStringList text(lines.end() - static_cast<std::ptrdiff_t>(fresh), lines.end());
     m_log->appendPlainText(ui::splitIntoChunks(text.join(u'\n')));
 }
@@ -196,6 +208,7 @@ bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
         const auto* key = static_cast<QKeyEvent*>(event);
         return key->matches(QKeySequence::Undo);
     }
+
     if (event->type() == QEvent::KeyPress && !m_completer->popup()->isVisible()) {
         if (handleKey(static_cast<QKeyEvent*>(event)->key())) return true;
     }
@@ -205,6 +218,7 @@ bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
 /// Restores the focus saved by focusInput(). Returns false if that widget is unknown or no longer visible.
 bool CommandConsole::restoreFocus() {
     if (!m_previousFocus || !m_previousFocus->isVisible()) return false;
+
     m_previousFocus->activateWindow();  // The widget may be in a floating panel.
     m_previousFocus->setFocus(Qt::OtherFocusReason);
     return true;
@@ -216,8 +230,10 @@ bool CommandConsole::handleKey(int key) {
         navigateHistory(key == Qt::Key_Up ? -1 : 1);
         return true;
     }
+
     // When the input is empty, Tab moves the focus as usual.
     if (key != Qt::Key_Tab || m_line->text().isEmpty()) return false;
+
     complete();
     return true;
 }
@@ -226,16 +242,18 @@ void CommandConsole::complete() {
     CompletionVocabulary vocabulary;
     vocabulary.protocol = m_index.settings().protocol;
     for (const auto& [id, node] : m_index.nodes())
-        vocabulary.nodes.append(toQString(toString(id)));
+        vocabulary.nodes.append(toQString(id));
     const Sites sites = m_index.shownState().sites();
     for (const Site& site : sites.list)
         vocabulary.nodes.append(toQString("site:" + site.name));
+
     for (const QString& line : m_history) {
         const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
         if (parts.size() < 2 || parts.first() != u"client") continue;
         const QString name = parts.at(1).endsWith(u':') ? parts.at(1).chopped(1) : parts.at(1);
         if (!vocabulary.clients.contains(name)) vocabulary.clients.append(name);
     }
+
     if (m_requests) {
         for (const model::PlacedClient& client : model::clientsAt(m_index.liveState(), *m_requests))
             if (command::isValidClientName(client.name)) vocabulary.clients.append(toQString(client.name));
@@ -243,13 +261,16 @@ void CommandConsole::complete() {
     for (const Fault& fault : m_index.liveState().faults().all())
         if (fault.type().scope == FaultScope::Client) vocabulary.clients.append(toQString(fault.text));
     vocabulary.clients.removeDuplicates();
+
     const NodeId shown = m_index.leader() ? m_index.leader() : m_index.nodes().begin()->first;
     addPaths(m_index.node(shown).tree, "/", vocabulary.paths);
+
     const Completions found = completionsOf(m_line->text(), m_line->cursorPosition(), vocabulary);
     m_completedFrom = found.wordStart;
     m_completer->popup()->hide();
     if (found.candidates.isEmpty()) return;
     if (found.candidates.size() == 1) return applyCompletion(found.candidates.first());
+
     m_candidates->setStringList(found.candidates);
     m_completer->popup()->setCurrentIndex(m_completer->completionModel()->index(0, 0));
     m_completer->complete();
@@ -257,9 +278,10 @@ void CommandConsole::complete() {
 
 void CommandConsole::applyCompletion(const QString& word) {
     const QString rest = m_line->text().mid(m_line->cursorPosition());
-    const bool open = word.endsWith(u'>') || word.endsWith(u'=');
-    const QString begin =
-        m_line->text().left(m_completedFrom) + word + (open || rest.startsWith(u' ') ? u""_s : u" "_s);
+    const bool isUnfinished = word.endsWith(u'>') || word.endsWith(u'=');
+    QString begin = m_line->text().left(m_completedFrom) + word;
+    if (!isUnfinished && !rest.startsWith(u' ')) begin += u' ';
+
     m_line->setText(begin + rest);
     m_line->setCursorPosition(static_cast<int>(begin.size()));
 }

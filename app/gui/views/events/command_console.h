@@ -63,7 +63,7 @@ private:
     QPointer<QWidget> m_previousFocus;  ///< The widget that had focus before focusInput().
     QLabel* m_response;
     QPlainTextEdit* m_log;
-    QToolButton* m_more;
+    QToolButton* m_logToggle;
     QStringListModel* m_candidates;
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;

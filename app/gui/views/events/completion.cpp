@@ -20,6 +20,7 @@ QStringList verbs() {
     QStringList out{u"kill"_s,   u"restart"_s,  u"client"_s,     u"deliver"_s,       u"drop"_s,   u"fire"_s,
                     u"reset"_s,  u"poweroff"_s, u"duplicate"_s,  u"name"_s,          u"recipe"_s, u"propose"_s,
                     u"expire"_s, u"stop"_s,     u"add-server"_s, u"remove-server"_s, u"sites"_s};
+
     for (const std::string& usage : command::faultUsages())
         out << toQString(usage).section(u' ', 0, 0);
     out.removeDuplicates();
@@ -47,6 +48,7 @@ public:
 
     QStringList candidates() const {
         if (m_previousWords.isEmpty()) return supported(command::KeywordKind::CommandVerb, verbs());
+
         QStringList out = faultArguments() + otherArguments();
         if (m_previousWords == QStringList{u"heal"_s}) out.prepend(u"all"_s);
         out.removeDuplicates();
@@ -54,15 +56,18 @@ public:
     }
 
 private:
+    /// Returns the number of complete words after the verb.
+    qsizetype argumentCount() const { return m_previousWords.size() - 1; }
+
     /// Returns the candidates for the commands of the fault table.
     QStringList faultArguments() const {
-        const auto usages = command::faultUsages();
         const std::string twoWords = m_previousWords.mid(0, 2).join(u' ').toStdString() + ' ';
-        const bool isTwoWords = m_previousWords.size() > 1 && std::ranges::any_of(usages, [&](const std::string& each) {
-                                    return each.starts_with(twoWords);
-                                });
-        const QString typed = m_previousWords.mid(0, isTwoWords ? 2 : 1).join(u' ');
-        const QStringList arguments = m_previousWords.mid(isTwoWords ? 2 : 1);
+        const auto startsWithBoth = [&](const std::string& usage) { return usage.starts_with(twoWords); };
+        const int keywordLength =
+            argumentCount() > 0 && std::ranges::any_of(command::faultUsages(), startsWithBoth) ? 2 : 1;
+        const QString typed = m_previousWords.mid(0, keywordLength).join(u' ');
+        const QStringList arguments = m_previousWords.mid(keywordLength);
+
         QStringList out;
         for (const FaultType& type : allFaultTypes()) {
             for (const QString& keyword : {toQString(type.syntax.keyword), toQString(type.syntax.clearKeyword)}) {
@@ -70,6 +75,7 @@ private:
                 if (arguments.isEmpty() && keyword.startsWith(typed + u' ')) out << keyword.section(u' ', 1);
             }
         }
+
         out.removeAll(QString());
         return out;
     }
@@ -77,40 +83,47 @@ private:
     QStringList faultArguments(const FaultType& type, const QStringList& typed) const {
         using enum FaultParameter::Type;
         if (type.parameter.type == Messages) return messages(m_previousWords.first());
+
         if (typed.isEmpty()) {
             if (type.scope == FaultScope::Client) return m_vocabulary.clients;
             return type.scope == FaultScope::Link ? links() : nodes();
         }
+
         if (type.parameter.type == Nodes) return typed.size() == 1 ? QStringList{u"at"_s} : nodes();
+
         const QString word = toQString(type.syntax.word);
         if (!word.isEmpty() && typed.size() == 1) return {word};
-        if (word.isEmpty() ? typed.size() == 1 : typed.size() == 2 && typed.last() == word)
-            return {toQString(type.parameter.example), toQString(type.syntax.clearArgument)};
+
+        const bool isAtValue = word.isEmpty() ? typed.size() == 1 : typed.size() == 2 && typed.last() == word;
+        if (isAtValue) return {toQString(type.parameter.example), toQString(type.syntax.clearArgument)};
         return type.parameter.type == Latency && typed.size() == 2 ? QStringList{u"exp"_s, u"pareto"_s} : QStringList();
     }
 
     QStringList otherArguments() const {
         const QString& verb = m_previousWords.first();
         if (verb == u"recipe") return recipe();
-        if (QStringList{u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}.contains(verb) &&
-            m_previousWords.value(1) == u"client")
-            return m_vocabulary.clients;
-        if (verb == u"kill") return nodesOnly(nodes()) + nodesOnly({u"holder"_s, u"client"_s});
-        if (verb == u"freeze") return nodesOnly({u"holder"_s, u"client"_s});
-        if (verb == u"thaw") return nodesOnly({u"client"_s});
-        if (verb == u"add-server") return nodesOnly({u"observer"_s});
+
+        const bool canTargetClient =
+            QStringList{u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}.contains(verb);
+        if (canTargetClient && m_previousWords.value(1) == u"client") return m_vocabulary.clients;
+
+        if (verb == u"kill") return asFirstArgument(nodes() + QStringList{u"holder"_s, u"client"_s});
+        if (verb == u"freeze") return asFirstArgument({u"holder"_s, u"client"_s});
+        if (verb == u"thaw") return asFirstArgument({u"client"_s});
+        if (verb == u"add-server") return asFirstArgument({u"observer"_s});
         if (QStringList{u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}.contains(verb))
-            return nodesOnly(nodes());
-        if (verb == u"disk" && m_previousWords.size() == 2) {
+            return asFirstArgument(nodes());
+        if (verb == u"disk" && argumentCount() == 1) {
             return {u"sync"_s,        u"crash"_s, u"poweroff"_s, u"rot"_s,  u"garbage"_s,
                     u"misdirected"_s, u"tail"_s,  u"vanish"_s,   u"wipe"_s, u"swap"_s};
         }
+
         if (verb == u"fire")
-            return m_previousWords.size() == 1 ? supported(command::KeywordKind::Timer, timerKinds()) : nodes();
-        if (verb == u"reset")
-            return m_previousWords.size() == 1 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
+            return argumentCount() == 0 ? supported(command::KeywordKind::Timer, timerKinds()) : nodes();
+        if (verb == u"reset") return argumentCount() == 0 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
         if (verb == u"expire")
-            return m_previousWords.size() == 1 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
+            return argumentCount() == 0 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
+
         if (QStringList{u"deliver"_s, u"drop"_s, u"duplicate"_s}.contains(verb)) return messages(verb);
         return verb == u"client" ? client() : QStringList();
     }
@@ -127,18 +140,17 @@ private:
     }
 
     /// Returns `words` while the first argument is being completed, and an empty list otherwise.
-    QStringList nodesOnly(const QStringList& words) const {
-        return m_previousWords.size() == 1 ? words : QStringList();
-    }
+    QStringList asFirstArgument(const QStringList& words) const { return argumentCount() == 0 ? words : QStringList(); }
     QStringList recipe() const {
-        if (m_previousWords.size() == 1) return {u"lock"_s, u"election"_s, u"registry"_s, u"config"_s, u"names"_s};
-        if (m_previousWords.size() == 2) return paths({});
-        const QString& which = m_previousWords.at(1);
+        if (argumentCount() == 0) return {u"lock"_s, u"election"_s, u"registry"_s, u"config"_s, u"names"_s};
+        if (argumentCount() == 1) return paths({});
+
+        const QString& name = m_previousWords.at(1);
         QStringList out{u"clients="_s};
-        if (which == u"lock" || which == u"election") out << u"wake=next"_s << u"wake=all"_s;
-        if (which == u"lock") out << u"fence=on"_s << u"fence=off"_s;
-        if (which == u"config") out << u"value="_s;
-        if (which == u"names") out << u"each="_s;
+        if (name == u"lock" || name == u"election") out << u"wake=next"_s << u"wake=all"_s;
+        if (name == u"lock") out << u"fence=on"_s << u"fence=off"_s;
+        if (name == u"config") out << u"value="_s;
+        if (name == u"names") out << u"each="_s;
         return out;
     }
 
@@ -146,45 +158,48 @@ private:
     QStringList links() const {
         const qsizetype arrow = m_prefix.indexOf(u"->"_s);
         QStringList out;
-        if (arrow < 0) {
-            for (const QString& node : nodes())
+        for (const QString& node : nodes()) {
+            if (arrow < 0) {
                 out << node + u"->"_s << node + u"<->"_s;
-        } else {
-            for (const QString& node : nodes())
+            } else {
                 out << m_prefix.left(arrow + 2) + node;
+            }
         }
         return out;
     }
     QStringList messages(const QString& verb) const {
-        if (m_previousWords.size() == 1) {
+        if (argumentCount() == 0) {
             QStringList out = supported(command::KeywordKind::Message, messageKinds());
             if (verb == u"release") out = QStringList{u"all"_s, u"lock"_s, u"client"_s} + out;
             if (verb == u"drop") out.append(u"client"_s);
             return out + links();
         }
+
         if (m_previousWords.at(1) == u"client") return m_vocabulary.clients;
         if (!m_previousWords.last().contains(u"->"_s)) return links();
+
         QStringList out = verb == u"deliver" ? QStringList() : paths(u"path="_s) + QStringList{u"zxid="_s};
         if (verb != u"hold" && verb != u"release") out.append(u"sent="_s);
         return out;
     }
     QStringList client() const {
-        if (m_previousWords.size() == 1) {
+        if (argumentCount() == 0) {
             return toStringList(m_vocabulary.clients, [](const QString& name) { return name + u':'; });
         }
+
         if (!m_previousWords.at(1).endsWith(u':')) {
-            if (m_previousWords.size() == 2) return {u"at"_s};
-            return m_previousWords.size() == 3
-                       ? nodes()
-                       : QStringList{u"chroot"_s, u"readonly"_s, u"misbehaving"_s, u"send-timeout"_s};
+            if (argumentCount() == 1) return {u"at"_s};
+            if (argumentCount() == 2) return nodes();
+            return {u"chroot"_s, u"readonly"_s, u"misbehaving"_s, u"send-timeout"_s};
         }
-        if (m_previousWords.size() == 2) {
+
+        if (argumentCount() == 1) {
             return {u"create"_s,   u"set"_s,           u"get"_s,   u"delete"_s, u"ls"_s,
                     u"exists"_s,   u"sync"_s,          u"multi"_s, u"setacl"_s, u"getacl"_s,
                     u"addwatch"_s, u"removewatches"_s, u"auth"_s,  u"close"_s};
         }
-        return m_prefix.startsWith(u'-') ? QStringList{u"-e"_s, u"-s"_s, u"-c"_s, u"-t"_s, u"-w"_s, u"-r"_s}
-                                         : paths({});
+        if (m_prefix.startsWith(u'-')) return {u"-e"_s, u"-s"_s, u"-c"_s, u"-t"_s, u"-w"_s, u"-r"_s};
+        return paths({});
     }
     QStringList paths(const QString& pathPrefix) const {
         return toStringList(m_vocabulary.paths, [&](const QString& path) { return pathPrefix + path; });
@@ -201,8 +216,10 @@ Completions completionsOf(const QString& line, qsizetype cursor, const Completio
     const QString upTo = line.left(cursor);
     Completions out;
     out.wordStart = upTo.lastIndexOf(u' ') + 1;
+
     const QString prefix = upTo.mid(out.wordStart);
     const QStringList previousWords = upTo.left(out.wordStart).split(u' ', Qt::SkipEmptyParts);
+
     for (const QString& word : Completer(previousWords, prefix, vocabulary).candidates())
         if (word.startsWith(prefix, Qt::CaseInsensitive) && word != prefix) out.candidates.append(word);
     return out;

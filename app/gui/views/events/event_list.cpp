@@ -26,29 +26,34 @@ void styleTable(QTableView& view) {
     view.setWordWrap(false);
     view.setSelectionBehavior(QAbstractItemView::SelectRows);
     view.setSelectionMode(QAbstractItemView::SingleSelection);
+
     view.verticalHeader()->hide();
     // Rows have a fixed height, because measuring a million rows would block the UI.
     view.verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     view.verticalHeader()->setDefaultSectionSize(view.fontMetrics().height() + EventRowPadding);
-    view.horizontalHeader()->setStretchLastSection(true);
-    view.horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    view.horizontalHeader()->setHighlightSections(false);
+
+    QHeaderView& header = *view.horizontalHeader();
+    header.setStretchLastSection(true);
+    header.setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    header.setHighlightSections(false);
+
+    using enum model::EventLogModel::Column;
     const std::pair<model::EventLogModel::Column, QString> samples[]{
-        {model::EventLogModel::Time, u"000.000 s"_s},
-        {model::EventLogModel::Node, u"A9"_s},
-        {model::EventLogModel::Type, u"EpochEstablished"_s},
-        {model::EventLogModel::TxnId, u"00:00"_s}};
-    for (const auto& [column, sample] : samples)
-        view.horizontalHeader()->resizeSection(column,
-                                               std::max(view.horizontalHeader()->sectionSizeHint(column),
-                                                        view.fontMetrics().horizontalAdvance(sample + u"xx"_s)));
+        {Time, u"000.000 s"_s}, {Node, u"A9"_s}, {Type, u"EpochEstablished"_s}, {TxnId, u"00:00"_s}};
+    for (const auto& [column, sample] : samples) {
+        const int sampleWidth = view.fontMetrics().horizontalAdvance(sample + u"xx"_s);
+        header.resizeSection(column, std::max(header.sectionSizeHint(column), sampleWidth));
+    }
+}
+
+quint64 seqOf(const QModelIndex& row) {
+    return row.data(model::EventLogModel::SeqRole).toULongLong();
 }
 
 /// Returns the row of the record, or -1 if the model does not list the record.
 int exactRowOf(const model::EventLogModel& model, quint64 seq) {
     const int row = model.rowOf(seq);
-    const bool exact = row >= 0 && model.index(row, 0).data(model::EventLogModel::SeqRole).toULongLong() == seq;
-    return exact ? row : -1;
+    return row >= 0 && seqOf(model.index(row, 0)) == seq ? row : -1;
 }
 
 }  // namespace
@@ -60,48 +65,54 @@ EventList::EventList(const model::RecordStore& records, model::EventLogModel& mo
       m_model(model),
       m_state(state),
       m_filter(ui::named(new QLineEdit(this), u"eventFilter"_s)),
-      m_all(ui::named(new QCheckBox(tr("Show heartbeats and &timers"), this), u"eventShowAll"_s)),
+      m_showAll(ui::named(new QCheckBox(tr("Show heartbeats and &timers"), this), u"eventShowAll"_s)),
       m_view(ui::named(new QTableView(this), u"eventTable"_s)),
       m_empty(ui::muted(new ui::Label(m_view))) {
     ui::setUpFilterField(*m_filter, tr("Filter events (Ctrl+F)"), tr("Filter events"));
-    m_all->setToolTip(tr("Show all records, including routine protocol messages"));
+    m_showAll->setToolTip(tr("Show all records, including routine protocol messages"));
     m_view->setAccessibleName(tr("Events"));
     m_view->setModel(&m_model);
     styleTable(*m_view);
+
     m_empty->setAlignment(Qt::AlignCenter);
     ui::vbox(m_view->viewport(), {m_empty});
 
     // The spacer absorbs the space that fitTable() does not use.
-    ui::vbox(this, {16, 0, 16, 8}, {m_filter, m_all, {m_view, 1}, ui::Spacer{}});
+    ui::vbox(this, {16, 0, 16, 8}, {m_filter, m_showAll, {m_view, 1}, ui::Spacer{}});
 
     connect(m_filter, &QLineEdit::textChanged, this, [this] { m_filterTimer.start(FilterDelayMs); });
     connect(m_filter, &QLineEdit::returnPressed, this, &EventList::applyFilter);
-    connect(m_all, &QCheckBox::toggled, this, [this](bool all) {
+    connect(m_showAll, &QCheckBox::toggled, this, [this](bool all) {
         m_model.setShowAllRecords(all);
         applyFilter();
     });
+
     connect(m_view->verticalScrollBar(), &QScrollBar::valueChanged, this,
-            [this](int value) { m_follow = value >= m_view->verticalScrollBar()->maximum(); });
+            [this](int value) { m_followsLatest = value >= m_view->verticalScrollBar()->maximum(); });
     connect(m_view->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int maximum) {
-        if (m_follow) m_view->verticalScrollBar()->setValue(maximum);
+        if (m_followsLatest) m_view->verticalScrollBar()->setValue(maximum);
     });
+
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
-        m_follow = false;  // Stop scrolling, so that the second click of a double-click hits the same row.
-        m_state.selectRecord(now.data(model::EventLogModel::SeqRole).toULongLong());
+        m_followsLatest = false;  // Stop scrolling, so that the second click of a double-click hits the same row.
+        m_state.selectRecord(seqOf(now));
     });
     connect(m_view, &QTableView::activated, this, [this](const QModelIndex& row) {
-        const quint64 seq = row.data(model::EventLogModel::SeqRole).toULongLong();
+        const quint64 seq = seqOf(row);
         m_state.selectRecord(seq);
         m_state.setCursor(Cursor{m_records.at(seq).at, seq});
     });
+
     connect(&m_state, &model::ViewState::selectionChanged, this, &EventList::syncSelection);
     connect(&m_state, &model::ViewState::cursorChanged, this, [this] {
         if (!m_state.cursor()) followLatest();
     });
+
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &EventList::updatePlaceholder);
     connect(&m_model, &QAbstractItemModel::modelReset, this, &EventList::updatePlaceholder);
     updatePlaceholder();
+
     ui::onEvent(this, QEvent::Show, [this] { fitTable(); });
     ui::onEvent(this, QEvent::Resize, [this] { fitTable(); });
 }
@@ -109,7 +120,7 @@ EventList::EventList(const model::RecordStore& records, model::EventLogModel& mo
 void EventList::applyFilter() {
     m_model.setFilter(m_filter->text().trimmed());
     updatePlaceholder();
-    if (m_follow) m_view->scrollToBottom();
+    if (m_followsLatest) m_view->scrollToBottom();
 }
 
 void EventList::updatePlaceholder() {
@@ -129,13 +140,14 @@ void EventList::showRecord(quint64 seq) {
     int row = exactRowOf(m_model, seq);
     if (row < 0) {
         m_filter->clear();
-        m_all->setChecked(true);
+        m_showAll->setChecked(true);
         applyFilter();
         m_model.readUpTo(seq);
         row = exactRowOf(m_model, seq);
     }
     if (row < 0) return;
-    m_follow = false;
+
+    m_followsLatest = false;
     m_view->selectRow(row);
     m_view->scrollTo(m_model.index(row, 0), QAbstractItemView::PositionAtCenter);
 }
@@ -145,23 +157,23 @@ void EventList::fitTable() {
     constexpr int MinWidthForAllColumns = 560;
     for (const int column : {model::EventLogModel::Type, model::EventLogModel::TxnId})
         m_view->setColumnHidden(column, width() < ui::scaled(MinWidthForAllColumns));
+
     const int available = contentsRect().bottom() + 1 - layout()->contentsMargins().bottom() - m_view->y();
-    const int row = m_view->verticalHeader()->defaultSectionSize();
-    const int around = m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth();
-    m_view->setMaximumHeight(around + std::max(1, (available - around) / row) * row);
+    const int rowHeight = m_view->verticalHeader()->defaultSectionSize();
+    const int headerAndFrame = m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth();
+    m_view->setMaximumHeight(headerAndFrame + std::max(1, (available - headerAndFrame) / rowHeight) * rowHeight);
 }
 
 /// Clears the selection and follows the latest event.
 void EventList::followLatest() {
     m_view->setCurrentIndex({});
-    m_follow = true;
+    m_followsLatest = true;
     m_view->scrollToBottom();
 }
 
 void EventList::syncSelection() {
     const quint64 seq = m_state.selectedRecord();
-    const quint64 shown = m_view->currentIndex().data(model::EventLogModel::SeqRole).toULongLong();
-    if (seq == 0 || seq == shown) return;
+    if (seq == 0 || seq == seqOf(m_view->currentIndex())) return;
     if (exactRowOf(m_model, seq) >= 0) showRecord(seq);
 }
 

@@ -39,10 +39,10 @@ private:
     model::EventLogModel& m_model;
     model::ViewState& m_state;
     QLineEdit* m_filter;
-    QCheckBox* m_all;
+    QCheckBox* m_showAll;
     QTableView* m_view;
     QLabel* m_empty;
-    bool m_follow = true;
+    bool m_followsLatest = true;
     ui::SingleShotTimer m_filterTimer{this, &EventList::applyFilter};
 };
 

@@ -39,6 +39,7 @@ std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faul
     if (std::ranges::any_of(faults, isCrash)) out.emplace_back(command::Restart{all});
     if (std::ranges::any_of(faults, isFreeze)) out.emplace_back(command::clear(FaultKind::Frozen, all));
     if (std::ranges::any_of(faults, isClearedByHealAll)) out.emplace_back(command::HealAll{});
+
     for (const ActiveFault& fault : faults) {
         if (!isCrash(fault) && !isFreeze(fault) && !isClearedByHealAll(fault)) out.push_back(fault.recoveryCommand);
     }
@@ -47,10 +48,12 @@ std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faul
 
 void clearAllFaults(const model::ViewContext& context) {
     if (!context.live.armedTriggerText().isEmpty()) emit context.live.disarmTriggerRequested();
+
     const auto recover = [context] {
         const auto recovery = recoveryCommandsFor(activeFaults(context.run.index));
         if (!recovery.empty()) context.sink.submitAll(recovery);
     };
+
     // The faults may have changed since the moment that a replay shows.
     if (context.sink.isReplayingLiveCluster()) return context.sink.whenLive(recover);
     recover();
@@ -102,39 +105,46 @@ void ActiveFaultList::updatePlaceholder() {
 QWidget* ActiveFaultList::makeRow(const ActiveFault& fault) {
     auto* row = ui::named(new QWidget(this), u"fault"_s);
     auto* label = ui::wrappingLabel(fault.label, row);
-    auto* end = new QPushButton(fault.buttonLabel, row);
-    end->setFocusPolicy(Qt::TabFocus);
-    end->setToolTip(model::commandText(fault.recoveryCommand));
-    end->setAccessibleName(tr("%1: %2").arg(fault.buttonLabel, fault.label));
-    ui::hbox(row, ui::NoMargins, {{label, 1}, end});
+
+    auto* button = new QPushButton(fault.buttonLabel, row);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setToolTip(model::commandText(fault.recoveryCommand));
+    button->setAccessibleName(tr("%1: %2").arg(fault.buttonLabel, fault.label));
+
+    ui::hbox(row, ui::NoMargins, {{label, 1}, button});
     m_labels.append(label);
-    connect(end, &QPushButton::clicked, this,
+    connect(button, &QPushButton::clicked, this,
             [this, recoveryCommand = fault.recoveryCommand] { m_sink.submit(recoveryCommand); });
     return row;
 }
 
 void ActiveFaultList::setFaults(const QList<ActiveFault>& faults) {
     if (faults == m_faults) return;
-    const bool sameFaults = std::equal(
-        faults.begin(), faults.end(), m_faults.begin(), m_faults.end(), [](const ActiveFault& a, const ActiveFault& b) {
-            return a.buttonLabel == b.buttonLabel && a.recoveryCommand == b.recoveryCommand;
-        });
+
+    const auto hasSameButton = [](const ActiveFault& a, const ActiveFault& b) {
+        return a.buttonLabel == b.buttonLabel && a.recoveryCommand == b.recoveryCommand;
+    };
+    const bool sameFaults = std::ranges::equal(faults, m_faults, hasSameButton);
     m_faults = faults;
-    if (sameFaults) {  // only the text changed, such as a countdown, so keep the buttons and the focus
+
+    // If only a label changed, such as a countdown, keep the buttons and the focus.
+    if (sameFaults) {
         for (qsizetype i = 0; i < faults.size(); ++i)
             m_labels[i]->setText(faults[i].label);
         return;
     }
+
     m_labels.clear();
     while (QLayoutItem* item = m_rows->takeAt(0)) {
         item->widget()->hide();
-        item->widget()->deleteLater();  // deferred because the row's button may be handling the current click
+        item->widget()->deleteLater();  // The row's button may be handling the current click.
         delete item;
     }
-    for (const ActiveFault& fault : faults) {
+    for (const ActiveFault& fault : faults)
         m_rows->addWidget(makeRow(fault));
-    }
+
     updatePlaceholder();
+
     // Show the Heal all and Restart buttons only if there are several faults. A single fault can be cleared from its
     // own row.
     const bool several = faults.size() > 1;

@@ -30,9 +30,12 @@ std::vector<CutSets> groupCuts(std::set<std::pair<NodeId, NodeId>> links, bool b
         std::map<NodeId, NodeSet> targets;
         for (const auto& [from, to] : links)
             targets[from].insert(to);
+
+        // Take the targets of the first node, and every node that is cut off from all of them.
         CutSets sets{{}, targets.begin()->second};
         for (const auto& [from, to] : targets)
             if (sets.to.without(to).empty()) sets.from.insert(from);
+
         for (const NodeId from : sets.from.nodes())
             for (const NodeId to : sets.to.nodes()) {
                 links.erase({from, to});
@@ -58,28 +61,31 @@ ActiveFault cutFault(const CutSets& sets, bool bothWays, const model::TraceIndex
         command::clear(FaultKind::Cut, toNodeSelection(sets.from.nodes()), toNodeSelection(sets.to.nodes()), bothWays)};
 }
 
-ActiveFault shapeFault(const DetectedNetworkShape& found) {
+command::SetFault healEveryCut() {
     const command::NodeSelection all{command::NodeSelector::all()};
-    ActiveFault out{found.shape == NetworkShape::Ring
+    return command::clear(FaultKind::Cut, all, all, true);
+}
+
+ActiveFault shapeFault(const DetectedNetworkShape& found) {
+    QString label = found.shape == NetworkShape::Ring
                         ? ActiveFaultList::tr("Ring: each node can reach only its two neighbors")
-                        : ActiveFaultList::tr("Chain: each node can reach only adjacent nodes"),
-                    ActiveFaultList::tr("Heal"), command::clear(FaultKind::Cut, all, all, true),
-                    networkShapeText(found.shape).name};
-    if (found.additionalCutLinkCount == 0) return out;
-    out.label = ActiveFaultList::tr("%1 (%n more link(s) cut)", nullptr, found.additionalCutLinkCount).arg(out.label);
-    return out;
+                        : ActiveFaultList::tr("Chain: each node can reach only adjacent nodes");
+    if (found.additionalCutLinkCount != 0)
+        label = ActiveFaultList::tr("%1 (%n more link(s) cut)", nullptr, found.additionalCutLinkCount).arg(label);
+    return {label, ActiveFaultList::tr("Heal"), healEveryCut(), networkShapeText(found.shape).name};
 }
 
 /// Describes the cuts that partition the ensemble into `sides` as a single fault.
 ActiveFault partitionFault(const std::vector<model::PartitionSide>& sides, const model::TraceIndex& index) {
-    const command::NodeSelection all{command::NodeSelector::all()};
     const auto isRunning = [&index](NodeId id) { return index.node(id).isAlive && !index.node(id).isFrozen; };
+
     QStringList sizes;
     QStringList members;
     for (const model::PartitionSide& side : sides) {
         sizes << QString::number(std::ranges::count_if(side.nodes.nodes(), isRunning));
         members << nodeListText(side.nodes);
     }
+
     const QString brief = ActiveFaultList::tr("Partition %1").arg(sizes.join(QStringLiteral(" | ")));
     if (sides.size() == 2) {
         ActiveFault out = cutFault({sides[1].nodes, sides[0].nodes}, true, index);
@@ -88,7 +94,7 @@ ActiveFault partitionFault(const std::vector<model::PartitionSide>& sides, const
     }
     return {ActiveFaultList::tr("%1: the sides cannot reach each other (%2)")
                 .arg(brief, members.join(QStringLiteral(" | "))),
-            ActiveFaultList::tr("Heal"), command::clear(FaultKind::Cut, all, all, true), brief};
+            ActiveFaultList::tr("Heal"), healEveryCut(), brief};
 }
 
 /// Returns false if a node that is not running is still connected to another side.
@@ -101,19 +107,21 @@ bool areAllSeparated(const std::vector<model::PartitionSide>& sides, const model
 
 void addCuts(const model::TraceIndex& index, QList<ActiveFault>& faults) {
     const std::vector<model::PartitionSide> sides = model::partitionSides(index.shownState());
-    if (!sides.empty() && areAllSeparated(sides, index.shownState())) {
-        faults.append(partitionFault(sides, index));
-        return;
+    if (!sides.empty() && areAllSeparated(sides, index.shownState()))
+        return faults.append(partitionFault(sides, index));
+
+    std::set<std::pair<NodeId, NodeId>> twoWayLinks;
+    std::set<std::pair<NodeId, NodeId>> oneWayLinks;
+    for (const auto& [from, to] : index.cutLinks()) {
+        auto& links = index.isLinkCut(to, from) ? twoWayLinks : oneWayLinks;
+        links.insert({from, to});
     }
 
-    std::set<std::pair<NodeId, NodeId>> links;
-    std::set<std::pair<NodeId, NodeId>> oneWayLinks;  // links that are cut in one direction only
-    for (const auto& [from, to] : index.cutLinks())
-        (index.isLinkCut(to, from) ? links : oneWayLinks).insert({from, to});
-    const std::vector<CutSets> both = groupCuts(links, true);
-    const auto shape = both.size() > 1 ? detectRingOrChain(index) : std::nullopt;
+    const std::vector<CutSets> twoWayCuts = groupCuts(twoWayLinks, true);
+    const auto shape = twoWayCuts.size() > 1 ? detectRingOrChain(index) : std::nullopt;
     if (shape && shape->additionalCutLinkCount <= MaxExtraCuts) return faults.append(shapeFault(*shape));
-    for (const CutSets& sets : both)
+
+    for (const CutSets& sets : twoWayCuts)
         faults.append(cutFault(sets, true, index));
     for (const CutSets& sets : groupCuts(oneWayLinks, false))
         faults.append(cutFault(sets, false, index));
@@ -124,6 +132,7 @@ void addTableFaults(const model::TraceIndex& index, const std::function<bool(con
                     QList<ActiveFault>& faults) {
     for (const trace::ActiveFault& fault : index.shownState().faults().all()) {
         if (*fault.type().texts.active == 0 || model::isForPresentation(fault) || !isListed(fault)) continue;
+
         const command::SetFault recovery = command::recoveryFrom(fault);
         const char* button = recovery.fault.type().texts.clearButton;
         const auto shared = std::ranges::find(faults, command::Command(recovery), &ActiveFault::recoveryCommand);
@@ -141,6 +150,7 @@ void addTableFaults(const model::TraceIndex& index, const std::function<bool(con
 QList<ActiveFault> activeFaults(const model::TraceIndex& index) {
     QList<ActiveFault> faults;
     const bool manual = isManualDelivery(index);
+
     // Do not report a replica that has not started yet as crashed. A replica may not have started at the very beginning
     // of a run, or when the user views history before the replica's first record.
     const bool mayNotHaveStarted = !index.isLive() || index.shownState().seq() == 0;
@@ -153,20 +163,27 @@ QList<ActiveFault> activeFaults(const model::TraceIndex& index) {
         faults.append({text.arg(model::nodeDisplayName(id, index.tables())), ActiveFaultList::tr("Restart"),
                        command::Restart{command::selectNode(id)}});
     }
-    addTableFaults(
-        index, [manual](const Fault& each) { return !each.to && !(manual && each.kind == FaultKind::Timers); }, faults);
+
+    // Manual delivery holds all timers and messages. One entry stands for those faults.
+    const auto isListedForNode = [manual](const Fault& each) {
+        return !each.to && !(manual && each.kind == FaultKind::Timers);
+    };
+    addTableFaults(index, isListedForNode, faults);
+
     for (const auto& [name, client] : index.shownState().recipes().clients()) {
         if (client.state != trace::ClientProcessState::Frozen) continue;
         faults.append({ActiveFaultList::tr("Client %1 is frozen").arg(toQString(name)), ActiveFaultList::tr("Thaw"),
                        command::ClientAction{command::ClientAction::Kind::Thaw, name}});
     }
+
     if (manual) {
         faults.append({ActiveFaultList::tr("Manual delivery: all messages and timers are held"),
                        ActiveFaultList::tr("Release"), command::ReleaseAll{}});
     }
+
     addCuts(index, faults);
-    addTableFaults(
-        index, [manual](const Fault& each) { return each.to && !(manual && holdsAllMessages(each)); }, faults);
+    const auto isListedForLink = [manual](const Fault& each) { return each.to && !(manual && holdsAllMessages(each)); };
+    addTableFaults(index, isListedForLink, faults);
     return faults;
 }
 

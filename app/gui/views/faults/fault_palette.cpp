@@ -61,9 +61,11 @@ FaultPalette::FaultPalette(const model::TraceIndex& index, const model::ViewStat
     m_preview->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_preview->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_apply->setFocusPolicy(Qt::TabFocus);
+
     makeForm();
     m_form->setVerticalSpacing(8);
     ui::vbox(this, ui::NoMargins, {makeTools(), m_form, m_preview, m_apply})->setSpacing(8);
+
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
     connect(&m_view, &model::ViewState::selectionChanged, this, &FaultPalette::syncSelection);
     selectTool(FaultCategory::Cut);
@@ -80,6 +82,7 @@ QWidget* FaultPalette::makeTools() {
     auto* grid = new QGridLayout(row);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(8);
+
     const QList<QToolButton*> tools{
         addTool(FaultCategory::Cut, tr("Cut"), tr("Cut a link. Messages are queued until the link heals.")),
         addTool(FaultCategory::Crash, tr("Crash"), tr("Crash a node")),
@@ -88,6 +91,7 @@ QWidget* FaultPalette::makeTools() {
         addTool(FaultCategory::Disk, tr("Disk"), tr("Inject a disk fault")),
         addTool(FaultCategory::Clock, tr("Clock"), tr("Inject clock skew or drift")),
     };
+
     for (int i = 0; i < tools.size(); ++i)
         grid->addWidget(tools[i], i / ToolsPerRow, i % ToolsPerRow);
     connect(m_tools, &QButtonGroup::idClicked, this, [this](int id) { selectTool(static_cast<FaultCategory>(id)); });
@@ -115,13 +119,14 @@ void FaultPalette::selectTool(FaultCategory tool) {
 
 // --- Arguments -----------------------------------------------------------------------------------------------------
 
-QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& accessible, const QString& first) {
+QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& accessible, const QString& initial) {
     auto* box = ui::named(new QComboBox(this), name);
     box->setAccessibleName(accessible);
     box->setEditable(true);
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     box->setToolTip(tr("Enter node IDs separated by commas, or select from the list"));
+
     const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
     if (hasRoles) {
         box->addItem(tr("proposers"), u"proposers"_s);
@@ -136,6 +141,7 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
         box->addItem(tr("majority"), u"majority"_s);
     }
     box->addItem(tr("all"), u"all"_s);
+
     const auto listNodes = [this, box, roleCount = box->count()] {
         const QString text = box->currentText();
         box->model()->removeRows(roleCount, box->count() - roleCount);
@@ -145,9 +151,11 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     };
     listNodes();
     connect(&m_index, &model::TraceIndex::membershipChanged, box, listNodes);
+
     const QString firstNode = model::nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
-    const QString withoutLeader = first == u"leader" ? firstNode : u"all"_s;
-    setNodes(box, hasRoles ? withoutLeader : first);
+    const QString withoutLeader = initial == u"leader" ? firstNode : u"all"_s;
+    setNodes(box, hasRoles ? withoutLeader : initial);
+
     connect(box, &QComboBox::currentTextChanged, this, &FaultPalette::refresh);
     connect(box->lineEdit(), &QLineEdit::returnPressed, this, &FaultPalette::apply);
     return box;
@@ -157,11 +165,13 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
 std::vector<FaultPalette::Choice> FaultPalette::makeChoices() {
     std::vector<Choice> out{{tr("process crash"), FaultCategory::Crash, "kill"},
                             {tr("power loss (silent)"), FaultCategory::Crash, "poweroff"}};
+
     for (const FaultScope scope : {FaultScope::Link, FaultScope::Node})
         for (const FaultType& type : allFaultTypes())
             if (type.scope == scope && *type.texts.choice != 0)
                 out.push_back({model::faultTableText(type.texts.choice), type.category, type.syntax.keyword,
                                type.syntax.word, &type});
+
     out.push_back({tr("complete the held sync"), FaultCategory::Disk, "disk", "sync"});
     out.push_back({tr("healthy"), FaultCategory::Disk, "disk", "ok"});
     return out;
@@ -191,6 +201,7 @@ void FaultPalette::addEditor(const FaultType& type) {
     using enum FaultParameter::Type;
     const FaultParameter& parameter = type.parameter;
     if (parameter.type == None || m_editors.contains(parameter.label)) return;
+
     QWidget*& editor = m_editors[parameter.label];
     if (parameter.type == PerMille) {
         auto* box = new QSpinBox(this);
@@ -206,6 +217,7 @@ void FaultPalette::addEditor(const FaultType& type) {
         connect(line, &QLineEdit::returnPressed, this, &FaultPalette::apply);
         editor = line;
     }
+
     addRow(model::faultTableText(parameter.label), ui::named(editor, u"faultArgument-"_s + toQString(type.name)));
 }
 
@@ -213,23 +225,27 @@ void FaultPalette::makeForm() {
     addChoices(FaultCategory::Cut, u"faultCut"_s, tr("Type"), {});
     addChoices(FaultCategory::Freeze, u"faultFreeze"_s, tr("Type"), {});
     addChoices(FaultCategory::Slow, u"faultSlow"_s, tr("Type"), tr("Slowdown type"));
+
     addRow(tr("No&des"), m_nodes);
     addRow(tr("Fro&m"), m_from);
     addRow(tr("To"), m_to);
     m_bothWays->setChecked(true);
     connect(m_bothWays, &QCheckBox::toggled, this, &FaultPalette::refresh);
     m_form->addRow(QString(), m_bothWays);
+
     addChoices(FaultCategory::Crash, u"faultEnd"_s, tr("Mode"), tr("Crash type"));
     addChoices(FaultCategory::Disk, u"faultDisk"_s, tr("Disk"), tr("Disk fault"));
     addChoices(FaultCategory::Clock, u"faultClock"_s, tr("Clock"), tr("Clock fault"));
     for (const Choice& choice : m_choices)
         if (choice.type) addEditor(*choice.type);
+
     m_distribution->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_distribution->addItem(tr("constant"), QString());
     m_distribution->addItem(tr("exponential"), u"exp"_s);
     m_distribution->addItem(tr("long tail (Pareto)"), u"pareto"_s);
     connect(m_distribution, &QComboBox::currentIndexChanged, this, &FaultPalette::refresh);
     addRow(tr("Distribution"), m_distribution);
+
     // The Tab key follows the rows.
     for (int row = 1; row < m_form->rowCount(); ++row)
         setTabOrder(m_form->itemAt(row - 1, QFormLayout::FieldRole)->widget(),
@@ -241,6 +257,7 @@ void FaultPalette::makeForm() {
 void FaultPalette::updateVisibleRows() {
     const FaultType* type = currentChoice().type;
     const bool isLink = type && type->scope == FaultScope::Link;
+
     for (const auto& [tool, box] : m_choiceLists)
         m_form->setRowVisible(box, tool == m_tool && box->count() > 1);
     m_form->setRowVisible(m_nodes, !isLink);
@@ -255,9 +272,13 @@ void FaultPalette::updateVisibleRows() {
 /// Uses the selected replica as the target node and as the source of the link. Skips fields that the user is editing.
 void FaultPalette::syncSelection() {
     const NodeId node = m_view.selectedNode();
-    const QString number = node ? model::nodeDisplayName(node, m_index.tables()) : QString();
-    if (!node || nodeSelectorOf(m_nodes) == number) return;
+    if (!node) return;
+
+    const QString number = model::nodeDisplayName(node, m_index.tables());
+    if (nodeSelectorOf(m_nodes) == number) return;
+
     if (!m_nodes->lineEdit()->hasFocus()) setNodes(m_nodes, number);
+
     if (m_from->lineEdit()->hasFocus() || m_to->lineEdit()->hasFocus()) return;
     setNodes(m_from, number);
     if (nodeSelectorOf(m_to) == number || nodeSelectorOf(m_to) == u"followers") setNodes(m_to, u"all"_s);
@@ -267,22 +288,26 @@ std::string FaultPalette::commandLine(const Choice& choice) const {
     const QString link = nodeSelectorOf(m_from) + (m_bothWays->isChecked() ? u"<->"_s : u"->"_s) + nodeSelectorOf(m_to);
     const bool isLink = choice.type && choice.type->scope == FaultScope::Link;
     QStringList words{toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes), toQString(choice.word)};
-    if (const auto editor = m_editors.find(choice.type ? choice.type->parameter.label : "");
-        editor != m_editors.end()) {
+
+    const auto editor = m_editors.find(choice.type ? choice.type->parameter.label : "");
+    if (editor != m_editors.end()) {
         const auto* box = qobject_cast<QSpinBox*>(editor->second);
         words << (box ? QString::number(box->value()) : editor->second->property("text").toString().trimmed());
         if (choice.type->parameter.type == FaultParameter::Type::Latency)
             words << m_distribution->currentData().toString();
     }
+
     words.removeAll(QString());
     return words.join(u' ').toStdString();
 }
 
 void FaultPalette::refresh() {
-    if (!m_tools->button(0)) return;
+    if (!m_tools->button(0)) return;  // The constructor has not added the tools yet.
+
     const auto parsed = command::parse(commandLine(currentChoice()));
     m_preview->setText(toQString(parsed ? command::format(*parsed) : commandLine(currentChoice())));
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
+
     const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : translated(parsed.error());
     m_apply->setEnabled(disabledReason.isEmpty());
     m_apply->setToolTip(disabledReason.isEmpty() ? m_preview->text() : disabledReason);
@@ -295,18 +320,22 @@ void FaultPalette::apply() {
 
 /// While the sink accepts commands at all, it rejects only those that the backend never supports.
 void FaultPalette::removeUnsupportedChoices() {
-    if (!m_sink.disabledReason(command::HealAll{}).isEmpty() || std::exchange(m_hasCheckedSupport, true)) return;
+    const bool acceptsCommands = m_sink.disabledReason(command::HealAll{}).isEmpty();
+    if (!acceptsCommands || std::exchange(m_hasCheckedSupport, true)) return;
+
     const auto isRejected = [this](const std::string& line) {
         const auto parsed = command::parse(line);
         return parsed && !m_sink.disabledReason(*parsed).isEmpty();
     };
     if (isRejected("delay all<->all 1ms exp")) m_distribution->setMaxCount(1);
+
     for (const auto& [tool, box] : m_choiceLists) {
         const QSignalBlocker blocker(box);
         for (int row = box->count() - 1; row >= 0; --row)
             if (isRejected(commandLine(m_choices.at(box->itemData(row).toUInt())))) box->removeItem(row);
         m_tools->button(static_cast<int>(tool))->setVisible(box->count() > 0);
     }
+
     selectTool(m_choiceLists.at(m_tool)->count() > 0 ? m_tool : FaultCategory::Cut);
 }
 

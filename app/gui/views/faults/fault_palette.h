@@ -42,7 +42,7 @@ private:
     static std::vector<Choice> makeChoices();
     QWidget* makeTools();
     QToolButton* addTool(FaultCategory tool, const QString& name, const QString& toolTipText);
-    QComboBox* makeNodeComboBox(const QString& name, const QString& accessible, const QString& first);
+    QComboBox* makeNodeComboBox(const QString& name, const QString& accessible, const QString& initial);
     /// Adds a list of the tool's commands to the form.
     void addChoices(FaultCategory tool, const QString& name, const QString& label, const QString& accessibleName);
     /// Adds an editor for the fault's argument to the form, unless it shares one with another fault.

@@ -18,10 +18,11 @@ FaultsPanel::FaultsPanel(const model::ViewContext& context, QWidget* parent)
       m_palette(new FaultPalette(context.run.index, context.run.viewState, context.sink)),
       m_active(new ActiveFaultList(context.sink)),
       m_sites(ui::named(new QPushButton(tr("Sites...")), QStringLiteral("editSitesInPanel"))) {
-    auto* both = new QWidget;
-    ui::vbox(both, panelMargins(), {m_active, m_palette, ui::hbox({m_sites, ui::Spacer{}}), ui::Spacer{}})
+    auto* content = new QWidget;
+    ui::vbox(content, panelMargins(), {m_active, m_palette, ui::hbox({m_sites, ui::Spacer{}}), ui::Spacer{}})
         ->setSpacing(16);
-    setWidget(both);
+    setWidget(content);
+
     m_sites->setFocusPolicy(Qt::TabFocus);
     connect(m_sites, &QPushButton::clicked, this, [this] { editSites(m_index.shownState(), m_sink, this); });
 
@@ -31,11 +32,11 @@ FaultsPanel::FaultsPanel(const model::ViewContext& context, QWidget* parent)
     connect(&m_index, &model::TraceIndex::updated, this, refresh);
     connect(&m_index, &model::TraceIndex::cursorChanged, this, refresh);
     connect(&m_live, &model::LiveStatus::ensembleFailed, this, refresh);
-    const auto refreshTrigger = [this, &live = context.live] {
-        m_active->setArmedTriggerText(live.armedTriggerText());
-    };
-    connect(&context.live, &model::LiveStatus::armedTriggerChanged, m_active, refreshTrigger);
-    connect(m_active, &ActiveFaultList::disarmRequested, &context.live, &model::LiveStatus::disarmTriggerRequested);
+
+    const auto refreshTrigger = [this] { m_active->setArmedTriggerText(m_live.armedTriggerText()); };
+    connect(&m_live, &model::LiveStatus::armedTriggerChanged, m_active, refreshTrigger);
+    connect(m_active, &ActiveFaultList::disarmRequested, &m_live, &model::LiveStatus::disarmTriggerRequested);
+
     refreshTrigger();
     refreshNow();
     ui::onEvent(this, QEvent::Show, [this] { refreshNow(); });

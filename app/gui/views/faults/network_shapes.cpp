@@ -43,8 +43,7 @@ std::vector<command::Command> ringOrChain(NetworkShape shape, const std::vector<
 /// The bridge is the middle one of the running voters.
 std::vector<command::Command> bridge(const std::vector<NodeId>& nodes, const std::vector<NodeId>& running) {
     const auto middle = std::ranges::find(nodes, running[running.size() / 2]);
-    return {cutBetween(toNodeSelection(std::vector<NodeId>(nodes.begin(), middle)),
-                       toNodeSelection(std::vector<NodeId>(middle + 1, nodes.end())))};
+    return {cutBetween(toNodeSelection({nodes.begin(), middle}), toNodeSelection({middle + 1, nodes.end()}))};
 }
 
 std::size_t minNodeCountOf(NetworkShape shape) {
@@ -85,21 +84,22 @@ NetworkShapeText networkShapeText(NetworkShape shape) {
 NetworkShapePlan planNetworkShape(NetworkShape shape, const model::ClusterState& state,
                                   const model::CommandSink& sink) {
     const std::vector<NodeId> nodes = nodesOf(state);
-    const std::size_t n = nodes.size();
     const std::size_t minNodes = minNodeCountOf(shape);
-    if (n < minNodes) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
+    if (nodes.size() < minNodes)
+        return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
     if (shape == NetworkShape::IsolatedLeader && !state.leader()) return {{}, Shapes::tr("There is no leader.")};
 
     const std::vector<NodeId> running = state.runningVoters().nodes();
     NetworkShapePlan out;
     const command::NodeSelection all{NodeSelector::all()};
     if (!state.cutLinks().empty()) out.commands.emplace_back(command::clear(FaultKind::Cut, all, all, true));
+
     const auto add = [&](std::vector<command::Command> cuts) {
         out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
     };
     switch (shape) {
         case NetworkShape::IsolatedLeader:
-            add({cutBetween({NodeSelector::leader()}, {NodeSelector::all()})});
+            add({cutBetween({NodeSelector::leader()}, all)});
             break;
         case NetworkShape::Partition:
             if (state.membership().voters.size() < 3) return {{}, Shapes::tr("Requires at least three voters.")};
@@ -116,6 +116,7 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const model::ClusterState&
             add(ringOrChain(shape, nodes));
             break;
     }
+
     const QString refusal = sink.disabledReason(out.commands.front());
     return refusal.isEmpty() ? out : NetworkShapePlan{{}, refusal};
 }
@@ -129,13 +130,14 @@ std::optional<DetectedNetworkShape> detectRingOrChain(const model::TraceIndex& i
             for (std::size_t j = i + 1; j < n; ++j) {
                 const int cuts = index.isLinkCut(nodes[i], nodes[j]) + index.isLinkCut(nodes[j], nodes[i]);
                 if (areNeighbors(shape, i, j, n)) {
-                    out.additionalCutLinkCount += cuts > 0 ? 1 : 0;
+                    if (cuts > 0) ++out.additionalCutLinkCount;
                 } else if (cuts < 2) {
                     return {};
                 }
             }
         return out;
     };
+
     // Test for a chain first, because a chain is a ring with one more cut. A ring of three nodes has no cut links.
     if (const auto chain = find(NetworkShape::Chain)) return chain;
     return n > 3 ? find(NetworkShape::Ring) : std::nullopt;

@@ -60,34 +60,39 @@ bool isRepeated(MessageKind kind) {
     return typeOf(kind).isRepeatedVote || trace::isHeartbeat(kind);
 }
 
+bool hasSameRouteAndKind(const model::InFlightMessage& flight, const InboxItem& item) {
+    return flight.from == item.sender && flight.message.to == item.node && flight.message.kind == item.message.kind;
+}
+
 /// Returns a selector that matches only the message in `item`. If another message could have the same sender, receiver,
 /// kind and zxid, the selector also names the item's MessageSent record.
 command::MessageSelector uniqueSelector(const InboxItem& item, const model::TraceIndex& index) {
     command::MessageSelector out = selectorByContent(item);
-    const auto isIdentical = [&item](const auto& f) {
-        const model::InFlightMessage& flight = f.second;
-        return f.first != item.sentSeq && flight.from == item.sender && flight.message.to == item.node &&
-               flight.message.kind == item.message.kind && flight.message.zxid() == item.message.zxid();
+    const auto isIdentical = [&item](const auto& entry) {
+        const auto& [sentSeq, flight] = entry;
+        return sentSeq != item.sentSeq && hasSameRouteAndKind(flight, item) &&
+               flight.message.zxid() == item.message.zxid();
     };
+
     // The content identifies a message only if the message has a zxid and is never resent. Otherwise an identical
     // message, such as another forwarded request, may be in flight by the time the command runs.
-    const bool unique = out.zxid && !isRepeated(item.message.kind) &&
-                        std::none_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), isIdentical);
-    if (!unique) out.sentSeq = item.sentSeq;
+    const bool isUnique =
+        out.zxid && !isRepeated(item.message.kind) && std::ranges::none_of(index.inFlightMessages(), isIdentical);
+    if (!isUnique) out.sentSeq = item.sentSeq;
     return out;
 }
 
 /// Returns a selector for the message in `item`, which is first in its connection's queue. If a message of the same
 /// kind is held on another connection of the same link, the selector also names the item's MessageSent record.
 command::MessageSelector queueHeadSelector(const InboxItem& item, const model::TraceIndex& index) {
+    const auto isHeldOnOtherConnection = [&item](const auto& entry) {
+        const model::InFlightMessage& flight = entry.second;
+        return flight.isBlocked && hasSameRouteAndKind(flight, item) &&
+               flight.message.connection != item.message.connection;
+    };
+
     command::MessageSelector out = selectorOf(item);
-    const bool isAmbiguous =
-        std::any_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), [&item](const auto& f) {
-            const model::InFlightMessage& flight = f.second;
-            return flight.isBlocked && flight.from == item.sender && flight.message.to == item.node &&
-                   flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
-        });
-    if (isAmbiguous) out.sentSeq = item.sentSeq;
+    if (std::ranges::any_of(index.inFlightMessages(), isHeldOnOtherConnection)) out.sentSeq = item.sentSeq;
     return out;
 }
 
@@ -127,6 +132,7 @@ InboxItem::State stateOf(const model::InFlightMessage& flight, const InboxItem& 
         if (index.node(item.node).isFrozen && flight.endAt <= index.now()) return ArrivedAtFrozenNode;
         return first ? InFlight : QueuedInFlight;
     }
+
     if (index.isLinkCut(item.sender, item.node)) return OnCutLink;
     return first ? Held : QueuedBehindHeld;
 }
@@ -222,6 +228,7 @@ InboxAction releaseAction(const InboxItem& item, const model::TraceIndex& index)
     if (item.state == OnCutLink)
         return {
             command::clear(FaultKind::Cut, command::selectNode(item.sender), command::selectNode(item.node), false)};
+
     const Fault* hold = item.isTimer() ? nullptr : holdOf(item, index);
     if (!hold && item.state == QueuedBehindHeld)
         return {{}, Inbox::tr("This message is not held. It is queued behind another message.")};
@@ -261,18 +268,20 @@ QString inboxItemText(const InboxItem& item, const model::TraceIndex& index) {
         return Inbox::tr("timer %1").arg(toQString(item.timerKind));
     }
 
-    const trace::MessageSent& m = item.message;
-    if (const auto* vote = m.vote()) {
+    const trace::MessageSent& message = item.message;
+    if (const auto* vote = message.vote()) {
         if (vote->senderRole != trace::Role::Looking)
             return Inbox::tr("node %1 already leads").arg(vote->voteFor.value);
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }
-    if (const auto* ballot = m.ballot()) return model::ballotMessageText(m.kind, *ballot, index.tables());
-    QString out = toQString(m.kind);
-    if (m.slot()) return (out + u' ' + model::slotMessageDetail(m.kind, *m.slot(), index.tables())).trimmed();
-    if (m.zxid() != Zxid{}) out += u' ' + toQString(formatPosition(index.settings().protocol, m.zxid()));
-    if (m.txn()) out += u' ' + model::TxnText::describe(index.tables().txn(m.txn())->body);
+    if (const auto* ballot = message.ballot()) return model::ballotMessageText(message.kind, *ballot, index.tables());
+
+    QString out = toQString(message.kind);
+    if (message.slot())
+        return (out + u' ' + model::slotMessageDetail(message.kind, *message.slot(), index.tables())).trimmed();
+    if (message.zxid() != Zxid{}) out += u' ' + toQString(formatPosition(index.settings().protocol, message.zxid()));
+    if (message.txn()) out += u' ' + model::TxnText::describe(index.tables().txn(message.txn())->body);
     return out;
 }
 

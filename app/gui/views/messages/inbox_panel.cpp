@@ -146,9 +146,9 @@ void InboxPanel::refreshControls() {
     }
 
     const bool outOfModel = m_outOfModel->isChecked();
-    const bool badge = outOfModel && !item->isTimer() && isLossOutsideFaultModel(*item);
+    const bool showsWarning = outOfModel && !item->isTimer() && isLossOutsideFaultModel(*item);
     for (const Action action : {Drop, Duplicate})
-        m_buttons[action]->setIcon(badge ? ui::lineIcon(ui::Icon::Warning) : QIcon());
+        m_buttons[action]->setIcon(showsWarning ? ui::lineIcon(ui::Icon::Warning) : QIcon());
     setButtonAction(Deliver, deliverAction(*item, m_index));
     setButtonAction(Hold, holdAction(*item));
     setButtonAction(Release, releaseAction(*item, m_index));
@@ -185,6 +185,7 @@ void InboxPanel::openMenu(QPoint position) {
 
 bool InboxPanel::eventFilter(QObject*, QEvent* event) {
     if (event->type() != QEvent::KeyPress || !m_model->rowAt(m_list->currentIndex())) return false;
+
     const int key = static_cast<QKeyEvent*>(event)->key();
     if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_Delete) return false;
     submit(key == Qt::Key_Delete ? Drop : Deliver);

@@ -77,6 +77,7 @@ void InvariantList::arrangeRows() {
     const auto isAlwaysShown = [&](const InvariantRow* row) {
         return m_mainIds.empty() || isViolated(row) || rankOf(*row) < m_mainIds.size();
     };
+
     std::vector<InvariantRow*> rows = m_rows;
     std::ranges::stable_sort(rows, {},
                              [&](const InvariantRow* row) { return std::pair(!isViolated(row), rankOf(*row)); });
@@ -116,8 +117,8 @@ void InvariantList::updateSummary() {
 
     QString counts = parts.join(u" · "_s);
     if (m_scope.isInferred) counts += u"<br>"_s + tr("The checks use inferred state.");
-    if (unobservable > 0 && unobservable + violated == std::ssize(m_rows))
-        counts += u"<br>"_s + tr("The checks have stopped, because the trace is incomplete.");
+    const bool haveChecksStopped = unobservable > 0 && unobservable + violated == std::ssize(m_rows);
+    if (haveChecksStopped) counts += u"<br>"_s + tr("The checks have stopped, because the trace is incomplete.");
     m_summary->setText(m_scope.isViewingHistory ? tr("Entire run: %1").arg(counts) : counts);
 }
 

@@ -3,6 +3,7 @@
 #include <QPushButton>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/painting.h"
@@ -81,9 +82,11 @@ void InvariantIcon::paintEvent(QPaintEvent*) {
     const Theme theme = ui::themeOf(palette());
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     const QRectF disc = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
     const QColor color = stateColor(m_state, theme);
     ui::drawEllipse(painter, QPen(color, 1.5), isChecked(m_state) ? QBrush(color) : QBrush(Qt::NoBrush), disc);
+
     const QPointF c = disc.center();
     if (m_state == InvariantState::NotObservable) painter.drawLine(c - QPointF(3.5, 0), c + QPointF(3.5, 0));
     painter.setPen(QPen(theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
@@ -111,6 +114,7 @@ InvariantRow::InvariantRow(std::string id, bool showsDescription, QWidget* paren
     auto* textColumn = ui::vbox(nullptr, {heading, m_messageLabel, {m_jump, 0, Qt::AlignLeft}});
     textColumn->setSpacing(2);
     ui::hbox(this, ui::NoMargins, {{m_icon, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
+
     connect(m_jump, &QPushButton::clicked, this, [this] {
         if (m_violation) emit jumpToRecordRequested(m_violation->recordSeq);
     });
@@ -140,10 +144,12 @@ void InvariantRow::clearViolation() {
 void InvariantRow::refresh() {
     const Theme theme = ui::themeOf(palette());
     m_icon->setState(state());
+
     QFont font;  // Only the weight is set, so the size follows the application font.
     font.setBold(state() == InvariantState::Violated);
     m_name->setFont(font);
     m_name->setWrappedText(name());
+
     m_stateLabel->setText(stateText(state()));
     QPalette colored = palette();
     colored.setColor(QPalette::WindowText, isChecked(state()) ? stateColor(state(), theme) : theme.mutedText);
@@ -158,7 +164,7 @@ void InvariantRow::refresh() {
     setAccessibleName(tr("%1: %2").arg(m_name->text(), m_stateLabel->text()));
     setAccessibleDescription(sentence);
     const QString counts = tr("%1. Evaluated: %2, applicable: %3, violated: %4")
-                               .arg(QString::fromUtf8(m_status.id))
+                               .arg(toQString(m_status.id))
                                .arg(m_status.evaluationCount)
                                .arg(m_status.exercisedCount)
                                .arg(m_status.violationCount);

@@ -82,12 +82,14 @@ RulesPanel::RulesPanel(const model::ViewContext& context, QWidget* parent)
     });
     connect(&context.live, &model::LiveStatus::refreshRequested, this, &RulesPanel::refresh);
     connect(&context.live, &model::LiveStatus::playbackChanged, this, &RulesPanel::updateSwitches);
+
     ui::onEvent(this, QEvent::Show, [this] {
         m_step = {};  // Scroll to the highlight again.
         refresh();
     });
     ui::onEvent(this, QEvent::PaletteChange, [this] { refresh(); });
     ui::onFontChange(this, [this] { updateFonts(); });
+
     updateFonts();
     updateSwitches();
 }
@@ -180,6 +182,7 @@ void RulesPanel::refreshInvariants() {
     const std::span violations(m_index.violations());
     if (m_violationsRead > violations.size()) m_violationsRead = 0;
     if (m_violationsRead == 0) m_invariants->clearViolations();
+
     m_invariants->setScope({.isViewingHistory = !m_index.isLive(),
                             .isInferred = m_index.settings().coverage.state == trace::Evidence::Inferred});
     m_invariants->showResults(checks, violations.subspan(std::exchange(m_violationsRead, violations.size())));
@@ -214,6 +217,7 @@ void RulesPanel::showStep(const RuleStep& step) {
         const bool isApplied = std::ranges::find(step.uses, row->rule(), &RuleUse::rule) != step.uses.end();
         row->setHighlight(isApplied ? highlight : None);
     }
+
     m_stepLabel->setForegroundRole(step.isLatest ? QPalette::Link : QPalette::PlaceholderText);
     m_stepLabel->setWrappedText(textOf(step));
 
@@ -243,7 +247,6 @@ QString RulesPanel::textOf(const RuleStep& step) const {
 /// Scrolls as little as possible. If the rows do not fit together, the rule that was applied last is shown.
 void RulesPanel::scrollToHighlight() {
     std::vector<Rule> rules;
-    rules.reserve(m_step.uses.size());
     for (const RuleUse& use : m_step.uses)
         rules.push_back(use.rule);
 

@@ -14,6 +14,7 @@ BranchPanes::BranchPanes(const model::ViewContext& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_currentPane(new RunPane(context)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
+
     auto* current = new QWidget;
     m_currentColumn = ui::vbox(current, ui::NoMargins, {{m_currentPane, 1}});
     m_currentColumn->setSpacing(0);
@@ -21,6 +22,7 @@ BranchPanes::BranchPanes(const model::ViewContext& context, QWidget* parent)
     m_row->setSpacing(0);
     ui::vbox(this, ui::NoMargins, {new RuleBanner(context, this), {m_row, 1}})->setSpacing(0);
     setFocusProxy(m_currentPane);
+
     connect(&context.live.branches(), &model::BranchState::comparisonChanged, this, &BranchPanes::showComparison);
     showComparison();
 }
@@ -31,23 +33,30 @@ bool BranchPanes::isCatchingUp() const {
 
 void BranchPanes::showComparison() {
     qDeleteAll(std::exchange(m_comparisonWidgets, {}));
+
     const model::BranchState& branches = m_context.live.branches();
     model::BranchComparison* comparison = branches.comparison();
     QWidget* current = m_currentPane->parentWidget();
     // Both panes get the same width, whatever their content.
     current->setSizePolicy(comparison ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
     if (!comparison) return;
+
     QWidget* header = createHeader(m_context, true);
     m_currentColumn->insertWidget(0, header);
+
     auto* other = ui::named(new QWidget, u"otherBranch"_s);
     other->setSizePolicy(current->sizePolicy());
     const model::ViewContext context = comparison->context();
     ui::vbox(other, ui::NoMargins, {createHeader(context, false), {new RunPane(context), 1}})->setSpacing(0);
+
     auto* divider = new QWidget;
     divider->setFixedWidth(1);
     divider->setBackgroundRole(QPalette::Mid);
     divider->setAutoFillBackground(true);
-    const int position = comparison->branch() && comparison->branch() < branches.current() ? 0 : -1;
+
+    // Branches appear in the order of their letters. Position -1 is the right side.
+    const bool isOtherOnLeft = comparison->branch() && comparison->branch() < branches.current();
+    const int position = isOtherOnLeft ? 0 : -1;
     m_row->insertWidget(position, divider);
     m_row->insertWidget(position, other, 1);
     m_comparisonWidgets = {header, divider, other};

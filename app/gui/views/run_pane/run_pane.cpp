@@ -42,6 +42,7 @@ TopologyCanvas* createTopologyView(const model::ViewContext& context) {
     model::LiveStatus& live = context.live;
     auto* canvas = ui::named(new TopologyCanvas(index, context.run.viewState, context.sink), u"picture"_s);
     canvas->setRequestTracker(context.run.clients.requests);
+
     const auto connectTo = [&](auto signal, auto refresh) {
         QObject::connect(&live, signal, canvas, refresh);
         refresh();
@@ -61,6 +62,7 @@ TopologyCanvas* createTopologyView(const model::ViewContext& context) {
     connectTo(&model::LiveStatus::displayTimeChanged, [canvas, &live, &index] {
         if (index.isLive()) canvas->setTime(live.displayTime());
     });
+
     const auto showHistory = [canvas, &index] {
         if (!index.isLive()) canvas->setTime(index.now());
     };
@@ -87,12 +89,14 @@ RunPane::RunPane(const model::ViewContext& context, QWidget* parent)
     column->setSpacing(0);
     // The log gets its preferred height first.
     m_topology->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+
     if (traitsOf(context.run.index.settings().protocol).hasZnodes) {
         m_log = new LogPane(context.run.index, context.run.viewState, this);
         column->addWidget(m_log);
         for (const auto type : {QEvent::Resize, QEvent::LayoutRequest})
             ui::onEvent(this, type, [this] { limitLogHeight(*m_log, height()); });
     }
+
     connect(&m_state, &model::ViewState::mainViewChanged, this, &RunPane::showMode);
     showMode();
 }
@@ -107,6 +111,7 @@ void RunPane::showMode() {
     QWidget* shown = isSequence ? static_cast<QWidget*>(m_sequence) : m_topology;
     QWidget* hidden = isSequence ? static_cast<QWidget*>(m_topology) : m_sequence;
     const bool hadFocus = hidden->hasFocus();
+
     if (m_log) m_log->setVisible(!isSequence);
     m_topology->setEnlarged(m_state.isPresenting());
     hidden->hide();

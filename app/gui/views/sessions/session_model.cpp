@@ -20,11 +20,11 @@ RunSession SessionModel::makeSession(SessionId id, std::int32_t timeoutMs, const
     out.name = model::clientListName(id, m_clientState.requests);
     out.timeoutMs = timeoutMs;
     out.lifetime = model::sessionLifetime(id, timeoutMs, m_index, m_clientState);
-    const std::string client =
-        m_clientState.requests.nameAt(m_clientState.requests.clientNameOf(id), m_index.shownState().seq());
     out.state = model::lifetimeText(out.lifetime);
     out.server = tr("none", "a session without a connection");
 
+    const std::string client =
+        m_clientState.requests.nameAt(m_clientState.requests.clientNameOf(id), m_index.shownState().seq());
     const bool isRenewed = out.lifetime.state == model::SessionLifetime::State::Renewed;
     for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
         const model::ClientConnectionState& connection = m_index.clients().at(each->second);
@@ -38,6 +38,7 @@ RunSession SessionModel::makeSession(SessionId id, std::int32_t timeoutMs, const
     const VirtualTime now = m_index.now();
     const analysis::ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
     if (!span || !span->isOpenAt(now)) return out;
+
     for (const analysis::WatchSpan& watch : span->watches) {
         if (watch.isSetAt(now)) out.watches << toQString(m_index.tables().text(watch.path));
     }
@@ -51,6 +52,7 @@ void SessionModel::addIsolatedClients(std::vector<RunSession>& sessions) const {
         const std::string client = requests.currentName(cut.text, m_index.shownState().seq());
         const auto belongsToClient = [&](SessionId session) { return requests.clientNameOf(session) == client; };
         if (std::ranges::any_of(sessions, belongsToClient, &RunSession::id)) continue;
+
         std::pair<VirtualTime, SessionId> last;
         for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
             if (at <= m_index.now() && belongsToClient(session)) last = std::max(last, {at, session});
@@ -77,10 +79,12 @@ void SessionModel::sortSessions(std::vector<RunSession>& sessions) const {
         Age& first = firsts.try_emplace(analysis::programNameOf(name), age).first->second;
         first = std::min(first, age);
     };
+
     for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
         consider(session, at);
     for (const RunSession& each : sessions)
         consider(each.id, VirtualTime::never());
+
     for (RunSession& each : sessions) {
         const std::string program = analysis::programNameOf(requests.clientNameOf(each.id));
         each.firstSessionId = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
@@ -146,6 +150,7 @@ void SessionModel::refresh(NodeId replica) {
             fresh.push_back(makeSession(id, info.timeoutMs, tree, connections));
         });
     }
+
     addIsolatedClients(fresh);
     sortSessions(fresh);
     m_owners.update();
@@ -154,13 +159,16 @@ void SessionModel::refresh(NodeId replica) {
 }
 
 QModelIndex SessionModel::indexOf(const std::string& client) const {
-    for (int row = rowCount(); row-- > 0 && !client.empty();)
+    if (client.empty()) return {};
+
+    for (int row = rowCount() - 1; row >= 0; --row)
         if (m_clientState.requests.clientNameOf(rows().begin()[row].id) == client) return index(row, 0);
     return {};
 }
 
 QVariant SessionModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
+
     const RunSession& session = *rowAt(index);
     const int column = index.column();
 
@@ -182,13 +190,14 @@ QVariant SessionModel::data(const QModelIndex& index, int role) const {
 
 Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
     const Qt::ItemFlags usual = RowModel::flags(index);
-    const bool named = index.isValid() && index.column() == SessionRow::NameColumn;
-    return named && rowAt(index)->externalConnection ? usual | Qt::ItemIsEditable : usual;
+    const bool isName = index.isValid() && index.column() == SessionRow::NameColumn;
+    return isName && rowAt(index)->externalConnection ? usual | Qt::ItemIsEditable : usual;
 }
 
 bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int role) {
     const std::string name = value.toString().trimmed().toStdString();
     if (role != Qt::EditRole || !command::isValidClientName(name)) return false;
+
     const RunSession& session = *rowAt(index);
     if (name != m_clientState.requests.externalName(session.id)) emit renameRequested(session.externalConnection, name);
     return true;

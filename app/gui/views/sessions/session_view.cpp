@@ -27,6 +27,7 @@ public:
         QStyledItemDelegate::paint(painter, option, index);
         const QVariant fraction = index.data(SessionModel::TimeoutFractionRole);
         if (!fraction.isValid()) return;
+
         QRect bar = option.rect.adjusted(3, 0, -3, -1);
         bar.setTop(bar.bottom() - 2);
         painter->fillRect(bar, option.palette.color(QPalette::Mid));
@@ -94,10 +95,12 @@ SessionView::SessionView(const model::TraceIndex& index, const model::ClientInfo
     m_view->hideColumn(SessionRow::IdColumn);
     fitColumns();
     createActions();
+
     m_placeholder->setContentsMargins(6, 0, 16, 0);
     m_placeholder->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    ui::vbox(this, {10, 0, 0, 0},
-             {ui::muted(m_placeholder), {m_view, 1}});  // The margin aligns the first column with the title.
+    // The margin aligns the first column with the title.
+    ui::vbox(this, {10, 0, 0, 0}, {ui::muted(m_placeholder), {m_view, 1}});
+
     connect(m_model, &SessionModel::renameRequested, this, [this](ConnectionId connection, const std::string& name) {
         m_client.submit(command::NameClient{connection, name});
     });
@@ -121,6 +124,7 @@ void SessionView::fitColumns() {
     for (const model::SessionLifetime& life : std::initializer_list<model::SessionLifetime>{
              {Expiring, Long}, {Expiring, Long, true}, {Expiring, {}}, {NoLeader, {}}, {Expired, {}, true}})
         widest = std::max(widest, metrics.horizontalAdvance(model::lifetimeText(life)));
+
     QHeaderView& header = *m_view->header();
     header.resizeSection(SessionRow::StateColumn, widest + 16);
     header.resizeSection(SessionRow::NameColumn, 14 * metrics.averageCharWidth());
@@ -149,6 +153,7 @@ void SessionView::showColumnsThatFit() {
 void SessionView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() != QEvent::FontChange) return;
+
     fitColumns();
     showColumnsThatFit();
 }
@@ -161,11 +166,13 @@ void SessionView::resizeEvent(QResizeEvent* event) {
 void SessionView::createActions() {
     m_rename->setShortcut(Qt::Key_F2);
     m_rename->setShortcutContext(Qt::WidgetShortcut);
+
     connect(m_rename, &QAction::triggered, this, [this] { m_view->edit(m_model->indexOfKey(current().id)); });
     connect(m_reset, &QAction::triggered, this, [this] {
         if (const auto wanted = disconnectCommand()) m_client.submit(*wanted);
     });
-    connect(m_close, &QAction::triggered, this, [this] { m_client.submit(model::closeRequest(currentClient())); });
+    connect(m_close, &QAction::triggered, this,
+            [this] { m_client.submit(model::closeRequest(currentBuiltInClient())); });
     connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expireCommand()); });
     m_view->addActions({m_rename, m_reset, m_close, m_expire});
 }
@@ -178,6 +185,7 @@ void SessionView::refresh(NodeId replica) {
     m_model->refresh(replica);
     showColumnsThatFit();
     syncWithViewState();
+
     const int sessions = m_model->rowCount();
     m_placeholder->setVisible(sessions == 0);
     // Without this, Qt would move the focus to a text field when the list becomes empty.
@@ -191,6 +199,7 @@ void SessionView::refresh(NodeId replica) {
 void SessionView::syncWithViewState() {
     const std::string& client = m_state.selectedClient();
     if (client.empty() || client == currentClientName()) return;
+
     m_refreshing = true;
     m_view->setCurrentIndex(m_model->indexOf(client));
     m_refreshing = false;
@@ -209,6 +218,7 @@ void SessionView::fillMenu(QMenu* menu) {
     for (const ClientMenuItem& item : clientItems) {
         // Skip Break connection and Expire session, which the menu always contains.
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
+
         QAction* action = menu->addAction(item.text, this, [this, item] { m_client.submit(item.command); });
         action->setEnabled(m_readOnlyReason.isEmpty());
         action->setToolTip(m_readOnlyReason.isEmpty() ? model::commandText(item.command) : m_readOnlyReason);
@@ -218,7 +228,7 @@ void SessionView::fillMenu(QMenu* menu) {
 /// Returns the command that breaks the selected session's connection, or nullopt if there is no such connection.
 std::optional<command::Command> SessionView::disconnectCommand() const {
     const ConnectionId external = current().externalConnection;
-    const std::string client = external ? currentClientName() : currentClient();
+    const std::string client = external ? currentClientName() : currentBuiltInClient();
     if (client.empty() && !external) return std::nullopt;
     return model::resetConnectionCommand(client, external);
 }
@@ -229,7 +239,7 @@ RunSession SessionView::current() const {
     return *session;
 }
 
-std::string SessionView::currentClient() const {
+std::string SessionView::currentBuiltInClient() const {
     return m_clientState.requests.builtInClientNameOf(current().id);
 }
 
@@ -243,17 +253,19 @@ void SessionView::refreshActions() {
     m_rename->setEnabled(m_model->flags(row).testFlag(Qt::ItemIsEditable));
     m_rename->setToolTip(m_rename->isEnabled() ? tr("The client keeps this name after a restart.")
                                                : tr("Only connected external clients can be renamed."));
-    const QString disabledReason = m_readOnlyReason.isEmpty() && !disconnectCommand()
-                                       ? tr("This session has no connected client.")
-                                       : m_readOnlyReason;
+
+    QString disabledReason = m_readOnlyReason;
+    if (disabledReason.isEmpty() && !disconnectCommand()) disabledReason = tr("This session has no connected client.");
     m_reset->setEnabled(disabledReason.isEmpty());
     m_reset->setToolTip(disabledReason.isEmpty() ? model::commandText(*disconnectCommand()) : disabledReason);
-    const std::string client = currentClient();
+
+    const std::string client = currentBuiltInClient();
     const bool external = client.empty() || current().externalConnection;
     m_close->setEnabled(m_readOnlyReason.isEmpty() && !external);
     const QString refusal =
         m_readOnlyReason.isEmpty() ? tr("Only the client that opened the session can close it.") : m_readOnlyReason;
     m_close->setToolTip(m_close->isEnabled() ? model::commandText(model::closeRequest(client)) : refusal);
+
     const bool isAlive = current().id && current().lifetime.state != model::SessionLifetime::State::Expired;
     m_expire->setEnabled(m_readOnlyReason.isEmpty() && isAlive);
     m_expire->setToolTip(m_readOnlyReason.isEmpty() ? model::commandText(expireCommand()) : m_readOnlyReason);

@@ -41,7 +41,7 @@ private:
     void refreshActions();
     /// Returns a session with a null ID if none is selected.
     RunSession current() const;
-    std::string currentClient() const;
+    std::string currentBuiltInClient() const;
     std::string currentClientName() const;
     /// Returns the command that expires the selected session. If no session is selected, the command has a null session
     /// ID.
