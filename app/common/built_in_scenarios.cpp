@@ -18,6 +18,7 @@ QHash<QString, QString> searchKeywords() {
     QFile file(directory.filePath(QStringLiteral("search.txt")));
     QHash<QString, QString> out;
     if (!file.open(QIODevice::ReadOnly)) return out;
+
     for (const QString& line : QString::fromUtf8(file.readAll()).split(u'\n', Qt::SkipEmptyParts)) {
         if (line.startsWith(u'#')) continue;
         out.insert(builtInScenarioFile(line.section(u' ', 0, 0)), line.section(u' ', 1));

@@ -7,8 +7,8 @@ namespace qs {
 
 QList<ReplicaEndpoint> withLastKnownPorts(QList<ReplicaEndpoint> endpoints, const QList<ReplicaEndpoint>& before) {
     for (ReplicaEndpoint& each : endpoints) {
-        const auto had = std::ranges::find(before, each.node, &ReplicaEndpoint::node);
-        if (each.port == 0 && had != before.end()) each.port = had->port;
+        const auto earlier = std::ranges::find(before, each.node, &ReplicaEndpoint::node);
+        if (each.port == 0 && earlier != before.end()) each.port = earlier->port;
     }
     return endpoints;
 }

@@ -24,10 +24,12 @@ void LessonState::setPosition(const LessonPosition& position) {
 
     // A replay can fail on an earlier page than the one that its answer and its hints belong to.
     const bool failsAtStart = !page() && position.stage == Stage::Failed;
-    if (failsAtStart || (page() && position.pageNumber != m_position.pageNumber)) {
+    const bool turnsPage = page() && position.pageNumber != m_position.pageNumber;
+    if (failsAtStart || turnsPage) {
         m_guess = -1;
         m_start = {};
     }
+
     m_position = position;
     m_continuePending = false;
     emit changed();
@@ -50,8 +52,8 @@ void LessonState::requestContinue() {
 
 bool LessonState::canContinue() const {
     if (m_position.stage == Stage::Task) return wasGoalReached();
-    return m_position.stage == Stage::Explanation ||
-           (m_position.stage == Stage::Question && m_guess >= 0 && page()->task.text.empty());
+    if (m_position.stage == Stage::Question) return m_guess >= 0 && page()->task.text.empty();
+    return m_position.stage == Stage::Explanation;
 }
 
 void LessonState::advance() {
@@ -91,6 +93,7 @@ bool LessonState::hasHints() const {
 
 void LessonState::showNextHint() {
     if (!hasHints()) return;
+
     m_start.hintCount = m_start.hintCount % page()->goalOptions->hints.size() + 1;
     emit changed();
 }
@@ -132,6 +135,7 @@ void LessonState::replayWith(const std::vector<Rule>& rules, VirtualTime now) {
     } else if (m_position.attempt != Attempt::Reached) {
         next.moves.push_back({.time = std::max(now, next.moves.back().time), .eventCount = UINT64_MAX});
     }
+
     emit restartRequested(m_position.pageNumber, next);
 }
 

@@ -22,6 +22,7 @@ Result<void> saveFile(const QString& file, const std::function<void(QIODevice&)>
     buffer.open(QIODevice::WriteOnly);
     write(buffer);
     // Empty output is reported as ENOMEM, because Qt's encoders write nothing if they cannot allocate the image.
+
     if (buffer.data().isEmpty()) return Error{file.toStdString(), std::strerror(ENOMEM)};
     return saveFile(file, buffer.data());
 }

@@ -22,6 +22,7 @@ bool isOpenProposal(MessageKind kind) {
 std::size_t zabEventTypeOf(const trace::Record& record) {
     const auto indexOf = [](const trace::Event& event) { return event.index(); };
     const auto* sent = trace::as<trace::MessageSent>(record);
+
     const auto* received = trace::as<trace::MessageReceived>(record);
     const auto* role = trace::as<trace::RoleChanged>(record);
 

@@ -19,10 +19,10 @@ struct StopCondition {
         ScenarioEnd,      ///< the scenario has completed or a step has failed
     };
     Kind kind = Kind::Time;
-    VirtualTime time = {};
+    VirtualTime time = {};           ///< for Time
     std::size_t eventTypeIndex = 0;  ///< for Event, the index in the trace::Event variant
-    NodeId node = {};                ///< for Event and RoleChange, the replica to match, or null for any
-    Zxid zxid = {};
+    NodeId node = {};            ///< for Event, RoleChange and BlockedProposal, the replica to match, or null for any
+    Zxid zxid = {};              ///< for Committed
     bool runAtFullSpeed = true;  ///< run as fast as possible, ignoring the speed setting
 
     /// Returns true if the record meets the condition. Always false for Time, Violation and ScenarioEnd, which do not

@@ -12,6 +12,7 @@ namespace qs {
 /// it suits only files that are never opened again by name.
 QString findScratchDirectory(const QString& preferred = {});
 /// Returns the first writable candidate in which no other user can replace a subdirectory.
+
 Result<QString> findTrustedTemporaryRoot(const QString& preferred = {});
 
 }  // namespace qs

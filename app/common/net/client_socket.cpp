@@ -58,7 +58,10 @@ void ClientSocket::handleInput(int generation, client::Input input) {
         m_backlog.emplace_back(generation, std::move(input));
         return;
     }
-    if (generation != 0 && (generation != m_generation || !m_socket)) return;  // stale input from an earlier connection
+
+    const bool isFromEarlierConnection = generation != 0 && (generation != m_generation || !m_socket);
+    if (isFromEarlierConnection) return;
+
     if (std::holds_alternative<client::Disconnected>(input)) dropSocket();
     step(input);
 }
@@ -79,6 +82,7 @@ void ClientSocket::applyEffects(const client::Effects& effects) {
                    },
                    effect);
     }
+
     emit inputProcessed(effects);
 }
 
@@ -87,6 +91,7 @@ void ClientSocket::connectTo(NodeId server) {
     QTcpSocket* socket = makeSocket(m_tls, this);
     m_socket = socket;
     const int generation = ++m_generation;
+
     connect(socket, &QTcpSocket::readyRead, this, [this, generation, socket] {
         handleInput(generation, client::BytesReceived{socket->readAll().toStdString()});
     });
@@ -99,6 +104,7 @@ void ClientSocket::connectTo(NodeId server) {
             handleInput(generation, client::Disconnected{});
         },
         Qt::QueuedConnection);
+
     if (m_from.isNull() || socket->bind(m_from)) emit aboutToConnect(server, socket->localPort());
     connectSocket(*socket, m_addressOf(server), [this, generation] { handleInput(generation, client::Connected{}); });
 }
@@ -106,6 +112,7 @@ void ClientSocket::connectTo(NodeId server) {
 /// Closes the connection once all written output has been sent, and ignores further input.
 void ClientSocket::closeGracefully() {
     if (!m_socket) return;
+
     QTcpSocket* socket = std::exchange(m_socket, nullptr);
     socket->disconnect(this);
     connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
@@ -115,6 +122,7 @@ void ClientSocket::closeGracefully() {
 
 void ClientSocket::dropSocket() {
     if (!m_socket) return;
+
     QTcpSocket* socket = std::exchange(m_socket, nullptr);
     socket->disconnect(this);
     socket->abort();
@@ -123,6 +131,7 @@ void ClientSocket::dropSocket() {
 
 void ClientSocket::armTimer(VirtualTime due) {
     if (due == VirtualTime::never()) return m_timer.stop();
+
     const std::int64_t us = std::max<std::int64_t>(0, (due - monotonicNow()).us);
     m_timer.start(std::chrono::ceil<std::chrono::milliseconds>(std::chrono::microseconds(us)));
 }

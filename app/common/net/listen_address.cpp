@@ -8,6 +8,7 @@ namespace qs::net {
 
 QString advertisedHost(const QHostAddress& listen) {
     if (listen != QHostAddress(QHostAddress::AnyIPv4)) return listen.toString();
+
     const QList<QHostAddress> all = QNetworkInterface::allAddresses();
     const auto found = std::ranges::find_if(all, [](const QHostAddress& each) {
         return each.protocol() == QAbstractSocket::IPv4Protocol && !each.isLoopback() && !each.isLinkLocal();

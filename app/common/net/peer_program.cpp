@@ -25,8 +25,8 @@ namespace {
 enum Column { Local = 1, Remote = 2, Inode = 9 };
 /// Indices into the result of statFieldsOf().
 enum StatField { StateField = 0, ParentField = 1, StartTimeField = 19 };
-/// Maximum number of bits in a PID (Linux PID_MAX_LIMIT).
-constexpr int IdBits = 22;
+/// Maximum number of bits in a PID (Linux PID_MAX_LIMIT). A process key has the start time above these bits.
+constexpr int PidBits = 22;
 constexpr qsizetype MaxNameLength = 64;
 /// Each recent process that does not own the socket costs a scan of its file descriptors.
 constexpr std::size_t MaxRecentProcesses = 16;
@@ -38,17 +38,19 @@ quint16 portOf(const QByteArray& address) {
 /// Returns the inode of the socket that connects the two ports, or an empty array if there is none.
 QByteArray inodeBetween(quint16 from, quint16 to) {
     if (const quint64 inode = platform::loopbackSocketInode(from, to)) return QByteArray::number(inode);
+
     // The tables are much slower, but they have all addresses.
     for (const auto& name : {u"/proc/net/tcp"_s, u"/proc/net/tcp6"_s}) {
         QFile table(name);
         if (!table.open(QIODevice::ReadOnly)) continue;
+
         const QByteArray port = QString::asprintf(":%04X ", from).toLatin1();
         for (QByteArray line = table.readLine(); !line.isEmpty(); line = table.readLine()) {
             if (!line.contains(port)) continue;
+
             const QList<QByteArray> columns = line.simplified().split(' ');
-            if (columns.size() > Inode && columns[Inode] != "0" && portOf(columns[Local]) == from &&
-                portOf(columns[Remote]) == to)
-                return columns[Inode];
+            const bool hasInode = columns.size() > Inode && columns[Inode] != "0";
+            if (hasInode && portOf(columns[Local]) == from && portOf(columns[Remote]) == to) return columns[Inode];
         }
     }
     return {};
@@ -76,8 +78,8 @@ std::vector<qint64> allPids() {
     return out;
 }
 
-QByteArray readProcFile(qint64 id, const char* name) {
-    QFile file(u"/proc/%1/%2"_s.arg(id).arg(QLatin1String(name)));
+QByteArray readProcFile(qint64 pid, const char* name) {
+    QFile file(u"/proc/%1/%2"_s.arg(pid).arg(QLatin1String(name)));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
@@ -93,13 +95,14 @@ QByteArray fileNameOf(const QByteArray& path) {
 
 /// Returns the process name. Linux truncates it, so a long name is completed from the command line, which has the
 /// program or its script, or else from the executable's path.
-QByteArray fullNameOf(qint64 id) {
+QByteArray fullNameOf(qint64 pid) {
     constexpr qsizetype TruncatedLength = 15;
-    QByteArray name = readProcFile(id, "comm");
+    QByteArray name = readProcFile(pid, "comm");
     name.chop(1);  // the line break
     if (name.size() < TruncatedLength) return name;
-    const QByteArray executable = QFile::symLinkTarget(u"/proc/%1/exe"_s.arg(id)).toUtf8();
-    const QList<QByteArray> paths = readProcFile(id, "cmdline").split('\0') << executable;
+
+    const QByteArray executable = QFile::symLinkTarget(u"/proc/%1/exe"_s.arg(pid)).toUtf8();
+    const QList<QByteArray> paths = readProcFile(pid, "cmdline").split('\0') << executable;
     for (const QByteArray& path : paths) {
         // A program can overwrite its command line with a status text.
         const QByteArray file = fileNameOf(path).split(' ').first();
@@ -120,6 +123,7 @@ QByteArray javaProgramOf(const QByteArrayList& arguments) {
     static const QRegularExpression optionWithValue(
         u"^(-cp|-classpath|-p|--(class|module|upgrade-module)-path|--add-[a-z]+|--(limit-modules|patch-module|source|"
         "enable-native-access))$"_s);
+
     for (qsizetype i = 0; i < arguments.size(); ++i) {
         const QByteArray& argument = arguments[i];
         if (argument == "-jar") return fileNameOf(arguments.value(i + 1));
@@ -139,6 +143,7 @@ QByteArray javaProgramOf(const QByteArrayList& arguments) {
 QByteArray scriptOf(const QByteArrayList& arguments, const QString& directory) {
     static const QRegularExpression inlineCode(u"^(-|-[A-Za-z]*[ce]|--eval)$"_s);
     static const QRegularExpression scriptName(uR"(^\S+\.(py|[cm]?js|ts|rb|pl|php)$)"_s);
+
     for (qsizetype i = 0; i < arguments.size(); ++i) {
         const QString argument = QString::fromUtf8(arguments[i]);
         if (argument == u"-m") return arguments.value(i + 1);
@@ -154,12 +159,13 @@ QByteArray scriptOf(const QByteArrayList& arguments, const QString& directory) {
 
 PeerProgram describeProcess(qint64 pid) {
     const QByteArray name = fullNameOf(pid).trimmed();
-    const QByteArray line = readProcFile(pid, "cmdline");
+    const QByteArray commandLine = readProcFile(pid, "cmdline");
     const QString directory = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(pid));
-    const QByteArray program = programRunBy(name, line.split('\0').mid(1), directory);
+    const QByteArray program = programRunBy(name, commandLine.split('\0').mid(1), directory);
+
     return {.name = toClientName(name),
             .processKey = processKeyOf(pid),
-            .launchHash = QCryptographicHash::hash(directory.toUtf8() + '\0' + line, QCryptographicHash::Sha256),
+            .launchHash = QCryptographicHash::hash(directory.toUtf8() + '\0' + commandLine, QCryptographicHash::Sha256),
             .program = toPrintable(QString::fromUtf8(program).left(MaxNameLength).toStdString())};
 }
 
@@ -181,9 +187,9 @@ bool hasVariable(qint64 process, const QByteArray& assignment) {
 
 /// Returns the process and its ancestors, except those that are too old to descend from the program or its run.
 std::vector<qint64> ancestryOf(qint64 process, const ProgramUnderTest& program) {
-    const qint64 earliestStart = (program.root == 0 ? program.run : std::min(program.root, program.run)) >> IdBits;
+    const qint64 earliestStart = (program.root == 0 ? program.run : std::min(program.root, program.run)) >> PidBits;
     std::vector<qint64> out;
-    while (process != 0 && process >> IdBits >= earliestStart) {
+    while (process != 0 && process >> PidBits >= earliestStart) {
         out.push_back(process);
         process = processKeyOf(statFieldsOf(pidOf(process)).value(ParentField).toLongLong());
     }
@@ -219,11 +225,11 @@ PeerProgram PeerProgramFinder::find(quint16 from, quint16 to) {
 qint64 processKeyOf(qint64 pid) {
     const QList<QByteArray> fields = statFieldsOf(pid);
     if (fields.size() <= StartTimeField || fields[StateField] == "Z") return 0;
-    return fields[StartTimeField].toLongLong() << IdBits | pid;
+    return fields[StartTimeField].toLongLong() << PidBits | pid;
 }
 
 int pidOf(qint64 processKey) {
-    return static_cast<int>(processKey % (1 << IdBits));
+    return static_cast<int>(processKey % (1 << PidBits));
 }
 
 bool isProcessRunning(qint64 process) {

@@ -14,8 +14,9 @@ quint16 findFreePortBlock(int from, int count, const std::set<quint16>& closing)
         const auto number = static_cast<quint16>(port);
         QTcpServer probe;
         const bool isClaimed = PortReservation::isClaimed(number, PortReservation::Claim::Running);
-        if (!closing.contains(number) && (isClaimed || !probe.listen(QHostAddress::LocalHost, number)))
-            start = port + 1;
+        const bool isFree = closing.contains(number) || (!isClaimed && probe.listen(QHostAddress::LocalHost, number));
+        if (!isFree) start = port + 1;
+
         if (port - start + 1 == count) return static_cast<quint16>(start);
     }
     return 0;
@@ -24,9 +25,10 @@ quint16 findFreePortBlock(int from, int count, const std::set<quint16>& closing)
 PortBlockResult probePortBlock(quint16 first, int count, const std::set<quint16>& closing) {
     for (int port = first; port < first + count; ++port) {
         if (findFreePortBlock(port, 1, closing) != port)
-            return {0, static_cast<quint16>(port), findFreePortBlock(port + 1, count, closing)};
+            return {.busyPort = static_cast<quint16>(port),
+                    .nextFreePort = findFreePortBlock(port + 1, count, closing)};
     }
-    return {first, 0, 0};
+    return {.firstPort = first};
 }
 
 Text portRangeError(int first, int count) {

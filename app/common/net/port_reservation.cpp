@@ -17,16 +17,19 @@ namespace {
 int bindTo(in_addr_t host, quint16 port, bool isShared) {
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (fd < 0) return -1;
-    const auto setReuse = [fd](int on) { ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on); };
+
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_port = htons(port);
     address.sin_addr.s_addr = htonl(host);
+
     // Connections of a crashed server may linger on its port, so binding to that port requires SO_REUSEADDR.
+    const auto setReuse = [fd](int on) { ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on); };
     setReuse(port != 0);
-    const bool bound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+    const bool isBound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
     setReuse(isShared);
-    if (bound) return fd;
+    if (isBound) return fd;
+
     ::close(fd);
     return -1;
 }
@@ -46,6 +49,7 @@ quint16 PortReservation::reserveFreePort() {
     const int fd = bindTo(INADDR_ANY, 0, true);
     if (fd < 0) return 0;
     m_sockets.push_back(fd);
+
     sockaddr_in address{};
     socklen_t size = sizeof address;
     ::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size);
@@ -62,6 +66,7 @@ void PortReservation::blockPorts(std::initializer_list<quint16> ports) {
 
 bool PortReservation::claim(quint16 port, Claim kind) {
     if (m_claims.contains({port, kind})) return true;
+
     const int fd = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     const sockaddr_un address = addressOf(port, kind);
     if (::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
@@ -69,6 +74,7 @@ bool PortReservation::claim(quint16 port, Claim kind) {
         ::close(fd);
         return !isTaken;
     }
+
     m_sockets.push_back(fd);
     m_claims.emplace(port, kind);
     return true;

@@ -24,9 +24,11 @@ std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatu
 
     const std::string wanted = program.name.empty() ? "client" : program.name;
     if (program.processKey == 0) return newName(wanted, statusOf);
+
     auto holder = std::ranges::find(m_holders, reusableName(program.processKey, statusOf), &Holder::name);
     if (holder == m_holders.end()) holder = findExitedHolder(program.launchHash, statusOf);
     if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, statusOf), program.launchHash});
+
     holder->process = program.processKey;
     holder->assignedAt = ++m_assignments;
     m_used.insert(holder->name);
@@ -38,18 +40,21 @@ std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatu
 std::string ProgramNames::testedName(qint64 process, const NameStatusLookup& statusOf) const {
     for (const auto& [name, holder] : m_testedProcesses) {
         if (holder.process != process) continue;
-        const command::ClientNameStatus use = statusOf(name);
-        const bool isIsolated = !m_tested.isTestRunner && !use.fault.unreachableNodes.empty();
-        if (isIsolated || (!use.isExternal && use.fault.isActive())) return name;
+
+        const command::ClientNameStatus status = statusOf(name);
+        const bool isIsolated = !m_tested.isTestRunner && !status.fault.unreachableNodes.empty();
+        const bool isIdleWithFault = !status.isExternal && status.fault.isActive();
+        if (isIsolated || isIdleWithFault) return name;
     }
 
     const std::size_t instance = instanceNumberOf(process, m_tested);
     for (std::size_t number = 1;; ++number) {
         std::string name = command::programName(number, instance);
-        const command::ClientNameStatus use = statusOf(name);
+        const command::ClientNameStatus status = statusOf(name);
         const auto holder = m_testedProcesses.find(name);
         const bool hasExited = holder != m_testedProcesses.end() && !m_isRunning(holder->second.process);
-        if (!use.isBuiltIn && (!use.isExternal || (hasExited && !m_tested.isTestRunner))) return name;
+        const bool canTakeOver = hasExited && !m_tested.isTestRunner;
+        if (!status.isBuiltIn && (!status.isExternal || canTakeOver)) return name;
     }
 }
 
@@ -74,9 +79,10 @@ std::vector<std::string> ProgramNames::exitedPrograms() const {
 
 std::string ProgramNames::newName(const std::string& wanted, const NameStatusLookup& statusOf) {
     const auto isFree = [&](const std::string& name) {
-        const command::ClientNameStatus use = statusOf(name);
-        return !use.isBuiltIn && !use.isExternal && !m_used.contains(name) && !command::isProgramName(name);
+        const command::ClientNameStatus status = statusOf(name);
+        return !status.isBuiltIn && !status.isExternal && !m_used.contains(name) && !command::isProgramName(name);
     };
+
     int& count = m_counts.try_emplace(wanted, 1).first->second;
     std::string name = wanted;
     while (!isFree(name))
@@ -91,6 +97,7 @@ void ProgramNames::rename(const std::string& before, const std::string& name) {
     m_used.insert({before, name});
     const auto holder = std::ranges::find(m_holders, before, &Holder::name);
     if (holder == m_holders.end()) return;
+
     holder->name = name;
     holder->assignedAt = ++m_assignments;
 }
@@ -102,9 +109,13 @@ std::string ProgramNames::reusableName(qint64 process, const NameStatusLookup& s
     std::pair<bool, std::uint64_t> best;
     for (const Holder& holder : m_holders) {
         if (holder.process != process) continue;
-        const command::ClientNameStatus use = statusOf(holder.name);
-        const std::pair rank{!use.fault.unreachableNodes.empty(), holder.assignedAt};
-        if (use.isBuiltIn || (use.isExternal && !rank.first) || rank < best) continue;
+
+        const command::ClientNameStatus status = statusOf(holder.name);
+        const bool isIsolated = !status.fault.unreachableNodes.empty();
+        if (status.isBuiltIn || (status.isExternal && !isIsolated)) continue;
+
+        const std::pair rank{isIsolated, holder.assignedAt};
+        if (rank < best) continue;
         out = holder.name;
         best = rank;
     }

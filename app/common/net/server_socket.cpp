@@ -21,12 +21,14 @@ Q_COREAPP_STARTUP_FUNCTION(ignoreSystemProxy)
 
 QTcpSocket* makeSocket(const std::optional<TlsOptions>& tls, QObject* parent) {
     if (!tls) return new QTcpSocket(parent);
+
     auto* socket = new QSslSocket(parent);
     socket->setSslConfiguration(tls->configuration);
     if (tls->verifyHostname) return socket;
+
     QObject::connect(socket, &QSslSocket::sslErrors, socket, [socket](const QList<QSslError>& errors) {
-        const auto isName = [](const QSslError& error) { return error.error() == QSslError::HostNameMismatch; };
-        if (std::ranges::all_of(errors, isName)) socket->ignoreSslErrors(errors);
+        const auto isNameMismatch = [](const QSslError& error) { return error.error() == QSslError::HostNameMismatch; };
+        if (std::ranges::all_of(errors, isNameMismatch)) socket->ignoreSslErrors(errors);
     });
     return socket;
 }

@@ -21,14 +21,13 @@ void AsyncLineReader::read() {
     char buffer[4096];
     const ssize_t count = ::read(static_cast<int>(m_notifier.socket()), buffer, sizeof buffer);
     if (count < 0 && (errno == EINTR || errno == EAGAIN)) return;
+
     if (count < 0) {
         emit readFailed(errno);
         m_pending.clear();
     }
-    if (count <= 0) {
-        finish();
-        return;
-    }
+    if (count <= 0) return finish();
+
     m_pending.append(buffer, static_cast<qsizetype>(count));
     splitLines();
 }
@@ -39,6 +38,7 @@ void AsyncLineReader::splitLines() {
         QByteArray text = m_pending.mid(from, end - from);
         if (text.endsWith('\r')) text.chop(1);
         from = end + 1;
+
         if (m_skipping || text.size() > MaxLineBytes) {
             m_skipping = false;
             emit lineTooLong();
@@ -46,6 +46,7 @@ void AsyncLineReader::splitLines() {
             emit lineRead(text);
         }
     }
+
     m_pending.remove(0, from);
     if (m_pending.size() > MaxLineBytes) {
         m_skipping = true;
@@ -56,6 +57,7 @@ void AsyncLineReader::splitLines() {
 void AsyncLineReader::finish() {
     m_ended = true;
     m_notifier.setEnabled(false);
+
     if (m_skipping) emit lineTooLong();
     if (!m_skipping && !m_pending.isEmpty()) emit lineRead(m_pending);
     emit inputEnded();

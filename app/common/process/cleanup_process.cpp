@@ -25,23 +25,30 @@ CleanupProcess::CleanupProcess(const QString& directory) {
     constexpr int MaxAttempts = 100;
     constexpr int RetryDelayMs = 20;
     const ProgramUnderTest program{.run = net::processKeyOf(::getpid())};
+
     int ends[2] = {-1, -1};
     if (::pipe(ends) != 0) return;
     m_pipe = ends[1];
     ::fcntl(m_pipe, F_SETFD, FD_CLOEXEC);
+
     m_pid = ::fork();
     ::close(m_pid == 0 ? m_pipe : ends[0]);
     if (m_pid != 0) return;
+
+    // Only the child gets here. It must survive the signals that end the run.
     for (const int number : {SIGHUP, SIGINT, SIGTERM})
         std::signal(number, SIG_IGN);
     detachFromSession(STDIN_FILENO, ends[0]);
 
+    // The loop ends when the run closes its end of the pipe, or dies.
     std::set<qint64> frozen;
     for (qint64 process = 0; ::read(ends[0], &process, sizeof process) == sizeof process;)
         frozen.insert(process);
+
     for (const qint64 process : frozen)
         thawProcesses({.root = process, .run = process});
     killProcesses(program);
+
     // The kernel is killing the servers at the same time, so they can still create files.
     for (int i = 0; i < MaxAttempts && !directory.isEmpty() && !QDir(directory).removeRecursively(); ++i)
         QThread::msleep(RetryDelayMs);

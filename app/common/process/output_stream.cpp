@@ -28,8 +28,10 @@ int writeAll(int descriptor, const QByteArray& bytes) {
         const ssize_t count = ::write(descriptor, bytes.constData() + done, static_cast<size_t>(bytes.size() - done));
         if (count > 0) done += count;
         if (count < 0 && errno != EINTR && errno != EAGAIN) return errno;
+
         if (done == bytes.size()) break;
         if (QuitSignals::lastSignalNumber() != 0) return EINTR;
+
         pollfd output{descriptor, POLLOUT, 0};  // The parent process may have made the descriptor non-blocking.
         ::poll(&output, 1, -1);
     }

@@ -87,6 +87,7 @@ ProgramProcess::ProgramProcess() {
         const qsizetype excess = captured.size() - MaxCapturedBytes;
         if (excess > 0) captured.replace(MaxCapturedBytes / 2, excess + Gap.size(), Gap);
     });
+
     connect(&m_reports, &QSocketNotifier::activated, this, &ProgramProcess::readReports);
     connect(&m_reaper, &QProcess::finished, this, [this] {
         endRelays();
@@ -105,35 +106,42 @@ ProgramProcess::~ProgramProcess() {
 Result<void> ProgramProcess::start(const Options& options) {
     m_name = options.arguments.first().toStdString();
     const auto failure = [this](const std::string& reason) { return Error{"cannot start " + m_name, reason}; };
+
     int ends[2] = {-1, -1};
     if (::pipe(ends) != 0) return failure(std::strerror(errno));
     for (const int end : ends)
         ::fcntl(end, F_SETFD, FD_CLOEXEC);
-    m_reports.setSocket(ends[0]);
+    const auto [readEnd, writeEnd] = ends;
+    m_reports.setSocket(readEnd);
+
     m_reaper.setProcessEnvironment(environmentWith(options.variables));
     if (options.output != Output::Captured) m_reaper.setProcessChannelMode(QProcess::ForwardedChannels);
     if (options.output == Output::CapturedOutput) m_reaper.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     m_reaper.setInputChannelMode(options.readsInput ? QProcess::ForwardedInputChannel : QProcess::ManagedInputChannel);
-    m_reaper.setChildProcessModifier([options, descriptors = beginRelays(options.output), reports = ends[1]] {
+    m_reaper.setChildProcessModifier([options, descriptors = beginRelays(options.output), reports = writeEnd] {
         ::fcntl(reports, F_SETFD, 0);
         if (options.hasOwnSession) ::setsid();
         ::dup2(descriptors.output, STDOUT_FILENO);
         ::dup2(descriptors.errors, STDERR_FILENO);
     });
+
     m_reaper.start(QCoreApplication::applicationFilePath(),
-                   QStringList{QString::fromUtf8(ReaperOption), QString::number(ends[1])} + options.arguments);
-    ::close(ends[1]);
+                   QStringList{toQString(ReaperOption), QString::number(writeEnd)} + options.arguments);
+    ::close(writeEnd);
     m_tree.run = m_tree.root = net::processKeyOf(m_reaper.processId());
     m_reaper.closeWriteChannel();
     if (!m_reaper.waitForStarted()) return failure(m_reaper.errorString().toStdString());
+
+    // The first report says whether the program has started. The later ones arrive through the event loop.
     ReaperReport started{0, ECHILD};
-    while (::read(ends[0], &started, sizeof started) < 0 && errno == EINTR) {
+    while (::read(readEnd, &started, sizeof started) < 0 && errno == EINTR) {
     }
-    ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
+    ::fcntl(readEnd, F_SETFL, O_NONBLOCK);
     if (started.status != 0) {
         kill();
         return failure(std::strerror(started.status));
     }
+
     m_firstPid = started.pid;
     m_reports.setEnabled(true);
     return {};
@@ -156,9 +164,12 @@ void ProgramProcess::endRelays() {
 }
 
 void ProgramProcess::readReports() {
-    for (ReaperReport report; m_reports.isEnabled(); onExit(report.pid, report.status)) {
+    while (m_reports.isEnabled()) {
+        ReaperReport report;
         const auto count = ::read(static_cast<int>(m_reports.socket()), &report, sizeof report);
-        if (count <= 0) return m_reports.setEnabled(count < 0);
+        if (count <= 0) return m_reports.setEnabled(count < 0);  // 0 means that the reaper has closed the pipe.
+
+        onExit(report.pid, report.status);
     }
 }
 
@@ -183,6 +194,7 @@ void ProgramProcess::onExit(int pid, int status) {
 
 bool ProgramProcess::isExpected(const ProcessFailure& failure) const {
     const int code = failure.code;
+    // A shell or a JVM reports a fatal signal as 128 plus its number.
     const bool wasStopped = code == SIGTERM || code == (failure.wasKilled ? SIGKILL : 128 + SIGTERM);
     if (!failure.isBackground) return m_isTerminating && wasStopped;
 
@@ -216,16 +228,22 @@ void ProgramProcess::beginTermination() {
 void ProgramProcess::terminate() {
     if (!hasProcesses()) return;
     beginTermination();
+
     // The servers need this thread to consume their trace, and the program may still use them.
     const auto waitWhile = [](int timeoutMs, const auto& condition) {
-        for (const QDeadlineTimer deadline(timeoutMs); condition() && !deadline.hasExpired();
-             QThread::msleep(ExitPollMs))
+        const QDeadlineTimer deadline(timeoutMs);
+        while (condition() && !deadline.hasExpired()) {
             QCoreApplication::processEvents();
+            QThread::msleep(ExitPollMs);
+        }
     };
+
     // A service stops its own workers, but a wrapper such as mvn or a shell does not.
     waitWhile(ProgramExitTimeoutMs, [this] { return isRunning(); });
     sendSignal(descendants(), SIGTERM);
-    waitWhile(isRunning() && descendants().size() == 1 ? 0 : ProgramExitTimeoutMs, [this] { return hasProcesses(); });
+    const bool isOnlyFirstLeft = isRunning() && descendants().size() == 1;  // That process has already had its time.
+    waitWhile(isOnlyFirstLeft ? 0 : ProgramExitTimeoutMs, [this] { return hasProcesses(); });
+
     if (hasProcesses())
         printDiagnostic(QStringLiteral("warning: killing the program, which has not exited after SIGTERM"));
     kill();
@@ -241,12 +259,14 @@ std::vector<qint64> ProgramProcess::descendants() const {
 void ProgramProcess::kill() {
     m_isTerminating = true;
     if (isRunning()) ::kill(m_firstPid, SIGKILL);
+
     const QDeadlineTimer deadline(ProgramExitTimeoutMs);
     // Only the reaper's exit shows that all processes are gone. A scan can miss a dying process and its children.
     while (hasProcesses() && !deadline.hasExpired()) {
         sendSignal(descendants(), SIGKILL);
         m_reaper.waitForFinished(ExitPollMs);
     }
+
     m_reaper.kill();
     m_reaper.waitForFinished();
     endRelays();

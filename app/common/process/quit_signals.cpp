@@ -36,12 +36,14 @@ QuitSignals::QuitSignals(QObject* parent) : QObject(parent) {
     QS_CHECK(::pipe(pipeEnds) == 0);
     for (const int end : pipeEnds)
         QS_CHECK(::fcntl(end, F_SETFD, FD_CLOEXEC) == 0 && ::fcntl(end, F_SETFL, O_NONBLOCK) == 0);
+
     m_notifier = new QSocketNotifier(pipeEnds[0], QSocketNotifier::Read, this);
     connect(m_notifier, &QSocketNotifier::activated, this, [this] {
         char buffer[16];
         [[maybe_unused]] const ssize_t count = ::read(pipeEnds[0], buffer, sizeof buffer);
         emit quitRequested();
     });
+
     install(onSignal);
 }
 

@@ -24,14 +24,17 @@ LanguageManager::LanguageManager(const QString& name, QObject* parent)
 void LanguageManager::install() {
     QCoreApplication::removeTranslator(&m_appTranslator);
     QCoreApplication::removeTranslator(&m_qtTranslator);
+
     const QLocale locale = m_name.isEmpty() ? QLocale::system() : QLocale(m_name);
     QLocale::setDefault(locale);
+
     // English is the fallback for every other language. Its translation file holds the plural forms.
     for (const QLocale& each : {locale, QLocale(QLocale::English)}) {
         if (!m_appTranslator.load(each, u"quorumscope"_s, u"_"_s, u":/translations"_s)) continue;
         QCoreApplication::installTranslator(&m_appTranslator);
         break;
     }
+
     for (const QString& folder : {u":/translations"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath)}) {
         if (!m_qtTranslator.load(locale, u"qtbase"_s, u"_"_s, folder)) continue;
         QCoreApplication::installTranslator(&m_qtTranslator);

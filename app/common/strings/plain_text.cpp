@@ -20,6 +20,7 @@ bool isLineBreak(QChar c) {
 
 QString abbreviated(const QString& text, qsizetype maxLength) {
     if (text.size() <= maxLength) return text;
+
     QString head = text.left(maxLength / 2);
     QString tail = text.right(maxLength - head.size() - 1);
     if (!head.isEmpty() && head.back().isHighSurrogate()) head.chop(1);
@@ -34,6 +35,7 @@ QString toButtonText(const QString& name) {
 QString percentDecoded(const QString& name) {
     static const QRegularExpression strayPercent(QStringLiteral("%(?![0-9A-Fa-f]{2})"));
     if (!name.contains(u'%') || name.contains(strayPercent)) return name;
+
     const QByteArray bytes = QByteArray::fromPercentEncoding(name.toUtf8());
     const QString out = QString::fromUtf8(bytes);
     const bool isText =
@@ -42,20 +44,25 @@ QString percentDecoded(const QString& name) {
 }
 
 QString toWrappableText(const QString& text, qsizetype maxLength) {
+    // Limit the number of characters, and then the number of lines.
     QString shortened = abbreviated(QString(text).remove(ZeroWidthSpace), maxLength);
     qsizetype linesLeft = maxLength / LineLength;
     const auto excess =
         std::ranges::find_if(std::as_const(shortened), [&](QChar c) { return isLineBreak(c) && --linesLeft == 0; });
     if (excess != shortened.cend()) shortened = shortened.left(excess - shortened.cbegin()) + u'…';
 
+    // Let a long word wrap after any character.
     QString out;
     QTextBoundaryFinder breaks(QTextBoundaryFinder::Line, shortened);
-    for (qsizetype begin = 0, end = 0; (end = breaks.toNextBoundary()) > 0; begin = end) {
+    qsizetype begin = 0;
+    for (qsizetype end = breaks.toNextBoundary(); end > 0; end = breaks.toNextBoundary()) {
+        const bool isLongWord = end - begin > MaxWordLength;
         for (qsizetype at = begin; at < end; ++at) {
             const QChar c = shortened.at(at);
-            if (end - begin > MaxWordLength && at > begin && !c.isLowSurrogate()) out += ZeroWidthSpace;
+            if (isLongWord && at > begin && !c.isLowSurrogate()) out += ZeroWidthSpace;
             out += c;
         }
+        begin = end;
     }
     return out;
 }

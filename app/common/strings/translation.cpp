@@ -16,6 +16,7 @@ QString translated(const BilingualText& bilingual) {
 
 QString translated(const Text& text) {
     if (text.phrase == Phrase::None) return toQString(text.english);
+
     std::vector<QString> parts;
     parts.reserve(text.parts.size());
     for (const Text& part : text.parts)
@@ -29,6 +30,7 @@ QString translated(const trace::Description& description) {
     for (const trace::Description& argument : description.arguments)
         arguments.push_back(translated(argument));
     if (!description.pattern) return std::accumulate(arguments.begin(), arguments.end(), translated(description.text));
+
     const int count = description.pluralCount ? static_cast<int>(*description.pluralCount) : -1;
     QString pattern = QCoreApplication::translate("Trace", description.pattern, nullptr, count);
     // The English translation file has no entries for these patterns, so expand "(s)" here in the same way as
@@ -50,6 +52,7 @@ QString substituteArgs(const QString& pattern, const std::vector<QString>& parts
             out += pattern[i];
             continue;
         }
+
         out += parts[static_cast<std::size_t>(number) - 1];
         ++i;
     }
