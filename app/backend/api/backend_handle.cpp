@@ -41,6 +41,7 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
     releaseOnEmit(m_backend->runSignals, &RunSignals::runScenarioReady, &RunSignals::runReplaced,
                   &RunSignals::runNotReplaced);
     releaseOnEmit(m_backend->serverSignals, &ServerSignals::usageMeasured);
+
     QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));
     m_backend->moveToThread(&m_thread);
@@ -54,6 +55,7 @@ BackendHandle::~BackendHandle() {
 void BackendHandle::stop() {
     if (!m_thread.isRunning()) return;
     m_thread.requestInterruption();  // Cancels a scenario that is in the middle of a long step.
+
     // post() wakes the thread's event dispatcher last. The thread destroys that dispatcher when it exits, so it must
     // not exit before post() has returned.
     std::mutex postMutex;
@@ -64,6 +66,7 @@ void BackendHandle::stop() {
         QThread::currentThread()->quit();
         handoff::releaseFence();
     });
+
     posting.unlock();
     m_thread.wait();
     handoff::acquireFence();

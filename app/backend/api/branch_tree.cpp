@@ -14,8 +14,9 @@ BranchTree::BranchTree(const scenario::Scenario& file, std::size_t current) : m_
 bool BranchTree::isFull() const {
     constexpr std::size_t MaxSteps = 1'000'000;
     std::size_t steps = 0;
+
     for (std::size_t i = 0; i < m_runs.size(); ++i)
-        steps += i == m_current ? 0 : m_runs[i].steps.size();
+        if (i != m_current) steps += m_runs[i].steps.size();
     return m_headers.size() >= scenario::MaxBranches || steps >= MaxSteps;
 }
 
@@ -48,6 +49,7 @@ void BranchTree::remove(std::size_t index) {
         if (!origin.parent) origin = {{}, i, child.forkTime};
         child.forkTime = child.parent ? std::min(child.forkTime, origin.forkTime) : VirtualTime();
     }
+
     m_headers.erase(m_headers.begin() + static_cast<std::ptrdiff_t>(index));
     m_runs.erase(m_runs.begin() + static_cast<std::ptrdiff_t>(index));
     for (BranchHeader& each : m_headers)

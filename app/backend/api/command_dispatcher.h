@@ -24,7 +24,7 @@ public:
     template <class Interface, class Parameter>
     void call(void (Interface::*method)(Parameter), const std::decay_t<Parameter>& argument,
               const ResponseCallback& callback) {
-        m_pending.enqueue(callback);
+        m_pending.append(callback);
         m_backend.call(method, argument);
     }
 

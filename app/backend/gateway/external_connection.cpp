@@ -58,12 +58,14 @@ std::string withoutPassword(const std::string& payload) {
     const auto opcode =
         static_cast<codec::Opcode>(lengthField(payload.substr(codec::LengthPrefixBytes, codec::LengthPrefixBytes)));
     if (opcode != codec::Opcode::Auth && opcode != codec::Opcode::Sasl) return frameOf(payload);
+
     if (const auto frame = codec::decodeRequest(payload); frame.ok()) {
         if (const auto* auth = std::get_if<codec::AuthRequest>(&frame->request))
             return codec::encodeRequest(frame->xid, withoutPassword(*auth));
         if (std::holds_alternative<codec::SaslRequest>(frame->request))
             return codec::encodeRequest(frame->xid, codec::SaslRequest{tree::Data("")});
     }
+
     // Forward only the header, so that the request stays malformed but contains no password.
     return frameOf(payload.substr(0, RequestHeaderBytes));
 }
@@ -72,6 +74,7 @@ std::string withoutPassword(const std::string& payload) {
 
 void ExternalConnection::onClientBytes(std::string_view bytes, WallMs now) {
     if (m_finished || m_phase == Phase::FourLetterWord) return;  // A four-letter word takes no further input.
+
     m_lastReceived = now;
     if (!isAwaitingResponse()) m_waitingSince = now;
     m_input.feed(bytes);
@@ -80,6 +83,7 @@ void ExternalConnection::onClientBytes(std::string_view bytes, WallMs now) {
 
 void ExternalConnection::onReplicaBytes(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
+
     if (m_phase == Phase::FourLetterWord) {
         m_toClient += bytes;
     } else {
@@ -88,6 +92,7 @@ void ExternalConnection::onReplicaBytes(std::string_view bytes, bool closed, Wal
             handleReply(*payload, now, virtualNow);
         QS_CHECK(!m_output.isBroken());
     }
+
     if (closed) {
         m_replicaClosed = true;
         end({}, false);
@@ -98,25 +103,24 @@ void ExternalConnection::onReplicaBytes(std::string_view bytes, bool closed, Wal
 
 void ExternalConnection::onSocketClosed() {
     if (m_finished) return;
-    const bool midFrame =
+    const bool isMidFrame =
         m_phase != Phase::FourLetterWord && m_phase != Phase::Connecting && !m_input.bufferedBytes().empty();
-    end(midFrame ? makeText<Phrase::DisconnectedMidFrame>() : Text(), true);
+    end(isMidFrame ? makeText<Phrase::DisconnectedMidFrame>() : Text(), true);
 }
 
 void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
-    if (m_phase == Phase::Handshake && now - m_opened > HandshakeTimeoutMs) {
-        end(makeText<Phrase::NoConnectRequest>(HandshakeTimeoutMs / 1000), true);
-        return;
-    }
+
+    const bool isHandshakeOverdue = m_phase == Phase::Handshake && now - m_opened > HandshakeTimeoutMs;
+    if (isHandshakeOverdue) return end(makeText<Phrase::NoConnectRequest>(HandshakeTimeoutMs / 1000), true);
     if (m_phase != Phase::Established) return;
+
     // Do not time out the client while the gateway is deferring its input.
     if (!canForward() || !wantsInput()) m_lastReceived = now;
-    if (now - m_lastReceived > m_timeoutMs) {
-        end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
-        return;
-    }
+    if (now - m_lastReceived > m_timeoutMs) return end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
+
     if (virtualNow < m_nextPingAt) return;
+    // Like ZooKeeper's own clients, ping after a third of the timeout, unless a request has kept the session alive.
     if (!std::exchange(m_sentRequest, false)) forward(pingFrame(), true);
     m_nextPingAt = virtualNow + VirtualTime::ofMs(m_timeoutMs / 3);
 }
@@ -153,9 +157,10 @@ std::string ExternalConnection::takeOutput() {
 
 bool ExternalConnection::canForward() const {
     if (m_outputFull) return false;
-    const auto outstandingAfter = static_cast<std::size_t>(m_outstanding) + 1;
-    return m_outstanding == 0 ||
-           (m_outstanding < MaxOutstandingRequests && outstandingAfter * m_responseBytes <= ResponseBudgetBytes);
+    if (m_outstanding == 0) return true;
+
+    const std::size_t expectedBytes = (static_cast<std::size_t>(m_outstanding) + 1) * m_responseBytes;
+    return m_outstanding < MaxOutstandingRequests && expectedBytes <= ResponseBudgetBytes;
 }
 
 void ExternalConnection::readFrames() {
@@ -169,24 +174,26 @@ void ExternalConnection::readFrames() {
             handleRequest(*payload);
         }
     }
+
     if (!m_finished && m_input.isBroken()) end(makeText<Phrase::InvalidFrameLength>(), true);
 }
 
 void ExternalConnection::detectProtocol() {
     const std::string& bytes = m_input.bufferedBytes();
     if (bytes.size() < codec::LengthPrefixBytes) return;
+
     if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthPrefixBytes))) {
         m_phase = Phase::FourLetterWord;
         forward(bytes.substr(0, codec::LengthPrefixBytes), false);
         m_input = {};
         return;
     }
+
     // Validate the length before the rest arrives, so that a client without a session cannot make this process buffer a
     // large frame.
     const std::uint32_t length = lengthField(bytes);
-    if (length < RequestHeaderBytes || length > MaxConnectRequestBytes) {
+    if (length < RequestHeaderBytes || length > MaxConnectRequestBytes)
         end(makeText<Phrase::NotAConnectRequest>(static_cast<std::int32_t>(length)), true);
-    }
 }
 
 void ExternalConnection::forward(std::string bytes, bool keepAlive) {
@@ -199,21 +206,21 @@ void ExternalConnection::forward(std::string bytes, bool keepAlive) {
 void ExternalConnection::handleConnectRequest(const std::string& payload) {
     m_phase = Phase::Connecting;
     const auto request = codec::decodeConnectRequest(payload);
+
     if (!request || !request->session) return forward(frameOf(payload), false);
     forward(codec::encodeConnectRequest(withMaskToggled(*request, m_passwordMask)), false);
 }
 
 void ExternalConnection::handleRequest(const std::string& payload) {
-    if (payload.size() < RequestHeaderBytes) {
-        end(makeText<Phrase::FrameTooShort>(payload.size()), true);
-        return;
-    }
+    if (payload.size() < RequestHeaderBytes) return end(makeText<Phrase::FrameTooShort>(payload.size()), true);
+
     std::string frame = withoutPassword(payload);
     if (frame == pingFrame()) {
         ++m_pendingPings;
         respondToPings();
         return;
     }
+
     ++m_outstanding;
     m_sentRequest = true;
     forward(std::move(frame), false);
@@ -228,11 +235,13 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
         m_toClient += codec::encodeConnectResponse(m_session ? withMaskToggled(*response, m_passwordMask) : *response);
         return;
     }
+
     const auto header = codec::decodeReplyHeader(payload);
     QS_CHECK(header.ok());
-    const bool realZxid = static_cast<std::int64_t>(header->zxid.value) > 0;  // notifications carry -1
-    if (realZxid) m_lastZxid = std::max(m_lastZxid, header->zxid);
+    const bool hasZxid = static_cast<std::int64_t>(header->zxid.value) > 0;  // notifications carry -1
+    if (hasZxid) m_lastZxid = std::max(m_lastZxid, header->zxid);
     if (header->xid == codec::XidPing) return;  // response to one of our own keep-alive pings
+
     if (header->xid != codec::XidNotification) {
         if (m_outstanding > 0) --m_outstanding;
         m_responseBytes = std::max(payload.size(), m_responseBytes - m_responseBytes / 8);
@@ -242,6 +251,7 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
 
 void ExternalConnection::establish(const codec::ConnectResponse& response, WallMs now, VirtualTime virtualNow) {
     if (response.timeoutMs <= 0) return;  // The session was rejected, and the replica will close the connection.
+
     m_timeoutMs = response.timeoutMs;
     m_session = response.session;
     m_nextPingAt = virtualNow;  // Ping immediately to get the server's zxid, which ping responses must include.
@@ -258,10 +268,12 @@ void ExternalConnection::respondToPings() {
 
 void ExternalConnection::end(const Text& closeReason, bool isAbortiveClose) {
     if (m_finished) return;
+
     m_finished = true;
     m_isAbortiveClose = isAbortiveClose;
     m_closeReason = closeReason;
     m_nextPingAt = VirtualTime::never();
+
     if (!m_openTaken || m_replicaClosed) {
         m_commands.clear();
     } else {

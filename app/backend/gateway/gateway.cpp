@@ -46,11 +46,11 @@ net::PortBlockResult Gateway::listen(quint16 first, BusyPortPolicy busyPortPolic
     if (out.busyPort == 0) {
         out.firstPort = first;
     } else {
-        out.nextFreePort = net::findFreePortBlock(out.busyPort + 1, static_cast<int>(m_ports.size()));
-        if (busyPortPolicy == BusyPortPolicy::NextBlock && out.nextFreePort != 0 && openBlock(out.nextFreePort) == 0) {
-            out.firstPort = out.nextFreePort;
-        }
+        out.nextFreePort = net::findFreePortBlock(out.busyPort + 1, replicaCount());
+        const bool canFallBack = busyPortPolicy == BusyPortPolicy::NextBlock && out.nextFreePort != 0;
+        if (canFallBack && openBlock(out.nextFreePort) == 0) out.firstPort = out.nextFreePort;
     }
+
     emit endpointsChanged(endpoints());
     return out;
 }
@@ -59,6 +59,7 @@ bool Gateway::listenOnFreePorts() {
     m_reservation.emplace();
     for (std::size_t i = 0; i < m_ports.size(); ++i)
         if (const quint16 port = m_reservation->reserveFreePort(); port == 0 || !openPort(i, port)) return false;
+
     emit endpointsChanged(endpoints());
     return true;
 }
@@ -74,6 +75,7 @@ bool Gateway::openPort(std::size_t index, int number) {
 quint16 Gateway::openBlock(quint16 first) {
     for (std::size_t i = 0; i < m_ports.size(); ++i) {
         if (openPort(i, first + static_cast<int>(i))) continue;
+
         for (Port& opened : m_ports)
             opened.server.reset();
         return m_ports[i].number;
@@ -84,6 +86,7 @@ quint16 Gateway::openBlock(quint16 first) {
 void Gateway::addReplica() {
     const bool isListening = m_ports.back().server != nullptr;
     const int number = m_reservation ? m_reservation->reserveFreePort() : m_ports.back().number + 1;
+
     m_ports.emplace_back();
     if (isListening && number <= MaxPort) openPort(m_ports.size() - 1, number);
     emit endpointsChanged(endpoints());
@@ -99,27 +102,30 @@ void Gateway::reopenPorts() {
     const WallMs now = m_clock.elapsed();
     if (now - m_lastReopen < ReopenMs) return;
     m_lastReopen = now;
-    bool changed = false;
+
+    bool hasReopened = false;
     for (Port& port : m_ports) {
         if (!port.server || !port.alive) continue;
         if (port.server->isListening()) {
             // QTcpServer stops accepting connections when the process runs out of file descriptors.
             port.server->resumeAccepting();
-        } else {
-            changed = port.server->listen(m_address, port.number) || changed;
+        } else if (port.server->listen(m_address, port.number)) {
+            hasReopened = true;
         }
     }
-    if (changed) emit endpointsChanged(endpoints());
+    if (hasReopened) emit endpointsChanged(endpoints());
 }
 
 void Gateway::closeAll() {
     for (Port& port : m_ports)
         port.server.reset();
+
     for (auto& [id, client] : m_clients) {
         client.logic.abort({});
         flushClient(client);
     }
     removeClosedClients();
+
     m_clientsChanged = false;
     emit endpointsChanged(endpoints());
     emit clientsChanged({});
@@ -150,8 +156,8 @@ net::PeerProgram Gateway::programOf(ConnectionId connection) {
 }
 
 int Gateway::pendingConnectionCount() const {
-    return static_cast<int>(std::count_if(m_clients.begin(), m_clients.end(),
-                                          [](const auto& each) { return each.second.logic.hasCommands(); }));
+    return static_cast<int>(
+        std::ranges::count_if(m_clients, [](const auto& each) { return each.second.logic.hasCommands(); }));
 }
 
 WallMs Gateway::longestWaitMs() const {
@@ -163,32 +169,33 @@ WallMs Gateway::longestWaitMs() const {
 }
 
 int Gateway::countAt(NodeId node) const {
-    return static_cast<int>(std::count_if(m_clients.begin(), m_clients.end(), [node](const auto& each) {
-        return each.second.socket && each.second.logic.node() == node;
-    }));
+    return static_cast<int>(std::ranges::count_if(
+        m_clients, [node](const auto& each) { return each.second.socket && each.second.logic.node() == node; }));
 }
 
 void Gateway::setNodeState(NodeId node, bool alive, bool silent) {
     Port& port = portOf(node);
     if (port.alive == alive && port.silent == silent) return;
-    const bool reopen = alive && !port.alive;
-    const bool died = !alive && port.alive;
-    const bool wasOff = !port.alive && port.silent;
+
+    const bool hasRestarted = alive && !port.alive;
+    const bool hasDied = !alive && port.alive;
+    const bool wasPoweredOff = !port.alive && port.silent;
     port.alive = alive;
     port.silent = silent;
     if (!port.server) return;
-    if (died) port.server->close();
+
+    if (hasDied) port.server->close();
     for (auto& [id, client] : m_clients) {
         if (client.logic.node() != node) continue;
-        if (died && !silent) client.logic.abort({});
-        if (wasOff) client.logic.onSocketClosed();
+        if (hasDied && !silent) client.logic.abort({});
+        if (wasPoweredOff) client.logic.onSocketClosed();
         client.logic.setFrozen(silent || client.isIsolated);
         flushClient(client);
     }
-    if (reopen && !port.server->listen(m_address, port.number)) {
+
+    if (hasRestarted && !port.server->listen(m_address, port.number))
         emit messageLogged(makeText<Phrase::PortTaken>(port.number, node));
-    }
-    if (died || reopen) emit endpointsChanged(endpoints());
+    if (hasDied || hasRestarted) emit endpointsChanged(endpoints());
     emitPendingSignals();
 }
 
@@ -204,6 +211,7 @@ void Gateway::accept(NodeId node) {
             socket->deleteLater();
             continue;
         }
+
         const ConnectionId id{m_nextConnection};
         m_nextConnection += 2;
         socket->setReadBufferSize(ReadBuffer);
@@ -211,6 +219,7 @@ void Gateway::accept(NodeId node) {
         ExternalConnection logic(id, node, m_clock.elapsed(), m_passwordMask);
         Client& client = m_clients.emplace(id, Client{std::move(logic), socket, address}).first->second;
         client.logic.setFrozen(port.silent);
+
         connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
         // Use a queued connection, because a failed write emits this signal from inside flushClient().
         connect(
@@ -222,9 +231,11 @@ void Gateway::accept(NodeId node) {
 void Gateway::read(ConnectionId id, bool disconnected) {
     const auto it = m_clients.find(id);
     if (it == m_clients.end() || !it->second.socket) return;
-    readFrom(it->second);
-    if (disconnected) it->second.logic.onSocketClosed();
-    flushClient(it->second);
+
+    Client& client = it->second;
+    readFrom(client);
+    if (disconnected) client.logic.onSocketClosed();
+    flushClient(client);
     emitPendingSignals();
 }
 
@@ -237,12 +248,14 @@ void Gateway::readFrom(Client& client) {
 
 void Gateway::flushClient(Client& client) {
     if (!client.socket) return;
+
     const std::string bytes = client.logic.takeOutput();
     if (!bytes.empty()) {
         client.socket->write(bytes.data(), static_cast<qint64>(bytes.size()));
         client.socket->flush();
     }
     client.logic.setOutputFull(client.socket->bytesToWrite() > MaxUnsentBytes);
+
     if (!client.logic.isFinished()) return;
     if (!client.logic.closeReason().empty()) log(client, client.logic.closeReason());
     closeSocket(client);
@@ -252,12 +265,14 @@ void Gateway::closeSocket(Client& client) {
     QTcpSocket* socket = std::exchange(client.socket, nullptr);
     socket->disconnect(this);
     m_clientsChanged = true;
+
     if (client.logic.isAbortiveClose() || socket->state() != QAbstractSocket::ConnectedState) {
         resetOnClose(*socket);
         socket->abort();
         socket->deleteLater();
         return;
     }
+
     connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
     QTimer::singleShot(LingerMs, socket, &QAbstractSocket::abort);
     socket->disconnectFromHost();
@@ -266,7 +281,9 @@ void Gateway::closeSocket(Client& client) {
 void Gateway::applyIsolation(const std::function<bool(ConnectionId)>& isIsolated) {
     bool changed = false;
     for (auto& [id, client] : m_clients) {
-        if (std::exchange(client.isIsolated, isIsolated(id)) == client.isIsolated) continue;
+        const bool wasIsolated = std::exchange(client.isIsolated, isIsolated(id));
+        if (client.isIsolated == wasIsolated) continue;
+
         client.logic.setFrozen(portOf(client.logic.node()).silent || client.isIsolated);
         flushClient(client);
         changed = true;
@@ -311,6 +328,7 @@ void Gateway::rejectConnection(ConnectionId connection, const Text& reason) {
 bool Gateway::abortConnection(ConnectionId connection) {
     const auto it = m_clients.find(connection);
     if (it == m_clients.end() || !it->second.socket) return false;
+
     resetOnClose(*it->second.socket);
     it->second.socket->abort();
     return true;
@@ -320,6 +338,7 @@ void Gateway::tick(VirtualTime virtualNow) {
     const WallMs now = m_clock.elapsed();
     const WallMs gap = now - std::exchange(m_lastTick, now);
     reopenPorts();
+
     for (auto& [id, client] : m_clients) {
         if (gap > StallMs) client.logic.extendTimeout(gap);
         if (client.socket) {

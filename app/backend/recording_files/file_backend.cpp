@@ -8,18 +8,20 @@ namespace qs::backend {
 
 Result<FileBackendOptions> readFileBackendOptions(const QString& path) {
     const auto header = readTraceHeader(path);
-    if (!header) return header.error();
+    QS_TRY(header);
     return FileBackendOptions{path, *header};
 }
 
 void FileBackend::start() {
     auto opened = openTrace(m_options.path);
     if (!opened) return emit startFailed(opened.error().message());
+
     const auto recording = std::make_shared<trace::Recording>(std::move(opened).value());
     const trace::EnsembleSettings& settings = recording->header().settings;
-    if (settings.membership != m_options.header.settings.membership ||
-        settings.protocol != m_options.header.settings.protocol)
+    const trace::EnsembleSettings& expected = m_options.header.settings;
+    if (settings.membership != expected.membership || settings.protocol != expected.protocol)
         return emit startFailed(m_options.path.toStdString() + ": the file has changed since it was opened");
+
     emit recordingOpened(recording, false);
 }
 

@@ -33,6 +33,7 @@ HistoryPager::HistoryPager(Backend& backend, const HistoryPagerOptions& options)
     startRecording();
     m_window.emplace(*m_recording, 0);
     (void)m_window->read(0);  // The GUI starts with an empty window.
+
     moveToThread(backend.thread());
     connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) { append(*batch); });
     if (auto* branches = dynamic_cast<BranchControl*>(&backend)) branches->setTraceStore(*this);
@@ -59,12 +60,15 @@ bool HistoryPager::beginRun(const trace::Recorder::Mark* shared) {
     m_damagedSegments.clear();
     m_isNewRun = true;
     ++m_runNumber;
+
     // A recording that has failed is replaced, because the cause may be gone.
-    m_sharedSeq = shared && !m_recording->problem() && m_recorder->truncate(*shared) ? shared->summary.lastSeq : 0;
+    const bool keepsSharedPart = shared && !m_recording->problem() && m_recorder->truncate(*shared);
+    m_sharedSeq = keepsSharedPart ? shared->summary.lastSeq : 0;
     if (m_sharedSeq == 0) {
         startRecording();
         return false;
     }
+
     sendUpdates();  // The GUI loads the shared history while the simulator replays the rest.
     return true;
 }
@@ -85,10 +89,12 @@ void HistoryPager::appendBlock(const QByteArray& block) {
 void HistoryPager::finishAppend(const trace::Batch& batch, bool wasRecording) {
     if (wasRecording && m_recording->problem())
         reportProblem(makeText<Phrase::RecordingStopped>(m_recording->problem()->message()));
+
     if (!m_unsent) m_unsent.emplace();
     for (const trace::Violation& violation : batch.violations)
         if (m_unsent->violations.size() < trace::Recording::MaxViolations) m_unsent->violations.push_back(violation);
     if (!batch.checkerStatuses.empty()) m_unsent->checkerStatuses = batch.checkerStatuses;
+
     ++m_unackedBatches;
     sendUpdates();
 }
@@ -98,10 +104,12 @@ void HistoryPager::open(const std::shared_ptr<trace::Recording>& recording, bool
     m_window.reset();
     m_recording = recording;
     m_isGrowing = isGrowing;
+
     if (isGrowing) {
         recording->setFileFactory(temporaryRecordingFiles(m_options.directory));
         recording->setMaxDiskBytes(bytesOf(m_options.limits.diskMiB));
     }
+
     if (recording->isUnfinished()) {
         handoff::releaseFence();
         emit problemFound(
@@ -109,6 +117,7 @@ void HistoryPager::open(const std::shared_ptr<trace::Recording>& recording, bool
     } else if (const auto& problem = recording->problem()) {
         reportProblem(makeText<Phrase::RecordingIncomplete>(problem->message()));
     }
+
     m_unsent = recording->progress();
     sendUpdates();
 }
@@ -153,8 +162,10 @@ std::optional<std::size_t> HistoryPager::wantedSegment() const {
         const bool isSmall = endSeq() - m_recording->summary(first).firstSeq < SmallRecordingRecords;
         return isSmall && !m_damagedSegments.contains(first) ? first : m_recording->lastSegment();
     }
+
     const auto target = m_cursor ? segmentForCursor(*m_cursor) : segmentForLiveView();
-    return target && m_damagedSegments.contains(*target) ? std::nullopt : target;
+    if (target && m_damagedSegments.contains(*target)) return std::nullopt;
+    return target;
 }
 
 std::optional<std::size_t> HistoryPager::segmentForCursor(const Cursor& cursor) const {
@@ -162,6 +173,7 @@ std::optional<std::size_t> HistoryPager::segmentForCursor(const Cursor& cursor) 
     const std::size_t first = recording.firstSegment();
     const std::size_t target =
         cursor.recordSeq != 0 ? recording.segmentOf(cursor.recordSeq) : recording.segmentAt(cursor.time);
+
     // The segment before the cursor provides its context.
     const bool hasContext =
         m_window->firstSegment() < target || target == first || m_damagedSegments.contains(target - 1);
@@ -170,17 +182,23 @@ std::optional<std::size_t> HistoryPager::segmentForCursor(const Cursor& cursor) 
     // The window may still have history that the recording has dropped.
     const bool isOnlyInWindow = m_window->firstSegment() < first && cursor.time <= m_window->endTime() &&
                                 cursor.time < recording.summary(first).startTime;
-    return (isLoaded && hasContext && !reachesEdge) || isOnlyInWindow ? std::nullopt : std::optional(target);
+
+    const bool isShown = isLoaded && hasContext && !reachesEdge;
+    if (isShown || isOnlyInWindow) return std::nullopt;
+    return target;
 }
 
 std::optional<std::size_t> HistoryPager::segmentForLiveView() const {
     if (m_window->isAtEnd() && !isWindowFull()) return std::nullopt;
+
     // Continue from the newest record that the GUI has seen if possible, so that its charts have no gap.
     const std::size_t newest = m_recording->segmentOf(m_newestSentSeq + 1);
     const bool canReplay = m_isGrowing && endSeq() - m_newestSentSeq <= MaxBacklogRecords;
     const bool isStuck = isWindowFull() || m_window->error() || m_window->isOvertaken();
     const bool isNearEnd = endSeq() - m_window->lastSeq() <= (m_isGrowing ? MaxBacklogRecords : SmallRecordingRecords);
-    if (!isStuck && isNearEnd && (!canReplay || m_window->currentSegment() + 1 >= newest)) return std::nullopt;
+    const bool isBehindNewestSent = canReplay && m_window->currentSegment() + 1 < newest;
+    if (!isStuck && isNearEnd && !isBehindNewestSent) return std::nullopt;
+
     return canReplay && !m_window->error() ? newest : m_recording->lastSegment();
 }
 
@@ -188,6 +206,7 @@ trace::WindowPart HistoryPager::restartAt(std::size_t segment) {
     const bool hasContext = segment > m_recording->firstSegment() && !m_damagedSegments.contains(segment - 1);
     trace::TraceWindow window(*m_recording, hasContext ? segment - 1 : segment);
     trace::WindowPart out = window.read(SIZE_MAX, segment);
+
     if (out.checkpoint) {
         m_window.emplace(std::move(window));
     } else {
@@ -205,6 +224,7 @@ void HistoryPager::sendUpdates() {
     while (m_unackedUpdates < MaxUnackedUpdates || isUrgent()) {
         const std::optional<std::size_t> wanted = wantedSegment();
         if (!wanted && !m_unsent && !canRead()) break;
+
         auto update = std::make_shared<HistoryUpdate>();
         trace::WindowPart& part = *update;
         if (wanted) {
@@ -216,21 +236,27 @@ void HistoryPager::sendUpdates() {
             const bool isLarge = isUrgent() || (!m_cursor && backlog > NoticeableBacklogRecords);
             part = m_window->read(isLarge ? RecordsPerLargeUpdate : RecordsPerUpdate);
         }
-        if (m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second)
-            reportProblem(makeText<Phrase::RecordingUnreadable>(m_window->error()->message()));
+
+        const bool isNewlyDamaged =
+            m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second;
+        if (isNewlyDamaged) reportProblem(makeText<Phrase::RecordingUnreadable>(m_window->error()->message()));
+
         if (m_unsent) {
             part.batch.violations = std::move(m_unsent->violations);
             part.batch.checkerStatuses = std::move(m_unsent->checkerStatuses);
             m_unsent.reset();
         }
+
         m_newestSentSeq = std::max(m_newestSentSeq, m_window->lastSeq());
         update->extent = currentExtent();
         update->isNewRun = std::exchange(m_isNewRun, false);
         update->sharedSeq = m_sharedSeq;
+
         ++m_unackedUpdates;
         handoff::releaseFence();
         emit updateReady(update);
     }
+
     if (m_options.throttlesBackend && m_unackedUpdates > MaxUnackedUpdates) return;
     for (; m_unackedBatches > 0; --m_unackedBatches)
         m_backend.acknowledge();
@@ -240,14 +266,17 @@ HistoryExtent HistoryPager::currentExtent() {
     trace::Recording& recording = *m_recording;
     const trace::SegmentSummary& first = recording.summary(recording.firstSegment());
     const trace::SegmentSummary& last = recording.summary(recording.lastSegment());
+
     const std::size_t earlierCount = recording.lastSegment() - recording.firstSegment();
-    if (earlierCount > 0 &&
-        (!m_summaries || m_summaries->size() != earlierCount || m_summaries->front().firstSeq != first.firstSeq)) {
+    const bool isOutdated = earlierCount > 0 && (!m_summaries || m_summaries->size() != earlierCount ||
+                                                 m_summaries->front().firstSeq != first.firstSeq);
+    if (isOutdated) {
         auto summaries = std::make_shared<std::vector<trace::SegmentSummary>>();
         for (std::size_t number = recording.firstSegment(); number < recording.lastSegment(); ++number)
             summaries->push_back(recording.summary(number));
         m_summaries = std::move(summaries);
     }
+
     bool isBehind = last.lastSeq - m_window->lastSeq() > NoticeableBacklogRecords;
     if (const auto origin = m_backend.clockOrigin()) {
         const VirtualTime now = monotonicNow() - *origin;
@@ -255,16 +284,17 @@ HistoryExtent HistoryPager::currentExtent() {
         if (startUnixMs == 0) startUnixMs = unixMsAt(*origin);
         isBehind = now - m_window->endTime() > NoticeableLag;
     }
-    return {first.firstSeq,
-            last.lastSeq,
-            first.startTime,
-            last.endTime,
-            m_summaries,
-            last,
-            recording.header().startUnixMs,
-            isBehind && !m_cursor,
-            m_isIncomplete,
-            recording.verdict()};
+
+    return {.firstSeq = first.firstSeq,
+            .lastSeq = last.lastSeq,
+            .startTime = first.startTime,
+            .endTime = last.endTime,
+            .earlierSegments = m_summaries,
+            .lastSegment = last,
+            .startUnixMs = recording.header().startUnixMs,
+            .isCatchingUp = isBehind && !m_cursor,
+            .isIncomplete = m_isIncomplete,
+            .verdict = recording.verdict()};
 }
 
 }  // namespace qs::backend

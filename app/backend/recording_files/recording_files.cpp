@@ -26,15 +26,18 @@ public:
         const std::lock_guard lock(m_mutex);
         return static_cast<std::uint64_t>(m_size);
     }
+
     Result<std::string> read(std::uint64_t offset, std::size_t count) const override {
         const std::lock_guard lock(m_mutex);
+        if (!m_file->seek(static_cast<qint64>(offset))) return lastError();
+
         std::string out(count, '\0');
-        const qint64 length =
-            m_file->seek(static_cast<qint64>(offset)) ? m_file->read(out.data(), static_cast<qint64>(count)) : -1;
+        const qint64 length = m_file->read(out.data(), static_cast<qint64>(count));
         if (length < 0) return lastError();
         out.resize(static_cast<std::size_t>(length));
         return out;
     }
+
     Result<void> append(std::string_view bytes) override {
         const std::lock_guard lock(m_mutex);
         if (m_ownership == FileOwnership::Borrowed && freeBytesIn(m_name) < bytes.size() + ReservedDiskBytes)
@@ -46,6 +49,7 @@ public:
         m_size += static_cast<qint64>(bytes.size());
         return {};
     }
+
     void discard() override {
         if (m_ownership == FileOwnership::Owned) QFile::remove(m_name);
     }
@@ -80,6 +84,7 @@ Result<trace::RecordingFilePtr> createTemporaryFile(const QString& directory) {
     QDir().mkpath(directory);
     auto temporary = std::make_unique<QTemporaryFile>(directory + QStringLiteral("/history-XXXXXX"));
     if (!temporary->open()) return Error{directory.toStdString(), temporary->errorString().toStdString()};
+
     temporary->setAutoRemove(false);
     QFile::remove(temporary->fileName());
     return trace::RecordingFilePtr(
@@ -103,6 +108,7 @@ std::uint64_t freeBytesIn(const QString& directory) {
 Result<trace::RecordingFilePtr> openRecordingFile(const QString& path, FileOwnership ownership) {
     const QFileInfo info(path);
     if (info.exists() && !info.isFile()) return Error{path.toStdString(), "not a regular file"};
+
     auto file = std::make_unique<QFile>(path);
     if (!file->open(QIODevice::ReadOnly | QIODevice::Unbuffered))
         return Error{path.toStdString(), file->errorString().toStdString()};
@@ -123,7 +129,7 @@ trace::Recording::FileFactory temporaryRecordingFiles(const QString& directory) 
 
 Result<trace::Recording> openRecordingIn(const std::vector<trace::RecordingFilePtr>& files) {
     const auto header = trace::readRecordingHeader(*files.back());
-    if (!header) return header.error();
+    QS_TRY(header);
 
     return trace::Recording::open(files, invariants::CheckerSuite(header->settings).statuses());
 }
@@ -140,14 +146,14 @@ bool isRecordedTrace(const QString& path) {
 
 Result<trace::RecordingHeader> readTraceHeader(const QString& path) {
     const auto file = openRecordingFile(path);
-    if (!file) return file.error();
+    QS_TRY(file);
 
     return withPath(path, trace::readRecordingHeader(**file));
 }
 
 Result<trace::Recording> openTrace(const QString& path) {
     const auto file = openRecordingFile(path);
-    if (!file) return file.error();
+    QS_TRY(file);
 
     return withPath(path, openRecordingIn({*file}));
 }
@@ -155,12 +161,14 @@ Result<trace::Recording> openTrace(const QString& path) {
 Result<void> saveRecording(const std::vector<trace::FileRange>& contents, const QString& path,
                            const std::function<bool(int)>& shouldContinue) {
     auto created = io::OutputFile::create(nativePath(path), io::FileAccess::OwnerOnly);
-    if (!created) return created.error();
+    QS_TRY(created);
     io::OutputFile out = std::move(created).value();
+
     for (std::size_t i = 0; i < contents.size(); ++i) {
         if (!shouldContinue(static_cast<int>(100 * i / contents.size()))) return {};
+
         const auto bytes = contents[i].file->read(contents[i].offset, contents[i].size);
-        if (!bytes) return bytes.error();
+        QS_TRY(bytes);
         if (bytes->size() != contents[i].size) return Error{path.toStdString(), "the source file has been truncated"};
         QS_TRY(out.write(*bytes));
     }

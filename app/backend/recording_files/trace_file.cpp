@@ -16,7 +16,7 @@ TraceFile::TraceFile(const QString& name, std::uint64_t maxBytes) : m_name(name)
 
 Result<void> TraceFile::open() {
     auto created = io::OutputFile::create(nativePath(m_name), io::FileAccess::OwnerOnly);
-    if (!created) return created.error();
+    QS_TRY(created);
     m_canReplace = m_file.emplace(std::move(created).value()).replacesFile();
     return {};
 }
@@ -29,13 +29,16 @@ bool TraceFile::write(trace::Recording& recording) {
 
 Result<void> TraceFile::startFile(trace::Recording& recording) {
     const auto contents = recording.contents();
-    if (!contents) return contents.error();
+    QS_TRY(contents);
+
     m_size = 0;
     for (const trace::FileRange& range : std::span(*contents).first(contents->size() - 1)) {  // without the trailer
         const auto bytes = range.file->read(range.offset, range.size);
-        QS_TRY(bytes ? m_file->write(*bytes) : bytes.error());
+        QS_TRY(bytes);
+        QS_TRY(m_file->write(*bytes));
         m_size += range.size;
     }
+
     m_reader.emplace(recording, recording.lastSegment(), trace::Compression::Fast).skipToEnd();
     return m_file->commit();
 }
@@ -44,10 +47,12 @@ Result<void> TraceFile::appendNewBlocks(trace::Recording& recording) {
     for (;;) {
         const bool hasGap = m_reader->isOvertaken();
         const auto block = m_reader->next();
-        if (!block) return block.error();
+        QS_TRY(block);
         if (block->empty()) return {};
+
         m_size += block->size();
-        if (m_canReplace && (hasGap || m_size + trace::RecordingEndMarker.size() > m_maxBytes)) {
+        const bool isFull = m_size + trace::RecordingEndMarker.size() > m_maxBytes;
+        if (m_canReplace && (hasGap || isFull)) {
             QS_TRY(open());
             return startFile(recording);
         }
@@ -69,6 +74,7 @@ bool TraceFile::check(const Result<void>& written) {
 Result<QString> saveFailedRun(const trace::Recording& recording, QString path, const QString& scenarioName) {
     using namespace Qt::StringLiterals;
     constexpr qsizetype MaxFilesPerScenario = 20;
+
     QDir directory(u"quorumscope-failures"_s);
     QStringList earlier;
     if (path.isEmpty()) {
@@ -79,9 +85,12 @@ Result<QString> saveFailedRun(const trace::Recording& recording, QString path, c
         path = directory.filePath(
             u"%1-%2-%3.qsrec"_s.arg(scenarioName, time, QString::number(QCoreApplication::applicationPid())));
     }
+
     QDir().mkpath(QFileInfo(path).path());
     const auto contents = recording.contents();
-    QS_TRY(contents ? saveRecording(*contents, path, [](int) { return true; }) : contents.error());
+    QS_TRY(contents);
+    QS_TRY(saveRecording(*contents, path, [](int) { return true; }));
+
     for (const QString& name : earlier.mid(MaxFilesPerScenario - 1))
         directory.remove(name);
     return path;
