@@ -22,9 +22,13 @@ std::string oneLine(std::string text) {
 /// instant, `step` with an event count is used instead.
 std::string stepTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
     const std::uint64_t passed = next.handledEventCount - events;
-    if (next.hasSimultaneousEvents)
-        return passed == 0 ? "" : "step" + (passed > 1 ? " " + std::to_string(passed) : "") + "\n";
-    return next.executionTime == at && passed == 0 ? "" : "at " + formatDuration(next.executionTime) + "\n";
+    if (next.hasSimultaneousEvents) {
+        if (passed == 0) return {};
+        return passed == 1 ? "step\n" : "step " + std::to_string(passed) + "\n";
+    }
+
+    if (next.executionTime == at && passed == 0) return {};
+    return "at " + formatDuration(next.executionTime) + "\n";
 }
 
 }  // namespace
@@ -37,6 +41,7 @@ void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) 
     std::string step = stepTo(executed, m_end.at, m_end.events);
     m_end.at = executed.executionTime;
     m_end.events = executed.handledEventCount;
+
     if (executed.isSettle) {
         step += "settle\n";
     } else if (!executed.narration.text.empty()) {
@@ -47,6 +52,7 @@ void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) 
         m_end.source = executed.source;
         step += command::formatRedacted(executed.command) + (keepAlive ? "  # keep-alive\n" : "\n");
     }
+
     m_steps.append(step);
     m_end.bytes = m_steps.size();
     m_end.stepCount += static_cast<std::size_t>(std::ranges::count(step, '\n'));
@@ -70,10 +76,10 @@ std::string CommandLog::toScenarioText(const BilingualText& name, const scenario
 QString CommandLog::writeFailureReport(const std::string& headline) const {
     QTemporaryFile file(findScratchDirectory() + QStringLiteral("/quorumscope-failed-XXXXXX.scenario"));
     if (!file.open()) return {};
-    const std::string content = "# " + oneLine(headline) + "\n" + textWithEnd({"failed"}, {});
-    const bool complete =
-        file.write(content.data(), static_cast<qint64>(content.size())) == static_cast<qint64>(content.size());
-    if (!complete || !file.flush()) return {};
+
+    const auto content = QByteArray::fromStdString("# " + oneLine(headline) + "\n" + textWithEnd({"failed"}, {}));
+    if (file.write(content) != content.size() || !file.flush()) return {};
+
     file.setAutoRemove(false);
     return file.fileName();
 }

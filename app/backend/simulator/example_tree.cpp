@@ -19,8 +19,7 @@ template <class Condition>
 void runExampleUntil(SimulatorRun& run, Condition isDone) {
     constexpr VirtualTime MaxDuration = VirtualTime::ofMs(30'000);
     constexpr std::uint64_t MaxEvents = 50'000;
-    while (!isDone() && run.nextEventTime().value_or(VirtualTime::never()) <= MaxDuration &&
-           run.simulator().handledEventCount() < MaxEvents)
+    while (!isDone() && run.hasEventBy(MaxDuration) && run.simulator().handledEventCount() < MaxEvents)
         run.runUntil(*run.nextEventTime());
 }
 

@@ -52,6 +52,7 @@ private:
         std::vector<NodeId> candidates = unused.nodes();
         std::ranges::stable_sort(candidates, {},
                                  [&](NodeId each) { return std::pair(each != node, !m_pairs.contains(each)); });
+
         for (const NodeId candidate : candidates) {
             if (!corresponds(node, candidate)) continue;
             m_pairs[node] = candidate;

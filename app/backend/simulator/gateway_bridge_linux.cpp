@@ -32,11 +32,13 @@ Text GatewayBridge::listen(SimulatorBackendOptions& options) {
     if (options.clientPort == 0 || !servesExternalClients) return {};
 
     if (options.prefersFreePorts && m_gateway.listenOnFreePorts()) return {};
+
     const int nodes = m_gateway.replicaCount();
     if (Text error = net::portRangeError(options.clientPort, nodes); !error.empty()) return error;
     const net::PortBlockResult block = m_gateway.listen(options.clientPort, options.busyPortPolicy);
     options.clientPort = block.firstPort;
     if (block.firstPort == 0) return net::portInUseText(block, nodes);
+
     if (block.busyPort != 0)
         emit m_gateway.messageLogged(
             makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.firstPort, block.firstPort + nodes - 1));
@@ -51,6 +53,7 @@ std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& com
         }
         if (connectionOf(command)) return Error{{}, makeText<Phrase::ConnIsReserved>()};
     }
+
     if (const auto* named = std::get_if<command::NameClient>(&command); named && m_programs.isReserved(named->name))
         return Error{{}, makeText<Phrase::ClientNameInUse>(named->name)};
     return std::nullopt;
@@ -58,12 +61,12 @@ std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& com
 
 bool GatewayBridge::executeRequests() {
     const auto commands = m_gateway.takeCommands();
-    bool opened = false;  // If the previous command opened a connection, the next command contains its first bytes.
+    bool hasOpened = false;  // If the previous command opened a connection, the next command contains its first bytes.
     for (const ExternalCommand& each : commands) {
-        if (opened) nameClient(std::get<command::SendClientBytes>(each.command));
+        if (hasOpened) nameClient(std::get<command::SendClientBytes>(each.command));
         const auto result = m_run.execute(each.command, trace::CommandSource::ExternalClient, each.keepAlive);
         if (!result.ok()) m_gateway.rejectConnection(connectionOf(each.command), result.error().text);
-        opened = result.ok() && std::holds_alternative<command::OpenClientConnection>(each.command);
+        hasOpened = result.ok() && std::holds_alternative<command::OpenClientConnection>(each.command);
     }
     return !commands.empty();
 }
@@ -91,6 +94,8 @@ void GatewayBridge::propagate() {
         const qint64 process = m_gateway.programOf(named.connection).processKey;
         m_programs.rename(m_programs.reusableName(process, statusOf), named.name);
     }
+
+    // Each node has a port, which is open while the node is alive.
     const simulator::Simulator& simulator = m_run.simulator();
     const NodeSet nodes = simulator.membership().allMembers();
     while (m_gateway.replicaCount() < nodes.nodes().back().value)
@@ -104,6 +109,7 @@ void GatewayBridge::propagate() {
             m_gateway.removeReplica(node);
         }
     }
+
     m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isClientPartitioned(client); });
     const auto outputs = m_run.simulator().takeClientOutput();
     if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());

@@ -33,6 +33,7 @@ std::vector<BuiltInScenario> listBuiltInScenarios() {
     QFile order(directory.filePath(QStringLiteral("order.txt")));
     std::vector<BuiltInScenario> out;
     if (!order.open(QIODevice::ReadOnly)) return out;
+
     QString chapter;
     for (const QString& line : QString::fromUtf8(order.readAll()).split(u'\n')) {
         if (line.isEmpty() || line.startsWith(u'#')) continue;
@@ -40,6 +41,7 @@ std::vector<BuiltInScenario> listBuiltInScenarios() {
             chapter = line.sliced(1).chopped(1);
             continue;
         }
+
         const QString file = builtInScenarioFile(line);
         const auto scenario = readScenario(file);
         if (!scenario) continue;
@@ -71,18 +73,19 @@ Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipe
                                         const std::function<bool(int percent)>& onProgress) {
     constexpr std::size_t ChunkBytes = std::size_t{1} << 18U;
     const auto text = readText(file, pipes);
-    if (!text) return text.error();
+    QS_TRY(text);
+
     const std::string_view view = *text;
-    scenario::IncrementalParser reading(view, file.toStdString());
-    for (std::size_t done = ChunkBytes; reading.parseMore(ChunkBytes); done += ChunkBytes)
+    scenario::IncrementalParser parser(view, file.toStdString());
+    for (std::size_t done = ChunkBytes; parser.parseMore(ChunkBytes); done += ChunkBytes)
         if (onProgress && !onProgress(static_cast<int>(std::min(done, view.size()) * 100 / view.size())))
             return Error{file.toStdString(), "canceled"};
-    return reading.finish();
+    return parser.finish();
 }
 
 Result<std::vector<scenario::Scenario>> readBranches(const QString& file, const scenario::Selection& selection) {
     const auto text = readText(file, io::PipePolicy::Allow);
-    if (!text) return text.error();
+    QS_TRY(text);
     return scenario::parseBranches(*text, file.toStdString(), selection);
 }
 
@@ -137,10 +140,13 @@ Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime unt
 std::string traceHashesOf(const QString& file) {
     const auto branches = readBranches(file);
     if (!branches) return branches.error().message();
+
     std::string out;
     for (const scenario::Scenario& each : *branches) {
         const auto played = playScenario(each, VirtualTime::never());
-        if (!played || played->failure) return (played ? *played->failure : played.error()).message();
+        if (!played) return played.error().message();
+        if (played->failure) return played->failure->message();
+
         trace::StreamHash hash(played->settings);
         hash.add(played->batch);
         out += fmt::format("{:016x} {}\n", hash.value(), played->batch.records.size());
@@ -170,10 +176,12 @@ trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables
 
 Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {
     const auto lesson = readScenario(file);
-    if (!lesson) return lesson.error();
+    QS_TRY(lesson);
+
     scenario::ScenarioRunner runner(*lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
     runner.startLesson(page);
     advanceLesson(runner, stage);
+
     ScenarioPlaybackResult out = resultOf(runner);
     out.pages = lessonPages(*lesson);
     out.recap = lesson->recap;
@@ -185,10 +193,14 @@ Result<void> playLessonQuestions(const scenario::Scenario& lesson, std::size_t l
                                  const std::function<void(const trace::Batch&)>& onQuestion) {
     scenario::ScenarioRunner runner(lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
     runner.setTraceLimit(MaxLessonRecords, "for a worksheet");
-    for (runner.startLesson(1); !runner.finished(); runner.continueLesson()) {
+
+    runner.startLesson(1);
+    while (!runner.finished()) {
         if (onQuestion) onQuestion(runner.takeBatch());
         if (runner.lessonPosition().pageNumber >= lastPage) break;
+
         advanceLesson(runner, LessonPosition::Stage::Explanation);
+        runner.continueLesson();
     }
     return runner.failure();
 }

@@ -16,6 +16,7 @@ namespace qs::backend {
 trace::EnsembleSettings settingsOf(const SimulatorBackendOptions& options) {
     return simulator::Simulator(configOf(options)).ensembleSettings();
 }
+
 const simulator::SimulatorConfig& configOf(const SimulatorBackendOptions& options) {
     return options.scenario ? options.scenario->config : options.config;
 }
@@ -38,20 +39,24 @@ void SimulatorBackend::guarded(Work&& work) {
 
 void SimulatorBackend::start() {
     if (m_parts.run || m_stopped) return;
+
     setCheckHook([this](const std::string& message) -> std::string {
         const QString file = m_parts.run ? m_parts.run->commandLog().writeFailureReport(message)
                                          : CommandLog(configOf(m_options)).writeFailureReport(message);
         if (file.isEmpty()) return "the seed and the commands could not be written to a file";
         return "the seed and the commands were saved to " + file.toStdString();
     });
+
     try {
         createRun();
         if (m_pacer.isReplaying()) m_parts.run->limitReplayTraceSize();
         if (!openPorts()) return;
+
         if (m_options.hasExampleTree && !m_options.scenario && !m_options.speed.paused) {
             createExampleTree(*m_parts.run);
             m_pacer.propagate();
         }
+
         const bool isDemo = m_options.scenario && !m_options.isReplay && m_options.lessonPage == 0;
         if (isDemo && m_pacer.speed() == SpeedSettings{}) {
             m_parts.run->skipFirstElection();
@@ -81,6 +86,7 @@ void SimulatorBackend::createRun(const std::optional<Cursor>& end, const Simulat
     } else {
         m_parts.run.emplace(m_options.config);
     }
+
     const QString file = m_options.scenario ? toQString(m_options.scenario->file) : QString();
     m_parts.reporter.emplace(*this, *m_parts.run, file, [this](trace::BatchPtr batch) { emitBatch(std::move(batch)); });
     m_parts.reporter->setLogsFailedStep(m_options.logsFailedStep);
@@ -133,11 +139,12 @@ bool SimulatorBackend::openPorts() {
     m_parts.ports = std::make_unique<ClientPorts>(*m_parts.run);
 #endif
     if (error.empty()) return true;
+
     m_stopped = m_options.busyPortPolicy == BusyPortPolicy::Fail;
     if (m_stopped) {
         emit startFailed(error);
     } else {
-        emit messageLogged(qs::makeText<Phrase::NoExternalClients>(error));
+        emit messageLogged(makeText<Phrase::NoExternalClients>(error));
     }
     return !m_stopped;
 }
@@ -157,11 +164,11 @@ void SimulatorBackend::fail(const Text& reason) {
 }
 
 void SimulatorBackend::execute(const command::Command& command, trace::CommandSource source) {
-    Result<Text> result = Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()};
+    Result<Text> result = Error{{}, makeText<Phrase::EnsembleNotRunning>()};
     if (const auto intercepted = m_parts.ports ? m_parts.ports->intercept(command, source) : std::nullopt) {
         result = *intercepted;
     } else if (m_pacer.isReplaying() && !m_stopped) {
-        result = Error{{}, qs::makeText<Phrase::ReplayingSavedRun>()};
+        result = Error{{}, makeText<Phrase::ReplayingSavedRun>()};
     } else {
         intervene([&] {
             m_parts.run->markCaptionRead();
@@ -217,6 +224,7 @@ void SimulatorBackend::requestRunScenario(const SavedRunExtras& extras) {
         std::string text = m_pacer.isReplaying()
                                ? scenario::format(*m_options.scenario)
                                : m_parts.run->commandLog().toScenarioText(extras.name, m_parts.run->currentPosition());
+
         if (extras.branches.headers().size() == 1) {
             if (extras.view) text += scenario::formatView(*extras.view, {}) + '\n';
         } else if (const auto current = scenario::parse(text, {})) {  // Saving reports a run that is too long.
@@ -224,12 +232,14 @@ void SimulatorBackend::requestRunScenario(const SavedRunExtras& extras) {
             all.view = extras.view;
             text = scenario::format(all);
         }
+
         emit runSignals.runScenarioReady(toQString(text));
     });
 }
 
 void SimulatorBackend::showCaption(const QString& sentence) {
     if (m_pacer.isReplaying() || sentence.isEmpty()) return;
+
     guarded([&] {
         m_pacer.pump();
         m_pacer.collect();

@@ -29,10 +29,10 @@ void SimulatorClock::trackFlights(std::span<const trace::Record> records) {
     if (m_maxSiteLatency <= m_latency || !m_speed.autoSlowMotion) return m_flights.clear();
     if (records.empty()) return;
 
-    for (const trace::Record& r : records) {
-        const auto* sent = trace::as<trace::MessageSent>(r);
+    for (const trace::Record& record : records) {
+        const auto* sent = trace::as<trace::MessageSent>(record);
         if (!sent || sent->expectedAt.isNever()) continue;
-        if (!trace::isHeartbeat(sent->kind) && !sent->opensSession) m_flights.push_back({r.at, sent->expectedAt});
+        if (!trace::isHeartbeat(sent->kind) && !sent->opensSession) m_flights.push_back({record.at, sent->expectedAt});
     }
 
     // A branch can move the time back.
@@ -48,22 +48,24 @@ VirtualTime SimulatorClock::pacingLatencyAt(VirtualTime now) const {
 }
 
 double SimulatorClock::slowMotionSpeed() const {
+    using enum simulator::SimulatorActivity::Kind;
     static constexpr double MinSpeed = 1e-5;  // keeps time advancing when the latency is zero
-    const auto within = [](VirtualTime latency, double wallUs) {
+    const auto speedFor = [](VirtualTime latency, double wallUs) {
         return std::clamp(static_cast<double>(latency.us) / wallUs, MinSpeed, 1.0);
     };
+
     switch (m_activity.kind) {
-        case simulator::SimulatorActivity::Kind::None:
+        case None:
             return 1;
-        case simulator::SimulatorActivity::Kind::ClientRequests:
-            return within(simulator::ClientLatency, ClientMessageDurationUs);
-        case simulator::SimulatorActivity::Kind::Persisting:
-            return within(m_fsync, FsyncDurationUs);
-        case simulator::SimulatorActivity::Kind::Replicating:
-            return within(m_pacingLatency, slow_motion::WriteMessageDurationUs);
-        case simulator::SimulatorActivity::Kind::Electing:
-            return within(m_pacingLatency,
-                          slow_motion::ElectionMessageDurationUs / (m_isFirstElection ? FirstElectionSpeedup : 1));
+        case ClientRequests:
+            return speedFor(simulator::ClientLatency, ClientMessageDurationUs);
+        case Persisting:
+            return speedFor(m_fsync, FsyncDurationUs);
+        case Replicating:
+            return speedFor(m_pacingLatency, slow_motion::WriteMessageDurationUs);
+        case Electing:
+            return speedFor(m_pacingLatency,
+                            slow_motion::ElectionMessageDurationUs / (m_isFirstElection ? FirstElectionSpeedup : 1));
     }
     return 1;
 }
@@ -73,35 +75,40 @@ void SimulatorClock::updateSpeed(const simulator::SimulatorActivity& activity, V
     m_activity = activity;
     m_pacingLatency = pacingLatencyAt(now);
     if (m_hasHadLeader && !activity.isActive()) m_isFirstElection = false;
+
     if (m_speed.paused) {
         m_factor = 0;
     } else if (!m_speed.autoSlowMotion) {
         m_factor = m_speed.factor;
     } else {
         // A message takes at most 1.2 times the mean latency, unless a fault delays it.
-        const double usual = 1.2 * static_cast<double>(std::max<std::int64_t>(m_pacingLatency.us, 1));
-        const double late = static_cast<double>((now - m_changedAt).us) / usual;
-        m_factor = std::min(1.0, slowMotionSpeed() * std::max(1.0, late));
+        const double usualUs = 1.2 * static_cast<double>(std::max<std::int64_t>(m_pacingLatency.us, 1));
+        const double lateness = static_cast<double>((now - m_changedAt).us) / usualUs;
+        m_factor = std::min(1.0, slowMotionSpeed() * std::max(1.0, lateness));
     }
 }
 
 void SimulatorClock::observe(std::span<const trace::Record> records) {
     trackFlights(records);
-    for (const trace::Record& r : records) {
-        if (trace::as<trace::NodeStarted>(r) && r.at == VirtualTime{}) m_isFirstElection = m_voters > 0;
-        if (trace::establishesLeader(r)) m_hasHadLeader = true;
-        if (trace::as<trace::NodeKilled>(r) || trace::asFault(r, FaultKind::Cut)) m_isFirstElection = false;
+
+    for (const trace::Record& record : records) {
+        if (trace::as<trace::NodeStarted>(record) && record.at == VirtualTime{}) m_isFirstElection = m_voters > 0;
+        if (trace::establishesLeader(record)) m_hasHadLeader = true;
+        if (trace::as<trace::NodeKilled>(record) || trace::asFault(record, FaultKind::Cut)) m_isFirstElection = false;
     }
+
     if (m_speed.paused || !m_speed.autoSlowMotion || m_cooldownUs > 0) return;
+    if (std::ranges::any_of(records, slow_motion::isValueAdopted)) return hold(slow_motion::ValueAdoptedPauseUs);
+
     // The clock pauses only at the commit of a client write, not at the commit that opens a session.
     const bool isWriting = m_activity.kind == simulator::SimulatorActivity::Kind::Replicating;
-    const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
-    const qint64 holdUs = std::ranges::any_of(records, slow_motion::isValueAdopted) ? slow_motion::ValueAdoptedPauseUs
-                          : isWriting && std::ranges::any_of(records, isEarly)      ? slow_motion::CommitPauseUs
-                                                                                    : 0;
-    if (holdUs == 0) return;
-    m_holdUs = holdUs;
-    m_cooldownUs = holdUs + MinAutoPauseIntervalUs;
+    const auto isEarly = [this](const trace::Record& record) { return slow_motion::isEarlyCommit(record, m_voters); };
+    if (isWriting && std::ranges::any_of(records, isEarly)) hold(slow_motion::CommitPauseUs);
+}
+
+void SimulatorClock::hold(qint64 durationUs) {
+    m_holdUs = durationUs;
+    m_cooldownUs = durationUs + MinAutoPauseIntervalUs;
     m_budgetUs = 0;
 }
 
@@ -133,6 +140,7 @@ SimulatorClock::SpeedReport SimulatorClock::speedReport(qint64 wallUs) {
     if (m_speed.paused) return {0, makeText<Phrase::Paused>()};
     if (m_waitingForReader) return {0, makeText<Phrase::PausedForCaption>()};
     if (!m_speed.autoSlowMotion) return {m_speed.factor, QString::number(m_speed.factor).toStdString() + "x"};
+
     if (m_activity.isActive()) m_lastActiveSpeed = slowMotionSpeed();
     m_idleUs = m_activity.isActive() ? 0 : std::min(m_idleUs + wallUs, IdleDelayUs);
     if (m_idleUs < IdleDelayUs) return {m_lastActiveSpeed, makeText<Phrase::SlowForMessages>()};

@@ -89,6 +89,8 @@ private:
     };
 
     void trackFlights(std::span<const trace::Record> records);
+    /// Starts an automatic pause.
+    void hold(qint64 durationUs);
     /// Returns the latency of the fastest message in flight, within the range that the network has without faults.
     VirtualTime pacingLatencyAt(VirtualTime now) const;
     /// Returns the slow-motion speed for messages that take m_pacingLatency.

@@ -54,10 +54,14 @@ SimulatorPacer::SimulatorPacer(Backend& backend, SimulatorParts& parts, const si
 }
 
 void SimulatorPacer::start() {
-    m_timer.start(m_clock.speed().paused ? PausedTickMs : TickMs);
     m_wall.start();
-    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+    announceSpeed();
     flush();
+}
+
+void SimulatorPacer::announceSpeed() {
+    m_timer.start(m_clock.speed().paused ? PausedTickMs : TickMs);
+    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
 }
 
 void SimulatorPacer::restart(const simulator::SimulatorConfig& config) {
@@ -74,20 +78,21 @@ void SimulatorPacer::stop() {
 void SimulatorPacer::startReplay(const SpeedSettings& speedAfterReplay) {
     m_speedAfterReplay = speedAfterReplay;
     m_goal = StopCondition{StopCondition::Kind::ScenarioEnd};
-    m_clock.setSpeed(SpeedSettings{false, true, speedAfterReplay.factor});
+    m_clock.setSpeed({.factor = speedAfterReplay.factor});
 }
 
 void SimulatorPacer::setSpeed(const SpeedSettings& speed) {
     if (!isReplaying()) m_goal.reset();
     pump();
+
     m_parts.run->setPauseAtCaptions(false);  // A user who changes the speed does not want to wait for a caption.
     if (!m_goal) m_clock.setSpeed(speed);
     m_unread = 0;
     m_loggedWaiting = 0;
+
     settle();
     if (m_clock.speed().paused) flush();  // The UI must show everything up to the pause.
-    m_timer.start(m_clock.speed().paused ? PausedTickMs : TickMs);
-    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+    announceSpeed();
 }
 
 void SimulatorPacer::resumeAfter(quint64 record) {
@@ -98,7 +103,7 @@ void SimulatorPacer::resumeAfter(quint64 record) {
 
 void SimulatorPacer::stepEvent() {
     stepWhilePaused([this] {
-        if (!m_parts.run->step()) emit m_backend.messageLogged(qs::makeText<Phrase::NothingPending>());
+        if (!m_parts.run->step()) emit m_backend.messageLogged(makeText<Phrase::NothingPending>());
         propagate();
     });
 }
@@ -106,8 +111,8 @@ void SimulatorPacer::stepEvent() {
 void SimulatorPacer::stepMessage() {
     stepWhilePaused([this] {
         const QDeadlineTimer deadline = timeSlice();
-        const std::uint64_t before = simulator().activity().deliveredCount;
-        bool isDone = false;
+        const std::uint64_t deliveredBefore = simulator().activity().deliveredCount;
+
         // After a crash, Raft sends nothing until an election timer runs out.
         const trace::EnsembleSettings settings = simulator().ensembleSettings();
         const VirtualTime silence =
@@ -115,50 +120,57 @@ void SimulatorPacer::stepMessage() {
         const VirtualTime latest = simulator().now() + std::max(silence, VirtualTime::ofMs(1000));
         const bool willDeliver = m_parts.run->willDeliverMessageBy(latest);
 
-        while (!isDone && (willDeliver || simulator().activity().isActive()) &&
-               m_parts.run->nextEventTime().value_or(VirtualTime::never()) <= latest) {
+        bool isDone = false;
+        while (!isDone && m_parts.run->hasEventBy(latest)) {
             const bool wasActive = simulator().activity().isActive();
+            if (!willDeliver && !wasActive) break;
             if (!m_parts.run->step()) break;
-            isDone = simulator().activity().deliveredCount > before ||
-                     (wasActive && std::ranges::any_of(collect().records, isLocalStep));
+
+            const bool hasDelivered = simulator().activity().deliveredCount > deliveredBefore;
+            isDone = hasDelivered || (wasActive && std::ranges::any_of(collect().records, isLocalStep));
             propagate();
             if (m_parts.ports->nextPingAt() <= simulator().now()) m_parts.ports->tick(simulator().now());
             serveRequests(deadline);
         }
-        if (!isDone) emit m_backend.messageLogged(qs::makeText<Phrase::NoMessagesInFlight>());
+        if (!isDone) emit m_backend.messageLogged(makeText<Phrase::NoMessagesInFlight>());
     });
 }
 
 void SimulatorPacer::stepWhilePaused(const std::function<void()>& step) {
     if (!m_clock.speed().paused) return;
+
     collect();
     serveRequests(timeSlice());
     propagate();
+
     if (m_parts.run->isHoldingMove()) {
         m_parts.run->releaseMove();
         propagate();
     } else {
         step();
     }
+
     settle();
     flush();
 }
 
 void SimulatorPacer::runUntil(const StopCondition& goal) {
     if (isReplaying()) return;
+
     m_goal.reset();
     pump();
     if (goal.kind == StopCondition::Kind::Time && goal.time <= simulator().now()) {
-        emit m_backend.messageLogged(qs::makeText<Phrase::TimeAlreadyPassed>());
+        emit m_backend.messageLogged(makeText<Phrase::TimeAlreadyPassed>());
         return stopAtGoal(0);
     }
+
     collect();
     m_goal = goal;
+
     SpeedSettings speed = m_clock.speed();
     speed.paused = false;
     m_clock.setSpeed(speed);
-    m_timer.start(TickMs);
-    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+    announceSpeed();
 }
 
 bool SimulatorPacer::tick() {
@@ -170,13 +182,13 @@ bool SimulatorPacer::tick() {
     collect();
     const trace::Batch& pending = m_parts.reporter->pendingBatch();
     const SpeedSettings& speed = m_clock.speed();
-    const bool animated = m_clock.speedFactor() != 0 && m_clock.speedFactor() < 1;
-    const bool quiet = !simulator().activity().isActive() && !animated && pending.narrations.empty() &&
-                       std::ranges::all_of(pending.records, slow_motion::isHeartbeatOrTimerRecord);
-    const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
+    const bool isAnimated = m_clock.speedFactor() != 0 && m_clock.speedFactor() < 1;
+    const bool isQuiet = !simulator().activity().isActive() && !isAnimated && pending.narrations.empty() &&
+                         std::ranges::all_of(pending.records, slow_motion::isHeartbeatOrTimerRecord);
+    const int interval = isQuiet && !m_goal ? QuietTickMs : TickMs;
     if (!speed.paused && m_timer.interval() != interval) m_timer.setInterval(interval);
 
-    const bool isFrameDue = now - m_lastPublishUs >= (quiet ? QuietFrameUs : FrameUs);
+    const bool isFrameDue = now - m_lastPublishUs >= (isQuiet ? QuietFrameUs : FrameUs);
     if (!isFrameDue && pending.records.size() < LargeBatchRecords) return false;
 
     m_parts.reporter->reportSpeed(m_clock.speedReport(now - std::exchange(m_lastPublishUs, now)));
@@ -201,8 +213,8 @@ void SimulatorPacer::onRequestsPending() {
     const int waiting = m_parts.ports->pendingConnectionCount();
     if (waiting <= m_loggedWaiting) return;
     m_loggedWaiting = waiting;
-    emit m_backend.messageLogged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
-                                              : qs::makeText<Phrase::ConnectionsWaiting>(waiting));
+    emit m_backend.messageLogged(waiting == 1 ? makeText<Phrase::OneConnectionWaiting>()
+                                              : makeText<Phrase::ConnectionsWaiting>(waiting));
 }
 
 void SimulatorPacer::pump() {
@@ -219,8 +231,8 @@ void SimulatorPacer::pump() {
     bool hasMore = true;
     while (hasMore && !deadline.hasExpired())
         hasMore = advanceOnce(deadline);
-    if (hasMore)
-        m_clock.discardBudget();  // The simulation cannot keep up with this speed, and does not try to catch up.
+    // If the simulation cannot keep up with this speed, it does not try to catch up.
+    if (hasMore) m_clock.discardBudget();
 
     // A response can unblock a request that the gateway deferred, so several rounds may be needed. Any remaining
     // requests wait for the next call.
@@ -239,6 +251,7 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
         m_clock.discardBudget();
         return false;
     }
+
     const SpeedSettings& speed = m_clock.speed();
     if (isReplaying()) {
         constexpr int ReplayStride = 256;  // events between two checks of the deadline
@@ -251,15 +264,15 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
     const VirtualTime now = simulator().now();
     m_clock.setSites(simulator().sites());
     m_clock.updateSpeed(simulator().activity(), now);
-    const bool fullSpeed = m_goal && m_goal->runAtFullSpeed;
-    VirtualTime until = fullSpeed || isBetweenMoves() ? now + Stride : m_clock.budgetEndTime(now);
+    const bool isAtFullSpeed = m_goal && m_goal->runAtFullSpeed;
+    VirtualTime until = isAtFullSpeed || isBetweenMoves() ? now + Stride : m_clock.budgetEndTime(now);
     if (until == now) return false;
 
     until = std::min({until, now + Stride, m_parts.ports->nextPingAt()});
     if (m_goal && m_goal->kind == StopCondition::Kind::Time) until = std::min(until, m_goal->time);
     const auto next = m_parts.run->nextEventTime();
     // Slow motion advances from event to event, because each event can change the speed.
-    const bool slowMotion = speed.autoSlowMotion && !fullSpeed;
+    const bool slowMotion = speed.autoSlowMotion && !isAtFullSpeed;
     if (slowMotion) until = std::min(until, next.value_or(until));
     until = std::max(until, now);
 
@@ -283,7 +296,7 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
 }
 
 void SimulatorPacer::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
-    while (m_parts.run->nextEventTime().value_or(VirtualTime::never()) <= until) {
+    while (m_parts.run->hasEventBy(until)) {
         m_parts.run->step();
         if (deadline.hasExpired()) return;
     }
@@ -304,6 +317,7 @@ bool SimulatorPacer::waitsForReader() {
         m_parts.run->markCaptionRead();
         m_captionReadUs = 0;
     }
+
     m_clock.setWaitingForReader(m_parts.run->isPausedAtCaption());
     return m_parts.run->isPausedAtCaption();
 }
@@ -337,6 +351,7 @@ bool SimulatorPacer::isBetweenMoves() {
 
 void SimulatorPacer::settle() {
     if (!m_clock.speed().manualDelivery || isReplaying()) return;
+
     workUntil(simulator().now(), timeSlice());
     propagate();
     if (m_parts.run->settle()) propagate();
@@ -375,6 +390,7 @@ void SimulatorPacer::checkGoal() {
         case StopCondition::Kind::Committed:
             break;
     }
+
     const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->isMetBy(each); });
     if (met != records.end()) stopAtGoal(met->seq);
 }
@@ -384,9 +400,10 @@ void SimulatorPacer::stopAtGoal(quint64 record) {
     speed.paused = true;
     speed.manualDelivery = isReplaying() && m_speedAfterReplay.manualDelivery;
     m_goal.reset();
+
     m_clock.setSpeed(speed);
-    m_timer.start(PausedTickMs);
-    m_parts.reporter->reportSpeed(m_clock.speedReport(0));
+    announceSpeed();
+
     flush();
     emit m_backend.timeSignals.goalReached(record);
 }

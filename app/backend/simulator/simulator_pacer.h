@@ -69,6 +69,8 @@ public:
     void flush();
 
 private:
+    /// Adapts the timer to the clock's speed, and reports that speed.
+    void announceSpeed();
     /// If paused, executes the requests that arrived during the pause, runs `step`, and publishes the trace.
     void stepWhilePaused(const std::function<void()>& step);
     /// Advances virtual time by one short interval. Returns false if the clock's time budget is spent or the stop

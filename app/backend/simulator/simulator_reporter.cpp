@@ -9,27 +9,32 @@
 namespace qs::backend {
 
 SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
-    const std::size_t records = m_pending.records.size();
-    const std::size_t violations = m_pending.violations.size();
+    const std::size_t recordsBefore = m_pending.records.size();
+    const std::size_t violationsBefore = m_pending.violations.size();
     trace::append(m_pending, m_run.takeBatch());
+
     if (!m_backend.thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
-        if ((m_run.failure() || m_run.isInterrupted()) && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
+        const bool hasEndedEarly = m_run.failure() || m_run.isInterrupted();
+        if (hasEndedEarly && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
         if (const auto report = m_run.takeReport()) emit m_backend.scenarioSignals.scenarioEnded(*report);
     }
-    m_rateRecords += m_pending.records.size() - records;
-    return {std::span(m_pending.records).subspan(records), std::span(m_pending.violations).subspan(violations)};
+
+    m_rateRecords += m_pending.records.size() - recordsBefore;
+    return {std::span(m_pending.records).subspan(recordsBefore),
+            std::span(m_pending.violations).subspan(violationsBefore)};
 }
 
 /// Logs why the scenario ended early, and removes that message from the captions. The failure of a built-in lesson is
 /// not logged, because the lesson already displays it. The failure of a custom lesson is logged to help its author.
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
-    std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });
+    std::erase_if(m_pending.narrations, [&](const trace::Narration& each) { return each.message.text == message; });
     if (m_run.isInterrupted()) return emit m_backend.scenarioSignals.scenarioInterrupted();
+
     const LessonPosition::Stage stage = m_run.lessonPosition().stage;
     if (stage == LessonPosition::Stage::Finished || !m_logsFailedStep) return;
-    const bool builtIn = QFileInfo(m_scenarioFile).path() == builtInScenarioDirectory();
-    if (stage != LessonPosition::Stage::Failed || !builtIn) emit m_backend.messageLogged(message);
+    const bool isBuiltIn = QFileInfo(m_scenarioFile).path() == builtInScenarioDirectory();
+    if (stage != LessonPosition::Stage::Failed || !isBuiltIn) emit m_backend.messageLogged(message);
 }
 
 void SimulatorReporter::addCaption(const std::string& caption) {
@@ -75,6 +80,7 @@ void SimulatorReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, 
     constexpr qint64 HoldUs = 5'000'000;
     if (longestWaitMs > OverdueMs) m_lastLongWaitUs = nowUs;
     if (!slowMotion) m_lastLongWaitUs = 0;
+
     const bool waits = m_lastLongWaitUs > 0 && nowUs - m_lastLongWaitUs < HoldUs;
     if (std::exchange(m_clientWaits, waits) != waits) emit m_backend.timeSignals.externalClientDelayed(waits);
 }

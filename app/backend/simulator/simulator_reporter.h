@@ -60,7 +60,7 @@ private:
     std::optional<SimulatorClock::SpeedReport> m_speed;
     bool m_clientWaits = false;
     qint64 m_lastLongWaitUs = 0;  ///< real time at which an external client's request was last overdue, or 0
-    // The current rate measurement: its start in real and virtual time, and the number of records since then.
+    // The current rate measurement: its start in real time, and the number of records since then.
     qint64 m_rateSinceUs = 0;
     std::uint64_t m_rateRecords = 0;
 };

@@ -107,12 +107,15 @@ CommandLog& SimulatorRun::commandLog() {
 /// checkers.
 void SimulatorRun::checkScenarioEnd() {
     if (!m_runner) return;
+
     takeCommands();
     auto responses = m_runner->takeResponses();
     m_responses.insert(m_responses.end(), responses.begin(), responses.end());
+
     if (!m_runner->finished()) return;
     if (!m_isOpenEnded) return releaseRunner();
     if (m_runner->scenario().steps.empty()) return;
+
     m_report = m_runner->report();
     m_runner->replaceSteps({});
 }
@@ -128,6 +131,7 @@ void SimulatorRun::releaseRunner() {
     m_report = m_runner->report();
     m_isInterrupted = m_hasUserCommand && !m_isLesson && (m_failure || !m_runner->finished());
     m_lessonPosition = m_runner->lessonPosition();
+
     m_simulator.emplace(std::move(m_runner->simulator()));
     m_suite.emplace(m_runner->checkers());
     m_runner.reset();
@@ -146,10 +150,12 @@ void SimulatorRun::skipFirstElection() {
     constexpr VirtualTime MaxDuration = VirtualTime::ofMs(30'000);
     constexpr std::uint64_t MaxEvents = 50'000;
     if (!traitsOf(simulator().config().protocol).hasLeader) return;
+
     setPauseAtCaptions(true);
-    while (isPlayingScenario() && !unreadCaption() && !simulator().leader() &&
-           nextEventTime().value_or(VirtualTime::never()) <= MaxDuration && simulator().handledEventCount() < MaxEvents)
+    while (isPlayingScenario() && hasEventBy(MaxDuration) && simulator().handledEventCount() < MaxEvents) {
+        if (unreadCaption() || simulator().leader()) return;
         step();
+    }
 }
 
 void SimulatorRun::startLesson(std::size_t page, const AttemptStart& attempt) {
@@ -192,8 +198,11 @@ bool SimulatorRun::willDeliverMessageBy(VirtualTime latest) const {
     std::optional<simulator::Simulator> standalone = m_simulator;
     const simulator::Simulator& ahead = runner ? runner->simulator() : *standalone;
     const std::uint64_t before = ahead.activity().deliveredCount;
-    while ((runner ? runner->nextStepTime() : ahead.nextEventAt()).value_or(VirtualTime::never()) <= latest) {
-        if (!(runner ? runner->step() : standalone->step())) return false;
+
+    const auto nextTime = [&] { return runner ? runner->nextStepTime() : ahead.nextEventAt(); };
+    while (nextTime().value_or(VirtualTime::never()) <= latest) {
+        const bool hasStepped = runner ? runner->step() : standalone->step();
+        if (!hasStepped) return false;
         if (ahead.activity().deliveredCount > before) return true;
     }
     return false;
@@ -222,6 +231,7 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     if (m_runner && source == trace::CommandSource::User && m_runner->isOffTask(resolved))
         return Error{{}, makeText<Phrase::CommandIsOffTask>()};
+
     takeCommands();
     const CommandLog::Mark before = m_log.mark();
     // Log the command before executing it, so that a failure report ends with the command that caused it.
@@ -229,13 +239,18 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     auto response = simulator().execute(command, source);
     if (!response) m_log.truncate(before);
     if (response) recordRename(command, source);
+
     if (!m_runner) return response;
+
     m_runner->collectTrace();
     if (!response) return response;
     m_runner->onUserCommand(resolved);
+
     if (source != trace::CommandSource::User) return response;
     m_hasUserCommand = true;
     if (isClientCommand(command) || m_isLesson || m_isOpenEnded) return response;
+
+    // A user who changes nodes, links or timers takes the run over from the scenario.
     checkScenarioEnd();
     if (m_runner) releaseRunner();
     return response;
@@ -251,6 +266,7 @@ void SimulatorRun::logCaption(const std::string& caption) {
 bool SimulatorRun::settle() {
     takeCommands();
     scenario::ExecutedCommand settling = currentPosition();
+
     if (!simulator().settle()) return false;
     settling.isSettle = true;
     m_log.add(settling);
@@ -267,6 +283,7 @@ trace::Batch SimulatorRun::takeBatch() {
         m_suite->observe(fresh, m_simulator->tables());
         append(out, std::move(fresh));
     }
+
     if (!out.records.empty()) m_lastSeq = out.records.back().seq;
     return out;
 }
@@ -275,6 +292,7 @@ std::vector<client::ResponseWithClientName> SimulatorRun::takeResponses() {
     checkScenarioEnd();
     auto out = std::exchange(m_responses, {});
     if (!m_simulator) return out;
+
     auto more = m_simulator->takeClientResponses();
     out.insert(out.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
     return out;

@@ -60,7 +60,7 @@ public:
     /// Requires: setOpenEnded() was called before the run started.
     void playSteps(const scenario::Scenario& steps);
 
-    /// Starts the scenario as a lesson. See scenario::Runner.
+    /// Starts the scenario as a lesson. See scenario::ScenarioRunner.
     void startLesson(std::size_t page, const AttemptStart& attempt = {});
     const LessonPosition& lessonPosition() const { return m_runner ? m_runner->lessonPosition() : m_lessonPosition; }
     void continueLesson();
@@ -73,13 +73,14 @@ public:
 
     /// Returns the virtual time of the next event or scenario step, or nullopt if nothing is pending.
     std::optional<VirtualTime> nextEventTime() const;
+    bool hasEventBy(VirtualTime time) const { return nextEventTime().value_or(VirtualTime::never()) <= time; }
     /// Executes everything up to and including `until`, which must not be in the past.
     void runUntil(VirtualTime until);
     /// Executes one event, or calls scenario::ScenarioRunner::step() while a scenario is playing. Returns false if
     /// nothing is pending.
     bool step();
-    /// Returns true if a replica will receive a non-routine message (see simulator::Activity) by `latest`. Runs ahead
-    /// on a copy of the simulation, which is more expensive while a scenario is playing.
+    /// Returns true if a replica will receive a non-routine message (see simulator::SimulatorActivity) by `latest`.
+    /// Runs ahead on a copy of the simulation, which is more expensive while a scenario is playing.
     bool willDeliverMessageBy(VirtualTime latest) const;
     /// Executes and logs a command that does not come from the scenario.
     Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive);

@@ -18,16 +18,19 @@ void SpooledText::truncate(std::size_t size) {
 
 void SpooledText::spool() {
     if (m_failed) return;
+
     if (!m_file) {
         m_file = std::make_unique<QTemporaryFile>(findScratchDirectory() + QStringLiteral("/quorumscope-run-XXXXXX"));
         m_failed = !m_file->open();
         if (m_failed) return;
         QFile::remove(m_file->fileName());
     }
+
     const auto size = static_cast<qint64>(m_tail.size());
     const bool written = m_file->seek(static_cast<qint64>(m_spooled)) && m_file->write(m_tail.data(), size) == size;
     m_failed = !written || !m_file->flush();
     if (m_failed) return;
+
     m_spooled += m_tail.size();
     m_tail.clear();
 }
