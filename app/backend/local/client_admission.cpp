@@ -15,9 +15,10 @@ void ClientAdmission::update(const trace::Batch& batch) {
         assignName(resumed, m_names.programs().chooseName(program, m_statusOf), program);
     }
 
-    for (WaitingClient& client : std::exchange(m_waiting, {}))
-        if ((batch.endTime < client.since || !tryToAdmit(client)) && !client.deadline.hasExpired())
-            m_waiting.push_back(std::move(client));
+    for (WaitingClient& client : std::exchange(m_waiting, {})) {
+        const bool isAdmitted = batch.endTime >= client.since && tryToAdmit(client);
+        if (!isAdmitted && !client.deadline.hasExpired()) m_waiting.push_back(std::move(client));
+    }
 }
 
 /// The name depends on the sessions that are open, so the trace must have reached the client's request.

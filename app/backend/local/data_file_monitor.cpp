@@ -14,6 +14,7 @@ namespace qs::backend {
 bool DataFileMonitor::onStarting(const QStringList& dataDirs) {
     m_dataDirs = dataDirs;
     const Directories now = scan();
+
     const auto isGone = [&now](const auto& earlier) {
         const auto found = now.find(earlier.first);
         if (found == now.end()) return true;
@@ -58,6 +59,7 @@ DataFileMonitor::Directories DataFileMonitor::scan() const {
             const std::int64_t changedNs = entry.st_ctim.tv_sec * NsPerSecond + entry.st_ctim.tv_nsec;
             directory.files[name] = {entry.st_ino, entry.st_size, changedNs};
         }
+
         if (!directory.files.empty()) out[path] = std::move(directory);
     }
     return out;

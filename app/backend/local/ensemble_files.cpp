@@ -38,7 +38,7 @@ Result<ServerSet> EnsembleFiles::reread() {
 
 Result<void> EnsembleFiles::recheck(NodeId server) {
     const auto edited = reread();
-    if (!edited) return edited.error();
+    QS_TRY(edited);
     return edited->checkServers(NodeSet::of(server));
 }
 

@@ -9,31 +9,30 @@ namespace qs::backend {
 
 std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch, const trace::Tables& tables) {
     std::vector<ConnectionId> unnamed;
-    for (const trace::Record& r : batch.records) {
-        if (const auto* connected = trace::as<trace::ClientConnected>(r)) {
-            if (connected->external) m_connections[connected->connection] = {r.node, {}};
-        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+    for (const trace::Record& record : batch.records) {
+        if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
+            if (connected->external) m_connections[connected->connection] = {record.node, {}};
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
             m_connections.erase(gone->connection);
-        } else if (trace::as<trace::NodeKilled>(r)) {
-            std::erase_if(m_connections, [&](const auto& each) { return each.second.node == r.node; });
-        } else if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
+        } else if (trace::as<trace::NodeKilled>(record)) {
+            std::erase_if(m_connections, [&](const auto& each) { return each.second.node == record.node; });
+        } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
             m_open[opened->session] = VirtualTime::ofMs(opened->timeoutMs);
             const auto connection = m_connections.find(opened->connection);
             if (connection == m_connections.end()) continue;
+
             connection->second.session = opened->session;
             const std::string name = std::exchange(connection->second.pendingName, {});
             if (!name.empty()) assignName(opened->connection, name);
             if (!m_names.contains(opened->session)) unnamed.push_back(opened->connection);
-        } else if (const auto* committed = trace::as<trace::Committed>(r)) {
+        } else if (const auto* committed = trace::as<trace::Committed>(record)) {
             const tree::TxnPtr& txn = tables.txn(committed->txn);
-            if (!txn || !std::holds_alternative<tree::CloseSessionTxn>(txn->body)) continue;
-            m_open.erase(txn->session);
-            m_programSessions.erase(txn->session);
-            forget(txn->session);
-        } else if (const auto* gap = trace::as<trace::TraceGap>(r)) {
+            if (txn && std::holds_alternative<tree::CloseSessionTxn>(txn->body)) onSessionEnded(txn->session);
+        } else if (const auto* gap = trace::as<trace::TraceGap>(record)) {
             if (!gap->on) forgetDisconnectedSessions();
         }
     }
+
     std::erase_if(unnamed, [this](ConnectionId each) { return !m_connections.contains(each); });
     return unnamed;
 }
@@ -44,12 +43,14 @@ void ExternalClientNames::forgetDisconnectedSessions() {
     for (const auto& [id, connection] : m_connections)
         connected.insert(connection.session);
 
-    for (const auto& [session, timeout] : std::map(m_open)) {
-        if (connected.contains(session)) continue;
-        m_open.erase(session);
-        m_programSessions.erase(session);
-        forget(session);
-    }
+    for (const auto& [session, timeout] : std::map(m_open))
+        if (!connected.contains(session)) onSessionEnded(session);
+}
+
+void ExternalClientNames::onSessionEnded(SessionId session) {
+    m_open.erase(session);
+    m_programSessions.erase(session);
+    forget(session);
 }
 
 /// Releases the session's name, if it has one.
@@ -63,6 +64,7 @@ void ExternalClientNames::assignName(ConnectionId connection, const std::string&
         m_connections.at(connection).pendingName = name;
         return;
     }
+
     releaseName(name);
     m_names[session] = name;
     m_byName[name] = session;

@@ -62,6 +62,7 @@ private:
         std::string pendingName = {};  ///< the name for the session that is being opened
     };
 
+    void onSessionEnded(SessionId session);
     void forget(SessionId session);
     void forgetDisconnectedSessions();
 

@@ -56,6 +56,27 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
       m_responses(ControlAckTimeout),
       m_trace(settingsOf(options), std::bind_front(&LocalBackend::onBatch, this), this),
       m_servers(options.servers, m_trace, m_responses, this) {
+    connectSignals();
+
+    connect(&m_frameTimer, &QTimer::timeout, this, [this] {
+        const VirtualTime reported = monotonicNow() - MaxReportDelay;
+        m_servers.readReports();
+        if (canPublish()) m_servers.publishTrace(reported);
+        m_responses.deliverReady();
+    });
+
+    m_admissionTimer.setSingleShot(true);
+    connect(&m_admissionTimer, &QTimer::timeout, this, [this] {
+        if (canPublish()) m_servers.catchUp();
+    });
+
+    connect(&m_membershipTimer, &QTimer::timeout, this, [this] {
+        m_target->advanceMembership();
+        m_runs->advance();
+    });
+}
+
+void LocalBackend::connectSignals() {
     connect(&m_trace, &LocalTraceSource::messageLogged, this, &LocalBackend::messageLogged);
     connect(&m_trace, &LocalTraceSource::rateMeasured, this, &LocalBackend::rateMeasured);
     connect(&m_servers, &ServerSupervisor::messageLogged, this, &LocalBackend::messageLogged);
@@ -64,30 +85,18 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
     connect(&m_servers, &ServerSupervisor::usageMeasured, &serverSignals, &ServerSignals::usageMeasured);
     connect(&m_servers, &ServerSupervisor::serverPaused, this,
             [this](NodeId server) { emit serverSignals.serverPaused(server, monotonicNow() - m_trace.origin()); });
+
     connect(&m_servers, &ServerSupervisor::serverExited, this, [this](const Text& message) {
         if (m_stopped) return;
         if (!m_servers.hasFailedToStart()) return emit messageLogged(message);
+
         stop();  // The cluster failed to start, probably because of a configuration, disk or port problem.
         emit failed(message);
-    });
-    connect(&m_frameTimer, &QTimer::timeout, this, [this] {
-        const VirtualTime reported = monotonicNow() - MaxReportDelay;
-        m_servers.readReports();
-        if (canPublish()) m_servers.publishTrace(reported);
-        m_responses.deliverReady();
     });
     connect(&m_servers, &ServerSupervisor::admissionRequested, this, [this](NodeId server, ConnectionId connection) {
         if (!m_target) return;
         m_target->admission().add(server, connection);
         m_admissionTimer.start();  // The client should not have to wait for the next frame.
-    });
-    m_admissionTimer.setSingleShot(true);
-    connect(&m_admissionTimer, &QTimer::timeout, this, [this] {
-        if (canPublish()) m_servers.catchUp();
-    });
-    connect(&m_membershipTimer, &QTimer::timeout, this, [this] {
-        m_target->advanceMembership();
-        m_runs->advance();
     });
 }
 
@@ -95,13 +104,15 @@ LocalBackend::~LocalBackend() = default;
 
 void LocalBackend::start() {
     if (!m_servers.empty() || m_stopped) return;
+
     if (const Text error = findBusyPort(m_options.servers); !error.empty()) {
         m_stopped = true;
         emit startFailed(error);
         return;
     }
+
     m_servers.createServers(m_options.programPath);
-    for (const NodeId server : m_servers.membership().allMembers().nodes()) {
+    for (const NodeId server : m_servers.serverIds()) {
         if (const auto& problem = m_options.servers.servers.at(server).problem) {
             emit messageLogged(makeText<Phrase::ServerFailedToStart>(server, problem->message()));
         } else if (const auto error = m_servers.start(server).failure()) {
@@ -110,9 +121,11 @@ void LocalBackend::start() {
             return;
         }
     }
+
     m_frameTimer.start(FrameMs);
     m_membershipTimer.start(MembershipStepMs);
     startClients();
+
     emit timeSignals.speedChanged(1.0, {});
     m_servers.announceEndpoints();
 }
@@ -122,6 +135,7 @@ void LocalBackend::stop() {
     m_frameTimer.stop();
     m_admissionTimer.stop();
     m_membershipTimer.stop();
+
     if (m_clients) m_clients->closeAll(QDeadlineTimer(CloseSessionsTimeoutMs));
     m_runs.reset();
     m_target.reset();
@@ -131,10 +145,11 @@ void LocalBackend::stop() {
 
 void LocalBackend::startClients() {
     const auto timeoutMs = static_cast<std::int32_t>(SessionTicks * settingsOf(m_options).timeLimits.tick.ms());
-    LocalClients* clients = &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
-                                               net::localConnectAddress(m_options.servers.listenAddress), timeoutMs,
-                                               m_servers.membership().allMembers().nodes());
+    LocalClients* clients =
+        &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
+                           net::localConnectAddress(m_options.servers.listenAddress), timeoutMs, m_servers.serverIds());
     m_runs.emplace(m_servers, *clients, m_target.emplace(m_servers, m_trace, *clients));
+
     connect(clients, &LocalClients::aboutToConnect, this,
             [this](const std::string& client, NodeId server, quint16 port) {
                 m_trace.collector().registerClient(client, server, port);
@@ -145,11 +160,13 @@ void LocalBackend::startClients() {
     connect(clients, &LocalClients::eventOccurred, this, [this](const recipes::RecipeClients::RecordEvent& note) {
         m_trace.collector().addEvent(monotonicNow(), note.event, {note.text, note.detail}, m_trace.cause());
     });
+
     connect(clients, &LocalClients::responseReceived, this,
             [this](const client::ResponseWithClientName& response, SessionId session) {
                 if (response.zxid != Zxid{})
                     m_trace.write({}, {trace::ResponseReceived{session, response.error, response.zxid}});
                 if (m_clients->recipes().contains(response.client)) return;
+
                 if (response.withdrawn || response.connectionLoss) m_target->recordAbandonedRequest(response);
                 emit messageLogged(client::formatResponse(response));
                 emit serverSignals.clientResponseReceived(response);
@@ -161,6 +178,7 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
     for (const trace::Record& record : batch->records)
         if (const auto* changed = trace::as<trace::ConfigurationChanged>(record))
             m_servers.membershipManager().observe(record.node, *changed);
+
     constexpr std::size_t BytesPerBatch = 16'384;  // The statuses of the checkers, and reserved memory.
     m_unackedBytes.push_back(BytesPerBatch + trace::memorySize(*batch));
     emitBatch(std::move(batch));
@@ -169,6 +187,7 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
 bool LocalBackend::canPublish() {
     while (std::ssize(m_unackedBytes) > unackedBatchCount())
         m_unackedBytes.pop_front();
+
     return !isConsumerBehind() || std::reduce(m_unackedBytes.begin(), m_unackedBytes.end()) < MaxUnackedBytes;
 }
 
@@ -218,12 +237,14 @@ void LocalBackend::respond(const trace::CommandPtr& command, const Result<Text>&
 void LocalBackend::reportServers() {
     m_servers.readReports();
     m_servers.detectStopSignals();
+
     ServersReport report = m_servers.report();
     if (m_target) report.faults = m_target->activeFaults();
     if (m_target && !m_target->sites().empty()) {
         const std::string definition = command::format(command::SetSites{m_target->sites()});
         report.sites = toQString(definition).section(u' ', 1);
     }
+
     report.violationCount = m_trace.violationCount();
     report.uncheckedReason = toQString(m_trace.uncheckedReason().english);
     emit serverSignals.serversReported(report);
@@ -237,6 +258,7 @@ void LocalBackend::setReadTracing(bool on) {
 void LocalBackend::updateReadTracing() {
     const bool on = m_userTracesReads || (m_runs && m_runs->isTestRunning());
     m_servers.applySetting(control::SetReadTracing{on});
+
     // The signal follows once the servers have executed the command. A server that is late will execute it eventually.
     const auto announce = [this, on](auto...) { emit serverSignals.readTracingChanged(on); };
     m_responses.enqueue(announce, announce);
@@ -245,6 +267,7 @@ void LocalBackend::updateReadTracing() {
 void LocalBackend::reportStatus() {
     m_servers.catchUp();
     m_servers.detectStopSignals();
+
     const auto report = [this](auto...) {
         emit statusReported(m_servers.empty() ? u"the cluster is not running"_s : toQString(m_servers.statusText()));
     };

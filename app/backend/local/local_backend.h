@@ -58,6 +58,7 @@ public:
 private:
     /// Emits commandFinished() once the servers have executed all control commands.
     void respond(const trace::CommandPtr& command, const Result<Text>& result);
+    void connectSignals();
     void startClients();
     void updateReadTracing();
     void onBatch(trace::BatchPtr batch);

@@ -70,7 +70,7 @@ void LocalClientFaults::rename(const std::string& before, const std::string& aft
 
 void LocalClientFaults::dropResponse(SessionId session) {
     m_droppingResponse.insert(session);
-    for (const NodeId server : m_servers.membership().allMembers().nodes())
+    for (const NodeId server : m_servers.serverIds())
         m_servers.send(server, control::DropResponse{session});
 }
 
@@ -87,7 +87,7 @@ void LocalClientFaults::update(const trace::Batch& batch) {
 }
 
 void LocalClientFaults::send(SessionId session, const ClientFault& fault) {
-    for (const NodeId server : m_servers.membership().allMembers().nodes())
+    for (const NodeId server : m_servers.serverIds())
         m_servers.send(server, clientFaultCommand(server, session, fault));
 }
 

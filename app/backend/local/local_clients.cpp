@@ -11,6 +11,9 @@
 
 namespace qs::backend {
 
+using recipes::RecipeClients;
+using trace::ClientProcessState;
+
 /// Recipe clients use a random name suffix, because the servers may still have znodes from earlier runs.
 LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int32_t timeoutMs,
                            std::vector<NodeId> servers, QObject* parent)
@@ -20,6 +23,7 @@ LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int
       m_timeoutMs(timeoutMs),
       m_servers(std::move(servers)),
       m_recipeClients('-' + QString::number(QRandomGenerator::global()->generate(), 36).toStdString()) {}
+
 LocalClients::~LocalClients() = default;
 
 std::set<std::string> LocalClients::names() const {
@@ -33,6 +37,7 @@ executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
     executor::ClientInfo out;
     const auto it = m_clients.find(client);
     if (it == m_clients.end()) return out;
+
     const net::ClientSocket& socket = *it->second.socket;
     out.startCommand = &it->second.startedBy;
     out.process = {socket.state(), socket.stateMachine().isClosed()};
@@ -43,11 +48,13 @@ executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
 
 void LocalClients::startClient(const command::StartClient& command, std::vector<NodeId> servers) {
     QS_CHECK(!m_clients.contains(command.name));
+
     const auto addressOf = [this](NodeId server) { return net::ServerEndpoint{m_host.toString(), m_portOf(server)}; };
     const client::ClientConfig config = client::configOf(command, std::move(servers), m_timeoutMs);
     // The server's trace identifies the client by its address and local port.
     auto* socket = new net::ClientSocket(config, addressOf, m_host);
     m_clients.emplace(command.name, Client{command, std::unique_ptr<net::ClientSocket>(socket)});
+
     connect(
         socket, &net::ClientSocket::aboutToConnect, this,
         [this, name = command.name](NodeId server, quint16 fromPort) { emit aboutToConnect(name, server, fromPort); });
@@ -65,12 +72,13 @@ void LocalClients::resetConnection(const command::ResetClient& command) {
 }
 
 SessionId LocalClients::remove(const std::string& name) {
-    recipes::RecipeClients::Effects effects;
+    RecipeClients::Effects effects;
     m_recipeClients.remove(name, effects);
     applyEffects(effects);
+
     const auto entry = m_clients.extract(name);
     net::ClientSocket& socket = *entry.mapped().socket;
-    if (socket.state() != trace::ClientProcessState::Running) reportState(name, trace::ClientProcessState::Running);
+    if (socket.state() != ClientProcessState::Running) reportState(name, ClientProcessState::Running);
     socket.kill();
     return socket.stateMachine().session();
 }
@@ -79,14 +87,14 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
     std::vector<net::ClientSocket*> closing;
     for (const auto& [name, client] : m_clients) {
         net::ClientSocket& socket = *client.socket;
-        if (socket.state() != trace::ClientProcessState::Running || !socket.stateMachine().isEstablished()) continue;
+        if (socket.state() != ClientProcessState::Running || !socket.stateMachine().isEstablished()) continue;
+
         // Prevents the client's recipe from sending further requests.
         disconnect(&socket, &net::ClientSocket::inputProcessed, this, nullptr);
-        client::Request close;
-        close.verb = client::Verb::Close;
-        socket.submit(close);
+        socket.submit({client::Verb::Close});
         closing.push_back(&socket);
     }
+
     for (net::ClientSocket* socket : closing)
         socket->waitForClose(deadline);
 }
@@ -94,12 +102,13 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
 /// Reports the responses and advances the client's recipe.
 void LocalClients::handleClientEffects(const std::string& client, const client::Effects& effects) {
     const client::Client& machine = m_clients.at(client).socket->stateMachine();
-    recipes::RecipeClients::Effects recipeEffects;
+    RecipeClients::Effects recipeEffects;
     for (const client::Effect& effect : effects) {
         if (const auto* response = std::get_if<client::Response>(&effect))
             emit responseReceived(client::withClientName(client, *response), machine.session());
         m_recipeClients.step(client, effect, recipeEffects);
     }
+
     if (machine.isClosed()) m_recipeClients.remove(client, recipeEffects);
     applyEffects(recipeEffects);
 }
@@ -108,7 +117,7 @@ void LocalClients::handleClientEffects(const std::string& client, const client::
 
 Text LocalClients::runRecipe(const command::RunRecipe& command,
                              const std::function<bool(const std::string&)>& isTaken) {
-    recipes::RecipeClients::Effects effects;
+    RecipeClients::Effects effects;
     Text response = m_recipeClients.run(command, isTaken, effects);
     applyEffects(effects);
     return response;
@@ -117,7 +126,8 @@ Text LocalClients::runRecipe(const command::RunRecipe& command,
 void LocalClients::applyAction(const std::string& name, command::ClientAction::Kind action) {
     using enum command::ClientAction::Kind;
     net::ClientSocket& client = *m_clients.at(name).socket;
-    recipes::RecipeClients::Effects effects;
+    RecipeClients::Effects effects;
+
     switch (action) {
         case Release:
             m_recipeClients.release(name, effects);
@@ -125,17 +135,17 @@ void LocalClients::applyAction(const std::string& name, command::ClientAction::K
         case Restart:
             break;  // The executor refuses this for a built-in client.
         case Kill:
-            reportState(name, trace::ClientProcessState::Dead);
+            reportState(name, ClientProcessState::Dead);
             client.kill();
             m_recipeClients.remove(name, effects);
             break;
         case Freeze:
-            reportState(name, trace::ClientProcessState::Frozen);
+            reportState(name, ClientProcessState::Frozen);
             client.freeze();
             m_recipeClients.freeze(name);
             break;
         case Thaw:
-            reportState(name, trace::ClientProcessState::Running);
+            reportState(name, ClientProcessState::Running);
             client.thaw();
             m_recipeClients.thaw(name, client.stateMachine().isEstablished(), effects);
             applyEffects(std::exchange(effects, {}));
@@ -143,41 +153,44 @@ void LocalClients::applyAction(const std::string& name, command::ClientAction::K
             m_recipeClients.applySettings(name, effects);
             break;
     }
+
     applyEffects(effects);
 }
 
-void LocalClients::reportState(const std::string& client, trace::ClientProcessState state) {
+void LocalClients::reportState(const std::string& client, ClientProcessState state) {
     emit eventOccurred({trace::Event{trace::ClientChanged{{}, state}}, client});
 }
 
-void LocalClients::applyEffects(const recipes::RecipeClients::Effects& effects) {
-    for (const recipes::RecipeClients::Effect& effect : effects) {
-        std::visit(
-            overload{
-                [&](const recipes::RecipeClients::StartRecipeClient& e) {
-                    emit aboutToRunRecipeStep(e.client);
-                    startClient({e.client, {{command::NodeSelector::all()}}}, m_servers);
-                },
-                [&](const recipes::RecipeClients::SubmitClientRequest& e) {
-                    emit aboutToRunRecipeStep(e.client);
-                    m_clients.at(e.client).socket->submit(e.request);
-                },
-                [&](const recipes::RecipeClients::ScheduleWork& e) {
-                    QTimer::singleShot(std::chrono::milliseconds(recipes::Lock::WriteInterval.ms()), this, [this, e] {
-                        if (!m_clients.contains(e.client)) return;
-                        recipes::RecipeClients::Effects next;
-                        m_recipeClients.doWork(e.client, e.token,
-                                               m_clients.at(e.client).socket->stateMachine().isEstablished(), next);
-                        applyEffects(next);
-                    });
-                },
-                [&](const recipes::RecipeClients::KillRecipeClient& e) {
-                    applyAction(e.client, command::ClientAction::Kind::Kill);
-                },
-                [&](const recipes::RecipeClients::RecordEvent& e) { emit eventOccurred(e); },
-            },
-            effect);
+void LocalClients::applyEffects(const RecipeClients::Effects& effects) {
+    for (const RecipeClients::Effect& effect : effects) {
+        std::visit(overload{
+                       [&](const RecipeClients::StartRecipeClient& start) {
+                           emit aboutToRunRecipeStep(start.client);
+                           startClient({start.client, {{command::NodeSelector::all()}}}, m_servers);
+                       },
+                       [&](const RecipeClients::SubmitClientRequest& submit) {
+                           emit aboutToRunRecipeStep(submit.client);
+                           m_clients.at(submit.client).socket->submit(submit.request);
+                       },
+                       [&](const RecipeClients::ScheduleWork& work) { scheduleWork(work); },
+                       [&](const RecipeClients::KillRecipeClient& kill) {
+                           applyAction(kill.client, command::ClientAction::Kind::Kill);
+                       },
+                       [&](const RecipeClients::RecordEvent& event) { emit eventOccurred(event); },
+                   },
+                   effect);
     }
+}
+
+void LocalClients::scheduleWork(const RecipeClients::ScheduleWork& work) {
+    QTimer::singleShot(std::chrono::milliseconds(recipes::Lock::WriteInterval.ms()), this, [this, work] {
+        if (!m_clients.contains(work.client)) return;
+
+        const bool isConnected = m_clients.at(work.client).socket->stateMachine().isEstablished();
+        RecipeClients::Effects effects;
+        m_recipeClients.doWork(work.client, work.token, isConnected, effects);
+        applyEffects(effects);
+    });
 }
 
 }  // namespace qs::backend

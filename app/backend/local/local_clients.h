@@ -68,6 +68,7 @@ private:
     void reportState(const std::string& client, trace::ClientProcessState state);
     void handleClientEffects(const std::string& client, const client::Effects& effects);
     void applyEffects(const recipes::RecipeClients::Effects& effects);
+    void scheduleWork(const recipes::RecipeClients::ScheduleWork& work);
 
     PortLookup m_portOf;
     const QHostAddress m_host;

@@ -84,16 +84,19 @@ std::vector<std::string> LocalFaultTarget::recoveryCommands() {
     faults(FaultScope::Node);  // Updates the frozen servers.
     const trace::ActiveFaults active = allFaults();
     std::vector<std::string> out;
+
     for (const Fault& fault : active.all())
         out.push_back(command::format(command::recoveryFrom(fault)));
+
     for (const std::string& name : clientNames()) {
         const executor::ClientInfo info = client(name);
         if (info.startCommand && info.process.state == trace::ClientProcessState::Frozen)
             out.push_back(command::format(command::ClientAction{command::ClientAction::Kind::Thaw, name}));
         if (m_clientFaults.dropsResponse(info.session)) out.push_back(command::format(command::ResetClient{name}));
     }
+
     // A server with a faulty disk can exit at any time.
-    for (const NodeId id : m_servers.membership().allMembers().nodes())
+    for (const NodeId id : m_servers.serverIds())
         if (!node(id).alive || node(id).diskFaulty)
             out.push_back(command::format(command::Restart{command::selectNode(id)}));
     return out;
@@ -113,21 +116,27 @@ QStringList LocalFaultTarget::activeFaults() const {
         for (const Fault& fault : faults.all())
             if (fault.type().scope == scope && fault.kind != FaultKind::Frozen)
                 out << toQString(command::format(command::injectionOf(fault)));
+
     if (const command::Inject* armed = m_injector.armedCommand()) out << toQString(command::format(*armed));
     return out;
 }
 
 const trace::ActiveFaults& LocalFaultTarget::faults(FaultScope) {
     // A server can also be stopped by another program, and a crash ends its freeze.
-    for (const NodeId id : m_servers.membership().allMembers().nodes())
+    for (const NodeId id : m_servers.serverIds())
         m_faults.apply({FaultKind::Frozen, node(id).frozen, id});
     return m_faults;
 }
 
 void LocalFaultTarget::setFault(const Fault& fault) {
-    if (fault.kind == FaultKind::Frozen) return fault.on ? m_servers.freeze(fault.from) : m_servers.thaw(fault.from);
+    if (fault.kind == FaultKind::Frozen) {
+        if (fault.on) return m_servers.freeze(fault.from);
+        return m_servers.thaw(fault.from);
+    }
+
     m_faults.apply(fault);
     m_trace.write(fault.to ? NodeId() : fault.from, trace::toEvent(fault));
+
     if (fault.kind == FaultKind::Delay) m_servers.send(fault.to, delayOf(fault.from, fault.to));
     for (const auto& [server, command] : controlCommandsFor(fault))
         m_servers.send(server, command);
@@ -137,8 +146,9 @@ void LocalFaultTarget::setFault(const Fault& fault) {
 
 Result<void> LocalFaultTarget::addServer(NodeId id, bool isObserver) {
     QS_TRY(m_servers.add(id, isObserver));
-    m_clients.setServers(m_servers.membership().allMembers().nodes());
+    m_clients.setServers(m_servers.serverIds());
     if (!m_sites.empty()) sendDelaysFrom(id);
+
     const Result<void> started = start(id);
     if (!started.ok()) membership().remove(id);
     return started;
@@ -147,7 +157,7 @@ Result<void> LocalFaultTarget::addServer(NodeId id, bool isObserver) {
 void LocalFaultTarget::advanceMembership() {
     for (const NodeId removed : m_servers.advanceMembership()) {
         m_faults.removeNode(removed);
-        m_clients.setServers(m_servers.membership().allMembers().nodes());
+        m_clients.setServers(m_servers.serverIds());
     }
 }
 
@@ -172,10 +182,12 @@ Result<void> LocalFaultTarget::start(NodeId id) {
     for (const Fault& fault : m_faults.all())
         for (const auto& [server, command] : controlCommandsFor(fault))
             if (server == id) faults.push_back(command);
-    for (const NodeId peer : m_servers.membership().allMembers().nodes())
+
+    for (const NodeId peer : m_servers.serverIds())
         if (const control::DelayLink link = delayOf(peer, id); link.delay != VirtualTime()) faults.push_back(link);
     for (const control::ControlCommand& command : m_clientFaults.startupCommands(id))
         faults.push_back(command);
+
     return m_servers.start(id, faults);
 }
 
@@ -195,14 +207,14 @@ control::DelayLink LocalFaultTarget::delayOf(NodeId from, NodeId to) const {
 }
 
 void LocalFaultTarget::sendDelaysFrom(NodeId from) {
-    for (const NodeId to : m_servers.membership().allMembers().nodes())
+    for (const NodeId to : m_servers.serverIds())
         if (to != from) m_servers.send(to, delayOf(from, to));
 }
 
 void LocalFaultTarget::setSites(const Sites& sites) {
     m_sites = sites;
     m_trace.write({}, {trace::SitesChanged{}, nullptr, command::format(command::SetSites{sites})});
-    for (const NodeId from : m_servers.membership().allMembers().nodes())
+    for (const NodeId from : m_servers.serverIds())
         sendDelaysFrom(from);
 }
 
@@ -226,18 +238,19 @@ executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
     if (info.isExternal) {
         info.server = m_external.nodeOf(name);
         info.connected = static_cast<bool>(info.server);
+        if (info.connected) info.sessionTimeout = m_external.sessionTimeoutOf(name);
     }
-    if (info.isExternal && info.connected) info.sessionTimeout = m_external.sessionTimeoutOf(name);
     if (!info.startCommand) info.session = m_external.sessionOf(name);
+
     info.fault = m_clientFaults.faultOf(name);
     info.control = m_programStates.controlOf(name);
     if (info.control != executor::ProcessControl::None) info.process = m_programStates.processOf(name);
     return info;
 }
 
-void LocalFaultTarget::applyClientAction(const std::string& name, command::ClientAction::Kind act) {
-    if (m_clients.clientInfo(name).startCommand) return m_clients.applyAction(name, act);
-    m_programStates.apply(name, act);
+void LocalFaultTarget::applyClientAction(const std::string& name, command::ClientAction::Kind action) {
+    if (m_clients.clientInfo(name).startCommand) return m_clients.applyAction(name, action);
+    m_programStates.apply(name, action);
 }
 
 void LocalFaultTarget::setProgramUnderTest(const ProgramUnderTest& program) {
@@ -265,7 +278,7 @@ void LocalFaultTarget::submit(const command::ClientRequest& request) {
 
 void LocalFaultTarget::recordAbandonedRequest(const client::ResponseWithClientName& response) {
     NodeSet running;
-    for (const NodeId id : m_servers.membership().allMembers().nodes())
+    for (const NodeId id : m_servers.serverIds())
         if (node(id).alive && !node(id).frozen) running.insert(id);
     const trace::AbandonReason outcome =
         client::abandonReasonOf(response, m_servers.membership(), running, m_faults.cutLinks());

@@ -87,7 +87,7 @@ private:
     Text runRecipe(const command::RunRecipe& recipe) override {
         return m_clients.runRecipe(recipe, [this](const std::string& name) { return client(name).exists(); });
     }
-    void applyClientAction(const std::string& name, command::ClientAction::Kind act) override;
+    void applyClientAction(const std::string& name, command::ClientAction::Kind action) override;
     void resetClient(const command::ResetClient& reset) override;
     void dropResponse(SessionId session) override { m_clientFaults.dropResponse(session); }
     void setClientFault(const std::string& name, const ClientFault& fault) override { m_clientFaults.set(name, fault); }

@@ -51,15 +51,18 @@ VirtualTime LocalTraceSource::publish(VirtualTime upTo) {
     trace::Batch batch = m_collector.takeRecords(upTo);
     const VirtualTime reached = origin() + batch.endTime;
     measureRate(batch.records.size());
+
     static const auto tracked =
         trace::EventTypeSet::of<trace::ClientConnected, trace::ClientDisconnected, trace::NodeKilled, trace::TxnLogged,
                                 trace::Persisted, trace::SlotExecuted, trace::DiskLost>();
     for (const trace::Record& record : batch.records)
         if (tracked.contains(record.event.index())) trackServer(record);
+
     const bool wasPartial = m_suite.isTracePartial();
     m_suite.observe(batch, m_collector.tables());
     m_violationCount += batch.violations.size();
     if (!wasPartial && m_suite.isTracePartial()) emit messageLogged(m_suite.uncheckedReason());
+
     findSymptoms(batch);
     m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
     return reached;
@@ -86,6 +89,7 @@ void LocalTraceSource::trackServer(const trace::Record& record) {
     if (const auto* opened = trace::as<trace::ClientConnected>(record)) server.connections.insert(opened->connection);
     if (const auto* closed = trace::as<trace::ClientDisconnected>(record)) server.connections.erase(closed->connection);
     if (trace::as<trace::NodeKilled>(record)) server.connections.clear();
+
     Zxid& last = server.lastZxid;
     if (const auto* txn = trace::as<trace::TxnLogged>(record)) last = txn->zxid;
     if (const auto* durable = trace::as<trace::Persisted>(record))
@@ -99,6 +103,7 @@ void LocalTraceSource::measureRate(std::size_t records) {
     m_rateRecords += records;
     const VirtualTime elapsed = monotonicNow() - m_rateSince;
     if (elapsed < Interval) return;
+
     emit rateMeasured(static_cast<double>(m_rateRecords) * 1e6 / static_cast<double>(elapsed.us));
     m_rateSince = monotonicNow();
     m_rateRecords = 0;

@@ -14,20 +14,24 @@ using namespace Qt::StringLiterals;
 /// other fields are counted from the last closing parenthesis.
 std::optional<ProcessCounters> ProcessCounters::parse(std::string_view text) {
     constexpr std::size_t User = 11, System = 12, Resident = 21;  // field indices, starting at the third field
+
     const auto end = text.rfind(')');
     if (end == std::string_view::npos) return std::nullopt;
     text.remove_prefix(end + 1);
     const bool isStopped = text.starts_with(" T");
+
     std::array<quint64, Resident + 1> fields{};
     for (std::size_t i = 0; i < fields.size(); ++i) {
         if (text.empty() || text.front() != ' ') return std::nullopt;
         text.remove_prefix(1);
         const std::string_view field = text.substr(0, text.find_first_of(" \n"));
+
         const bool isNeeded = i == User || i == System || i == Resident;
         const auto read = std::from_chars(field.data(), field.data() + field.size(), fields[i]);
         if (isNeeded && (read.ec != std::errc() || read.ptr != field.data() + field.size())) return std::nullopt;
         text.remove_prefix(field.size());
     }
+
     return ProcessCounters{fields[User] + fields[System], fields[Resident], isStopped};
 }
 
@@ -39,6 +43,7 @@ std::optional<ProcessCounters> ProcessCounters::read(qint64 pid) {
 std::optional<ProcessUsage> ProcessMonitor::sample(qint64 pid) {
     const auto now = ProcessCounters::read(pid);
     if (!now) return std::nullopt;
+
     const auto at = std::chrono::steady_clock::now();
     const std::chrono::duration<double> since = at - m_sampledAt;
     ProcessUsage out{0, static_cast<qint64>(now->residentPages) * ::sysconf(_SC_PAGESIZE)};
@@ -46,6 +51,7 @@ std::optional<ProcessUsage> ProcessMonitor::sample(qint64 pid) {
         const auto seconds = static_cast<double>(now->cpuTicks - m_ticks) / static_cast<double>(::sysconf(_SC_CLK_TCK));
         out.cpuCores = seconds / since.count();
     }
+
     m_pid = pid;
     m_ticks = now->cpuTicks;
     m_sampledAt = at;

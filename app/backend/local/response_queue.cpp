@@ -28,7 +28,10 @@ void ResponseQueue::stopWaitingFor(NodeId process) {
 }
 
 void ResponseQueue::deliverReady() {
-    while (!m_pending.empty() && (m_pending.front().awaited.empty() || m_pending.front().deadline.hasExpired())) {
+    while (!m_pending.empty()) {
+        const bool isReady = m_pending.front().awaited.empty() || m_pending.front().deadline.hasExpired();
+        if (!isReady) return;
+
         const PendingResponse next = std::move(m_pending.front());
         m_pending.pop_front();
         if (next.awaited.empty()) {

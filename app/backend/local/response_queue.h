@@ -35,7 +35,7 @@ public:
     void deliverReady();
 
 private:
-    /// Sequence number of each process's last control command.
+    /// The sequence number of each process's last control command.
     using SequenceNumbers = std::map<NodeId, std::uint64_t>;
     struct PendingResponse {
         SequenceNumbers awaited;

@@ -19,7 +19,7 @@ constexpr std::chrono::milliseconds ExpiryInterval{500};
 
 NodeSet RunScopes::servingServers() const {
     NodeSet out;
-    for (const NodeId server : m_servers.membership().allMembers().nodes())
+    for (const NodeId server : m_servers.serverIds())
         if (m_servers.process(server).status().serving) out.insert(server);
     return out;
 }
@@ -28,17 +28,22 @@ Result<Text> RunScopes::begin(const RunScope& scope) {
     for (const auto& [id, other] : m_runs) {
         if (other.cleanupDeadline) return Text("the cluster to recover from the previous run");
         if (!scope.isTest || !other.scope.isTest) continue;
+
         // A run that the program under test has started would wait forever.
-        if (other.scope.program.root == 0 || !net::belongsTo(scope.program.run, other.scope.program))
-            return Text(fmt::format("another run on this cluster to end (process {})", net::pidOf(id)));
+        const bool isNested = other.scope.program.root != 0 && net::belongsTo(scope.program.run, other.scope.program);
+        if (!isNested) return Text(fmt::format("another run on this cluster to end (process {})", net::pidOf(id)));
         if (scope.program.root != 0)
             return Error{{}, "this command belongs to a program that is already being tested on this cluster"};
     }
-    const NodeSet missing =
-        scope.needsAllServers ? m_servers.membership().allMembers().without(servingServers()) : NodeSet();
-    for (const NodeId server : missing.nodes())
-        if (!m_servers.process(server).isAlive()) return Error{{}, fmt::format("server {} failed to start", server)};
-    if (!missing.empty()) return Text("all servers to start");
+
+    if (scope.needsAllServers) {
+        const NodeSet missing = m_servers.membership().allMembers().without(servingServers());
+        for (const NodeId server : missing.nodes())
+            if (!m_servers.process(server).isAlive())
+                return Error{{}, fmt::format("server {} failed to start", server)};
+        if (!missing.empty()) return Text("all servers to start");
+    }
+
     m_servers.catchUp();
     if (m_runs.empty()) m_target.forgetExitedPrograms();
     if (scope.program.root != 0) m_target.setProgramUnderTest(scope.program);
@@ -50,6 +55,7 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
     const auto found = m_runs.find(scoped.run);
     if (found == m_runs.end()) return m_target.execute(scoped.command, trace::CommandSource::User);
     Run& run = found->second;
+
     const std::string client = command::faultedClientOf(scoped.command);
     if (!client.empty()) m_servers.catchUp();
     if (run.scope.program.root != 0 && m_target.externalNames().contains(client) && !command::isProgramName(client))
@@ -57,13 +63,17 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
     if (run.earlierClients.contains(client))
         return Error{
             {}, fmt::format("client {} connected before this run started; use \"quorumscope cluster exec\"", client)};
+
     const std::vector<std::string> before = m_target.recoveryCommands();
     if (isOneOf<command::SetSites>(scoped.command) && !run.earlierSites) run.earlierSites = m_target.sites();
     const std::set<std::string> clientsBefore = m_clients.names();
+
     // A test recognizes its own faults by their source.
     const bool isBystander = !run.scope.isTest && isTestRunning();
     Result<Text> response =
         m_target.execute(scoped.command, isBystander ? trace::CommandSource::User : trace::CommandSource::Scenario);
+
+    // Remember what the end of the run must undo.
     if (response && isOneOf<command::Inject>(scoped.command)) run.hasInjected = true;
     for (const std::string& name : m_clients.names())
         if (!clientsBefore.contains(name)) run.builtInClients.insert(name);
@@ -92,29 +102,38 @@ Text RunScopes::end(qint64 id) {
 }
 
 void RunScopes::advance() {
-    for (auto run = m_runs.begin(); run != m_runs.end();)
-        run = run->second.cleanupDeadline && cleanUp(run->second) ? m_runs.erase(run) : std::next(run);
+    for (auto entry = m_runs.begin(); entry != m_runs.end();) {
+        Run& run = entry->second;
+        const bool isFinished = run.cleanupDeadline && cleanUp(run);
+        entry = isFinished ? m_runs.erase(entry) : std::next(entry);
+    }
 }
 
 /// The run's ephemeral znodes must disappear, or they would satisfy the expectations of the next run.
 bool RunScopes::cleanUp(Run& run) {
     if (run.hasInjected && m_target.cancelInjection()) return false;
+
     ExternalClientNames& names = m_target.externalNames();
     const bool hasProgram = run.scope.program.root != 0;
     std::set<SessionId>& sessions = run.sessionsToExpire;
     if (hasProgram) sessions.merge(std::set(names.programSessions()));
     std::erase_if(sessions, [&names](SessionId each) { return !names.isSessionOpen(each); });
+
     if (run.nextExpiry.hasExpired() && m_servers.leader()) {
         run.nextExpiry.setRemainingTime(ExpiryInterval);
         for (const SessionId session : sessions)
             (void)m_target.execute(command::ExpireSession{{}, session}, trace::CommandSource::User);
     }
+
     const auto isRejoining = [this](NodeId server) {
         return m_servers.membership().allMembers().contains(server) && m_servers.process(server).isAlive();
     };
-    const bool hasRecovered = (run.recoveries.empty() && !run.hasInjected) ||
-                              std::ranges::none_of(run.servingAtStart.without(servingServers()).nodes(), isRejoining);
-    if ((!sessions.empty() || !hasRecovered) && !run.cleanupDeadline->hasExpired()) return false;
+    const bool hadNoFaults = run.recoveries.empty() && !run.hasInjected;
+    const bool hasRecovered =
+        hadNoFaults || std::ranges::none_of(run.servingAtStart.without(servingServers()).nodes(), isRejoining);
+    const bool isClean = sessions.empty() && hasRecovered;
+    if (!isClean && !run.cleanupDeadline->hasExpired()) return false;
+
     if (!hasProgram) return true;
     m_target.setProgramUnderTest({});
     for (const std::string& name : names.names())

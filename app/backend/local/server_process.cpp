@@ -74,20 +74,23 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
     m_hasShutDown = false;
     m_channel = std::make_unique<Channel>();
     if (!m_channel->ok()) return Error{"cannot create the control channel", std::strerror(errno)};
+
     auto traceQueue = control::TraceQueue::create();
-    if (!traceQueue) return traceQueue.error();
+    QS_TRY(traceQueue);
     m_traceQueue = std::move(traceQueue).value();
+
+    QStringList lines;
+    for (const control::ControlCommand& each : commands)
+        lines << toQString(control::toLine(each));
 
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QString::fromLatin1(control::DescriptorEnvVar), QString::number(m_channel->childFd()));
     environment.insert(QString::fromLatin1(control::TraceLevelEnvVar), u"protocol"_s);
     environment.insert(QString::fromLatin1(control::TraceDescriptorEnvVar),
                        QString::number(m_traceQueue->descriptor()));
-    QStringList lines;
-    for (const control::ControlCommand& each : commands)
-        lines << toQString(control::toLine(each));
     environment.insert(QString::fromLatin1(control::CommandsEnvVar), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
+
     // Runs in the child between fork and exec, so it must not allocate.
     m_process.setChildProcessModifier(
         [childFd = m_channel->childFd(), traceFd = m_traceQueue->descriptor(), parent = ::getpid()] {
@@ -98,13 +101,16 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
         });
     m_process.start();
     if (!m_process.waitForStarted(StartTimeoutMs)) return Error{{}, m_process.errorString().toStdString()};
+
     m_channel->closeChildFd();
     m_channel->notifier = std::make_unique<QSocketNotifier>(m_channel->parentFd(), QSocketNotifier::Read);
     connect(m_channel->notifier.get(), &QSocketNotifier::activated, this, &ServerProcess::readReports);
+
     m_reader = {};
     m_commandsSent = 0;
     m_channelBroken = false;
     m_killing = false;
+
     control::Status initial;
     initial.role = trace::Role::Looking;
     setStatus(initial);
@@ -115,6 +121,7 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
 /// new end of the file. Lines written between the copy and the truncation are lost.
 void ServerProcess::rotateLog() {
     if (QFileInfo(m_log).size() <= MaxServerLogBytes) return;
+
     const QString backup = m_log + u".1"_s;
     QFile::remove(backup);
     if (QFile::copy(m_log, backup)) QFile::resize(m_log, 0);
@@ -145,6 +152,7 @@ void ServerProcess::sendSignal(int number) const {
 
 void ServerProcess::kill() {
     if (!isAlive()) return;
+
     m_killing = true;
     sendSignal(SIGKILL);
     m_process.waitForFinished(ExitTimeoutMs);
@@ -220,11 +228,14 @@ void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus exitStatus) {
     constexpr int JavaSigtermCode = 128 + SIGTERM;
     m_hasShutDown = exitStatus == QProcess::NormalExit && (exitCode == 0 || exitCode == JavaSigtermCode);
     m_frozen = false;
+
+    // Deliver everything that the child has sent before reporting its exit.
     while (readSome()) {
     }
     readTrace(SIZE_MAX);
     m_traceQueue.reset();
     m_channel.reset();
+
     setStatus({});
     if (m_killing) return;
     emit exitedUnexpectedly(exitStatus == QProcess::CrashExit ? makeText<Phrase::ProcessWasKilled>()

@@ -33,21 +33,25 @@ constexpr int MaxDirectories = 300;
 /// port. Documentation that quotes these settings is not a properties file.
 bool isZooConfig(const QFileInfo& file) {
     constexpr qint64 MaxBytes = 64 << 10;
-    static const QRegularExpression copy(uR"(^zoo_sample\.cfg$|(~|\.(bak|orig|old|dpkg-\w+|rpm\w+|template))$)"_s);
+    static const QRegularExpression sampleOrBackup(
+        uR"(^zoo_sample\.cfg$|(~|\.(bak|orig|old|dpkg-\w+|rpm\w+|template))$)"_s);
     static const QRegularExpression assignment(uR"(^\s*[\w.-]+\s*[=:])"_s);
+
     const QString name = file.fileName();
-    if (name.contains(copy)) return false;
+    if (name.contains(sampleOrBackup)) return false;
     if (name.startsWith(u"zoo") && name.endsWith(u".cfg")) return true;
+
     const auto text = file.size() <= MaxBytes ? readConfigFile(file.filePath()) : Error{};
     if (!text) return false;
+
     const QStringList lines = toQString(*text).split(u'\n');
     bool hasDataDir = false;
     bool hasPort = false;
     for (const config::Property& each : config::readProperties(*text)) {
         if (!lines.value(each.line - 1).contains(assignment)) return false;
-        hasDataDir = hasDataDir || each.key == "dataDir";
-        hasPort =
-            hasPort || each.key == "clientPort" || each.key == "dynamicConfigFile" || each.key.starts_with("server.");
+        if (each.key == "dataDir") hasDataDir = true;
+        if (each.key == "clientPort" || each.key == "dynamicConfigFile" || each.key.starts_with("server."))
+            hasPort = true;
     }
     return hasDataDir && hasPort;
 }
@@ -82,28 +86,32 @@ QString resolvedPath(const QDir& directory, const std::string& path) {
 
 Result<ParsedServer> parseServer(const QDir& directory, const QString& path, const Result<std::string>& text,
                                  bool isApache) {
-    if (!text) return text.error();
+    QS_TRY(text);
     const auto read = [&](const std::string& other) { return readConfigFile(resolvedPath(directory, other)); };
     auto config = config::parseZooConfig(*text, path.toStdString(), read, isApache);
-    if (!config) return config.error();
+    QS_TRY(config);
+
     ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
     out.entry.dataDir = resolvedPath(directory, out.config.dataDir);
     out.entry.adminUrl = httpUrl(out.config.adminAddress, u"/commands"_s);
     out.entry.metricsUrl = httpUrl(out.config.metricsAddress, u"/metrics"_s);
-    // Check who can modify the configuration file and data directories. Another user with write access could make the
-    // server overwrite arbitrary files.
     const QString logDir =
         out.config.dataLogDir.empty() ? out.entry.dataDir : resolvedPath(directory, out.config.dataLogDir);
     out.entry.dataLogDir = logDir;
+
+    // Check who can modify the configuration file and data directories. Another user with write access could make the
+    // server overwrite arbitrary files.
     for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.dataDir, logDir,
                                 out.entry.dataDir + u"/version-2"_s, logDir + u"/version-2"_s})
         QS_TRY(io::checkTrustedPath(nativePath(used)));
+
     if (!out.config.isEnsemble()) return out;
     const QString idFile = out.entry.dataDir + u"/myid"_s;
     const auto idText = readConfigFile(idFile);
-    const auto own = idText ? config::parseMyId(*idText, idFile.toStdString()) : idText.error();
-    if (!own) return own.error();
-    out.id = own->id;
+    const auto myId = idText ? config::parseMyId(*idText, idFile.toStdString()) : idText.error();
+    QS_TRY(myId);
+
+    out.id = myId->id;
     out.entry.listVersion = out.config.ensemble.version;
     if (out.entry.listVersion == 0 && !out.config.ensemble.servers.contains(out.id))
         return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
@@ -122,13 +130,16 @@ Result<void> checkAgreement(const ParsedServer& one, const ParsedServer& other) 
     const auto differs = [&](const QString& what) {
         return fileError(other.entry.configPath, u"%1 differs from the value in %2"_s.arg(what, one.entry.configPath));
     };
+
     if (a.tickTime != b.tickTime || a.initLimit != b.initLimit || a.syncLimit != b.syncLimit)
         return differs(u"tickTime, initLimit or syncLimit"_s);
     if (a.reconfigEnabled != b.reconfigEnabled) return differs(u"reconfigEnabled"_s);
     if (a.protocol != b.protocol) return differs(u"consensus"_s);
+
     // A server that has missed a reconfiguration gets the newer list when it starts.
-    if (a.reconfigEnabled && traitsOf(a.protocol).hasReconfiguration && a.ensemble.version != b.ensemble.version)
-        return {};
+    const bool canReconfigure = a.reconfigEnabled && traitsOf(a.protocol).hasReconfiguration;
+    if (canReconfigure && a.ensemble.version != b.ensemble.version) return {};
+
     config::ServerList list = b.ensemble;
     list.version = a.ensemble.version;
     if (list == a.ensemble) return {};
@@ -157,6 +168,7 @@ const config::ZooConfig& findCommonConfig(std::vector<ParsedServer>& all) {
             return !one.entry.problem && !other.entry.problem && checkAgreement(one, other).ok();
         });
     };
+
     const ParsedServer& typical = *std::ranges::max_element(all, {}, agreeingCount);
     const config::ZooConfig* newest = &typical.config;
     for (ParsedServer& each : all) {
@@ -164,6 +176,12 @@ const config::ZooConfig& findCommonConfig(std::vector<ParsedServer>& all) {
         if (!each.entry.problem && each.entry.listVersion > newest->ensemble.version) newest = &each.config;
     }
     return *newest;
+}
+
+/// Whether clientPort and clientPortAddress, which make up `own`, agree with the server's line in the server list.
+bool matchesListedAddress(const config::HostPort& own, const config::HostPort& listed) {
+    if (own.port != listed.port) return false;
+    return own.host == listed.host || own.host == "0.0.0.0" || localAddress(own.host) == localAddress(listed.host);
 }
 
 /// Fills in the server's line and ports, and returns the address on which it listens for clients.
@@ -176,17 +194,18 @@ Result<QHostAddress> locate(ParsedServer& server, const config::ZooConfig& commo
         const auto& lines = (isListed ? server.config : common).ensemble.servers;
         if (!lines.contains(server.id))
             return fileError(entry.configPath, u"server %1 is not in the server list"_s.arg(server.id.value));
+
         entry.line = lines.at(server.id);
         entry.ports = {0, entry.line.quorumAddress.port, entry.line.electionAddress.port};
+
         const std::optional<config::HostPort>& listed = entry.line.clientAddress;
-        if (listed && client &&
-            (listed->port != client->port || (listed->host != client->host && client->host != "0.0.0.0" &&
-                                              localAddress(listed->host) != localAddress(client->host))))
+        if (listed && client && !matchesListedAddress(*client, *listed))
             return fileError(
                 entry.configPath,
                 u"clientPort or clientPortAddress differs from the address in server.%1"_s.arg(server.id.value));
         if (listed) client = listed;
     }
+
     if (!client) return fileError(entry.configPath, u"clientPort is not set"_s);
     entry.ports.clientPort = client->port;
     if (const QHostAddress address = localAddress(client->host); !address.isNull()) return address;
@@ -219,11 +238,15 @@ void addServer(ServerSet& set, ParsedServer server, const config::ZooConfig& com
     ServerEntry& entry = server.entry;
     const Result<QHostAddress> address = locate(server, common);
     if (!entry.problem && !address) entry.problem = address.error();
+
     const NodeSet earlier = set.startableServers();
-    if (!entry.problem && !earlier.empty() &&
-        net::localConnectAddress(*address) != net::localConnectAddress(set.listenAddress))
-        entry.problem = fileError(entry.configPath, u"clientPortAddress differs from the value in %1"_s.arg(
-                                                        set.servers.at(earlier.nodes().front()).configPath));
+    const bool hasOtherAddress = !entry.problem && !earlier.empty() &&
+                                 net::localConnectAddress(*address) != net::localConnectAddress(set.listenAddress);
+    if (hasOtherAddress) {
+        const QString& otherPath = set.servers.at(earlier.nodes().front()).configPath;
+        entry.problem = fileError(entry.configPath, u"clientPortAddress differs from the value in %1"_s.arg(otherPath));
+    }
+
     if (!entry.problem) entry.problem = checkPorts(set, server.id, entry).failure();
     if (!entry.problem && *address != QHostAddress::LocalHost) set.listenAddress = *address;
     set.servers.emplace(server.id, entry);
@@ -232,6 +255,7 @@ void addServer(ServerSet& set, ParsedServer server, const config::ZooConfig& com
 Result<ServerSet> buildServerSet(const QString& directory, const QString& apacheHome, std::vector<ParsedServer> all) {
     QS_TRY(checkDistinct(all));
     const config::ZooConfig& common = findCommonConfig(all);
+
     ServerSet out;
     out.directory = directory;
     out.apacheHome = apacheHome;
@@ -240,10 +264,12 @@ Result<ServerSet> buildServerSet(const QString& directory, const QString& apache
     if (out.isReconfigEnabled) out.newestList = common.ensemble;
     out.membership = common.isEnsemble() ? common.ensemble.membership() : Membership::ofSize(1, 0);
     out.protocol = common.protocol;
+
     out.limits.tick = common.tickTime;
     if (common.initLimit != 0) out.limits.initLimit = common.initLimit;
     if (common.syncLimit != 0) out.limits.syncLimit = common.syncLimit;
     if (common.finalizeWait) out.limits.finalizeWait = *common.finalizeWait;
+
     std::vector<NodeId> ids = out.membership.allMembers().nodes();
     for (const ParsedServer& each : all)
         ids.push_back(each.id);
@@ -256,6 +282,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const QString& apache
         if (std::ranges::count(all, id, &ParsedServer::id) == 0)
             return fileError(directory, u"no configuration file found for server %1"_s.arg(id.value));
     }
+
     for (const ParsedServer& each : all)
         addServer(out, each, common);
     if (out.startableServers().empty()) return *out.servers.begin()->second.problem;
@@ -266,22 +293,26 @@ Result<ServerSet> buildServerSet(const QString& directory, const QString& apache
 /// error if `directory` may be the wrong choice, because the server would then start with an empty tree.
 Result<void> checkRelativeDataDirectories(const QString& directory, const QString& configPath) {
     const auto text = readConfigFile(configPath);
-    if (!text) return text.error();
+    QS_TRY(text);
+
     for (const config::Property& each : config::readProperties(*text)) {
         const QString path = toQString(each.value);
-        if ((each.key != "dataDir" && each.key != "dataLogDir") || path.isEmpty() || QDir::isAbsolutePath(path))
-            continue;
+        const bool isDataDirectory = each.key == "dataDir" || each.key == "dataLogDir";
+        if (!isDataDirectory || path.isEmpty() || QDir::isAbsolutePath(path)) continue;
+
         const auto hasData = [&each](const QString& base) {
             return !QDir(resolvedPath(base, each.value) + u"/version-2"_s).isEmpty();
         };
-        const QString own = QFileInfo(configPath).absolutePath();
-        const QStringList others{own, own + u"/.."_s, own + u"/../bin"_s, QDir::currentPath()};
-        const auto other = std::ranges::find_if(others, hasData);
+        const QString configDir = QFileInfo(configPath).absolutePath();
+        const QStringList otherBases{configDir, configDir + u"/.."_s, configDir + u"/../bin"_s, QDir::currentPath()};
+        const auto otherBase = std::ranges::find_if(otherBases, hasData);
+        const bool hasDataElsewhere = otherBase != otherBases.end();
         const QString resolved = resolvedPath(directory, each.value);
-        if (hasData(directory) || (other == others.end() && QFileInfo(resolved).isDir())) continue;
-        const QString reason = other == others.end()
-                                   ? u"does not exist; create it to start with an empty tree, or"_s
-                                   : u"has no data, whereas %1 has;"_s.arg(resolvedPath(*other, each.value));
+        if (hasData(directory) || (!hasDataElsewhere && QFileInfo(resolved).isDir())) continue;
+
+        const QString reason = hasDataElsewhere
+                                   ? u"has no data, whereas %1 has;"_s.arg(resolvedPath(*otherBase, each.value))
+                                   : u"does not exist; create it to start with an empty tree, or"_s;
         return fileError(
             configPath + u':' + QString::number(each.line),
             u"%1 is relative, and %2 %3 use an absolute path"_s.arg(toQString(each.key), resolved, reason));
@@ -355,10 +386,12 @@ QStringList findConfigFiles(const QString& directory) {
     QStringList out;
     QStringList level{QDir(directory).absolutePath()};
     int visited = 0;
+
     for (int depth = 0; depth <= MaxDepth; ++depth) {
         QStringList below;
         for (const QString& each : std::as_const(level)) {
             if (++visited > MaxDirectories) return out;
+
             const QDir here(each);
             for (const QFileInfo& file : here.entryInfoList(QDir::Files, QDir::Name).mid(0, MaxFilesPerDirectory))
                 if (isZooConfig(file)) out << file.filePath();
@@ -374,22 +407,26 @@ QStringList findConfigFiles(const QString& directory) {
 Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& configPaths, const QString& apacheHome,
                                    const std::map<QString, std::string>& editedTexts) {
     if (configPaths.isEmpty()) return fileError(directory, u"no ZooKeeper configuration files found"_s);
+
     std::vector<ParsedServer> all;
     std::vector<Error> errors;
     for (const QString& path : configPaths) {
         const auto edited = editedTexts.find(path);
         const auto text = edited == editedTexts.end() ? readConfigFile(path) : Result<std::string>(edited->second);
-        auto one = parseServer(directory, path, text, !apacheHome.isEmpty());
-        if (one) {
-            all.push_back(std::move(one).value());
+        auto parsed = parseServer(directory, path, text, !apacheHome.isEmpty());
+        if (parsed) {
+            all.push_back(std::move(parsed).value());
             continue;
         }
+
+        // The server stays in the set with its problem if the name of its directory reveals its ID.
         const QDir own = QFileInfo(path).dir();
         const NodeId id{own.dirName().toUShort()};
-        if (id.value == 0 || own != QDir(directory + u'/' + own.dirName())) return one.error();
+        if (id.value == 0 || own != QDir(directory + u'/' + own.dirName())) return parsed.error();
         all.push_back({id, {}, {path, own.filePath(u"data"_s), {}, {}}});
-        all.back().entry.problem = errors.emplace_back(one.error());
+        all.back().entry.problem = errors.emplace_back(parsed.error());
     }
+
     if (errors.size() == all.size()) return errors.front();
     auto out = buildServerSet(QDir(directory).absolutePath(), apacheHome, std::move(all));
     if (!out && !errors.empty()) return errors.front();
@@ -399,6 +436,7 @@ Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& 
 Result<ServerSet> readServerSet(const QString& directory, const QStringList& configPaths, const QString& apacheHome) {
     auto out = inspectServerSet(directory, configPaths, apacheHome);
     if (!out) return out;
+
     for (const auto& [id, server] : out->servers)
         QS_TRY(server.problem ? server.problem : checkRelativeDataDirectories(directory, server.configPath));
     return out;
@@ -421,6 +459,7 @@ bool areCompatible(const ServerSet& one, const ServerSet& other) {
         return a.second.problem || b.second.problem ||
                (a.second.ports == b.second.ports && a.second.dataDir == b.second.dataDir);
     };
+
     const bool wasReconfigured = one.newestList.version != other.newestList.version;
     return (wasReconfigured || one.membership == other.membership) && shared(one) == shared(other) &&
            std::ranges::equal(one.servers, other.servers, isSameServer);

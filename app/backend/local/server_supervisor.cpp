@@ -30,27 +30,32 @@ ServerSupervisor::ServerSupervisor(ServerSet servers, LocalTraceSource& traceSou
 
 void ServerSupervisor::createServers(const QString& program) {
     m_program = program;
-    m_trace.collector().setKnownServers(serverSet().membership.allMembers());
+    const Membership& members = serverSet().membership;
+    m_trace.collector().setKnownServers(members.allMembers());
+
     // Without this version, the trace would treat the outdated configuration of some server as a change.
-    if (const Membership& members = serverSet().membership; serverSet().newestList.version != 0)
-        m_trace.write({}, {trace::ConfigurationChanged{members.voters.bits(), members.observers.bits(),
-                                                       Zxid{serverSet().newestList.version}}});
+    if (const std::uint64_t version = serverSet().newestList.version)
+        m_trace.write({},
+                      {trace::ConfigurationChanged{members.voters.bits(), members.observers.bits(), Zxid{version}}});
+
     for (const auto& [server, entry] : serverSet().servers) {
         createServer(server);
-        if (serverSet().membership.allMembers().contains(server)) continue;
+        if (members.allMembers().contains(server)) continue;
         m_membership.addNonMember(server);
         recordAdded(server, false);
     }
+
     m_logTimer.start(std::chrono::seconds(5));
     m_usageTimer.start(std::chrono::seconds(1));
 }
 
 void ServerSupervisor::createServer(NodeId server) {
     const ServerEntry& entry = m_files.entryOf(server);
-    const QStringList arguments = (serverSet().isApache() ? QStringList{serverSet().apacheHome} : QStringList())
-                                  << entry.configPath;
+    QStringList arguments{entry.configPath};
+    if (serverSet().isApache()) arguments.prepend(serverSet().apacheHome);
     auto* child = new ServerProcess(m_program, arguments, serverSet().directory, entry.logPath);
     m_servers[server].process.reset(child);
+
     connect(child, &ServerProcess::traceReceived, this,
             [this, server](std::string_view sections) { m_trace.feed(server, sections); });
     connect(child, &ServerProcess::traceEnded, this,
@@ -64,6 +69,7 @@ void ServerSupervisor::createServer(NodeId server) {
             [this, server](ConnectionId connection) { emit admissionRequested(server, connection); });
     connect(child, &ServerProcess::commandsAcknowledged, this,
             [this, server](std::uint64_t count) { m_responses.acknowledge(server, count); });
+
     const auto onExit = [this, server, log = entry.logPath.toStdString()](const Text& reason) {
         emit serverExited(makeText<Phrase::ServerExited>(server, reason, log));
     };
@@ -79,6 +85,7 @@ void ServerSupervisor::recordAdded(NodeId server, bool isObserver) {
 
 Result<void> ServerSupervisor::add(NodeId server, bool isObserver) {
     QS_TRY(m_files.create(server, m_membership.tracker().committed()));
+
     createServer(server);
     m_membership.add(server, isObserver);
     recordAdded(server, isObserver);
@@ -87,6 +94,7 @@ Result<void> ServerSupervisor::add(NodeId server, bool isObserver) {
 
 std::vector<NodeId> ServerSupervisor::advanceMembership() {
     if (!m_membership.isBusy()) return {};
+
     std::vector<NodeId> removed = m_membership.takeRemovedServers();
     for (const NodeId server : removed) {
         if (process(server).isAlive()) stop(server);
@@ -96,18 +104,26 @@ std::vector<NodeId> ServerSupervisor::advanceMembership() {
             emit messageLogged(makeText<Phrase::ServerFilesNotDeleted>(server, error->message()));
         announceEndpoints();
     }
+
+    requestNextConfiguration();
+    return removed;
+}
+
+void ServerSupervisor::requestNextConfiguration() {
     NodeSet running;
-    for (const auto& [server, s] : m_servers)
-        if (s.process->isAlive() && !s.process->isFrozen() && !s.pausedFor.isValid()) running.insert(server);
+    for (const auto& [server, state] : m_servers)
+        if (state.process->isAlive() && !state.process->isFrozen() && !state.pausedFor.isValid())
+            running.insert(server);
     const auto next = m_membership.nextConfiguration(running);
-    if (!next || !leader() || !running.contains(leader())) return removed;
+    if (!next || !leader() || !running.contains(leader())) return;
+
     const auto list = m_files.serverListOf(*next);
-    if (!list) return removed;
+    if (!list) return;
+
     std::string members = list->text();
     std::ranges::replace(members, '\n', ',');
     m_servers.at(leader()).process->sendCommand(
         control::Reconfigure{m_membership.tracker().committedVersion().value, members});
-    return removed;
 }
 
 quint16 ServerSupervisor::clientPort(NodeId server) const {
@@ -124,12 +140,12 @@ void ServerSupervisor::shutDown() {
 
     m_killedAt = monotonicNow();
     m_exitKind = trace::ExitKind::Shutdown;
-    for (const auto& [server, s] : m_servers)
-        s.process->terminate();
+    for (const auto& [server, state] : m_servers)
+        state.process->terminate();
     const QDeadlineTimer deadline(GracePeriodMs);
-    for (const auto& [server, s] : m_servers) {
-        s.process->waitForExit(deadline);
-        s.process->kill();
+    for (const auto& [server, state] : m_servers) {
+        state.process->waitForExit(deadline);
+        state.process->kill();
     }
     m_killedAt.reset();
 
@@ -140,8 +156,8 @@ void ServerSupervisor::shutDown() {
 
 NodeId ServerSupervisor::leader() const {
     analysis::NewestLeader newest;
-    for (const auto& [server, s] : m_servers) {
-        const control::Status& now = s.process->status();
+    for (const auto& [server, state] : m_servers) {
+        const control::Status& now = state.process->status();
         // Two Multi-Paxos leaders can have the same round, so the ballot decides.
         if (analysis::isServingLeader(now.role, now.serving))
             newest.add(server, Ballot::of(now.epoch.value, server).value);
@@ -151,18 +167,18 @@ NodeId ServerSupervisor::leader() const {
 
 bool ServerSupervisor::hasFailedToStart() const {
     NodeSet voters;
-    for (const auto& [server, s] : m_servers)
-        if (s.process->isAlive() && membership().voters.contains(server)) voters.insert(server);
+    for (const auto& [server, state] : m_servers)
+        if (state.process->isAlive() && membership().voters.contains(server)) voters.insert(server);
     return !m_hasServed && !membership().isQuorum(voters);
 }
 
 std::string ServerSupervisor::statusText() const {
     std::string out;
-    for (const auto& [server, s] : m_servers) {
-        const control::Status& now = s.process->status();
+    for (const auto& [server, state] : m_servers) {
+        const control::Status& now = state.process->status();
         const trace::NodeProgress progress{now.role, now.epoch.value, now.leader, m_trace.lastZxid(server)};
         out += (out.empty() ? "" : "; ") +
-               trace::formatNodeStatus(serverSet().protocol, server, progress, now.serving, s.process->isFrozen());
+               trace::formatNodeStatus(serverSet().protocol, server, progress, now.serving, state.process->isFrozen());
     }
     return out;
 }
@@ -171,25 +187,29 @@ ServersReport ServerSupervisor::report() const {
     constexpr qint64 MaxNormalPauseMs = 1'000;  // A longer pause means that the trigger's owner has been suspended.
     ServersReport out{serverSet().protocol, net::advertisedHost(serverSet().listenAddress), {}};
     const auto edited = m_files.inspect();
+
     NodeSet healthy;
-    for (const auto& [server, s] : m_servers) {
+    for (const auto& [server, state] : m_servers) {
         ServerStatus& status = out.servers.emplaceBack(ServerStatus{server, clientPort(server)});
         status.isMember = m_membership.tracker().committed().allMembers().contains(server);
         if (const auto problem = edited ? edited->checkServers(NodeSet::of(server)).failure() : std::nullopt)
             status.problem = toQString(problem->message());
-        status.hasCrashed = !s.process->isAlive() && m_trace.hasCrashed(server);
-        if (!s.process->isAlive()) continue;
-        status.pid = s.process->pid();
-        status.role = s.process->status().role;
-        status.isServing = s.process->status().serving;
-        status.isFrozen = s.process->isFrozen() || (s.pausedFor.isValid() && s.pausedFor.hasExpired(MaxNormalPauseMs));
-        status.needsRestart = m_files.readSettings(server) != s.config;
+        status.hasCrashed = !state.process->isAlive() && m_trace.hasCrashed(server);
+        if (!state.process->isAlive()) continue;
+
+        status.pid = state.process->pid();
+        status.role = state.process->status().role;
+        status.isServing = state.process->status().serving;
+        const bool isPausedTooLong = state.pausedFor.isValid() && state.pausedFor.hasExpired(MaxNormalPauseMs);
+        status.isFrozen = state.process->isFrozen() || isPausedTooLong;
+        status.needsRestart = m_files.readSettings(server) != state.config;
         status.lastZxid = m_trace.lastZxid(server).value;
         status.connectionCount = m_trace.connectionCount(server);
         status.residentBytes = ProcessMonitor().sample(status.pid).value_or(ProcessUsage{}).residentBytes;
-        status.uptimeMs = s.uptime.elapsed();
+        status.uptimeMs = state.uptime.elapsed();
         if (status.isHealthy()) healthy.insert(server);
     }
+
     out.leader = leader();
     // A leader notices the loss of its followers only after syncLimit.
     out.hasQuorum = out.leader && healthy.contains(out.leader) && m_membership.tracker().committed().isQuorum(healthy);
@@ -199,13 +219,13 @@ ServersReport ServerSupervisor::report() const {
 
 Result<void> ServerSupervisor::start(NodeId server, std::vector<control::ControlCommand> faults) {
     const Result<void> launched = launch(server, std::move(faults));
-    return launched.ok() ? launched
-                         : Error{{}, makeText<Phrase::ServerFailedToStart>(server, launched.error().message())};
+    if (launched) return {};
+    return Error{{}, makeText<Phrase::ServerFailedToStart>(server, launched.error().message())};
 }
 
 Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::ControlCommand> faults) {
-    Server& s = m_servers.at(server);
-    const bool isRestart = s.uptime.isValid();
+    Server& state = m_servers.at(server);
+    const bool isRestart = state.uptime.isValid();
     if (isRestart || m_files.entryOf(server).problem) QS_TRY(m_files.recheck(server));
 
     // The server will connect to the ports of all its peers, so none of them may belong to another cluster.
@@ -214,22 +234,26 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
             if (!entry.problem && !m_servers.at(id).claims.claim(port, net::PortReservation::Claim::Running))
                 return Error{{}, makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, id)};
     if (serverSet().ownsData) QS_TRY(serverSet().provisioner.prepare(server));
-    if (s.dataFiles.onStarting({m_files.entryOf(server).dataDir, m_files.entryOf(server).dataLogDir})) {
+
+    if (state.dataFiles.onStarting({m_files.entryOf(server).dataDir, m_files.entryOf(server).dataLogDir})) {
         m_trace.collector().onFilesChanged(server);
         emit messageLogged(
             tr("the data files of server %1 were changed outside Quorumscope").arg(server.value).toStdString());
     }
-    s.config = m_files.readSettings(server);
-    s.uptime.start();
-    s.pausedFor.invalidate();
-    s.isStoppedExternally = false;
+
+    state.config = m_files.readSettings(server);
+    state.uptime.start();
+    state.pausedFor.invalidate();
+    state.isStoppedExternally = false;
+
     if (!m_trigger.events.empty()) faults.emplace_back(m_trigger);
     for (const auto& [type, setting] : m_settings)
         faults.push_back(setting);
     faults.emplace_back(control::RequireAdmission{});
-    s.ports.release();
+
+    state.ports.release();
     m_trace.onServerStarting(server);
-    const Result<void> started = s.process->start(faults);
+    const Result<void> started = state.process->start(faults);
     if (!started.ok()) onExited(server);
     return started;
 }
@@ -237,22 +261,24 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
 /// Kills the server. The trace records the crash at the time SIGKILL was sent, because other servers notice the crash
 /// before ServerProcess reports the exit.
 void ServerSupervisor::kill(NodeId server) {
-    Server& s = m_servers.at(server);
-    s.dataFiles.onStopping(s.process->pid());
+    Server& state = m_servers.at(server);
+    state.dataFiles.onStopping(state.process->pid());
     m_killedAt = monotonicNow();
-    s.process->kill();
+    state.process->kill();
     m_killedAt.reset();
 }
 
 void ServerSupervisor::stop(NodeId server) {
     ServerProcess& child = *m_servers.at(server).process;
     m_servers.at(server).dataFiles.onStopping(child.pid());
+
     m_killedAt = monotonicNow();
     m_exitKind = trace::ExitKind::Shutdown;
     child.sendCommand(control::SetTrigger{});
     child.terminate();
     child.waitForExit(QDeadlineTimer(GracePeriodMs));
     child.kill();
+
     m_killedAt.reset();
     m_exitKind = trace::ExitKind::Crash;
 }
@@ -281,17 +307,20 @@ void ServerSupervisor::thaw(NodeId server) {
 
 /// Leaves out the servers that freeze() has stopped, because that signal takes effect only after a while.
 void ServerSupervisor::detectStopSignals() {
-    for (auto& [server, s] : m_servers) {
-        if (!s.process->isAlive() || (s.process->isFrozen() && !s.isStoppedExternally)) continue;
-        const bool isStopped = ProcessCounters::read(s.process->pid()).value_or(ProcessCounters{}).isStopped;
-        if (std::exchange(s.isStoppedExternally, isStopped) == isStopped) continue;
-        s.process->setFrozen(isStopped);
+    for (auto& [server, state] : m_servers) {
+        const bool isFrozenByCommand = state.process->isFrozen() && !state.isStoppedExternally;
+        if (!state.process->isAlive() || isFrozenByCommand) continue;
+
+        const bool isStopped = ProcessCounters::read(state.process->pid()).value_or(ProcessCounters{}).isStopped;
+        if (std::exchange(state.isStoppedExternally, isStopped) == isStopped) continue;
+        state.process->setFrozen(isStopped);
         recordFrozen(server, isStopped);
     }
 }
 
 void ServerSupervisor::send(NodeId server, const control::ControlCommand& controlCommand) {
     if (!m_servers.contains(server) || !process(server).isAlive()) return;
+
     ServerProcess& child = *m_servers.at(server).process;
     const std::uint64_t sequence = child.sendCommand(controlCommand);
     if (!child.isFrozen()) m_responses.expectAck(server, sequence);
@@ -299,19 +328,19 @@ void ServerSupervisor::send(NodeId server, const control::ControlCommand& contro
 
 void ServerSupervisor::applySetting(const control::ControlCommand& setting) {
     m_settings[setting.index()] = setting;
-    for (const auto& [server, s] : m_servers)
+    for (const auto& [server, state] : m_servers)
         send(server, setting);
 }
 
 void ServerSupervisor::sendBarrier() {
-    for (const auto& [server, s] : m_servers)
-        if (!s.process->isFrozen()) send(server, control::Barrier{});
+    for (const auto& [server, state] : m_servers)
+        if (!state.process->isFrozen()) send(server, control::Barrier{});
 }
 
 void ServerSupervisor::setTrigger(const control::SetTrigger& trigger) {
     m_trigger = trigger;
-    for (auto& [server, s] : m_servers) {
-        if (trigger.events.empty()) s.pausedFor.invalidate();
+    for (auto& [server, state] : m_servers) {
+        if (trigger.events.empty()) state.pausedFor.invalidate();
         send(server, trigger);
     }
 }
@@ -340,10 +369,10 @@ bool ServerSupervisor::publishTrace(VirtualTime upTo) {
     constexpr std::size_t BytesPerRead = std::size_t{2} << 20U;
     bool hasUnread = false;
     bool hasStoppedEarly = false;
-    for (const auto& [server, s] : m_servers) {
+    for (const auto& [server, state] : m_servers) {
         const bool isBacklogged = m_trace.isBacklogged(server);
-        const bool hasMore = !isBacklogged && s.process->readTrace(BytesPerRead);
-        m_trace.collector().setHasUnfedInput(server, s.process->isAlive() && (isBacklogged || hasMore));
+        const bool hasMore = !isBacklogged && state.process->readTrace(BytesPerRead);
+        m_trace.collector().setHasUnfedInput(server, state.process->isAlive() && (isBacklogged || hasMore));
         hasUnread = hasUnread || isBacklogged || hasMore;
         hasStoppedEarly = hasStoppedEarly || hasMore;
     }
@@ -354,29 +383,31 @@ bool ServerSupervisor::publishTrace(VirtualTime upTo) {
 }
 
 void ServerSupervisor::readReports() {
-    for (const auto& [server, s] : m_servers)
-        s.process->readReports();
+    for (const auto& [server, state] : m_servers)
+        state.process->readReports();
 }
 
 void ServerSupervisor::onStatus(NodeId server) {
-    Server& s = m_servers.at(server);
-    const bool alive = s.process->status().role != trace::Role::Down;
-    if (s.process->status().serving) s.dataFiles.onServing();
+    Server& state = m_servers.at(server);
+    const bool alive = state.process->status().role != trace::Role::Down;
+    if (state.process->status().serving) state.dataFiles.onServing();
     if (!alive) {
         onExited(server);
         m_responses.stopWaitingFor(server);
     }
+
     if (const NodeId current = leader(); std::exchange(m_leader, current) != current) {
         m_hasServed = m_hasServed || current;
         emit leaderChanged(current);
     }
-    if (std::exchange(s.announcedAlive, alive) != alive) announceEndpoints();
+    if (std::exchange(state.announcedAlive, alive) != alive) announceEndpoints();
 }
 
 /// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
 void ServerSupervisor::onExited(NodeId server) {
     const trace::ExitKind how = process(server).hasShutDown() ? trace::ExitKind::Shutdown : m_exitKind;
     m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), how);
+
     m_servers.at(server).dataFiles.onExited();
     const ServerPorts& ports = m_files.entryOf(server).ports;
     m_servers.at(server).ports.blockPorts({ports.clientPort, ports.quorumPort, ports.electionPort});
@@ -384,17 +415,17 @@ void ServerSupervisor::onExited(NodeId server) {
 
 void ServerSupervisor::announceEndpoints() {
     QList<ReplicaEndpoint> out;
-    for (const auto& [server, s] : m_servers)
-        out.append(s.process->isAlive() ? ReplicaEndpoint{server, clientPort(server), s.process->pid()}
-                                        : ReplicaEndpoint{server});
+    for (const auto& [server, state] : m_servers)
+        out.append(state.process->isAlive() ? ReplicaEndpoint{server, clientPort(server), state.process->pid()}
+                                            : ReplicaEndpoint{server});
     emit endpointsChanged(out);
 }
 
 void ServerSupervisor::measureUsage() {
     QList<ReplicaUsage> out;
-    for (auto& [server, s] : m_servers) {
-        if (!s.process->isAlive()) continue;
-        if (const auto usage = s.monitor.sample(s.process->pid())) out.append({server, *usage});
+    for (auto& [server, state] : m_servers) {
+        if (!state.process->isAlive()) continue;
+        if (const auto usage = state.monitor.sample(state.process->pid())) out.append({server, *usage});
     }
     emit usageMeasured(out);
 }

@@ -34,6 +34,7 @@ public:
 
     /// Returns the servers that exist. See trace::MembershipTracker::servers().
     const Membership& membership() const { return m_membership.tracker().servers(); }
+    std::vector<NodeId> serverIds() const { return membership().allMembers().nodes(); }
     executor::MembershipManager& membershipManager() { return m_membership; }
     const ServerSet& serverSet() const { return m_files.set(); }
     const ServerProcess& process(NodeId server) const { return *m_servers.at(server).process; }
@@ -94,7 +95,6 @@ signals:
     void serverExited(const qs::Text& message);
 
 private:
-    Result<void> launch(NodeId server, std::vector<control::ControlCommand> faults);
     struct Server {
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;
@@ -108,7 +108,11 @@ private:
         DataFileMonitor dataFiles;
     };
 
+    Result<void> launch(NodeId server, std::vector<control::ControlCommand> faults);
     void createServer(NodeId server);
+    /// Asks the leader for the next configuration that the pending changes need. Does nothing unless the leader is
+    /// running.
+    void requestNextConfiguration();
     void recordAdded(NodeId server, bool isObserver);
     void recordFrozen(NodeId server, bool isFrozen);
     void onStatus(NodeId server);
