@@ -21,6 +21,7 @@ void sendFourLetterWord(const net::ServerEndpoint& endpoint, const std::optional
     QTcpSocket* socket = net::makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
     auto* timeout = new QTimer(socket);
+
     // The response is complete when the server closes the connection.
     const auto finish = [socket, timeout, maxBytes, done](const QString& error) {
         socket->disconnect();
@@ -30,6 +31,7 @@ void sendFourLetterWord(const net::ServerEndpoint& endpoint, const std::optional
         const QByteArray response = socket->readAll();
         done(response, response.isEmpty() ? error : QString());
     };
+
     const auto onClosed = [finish, socket] { finish(socket->errorString()); };
     QObject::connect(socket, &QTcpSocket::disconnected, context, onClosed);
     QObject::connect(socket, &QTcpSocket::errorOccurred, context, onClosed);
@@ -39,6 +41,7 @@ void sendFourLetterWord(const net::ServerEndpoint& endpoint, const std::optional
     QObject::connect(timeout, &QTimer::timeout, context, [finish] {
         finish(QCoreApplication::translate("ServerWord", "no response within %1 s").arg(TimeoutMs / 1000));
     });
+
     timeout->start(TimeoutMs);
     net::connectSocket(*socket, endpoint, [socket, word] { socket->write(word); });
 }

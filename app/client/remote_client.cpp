@@ -12,37 +12,40 @@
 
 namespace qs::client {
 
-QString failureReason(const client::Response& response, const command::ClientRequest& request) {
+QString failureReason(const Response& response, const command::ClientRequest& request) {
     if (response.withdrawn) return RemoteClient::tr("the request was not sent because no server is reachable");
     if (response.connectionLoss) return RemoteClient::tr("the connection was lost");
+
     constexpr std::size_t MaxDataMiB = 16;
     if (response.data.size() > MaxDataMiB << 20U)
         return RemoteClient::tr("the data exceeds the limit of %1 MiB").arg(MaxDataMiB);
     return response.error == tree::ErrorCode::Ok ? QString() : model::rejectionReason(request, response.error);
 }
 
-QString failureReason(const client::Response& response) {
+QString failureReason(const Response& response) {
     command::ClientRequest reading;
     reading.verb = command::ClientVerb::Get;
     return failureReason(response, reading);
 }
 
-RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls,
-                           QObject* parent)
+RemoteClient::RemoteClient(const ConnectString& ensemble, const std::optional<net::TlsOptions>& tls, QObject* parent)
     : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_connection(new RemoteSession(ensemble, tls)) {
     connect(m_connection, &RemoteSession::stepCompleted, this,
             [this](int generation, const std::shared_ptr<RemoteSession::StepResult>& step) {
                 handoff::acquireFence();
                 if (generation != m_generation) return;
+
                 m_session = step->session;
                 m_isConnected = step->isConnected;
-                for (client::Effect& effect : step->effects)
+                for (Effect& effect : step->effects)
                     handleEffect(effect);
+
                 if (std::exchange(m_refusal, step->refusal) == step->refusal) return;
                 m_server = {};
                 m_identities.clear();
                 emit stateChanged();
             });
+
     connect(m_connection, &RemoteSession::connectionLost, this,
             [this](int generation, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
                 handoff::acquireFence();
@@ -63,9 +66,9 @@ void RemoteClient::open() {
 }
 
 void RemoteClient::onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
-    const bool wasUp = static_cast<bool>(std::exchange(m_server, {}));
+    const bool wasConnected = static_cast<bool>(std::exchange(m_server, {}));
     m_lastError = tr("%1: %2").arg(serverName(server), why);
-    if (!wasUp && error == QAbstractSocket::RemoteHostClosedError) {
+    if (!wasConnected && error == QAbstractSocket::RemoteHostClosedError) {
         const QString hint = m_tls ? tr("The server may not use TLS on this port.")
                                    : tr("The server may still be starting, or may require TLS on this port.");
         m_lastError = tr("%1. %2").arg(m_lastError, hint);
@@ -73,7 +76,7 @@ void RemoteClient::onConnectionLost(NodeId server, QAbstractSocket::SocketError 
     emit stateChanged();
 }
 
-void RemoteClient::sendRequest(const client::Request& request, QObject* context, Callback done) {
+void RemoteClient::sendRequest(const Request& request, QObject* context, Callback done) {
     m_pending[++m_lastRequestId] = {context, std::move(done)};
     m_connection->submit(request);
 }
@@ -83,16 +86,15 @@ void RemoteClient::sendRequest(const client::Request& request, QObject* context,
 void RemoteClient::signIn(const QString& user, const QString& password, QObject* context,
                           std::function<void(const QString&)> done) {
     if (isRefused()) signOut();
-    const client::Request request{.verb = client::Verb::Auth, .data = (user + u':' + password).toStdString()};
-    sendRequest(request, context,
-                [this, credentials = request.data, done = std::move(done)](const client::Response& response) {
-                    // A connection loss is not an error here, because the client resends its credentials on every
-                    // reconnect.
-                    const QString problem = response.connectionLoss ? QString() : failureReason(response);
-                    if (problem.isEmpty()) model::addIdentity(m_identities, credentials);
-                    emit stateChanged();
-                    done(problem);
-                });
+
+    const Request request{.verb = Verb::Auth, .data = (user + u':' + password).toStdString()};
+    sendRequest(request, context, [this, credentials = request.data, done = std::move(done)](const Response& response) {
+        // A connection loss is not an error here, because the client resends its credentials on every reconnect.
+        const QString problem = response.connectionLoss ? QString() : failureReason(response);
+        if (problem.isEmpty()) model::addIdentity(m_identities, credentials);
+        emit stateChanged();
+        done(problem);
+    });
 }
 
 void RemoteClient::signInWithSasl(const QString& user, const QString& password) {
@@ -106,39 +108,42 @@ void RemoteClient::restart(const std::optional<SaslCredentials>& sasl) {
     m_server = {};
     m_lastRequestId = 0;
     open();
-    client::Response unknown;
-    unknown.error = client::ConnectionLoss;
+
+    // The outcome of the old session's requests is unknown.
+    Response unknown;
+    unknown.error = ConnectionLoss;
     unknown.connectionLoss = true;
     for (const auto& [number, waiting] : std::exchange(m_pending, {}))
         if (waiting.context) waiting.callback(unknown);
+
     m_identities.clear();
     emit stateChanged();
 }
 
-void RemoteClient::handleEffect(client::Effect& effect) {
+void RemoteClient::handleEffect(Effect& effect) {
     std::visit(overload{
                    // When the client closes a connection itself, the only indication is the Dial effect that opens the
                    // next connection.
-                   [this](const client::Dial&) {
+                   [this](const Dial&) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
-                   [this](client::Response& response) {
+                   [this](Response& response) {
                        m_hasFailedRequest = m_hasFailedRequest || response.withdrawn || response.connectionLoss;
                        const auto waiting = m_pending.extract(response.requestNumber);
                        if (waiting && waiting.mapped().context) waiting.mapped().callback(response);
                    },
-                   [this](const client::WatchEvent& event) { emit watchFired(event.path, event.type); },
-                   [this](const client::SessionEstablished& session) {
+                   [this](const WatchEvent& event) { emit watchFired(event.path, event.type); },
+                   [this](const SessionEstablished& session) {
                        m_server = session.server;
                        m_isReadOnly = session.readOnly;
                        m_lastError.clear();
                        if (m_sasl && m_identities.isEmpty()) m_identities << toQString(m_sasl->user);
                        emit stateChanged();
-                       const bool isNew = std::exchange(m_hadSession, true) && !session.isResumed;
-                       if (std::exchange(m_hasFailedRequest, false) || isNew) emit resyncNeeded();
+
+                       const bool isNewSession = std::exchange(m_hadSession, true) && !session.isResumed;
+                       if (std::exchange(m_hasFailedRequest, false) || isNewSession) emit resyncNeeded();
                    },
                    // ClientSocket handles the other effects.
-                   [](const client::SessionExpired&) {},
                    [](const auto&) {},
                },
                effect);
@@ -156,6 +161,7 @@ QString RemoteClient::statusText() const {
     if (isRefused() && !isDigestMd5Available())
         return tr("Not connected. Install the DIGEST-MD5 plugin of Cyrus SASL (libsasl2-modules on Debian).");
     if (isRefused()) return tr("Not connected. The server has rejected the SASL user name or password.");
+
     if (m_server && m_isReadOnly) return tr("Connected to %1 in read-only mode (no quorum).").arg(serverName(m_server));
     if (m_server) return tr("Connected to %1.").arg(serverName(m_server));
     return m_lastError.isEmpty() ? tr("Connecting...") : tr("Not connected, retrying. %1").arg(m_lastError);

@@ -16,25 +16,25 @@ namespace qs::client {
 class RemoteSession;
 
 /// Returns a clause that explains why a request failed or why its outcome is unknown, or an empty string on success.
-QString failureReason(const client::Response& response, const command::ClientRequest& request);
+QString failureReason(const Response& response, const command::ClientRequest& request);
 /// Returns a clause that explains why a request failed. Use this overload for requests that do not create a znode.
-QString failureReason(const client::Response& response);
+QString failureReason(const Response& response);
 
 class RemoteClient : public QObject {
     Q_OBJECT
 public:
     /// The callback may move data out of the response. Child names are sorted.
-    using Callback = std::function<void(client::Response&)>;
+    using Callback = std::function<void(Response&)>;
 
     /// Starts connecting immediately. The ensemble must have at most NodeId::MaxTraceableId servers.
-    explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls = {},
+    explicit RemoteClient(const ConnectString& ensemble, const std::optional<net::TlsOptions>& tls = {},
                           QObject* parent = nullptr);
     /// Closes the session asynchronously.
     ~RemoteClient() override;
 
     /// Sends the request and calls `done` with the response, unless `context` is destroyed first. The request is
     /// canceled if it cannot be sent within ten seconds. Paths are relative to the chroot.
-    void sendRequest(const client::Request& request, QObject* context, Callback done);
+    void sendRequest(const Request& request, QObject* context, Callback done);
 
     /// Adds digest credentials to the session. `done` receives an error message, or an empty string on success. Servers
     /// do not verify the password, so an incorrect password succeeds but matches no ACL.
@@ -75,10 +75,10 @@ private:
     void open();
     void restart(const std::optional<SaslCredentials>& sasl);
     void onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why);
-    void handleEffect(client::Effect& effect);
+    void handleEffect(Effect& effect);
     QString serverName(NodeId server) const;
 
-    const client::ConnectString m_ensemble;
+    const ConnectString m_ensemble;
     const std::optional<net::TlsOptions> m_tls;
     RemoteSession* const m_connection;
     int m_generation = 0;  ///< Connection generation, incremented by each call to open().

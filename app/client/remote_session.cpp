@@ -18,10 +18,10 @@ constexpr int CloseTimeoutMs = 5000;  ///< time allowed for a session to close b
 /// Time allowed for the last session to close, which may delay application exit.
 constexpr int ShutdownTimeoutMs = 2000;
 
-const QString ClosingThreadName = u"leavingLine"_s;
+const QString ClosingThreadName = u"closingSession"_s;
 
-client::ClientConfig configFor(const client::ConnectString& ensemble, const std::optional<SaslCredentials>& sasl) {
-    client::ClientConfig out;
+ClientConfig configFor(const ConnectString& ensemble, const std::optional<SaslCredentials>& sasl) {
+    ClientConfig out;
     for (std::size_t i = 1; i <= ensemble.servers.size(); ++i)
         out.servers.push_back(NodeId{static_cast<std::uint8_t>(i)});
     out.chroot = ensemble.chroot;
@@ -49,7 +49,7 @@ void waitForClosingSessions() {
 
 }  // namespace
 
-RemoteSession::RemoteSession(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls)
+RemoteSession::RemoteSession(const ConnectString& ensemble, const std::optional<net::TlsOptions>& tls)
     : m_ensemble(ensemble), m_tls(tls) {
     auto* worker = new QThread;
     moveToThread(worker);
@@ -78,7 +78,7 @@ void RemoteSession::open(int generation, const std::optional<SaslCredentials>& s
     post([this, generation, sasl] { openSocket(generation, sasl); });
 }
 
-void RemoteSession::submit(const client::Request& request) {
+void RemoteSession::submit(const Request& request) {
     post([this, request] {
         ++m_submitted;
         if (request.watch) m_watchRequests.insert(m_submitted);
@@ -91,10 +91,12 @@ void RemoteSession::closeAndDelete() {
     thread()->setParent(qApp);
     qRemovePostRoutine(waitForClosingSessions);
     qAddPostRoutine(waitForClosingSessions);
+
     post([this] {
         // Do not reconnect just to close the session. Reconnecting would also send the pending writes, which the user
         // has abandoned.
         if (!m_socket->isConnected()) return thread()->quit();
+
         closeSession();
         connect(m_socket, &net::ClientSocket::inputProcessed, this, [this] {
             if (!m_socket->isConnected()) thread()->quit();
@@ -105,21 +107,20 @@ void RemoteSession::closeAndDelete() {
 
 void RemoteSession::closeSession() {
     m_socket->disconnect(this);
-    client::Request close;
-    close.verb = client::Verb::Close;
-    m_socket->submit(close);
+    m_socket->submit({Verb::Close});
 }
 
 /// Drops watch events in excess of the number of watches set, so that a server cannot flood the GUI thread.
-client::Effects RemoteSession::sanitized(const client::Effects& effects) {
-    client::Effects out;
-    for (const client::Effect& effect : effects) {
-        if (std::holds_alternative<client::WatchEvent>(effect)) {
+Effects RemoteSession::sanitized(const Effects& effects) {
+    Effects out;
+    for (const Effect& effect : effects) {
+        if (std::holds_alternative<WatchEvent>(effect)) {
             if (m_watches == 0) continue;
             --m_watches;
         }
+
         out.push_back(effect);
-        if (auto* response = std::get_if<client::Response>(&out.back())) {
+        if (auto* response = std::get_if<Response>(&out.back())) {
             m_watches += m_watchRequests.erase(response->requestNumber);
             sanitizeChildren(response->children);
         }
@@ -132,16 +133,18 @@ void RemoteSession::openSocket(int generation, const std::optional<SaslCredentia
         closeSession();
         QTimer::singleShot(CloseTimeoutMs, m_socket, &QObject::deleteLater);
     }
+
     const auto addressOf = [this](NodeId server) {
-        const client::ServerAddress& address = m_ensemble.servers[server.value - 1U];
+        const ServerAddress& address = m_ensemble.servers[server.value - 1U];
         return net::ServerEndpoint{toQString(address.host), address.port};
     };
     m_socket = new net::ClientSocket(configFor(m_ensemble, sasl), addressOf, {}, this);
     m_socket->setTls(m_tls);
     m_submitted = 0;
     m_watchRequests.clear();
-    connect(m_socket, &net::ClientSocket::inputProcessed, this, [this, generation](const client::Effects& effects) {
-        const client::Client& machine = m_socket->stateMachine();
+
+    connect(m_socket, &net::ClientSocket::inputProcessed, this, [this, generation](const Effects& effects) {
+        const Client& machine = m_socket->stateMachine();
         const auto step = std::make_shared<StepResult>(
             StepResult{sanitized(effects), machine.session(), machine.isEstablished(), machine.refusal()});
         handoff::releaseFence();
@@ -152,6 +155,7 @@ void RemoteSession::openSocket(int generation, const std::optional<SaslCredentia
                 handoff::releaseFence();
                 emit connectionLost(generation, server, error, reason);
             });
+
     m_socket->start();
 }
 

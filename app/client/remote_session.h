@@ -20,19 +20,19 @@ class RemoteSession : public QObject {
 public:
     /// The effects of one client input, and the client's resulting state.
     struct StepResult {
-        client::Effects effects;  ///< The children in each response are validated, sorted and deduplicated.
+        Effects effects;  ///< The children in each response are validated, sorted and deduplicated.
         SessionId session;
         bool isConnected = false;
         tree::ErrorCode refusal = tree::ErrorCode::Ok;  ///< See client::Client::refusal().
     };
 
     /// The object deletes itself after closeAndDelete().
-    RemoteSession(const client::ConnectString& ensemble, const std::optional<net::TlsOptions>& tls);
+    RemoteSession(const ConnectString& ensemble, const std::optional<net::TlsOptions>& tls);
 
     /// Closes the previous session and opens a new one. Signals identify the new session by `generation`.
     void open(int generation, const std::optional<SaslCredentials>& sasl);
     /// Submits a request to the current session. open() must have been called.
-    void submit(const client::Request& request);
+    void submit(const Request& request);
     /// Closes the session if a server is connected. This must be the last call, and open() must have been called.
     void closeAndDelete();
 
@@ -47,9 +47,9 @@ private:
     void runPosted();
     void openSocket(int generation, const std::optional<SaslCredentials>& sasl);
     void closeSession();
-    client::Effects sanitized(const client::Effects& effects);
+    Effects sanitized(const Effects& effects);
 
-    const client::ConnectString m_ensemble;
+    const ConnectString m_ensemble;
     const std::optional<net::TlsOptions> m_tls;
     std::mutex m_mutex;
     std::vector<std::function<void()>> m_posted;  ///< Guarded by m_mutex.

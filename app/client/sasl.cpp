@@ -30,6 +30,7 @@ bool loadMechanism() {
     std::error_code error;
     if (std::filesystem::exists(bundled, error)) sasl_set_path(SASL_PATH_TYPE_PLUGIN, bundled.data());
     if (sasl_client_init(nullptr) != SASL_OK) return false;
+
     for (const char** name = sasl_global_listmech(); name && *name; ++name)
         if (std::string_view(*name) == MechanismName) return true;
     return false;
@@ -42,8 +43,9 @@ bool isWellFormed(const std::string& challenge, int index) {
     static const QRegularExpression first(
         QStringLiteral(R"(\A(?!(?i)rspauth)([a-zA-Z-]+=(?:[\w.-]+|"[^"\\\x00-\x1f]*"))(?:,(?1))*\z)"));
     static const QRegularExpression second(QStringLiteral(R"(\Arspauth=[0-9a-f]{32}\z)"));
-    return challenge.size() < MaxSize && index < 2 &&
-           (index == 0 ? first : second).match(toQString(challenge)).hasMatch();
+
+    if (challenge.size() >= MaxSize || index > 1) return false;
+    return (index == 0 ? first : second).match(toQString(challenge)).hasMatch();
 }
 
 class DigestMd5 {
@@ -55,11 +57,13 @@ public:
     }
     Q_DISABLE_COPY_MOVE(DigestMd5)
 
-    client::SaslStep step(const std::optional<std::string>& challenge) {
+    SaslStep step(const std::optional<std::string>& challenge) {
         if (!isDigestMd5Available()) return {};
+
         const std::lock_guard lock(libraryMutex);
         if (!challenge) return start();
         if (!isWellFormed(*challenge, m_challengeCount++)) return {};
+
         const char* token = nullptr;
         unsigned size = 0;
         int status = SASL_INTERACT;
@@ -68,22 +72,25 @@ public:
             status = sasl_client_step(m_connection, challenge->c_str(), static_cast<unsigned>(challenge->size()),
                                       &prompts, &token, &size);
         }
-        if (status == SASL_OK) return {client::SaslStep::Status::Complete};
+
+        if (status == SASL_OK) return {SaslStep::Status::Complete};
         if (status != SASL_CONTINUE) return {};
-        return {client::SaslStep::Status::Continue, token ? std::string(token, size) : std::string()};
+        return {SaslStep::Status::Continue, token ? std::string(token, size) : std::string()};
     }
 
 private:
     /// The first token is empty, because ZooKeeper does not accept an initial response.
-    client::SaslStep start() {
+    SaslStep start() {
         m_challengeCount = 0;
         sasl_dispose(&m_connection);
+
         // ZooKeeper uses the same name for every server.
         if (sasl_client_new("zookeeper", "zk-sasl-md5", nullptr, nullptr, Callbacks.data(), 0, &m_connection) !=
-                SASL_OK ||
-            sasl_client_start(m_connection, MechanismName, nullptr, nullptr, nullptr, nullptr) != SASL_CONTINUE)
+            SASL_OK)
             return {};
-        return {client::SaslStep::Status::Continue};
+        if (sasl_client_start(m_connection, MechanismName, nullptr, nullptr, nullptr, nullptr) != SASL_CONTINUE)
+            return {};
+        return {SaslStep::Status::Continue};
     }
 
     void answer(sasl_interact_t* prompts) const {
@@ -108,7 +115,7 @@ bool isDigestMd5Available() {
     return isAvailable;
 }
 
-client::SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials) {
+SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials) {
     return std::bind_front(&DigestMd5::step, std::make_shared<DigestMd5>(credentials));
 }
 

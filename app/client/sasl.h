@@ -17,6 +17,6 @@ struct SaslCredentials {
 bool isDigestMd5Available();
 
 /// The mechanism also verifies that the server knows the password. Use it on one thread.
-client::SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials);
+SaslMechanism digestMd5Mechanism(const SaslCredentials& credentials);
 
 }  // namespace qs::client

@@ -18,6 +18,7 @@ void store(const QList<SavedConnection>& connections) {
     QSettings settings;
     settings.remove(Key);
     settings.beginWriteArray(Key);
+
     for (int i = 0; i < connections.size(); ++i) {
         const SavedConnection& each = connections.at(i);
         settings.setArrayIndex(i);
@@ -44,7 +45,7 @@ SavedConnection::Color colorOf(int number) {
 
 }  // namespace
 
-QString nameOf(const client::ServerAddress& server) {
+QString nameOf(const ServerAddress& server) {
     return u"%1:%2"_s.arg(toQString(server.host), QString::number(server.port));
 }
 

@@ -26,7 +26,7 @@ struct SavedConnection {
 };
 
 /// Formats the server as "host:port".
-QString nameOf(const client::ServerAddress& server);
+QString nameOf(const ServerAddress& server);
 
 /// Returns the saved connections, most recent first. At most ten connections without a name or color are stored.
 QList<SavedConnection> savedConnections();

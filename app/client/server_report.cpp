@@ -11,17 +11,21 @@ std::optional<ServerReport> parseServerReport(const QByteArray& response) {
         const qsizetype colon = line.indexOf(": ");
         if (colon > 0) lines.insert(line.left(colon), line.mid(colon + 2).trimmed());
     }
+
     const QByteArray version = lines.value("Zookeeper version");
     if (version.isEmpty() || !lines.contains("Mode")) return std::nullopt;
+
     ServerReport out;
     out.version = QString::fromUtf8(version.left(version.indexOf('-')));
     out.mode = QString::fromUtf8(lines.value("Mode"));
     out.zxid = Zxid{lines.value("Zxid").toULongLong(nullptr, 16)};
+
     const QList<QByteArray> latency = lines.value("Latency min/avg/max").split('/');
     // Limits the reported latency, because the charts cannot scale an axis to infinity or NaN.
     constexpr double MaxLatencyMs = 1e12;
     if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.meanLatencyMs = ms;
     out.maxLatencyMs = latency.value(2).toLongLong();
+
     out.requestsReceived = std::max<qint64>(0, lines.value("Received").toLongLong());
     // The server also counts the connection that requested this report.
     out.connectionCount = std::max(1, lines.value("Connections").toInt()) - 1;
@@ -41,9 +45,11 @@ std::optional<qint64> lagBehind(const ServerReport& leader, const ServerReport& 
 std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now) {
     constexpr double Rounding = 5e-5;  // maximum rounding error of the reported mean
     constexpr double MaxErrorMs = 1;   // maximum acceptable error of the result
+
     const auto requests = static_cast<double>(now.requestsReceived - before.requestsReceived);
     const auto all = static_cast<double>(now.requestsReceived);
     if (requests <= 0 || 2 * Rounding * all / requests > MaxErrorMs) return std::nullopt;
+
     const double spent = now.meanLatencyMs * all - before.meanLatencyMs * static_cast<double>(before.requestsReceived);
     return std::max(0.0, spent / requests);
 }

@@ -45,10 +45,12 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
         const qsizetype open = line.indexOf("](");
         const qsizetype bracket = line.lastIndexOf('[', open);
         if (slash < 0 || open < 0 || bracket < slash || !line.trimmed().endsWith(')')) return;
+
         QHash<QByteArray, QByteArray> fields;
         forEachPart(line.mid(open + 2, line.lastIndexOf(')') - open - 2), ',', [&fields](const QByteArray& field) {
             fields.insert(field.left(field.indexOf('=')), field.mid(field.indexOf('=') + 1));
         });
+
         ConnectedClient client;
         client.session = sessionOf(fields.value("sid"));
         if (client.session == SessionId{}) return;
@@ -87,6 +89,7 @@ QList<ListedWatch> parseWatches(const QByteArray& response) {
         const bool isIndented = line.startsWith('\t');
         const QByteArray value = line.mid(isIndented ? 1 : 0);
         if (!isIndented) watch = {};
+
         if (value.startsWith('/')) {
             watch.path = QString::fromUtf8(value);
         } else {
@@ -100,6 +103,7 @@ QList<ListedWatch> parseWatches(const QByteArray& response) {
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json) {
     const auto response = parseAdminResponse("connections"_L1, json);
     if (!response) return std::nullopt;
+
     QList<ConnectedClient> out;
     for (const auto list : {"connections"_L1, "secure_connections"_L1}) {
         for (const QJsonValue each : (*response)[list].toArray()) {
@@ -119,6 +123,7 @@ std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& js
 std::optional<EphemeralsBySession> parseAdminEphemerals(const QByteArray& json) {
     const auto response = parseAdminResponse("dump"_L1, json);
     if (!response) return std::nullopt;
+
     EphemeralsBySession out;
     const QJsonObject owners = (*response)["session_id_to_ephemeral_paths"_L1].toObject();
     for (auto each = owners.begin(); each != owners.end(); ++each)

@@ -34,12 +34,13 @@ private:
     void start() {
         // A follower could otherwise miss acknowledged writes. It responds to the following reads after the sync. If
         // the sync fails, then so do the reads, except on a read-only server.
-        if (readsEverything()) m_client.sendRequest({client::Verb::Sync, "/"}, this, [](const client::Response&) {});
+        if (readsEverything()) m_client.sendRequest({Verb::Sync, "/"}, this, [](const Response&) {});
         if (m_query.root == "/") return walkSubtree();
 
-        const client::Request request{client::Verb::Exists, std::string(tree::parentPath(m_query.root))};
-        m_client.sendRequest(request, this, [this](const client::Response& response) {
+        const Request request{Verb::Exists, std::string(tree::parentPath(m_query.root))};
+        m_client.sendRequest(request, this, [this](const Response& response) {
             if (response.error == tree::ErrorCode::NoNode) return finish(tree::Tree());
+
             const QString problem = failureReason(response);
             if (problem.isEmpty() || response.error == tree::ErrorCode::NoAuth) return walkSubtree();
             finish(plainError(tr("Cannot read %1: %2.").arg(toQString(m_query.root), problem)));
@@ -55,6 +56,7 @@ private:
                                                .skipsProtectedZnodes = readsEverything(),
                                                .fetchesAcl = m_query.detail != model::TreeDetail::Stats,
                                                .isWanted = isWanted};
+
         addAncestors(m_query.root);
         walk(m_query.root, options, &TreeCollector::walkQuotas);
     }
@@ -117,9 +119,10 @@ model::TreeReader remoteTreeReader(RemoteClient& client) {
     };
 }
 
-std::optional<tree::Znode> znodeWithAcl(const client::Response& response) {
+std::optional<tree::Znode> znodeWithAcl(const Response& response) {
     auto entries = tree::parseAcl(response.data);
     if (!failureReason(response).isEmpty() || !entries) return std::nullopt;
+
     tree::Znode out = znodeOf(response.stat);
     out.acl = tree::makeAcl(std::move(*entries));
     return out;
@@ -135,9 +138,11 @@ tree::Znode znodeOf(const tree::Stat& stat) {
     out.mtimeMs = stat.mtimeMs;
     out.owner = stat.ephemeralOwner;
     out.version = stat.version;
+
     // The inverse of tree::statOf(). The stat's cversion overflows when the stored one is half as large.
     const auto doubled = static_cast<std::uint32_t>(stat.cversion) + static_cast<std::uint32_t>(stat.numChildren);
     out.cversion = static_cast<std::int32_t>(doubled / 2);
+
     out.aversion = stat.aversion;
     out.childCount = stat.numChildren;
     out.kind = stat.ephemeralOwner == SessionId{} ? tree::ZnodeKind::Persistent : tree::ZnodeKind::Ephemeral;
@@ -161,25 +166,27 @@ SubtreeWalk::~SubtreeWalk() {
 void SubtreeWalk::sendNextRequests() {
     const int limit = m_options.fetchesData ? MaxInFlight / 2 : MaxInFlight;
     while (!m_isStopped && !m_todo.empty() && m_inFlight < limit) {
-        PendingChildren& folder = m_todo.front();
-        const std::string name = std::move(folder.names[folder.nextIndex++]);  // frees a long list incrementally
-        readZnode(folder.prefix + name);
-        if (folder.nextIndex == folder.names.size()) m_todo.pop_front();
+        PendingChildren& children = m_todo.front();
+        const std::string name = std::move(children.names[children.nextIndex++]);  // frees a long list incrementally
+        readZnode(children.prefix + name);
+        if (children.nextIndex == children.names.size()) m_todo.pop_front();
     }
     if (m_inFlight == 0 && !std::exchange(m_isStopped, true)) emit finished({});
 }
 
 /// Calls `done` unless the znode no longer exists or the walk has stopped.
-void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done) {
+void SubtreeWalk::issueRequest(Verb verb, const std::string& path, RemoteClient::Callback done) {
     ++m_inFlight;
-    m_client.sendRequest({verb, path}, this, [this, verb, path, done = std::move(done)](client::Response& response) {
+    m_client.sendRequest({verb, path}, this, [this, verb, path, done = std::move(done)](Response& response) {
         --m_inFlight;
         if (m_isStopped) return;
+
         const QString problem = failureReason(response);
         // A denial after the data has been read means that the ACL has just changed. A copy must not ignore that.
-        const bool maySkip = m_options.skipsProtectedZnodes && (!m_options.fetchesAcl || verb == client::Verb::Get);
+        const bool maySkip = m_options.skipsProtectedZnodes && (!m_options.fetchesAcl || verb == Verb::Get);
         const bool isSkipped = maySkip && response.error == tree::ErrorCode::NoAuth;
         if (isSkipped) ++m_skipped;
+
         if (problem.isEmpty() || isSkipped) {
             done(response);
         } else if (response.error != tree::ErrorCode::NoNode) {
@@ -191,8 +198,8 @@ void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, Remot
 }
 
 void SubtreeWalk::readZnode(const std::string& path) {
-    const client::Verb verb = m_options.fetchesData ? client::Verb::Get : client::Verb::Exists;
-    issueRequest(verb, path, [this, path](client::Response& response) {
+    const Verb verb = m_options.fetchesData ? Verb::Get : Verb::Exists;
+    issueRequest(verb, path, [this, path](Response& response) {
         tree::Znode znode = znodeOf(response.stat);
         if (response.error == tree::ErrorCode::NoAuth) {
             znode.acl = tree::unknownAcl();
@@ -201,7 +208,7 @@ void SubtreeWalk::readZnode(const std::string& path) {
 
         if (!response.isDataNull) znode.data = tree::Data(response.data);
         if (!m_options.fetchesAcl) return visit(path, znode);
-        issueRequest(client::Verb::GetAcl, path, [this, path, znode](client::Response& withAcl) mutable {
+        issueRequest(Verb::GetAcl, path, [this, path, znode](Response& withAcl) mutable {
             znode.acl = tree::makeAcl(std::move(withAcl.acl));
             znode.aversion = withAcl.stat.aversion;
             visit(path, znode);
@@ -215,10 +222,11 @@ void SubtreeWalk::visit(const std::string& path, const tree::Znode& znode) {
 }
 
 void SubtreeWalk::listChildren(const std::string& path) {
-    issueRequest(client::Verb::List, path, [this, path](client::Response& response) {
+    issueRequest(Verb::List, path, [this, path](Response& response) {
         if (m_options.isWanted)
             std::erase_if(response.children,
                           [&](const std::string& name) { return !m_options.isWanted(model::childPath(path, name)); });
+
         constexpr std::size_t OverheadPerPath = 64;
         for (const std::string& name : response.children)
             m_pathBytes += path.size() + name.size() + OverheadPerPath;
@@ -228,6 +236,7 @@ void SubtreeWalk::listChildren(const std::string& path) {
                 tr("The subtree is too large. The total size of its paths exceeds the limit of %1 MiB.")
                     .arg(MaxPathBytes >> 20U));
         }
+
         if (!response.children.empty()) m_todo.push_back({model::childPath(path, {}), std::move(response.children)});
     });
 }

@@ -17,7 +17,7 @@ namespace qs::client {
 tree::Znode znodeOf(const tree::Stat& stat);
 
 /// Returns the stat and ACL from a getACL response, or nullopt if the request failed.
-std::optional<tree::Znode> znodeWithAcl(const client::Response& response);
+std::optional<tree::Znode> znodeWithAcl(const Response& response);
 /// Returns a reader that walks the ensemble's znodes. `client` must outlive it.
 model::TreeReader remoteTreeReader(RemoteClient& client);
 
@@ -50,7 +50,7 @@ private:
     };
 
     void sendNextRequests();
-    void issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done);
+    void issueRequest(Verb verb, const std::string& path, RemoteClient::Callback done);
     void readZnode(const std::string& path);
     void visit(const std::string& path, const tree::Znode& znode);
     void listChildren(const std::string& path);

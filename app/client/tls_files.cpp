@@ -31,6 +31,7 @@ public:
     void addClientCertificate(const TlsFiles& files, QSslConfiguration& out) {
         // A PKCS #12 file is DER-encoded, whereas a PEM file is text.
         if (contentOf(files.certificatePath).startsWith('\x30')) return addPkcs12(files.certificatePath, out);
+
         out.setLocalCertificateChain(certificates(files.certificatePath));
         out.setPrivateKey(key(files.keyPath.isEmpty() ? files.certificatePath : files.keyPath));
     }
@@ -58,6 +59,7 @@ private:
         const bool isOpen = file.open(QIODevice::ReadOnly);
         if (!isOpen || !QSslCertificate::importPkcs12(&file, &key, &certificate, nullptr, m_passphrase))
             return setPassphraseError(name);
+
         out.setLocalCertificate(certificate);
         out.setPrivateKey(key);
     }
@@ -69,6 +71,7 @@ private:
             QSslKey out(pem, kind, QSsl::Pem, QSsl::PrivateKey, m_passphrase);
             if (!out.isNull()) return out;
         }
+
         if (pem.contains("ENCRYPTED")) {
             setPassphraseError(name);
         } else {
