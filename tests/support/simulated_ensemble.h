@@ -8,6 +8,13 @@
 
 namespace qs::test {
 
+/// Returns the configuration of the rule's protocol with that rule turned off.
+inline simulator::SimulatorConfig configWithout(Rule rule) {
+    simulator::SimulatorConfig out{.protocol = typeOf(rule).protocol, .variant = ProtocolVariant::without({rule})};
+    out.paxosSettings.rules.variant = out.variant;
+    return out;
+}
+
 class SimulatedEnsemble {
 public:
     /// Long enough for the first election of any protocol.
@@ -35,6 +42,13 @@ public:
     void execute(const auto& command, trace::CommandSource source = trace::CommandSource::User) {
         const Result<Text> response = tryExecute(command, source);
         if (!response) qFatal("the simulator rejected a command: %s", response.error().message().c_str());
+    }
+    /// Executes the commands in order, and lets `pause` pass after each.
+    void executeEach(const std::vector<std::string>& lines, Time pause = {}) {
+        for (const std::string& line : lines) {
+            execute(line);
+            if (pause.us > 0) pass(pause);
+        }
     }
 
     void pass(Time span) {
