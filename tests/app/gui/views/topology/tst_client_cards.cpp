@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "app/gui/views/topology/client_cards.h"
+#include "tests/support/durations.h"
 
 namespace tst_client_cards {
 
@@ -9,19 +10,20 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 namespace {
 
-constexpr VirtualTime Now = VirtualTime::ofMs(20'000);
+constexpr Time Now = 20s;
 
 /// Returns a client on node 4 that wrote /hello and received the response at `respondedAt`.
-PlacedClient client(const std::string& name, VirtualTime respondedAt = Now) {
+PlacedClient client(const std::string& name, Time respondedAt = Now) {
     analysis::RequestOutcome last;
     last.client = name;
     last.request.verb = command::ClientVerb::Set;
     last.request.path = "/hello";
     last.request.data = "c";
-    last.requestedAt = VirtualTime::ofMs(1000);
+    last.requestedAt = Time(1s);
     last.respondedAt = respondedAt;
     PlacedClient out{NodeId{4}, name, ConnectionId{2}};
     out.lastRequest = last;
@@ -67,12 +69,12 @@ private slots:
     }
 
     void staleReadPrecedesOnlyConcurrentRequests() {
-        PlacedClient rita = client("rita", VirtualTime::ofMs(19'000));
+        PlacedClient rita = client("rita", 19s);
         rita.lastRequest->getResult = analysis::ReadResult{"a", 1};
         PlacedClient cleo = client("cleo");
         QVERIFY(cardsOf({cleo, rita}).at(0).clientName == "rita");
         QVERIFY(cardsOf({rita, cleo}).at(0).clientName == "rita");
-        cleo.lastRequest->requestedAt = VirtualTime::ofMs(19'500);
+        cleo.lastRequest->requestedAt = Time(19500ms);
         QVERIFY(cardsOf({cleo, rita}).at(0).clientName == "cleo");
     }
 
@@ -89,9 +91,9 @@ private slots:
     void describesResponses_data() {
         QTest::addColumn<int>("what");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<int>("sign");
-        const auto row = [](int what, const QString& text, CardResponseStatus sign) {
-            QTest::addRow("%s", qPrintable(text)) << what << text << static_cast<int>(sign);
+        QTest::addColumn<CardResponseStatus>("status");
+        const auto row = [](int what, const QString& text, CardResponseStatus status) {
+            QTest::addRow("%s", qPrintable(text)) << what << text << status;
         };
         row(0, u"written"_s, CardResponseStatus::Success);
         row(1, u"pending"_s, CardResponseStatus::Pending);
@@ -103,7 +105,7 @@ private slots:
     void describesResponses() {
         QFETCH(int, what);
         QFETCH(QString, text);
-        QFETCH(int, sign);
+        QFETCH(CardResponseStatus, status);
         PlacedClient ada = client("ada");
         analysis::RequestOutcome& last = *ada.lastRequest;
         if (what == 1) last.respondedAt = VirtualTime::never();
@@ -115,17 +117,17 @@ private slots:
         QCOMPARE(card.title, u"client ada, on node 4"_s);
         QCOMPARE(card.requestText, u"set /hello \"c\""_s);
         QCOMPARE(card.responseText, text);
-        QCOMPARE(static_cast<int>(card.status), sign);
+        QCOMPARE(card.status, status);
     }
 
     void hidesIdleCardUnlessNodeIsSelected() {
-        const PlacedClient quiet = client("ada", VirtualTime::ofMs(11'000));
+        const PlacedClient quiet = client("ada", 11s);
         QVERIFY(cardsOf({quiet}).empty());
         QCOMPARE(cardsOf({quiet}, NodeId{4}).size(), std::size_t{1});
     }
 
     void earlierReadHasNoCheckMark() {
-        PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
+        PlacedClient ada = client("ada", 2s);
         ada.lastRequest->getResult = analysis::ReadResult{"a", 0};
         QVERIFY(cardsOf({ada}, NodeId{4}).at(0).status == CardResponseStatus::EarlierRead);
 
@@ -134,14 +136,14 @@ private slots:
     }
 
     void labelsWriteCommittedBeforeCut() {
-        const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
-        std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
+        const VirtualTime cutAt = Now - Time(500ms);
+        std::vector before{client("ada", Now - Time(1s))};
         QCOMPARE(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written before cut"_s);
-        before = {client("ada", Now - VirtualTime::ofMs(1000))};
+        before = {client("ada", Now - Time(1s))};
         QVERIFY(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).status == CardResponseStatus::Success);
 
         std::vector during{client("ada")};
-        during[0].lastRequest->requestedAt = cutAt - VirtualTime::ofMs(10);
+        during[0].lastRequest->requestedAt = cutAt - Time(10ms);
         QCOMPARE(extractClientCards(during, {Now, false, {}, cutAt}, {}).at(0).responseText,
                  u"written; sent before cut"_s);
 
@@ -151,7 +153,7 @@ private slots:
     }
 
     void labelsWriteOnEarlierConnection() {
-        PlacedClient ada = client("ada", Now - VirtualTime::ofMs(1000));
+        PlacedClient ada = client("ada", Now - Time(1s));
         QCOMPARE(cardsOf({ada}).at(0).responseText, u"written"_s);
 
         ada.connectedSince = Now;
@@ -161,49 +163,52 @@ private slots:
     }
 
     void showsRefusalUntilClientIsServedAgain() {
-        PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
+        PlacedClient amy = client("amy", 2s);
         amy.lastRequest->cancelReason = trace::AbandonReason::NoQuorum;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
         QCOMPARE(cardsOf({amy}).at(0).responseText, u"refused: no quorum"_s);
-        amy.connectedSince = VirtualTime::ofMs(13'000);
+
+        amy.connectedSince = Time(13s);
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
         QCOMPARE(cardsOf({amy}).at(0).responseText, u"was refused: no quorum"_s);
-        amy.connectedSince = VirtualTime::ofMs(11'000);
+
+        amy.connectedSince = Time(11s);
         QVERIFY(cardsOf({amy}).empty());
+
         amy.lastRequest->cancelReason.reset();
         amy.lastRequest->isOutcomeKnown = false;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // an unknown outcome never resolves by itself
-        PlacedClient external = client("python3", VirtualTime::ofMs(2000));
+
+        PlacedClient external = client("python3", 2s);
         external.isExternal = true;
         external.lastRequest->error = tree::ErrorCode::NoNode;
         QVERIFY(cardsOf({external}).empty());
     }
 
     void showsLostSessionUntilClientIsServedAgain() {
-        PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
+        PlacedClient ada = client("ada", 2s);
         QVERIFY(cardsOf({ada}).empty());
-        ada.sessionLostAt = VirtualTime::ofMs(8000);
+        ada.sessionLostAt = Time(8s);
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.responseText, u"written; session lost"_s);
-        QCOMPARE(static_cast<int>(card.status), static_cast<int>(CardResponseStatus::Failure));
-        ada.connectedSince = VirtualTime::ofMs(11'000);
+        QCOMPARE(card.status, CardResponseStatus::Failure);
+        ada.connectedSince = Time(11s);
         QVERIFY(cardsOf({ada}).empty());
     }
 
     void lostSessionDoesNotTurnUnknownOutcomeIntoFailure() {
-        PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
+        PlacedClient ada = client("ada", 2s);
         ada.lastRequest->isOutcomeKnown = false;
-        ada.sessionLostAt = VirtualTime::ofMs(8000);
+        ada.sessionLostAt = Time(8s);
         ada.connection = {};
         ada.isPinned = true;
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.title, u"client ada, not connected"_s);
-        QCOMPARE(static_cast<int>(card.status), static_cast<int>(CardResponseStatus::Unknown));
+        QCOMPARE(card.status, CardResponseStatus::Unknown);
     }
 
     void clientsOnOneNodeShareCardOfMostRecent() {
-        std::vector<PlacedClient> clients{client("ada", VirtualTime::ofMs(19'000)), client("bob"),
-                                          client("old", VirtualTime::ofMs(2000))};
+        std::vector<PlacedClient> clients{client("ada", 19s), client("bob"), client("old", 2s)};
         const auto cards = extractClientCards(clients, {Now}, {});
         QCOMPARE(cards.size(), std::size_t{1});
         QCOMPARE(cards[0].title, u"client bob, on node 4"_s);
@@ -215,22 +220,22 @@ private slots:
         const ClientCard waiting = cardsOf({watcher(Now)}).at(0);
         QVERIFY(waiting.message);
         QCOMPARE(waiting.responseText, u"watching /hello"_s);
-        QCOMPARE(cardsOf({watcher(Now - VirtualTime::ofMs(1))}).at(0).responseText, u"NodeDataChanged /hello"_s);
+        QCOMPARE(cardsOf({watcher(Now - Time(1ms))}).at(0).responseText, u"NodeDataChanged /hello"_s);
     }
 
     void disconnectedClientHasNoNotificationOnItsLine() {
-        PlacedClient zoe = watcher(Now - VirtualTime::ofMs(200));
+        PlacedClient zoe = watcher(Now - Time(200ms));
         zoe.connection = {};
         QVERIFY(!cardsOf({zoe}).at(0).message);
     }
 
     void writeOfUserFollowsNotificationOnSameNode() {
-        const auto responseAfter = [](int millis) {
-            const VirtualTime at = Now - VirtualTime::ofMs(millis);
+        const auto responseAfter = [](Time age) {
+            const VirtualTime at = Now - age;
             return cardsOf({watcher(at), client("you", at)}).at(0).responseText;
         };
-        QCOMPARE(responseAfter(200), u"NodeDataChanged /hello"_s);
-        QCOMPARE(responseAfter(2000), u"written"_s);
+        QCOMPARE(responseAfter(200ms), u"NodeDataChanged /hello"_s);
+        QCOMPARE(responseAfter(2s), u"written"_s);
     }
 
     void longErrorHasShortName() {
@@ -270,6 +275,7 @@ private slots:
         ClientCardPositions places;
         placeCards(places, cards, layout, size, taken);
         QCOMPARE(places.size(), cards.size());
+
         for (const auto& [node, place] : places) {
             for (const QRectF& box : taken)
                 QVERIFY(!box.intersects(place));
@@ -277,6 +283,7 @@ private slots:
             QVERIFY(QRectF({}, size).contains(place));
         }
         QVERIFY(!places.at(NodeId{1}).intersects(places.at(NodeId{2})));
+
         const ClientCardPositions before = places;
         cards.erase(cards.begin());
         placeCards(places, cards, layout, size, taken);

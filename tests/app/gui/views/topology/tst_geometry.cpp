@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include "app/gui/views/topology/geometry.h"
+#include "tests/support/handwritten_trace.h"
 
 namespace tst_geometry {
 
@@ -38,12 +39,13 @@ private slots:
         QFETCH(QSizeF, size);
         const TopologyLayout layout = computeLayout(Membership::ofSize(voters, observers), {}, size);
         QCOMPARE(static_cast<int>(layout.nodeCenters.size()), voters + observers);
+
         const QRectF area(QPointF(0, 0), size);
-        for (const auto& [id, c] : layout.nodeCenters) {
-            QVERIFY(area.contains(c - QPointF(layout.nodeRadius, layout.nodeRadius)));
-            QVERIFY(area.contains(c + QPointF(layout.nodeRadius, layout.nodeRadius)));
-            for (const auto& [other, d] : layout.nodeCenters) {
-                if (other != id) QVERIFY(distance(c, d) > 2 * layout.nodeRadius);
+        for (const auto& [id, center] : layout.nodeCenters) {
+            QVERIFY(area.contains(center - QPointF(layout.nodeRadius, layout.nodeRadius)));
+            QVERIFY(area.contains(center + QPointF(layout.nodeRadius, layout.nodeRadius)));
+            for (const auto& [other, otherCenter] : layout.nodeCenters) {
+                if (other != id) QVERIFY(distance(center, otherCenter) > 2 * layout.nodeRadius);
             }
         }
     }
@@ -52,9 +54,7 @@ private slots:
     void observerLinksAvoidVoters() {
         for (const int voters : {3, 4, 5}) {
             const TopologyLayout layout = computeLayout(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
-            const auto at = [&layout](int node) {
-                return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(node)});
-            };
+            const auto at = [&layout](int node) { return layout.nodeCenters.at(test::nodeId(node)); };
             for (const int observer : {voters + 1, voters + 2})
                 for (int a = 1; a <= voters; ++a)
                     for (int b = 1; b <= voters; ++b)
@@ -66,12 +66,13 @@ private slots:
     void nodesAreOrderedById() {
         const auto at = [](int voters, int node) {
             const TopologyLayout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
-            return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(node)});
+            return layout.nodeCenters.at(test::nodeId(node));
         };
         QVERIFY(at(3, 1).x() < at(3, 2).x() && at(3, 2).x() < at(3, 3).x());
         QVERIFY(at(3, 2).y() < at(3, 1).y() && at(3, 1).y() == at(3, 3).y());
         QVERIFY(at(4, 1).x() < at(4, 2).x() && at(4, 2).x() < at(4, 3).x());
         QVERIFY(at(4, 2).y() < at(4, 1).y() && at(4, 1).y() == at(4, 3).y() && at(4, 3).y() < at(4, 4).y());
+
         for (int node = 2; node <= 5; ++node)
             QVERIFY(at(5, 1).y() < at(5, node).y());
         QVERIFY(at(5, 2).x() > at(5, 1).x() && at(5, 5).x() < at(5, 1).x());
@@ -105,16 +106,17 @@ private slots:
             sets.emplace_back(bits);
         const TopologyLayout layout = computeLayout(membership, sets, size);
         QCOMPARE(layout.nodeCenters.size(), static_cast<std::size_t>(membership.allMembers().size()));
-        const qreal r = layout.nodeRadius;
+
+        const qreal radius = layout.nodeRadius;
         for (const PartitionSideRegion& side : layout.sides) {
             QVERIFY(QRectF({}, size).contains(side.box));
             for (const PartitionSideRegion& other : layout.sides)
                 QVERIFY(&other == &side || !other.box.intersects(side.box));
             for (const NodeId node : side.nodes.nodes()) {
-                const QPointF c = layout.nodeCenters.at(node);
-                QVERIFY(side.box.contains(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r)));
+                const QPointF center = layout.nodeCenters.at(node);
+                QVERIFY(side.box.contains(QRectF(center.x() - radius, center.y() - radius, 2 * radius, 2 * radius)));
                 for (const NodeId other : side.nodes.nodes())
-                    QVERIFY(other == node || distance(c, layout.nodeCenters.at(other)) > 2 * r);
+                    QVERIFY(other == node || distance(center, layout.nodeCenters.at(other)) > 2 * radius);
             }
         }
     }
@@ -134,8 +136,8 @@ private slots:
 
     void hitTestsFindNodesAndLinks() {
         const TopologyLayout layout = computeLayout(Membership::ofSize(5, 0), {}, QSizeF(900, 600));
-        for (const auto& [id, c] : layout.nodeCenters)
-            QCOMPARE(nodeAt(layout, c).value().value, id.value);
+        for (const auto& [id, center] : layout.nodeCenters)
+            QCOMPARE(nodeAt(layout, center).value().value, id.value);
         QVERIFY(!nodeAt(layout, QPointF(1, 1)));
         const DirectedLink link{NodeId{2}, NodeId{4}};
         const auto hit = linkAt(layout, linkLine(layout, link).pointAt(0.3));

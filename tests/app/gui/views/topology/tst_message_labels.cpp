@@ -4,7 +4,7 @@
 #include "app/gui/views/topology/card_layout.h"
 #include "app/gui/views/topology/message_card_layer.h"
 #include "app/gui/views/topology/scene_painter.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
 
 namespace tst_message_labels {
 
@@ -113,13 +113,13 @@ private slots:
     void nineNodesCoverNothing() {
         QFETCH(QSize, size);
         QFETCH(bool, isPartitioned);
-        SimulatorFixture bench(9);
+        test::SimulatedRun ensemble({.voterCount = 9});
         std::vector<NodeSet> sides;
         if (isPartitioned) sides = {NodeSet(0b1011111000), NodeSet(0b0100000110)};
-        const TopologyLayout layout = computeCardLayout(bench.index.membership(), sides, size);
+        const TopologyLayout layout = computeCardLayout(ensemble.index.membership(), sides, size);
         QVERIFY(!overlapsAnyLink(layout, layout.sides.front().tallyBox));
 
-        TopologyScene scene = buildScene(bench.index, bench.view, {});
+        TopologyScene scene = buildScene(ensemble.index, ensemble.viewState, {});
         for (NodeItem& node : scene.nodes)
             node.role = trace::Role::Following;  // labelBoxes() would include a crown.
         std::vector<QRectF> taken{layout.sides.front().tallyBox};
@@ -141,20 +141,20 @@ private slots:
     void labelsDoNotOverlap() {
         QFETCH(int, voters);
         QFETCH(QSize, size);
-        SimulatorFixture bench(voters);
-        const TopologyLayout layout = computeCardLayout(bench.index.membership(), {}, size);
-        MessageCardLayer messages(bench.index, bench.view);
-        bench.executeCommand("client ada at 1");
-        bench.pass(500);
+        test::SimulatedRun ensemble({.voterCount = voters});
+        const TopologyLayout layout = computeCardLayout(ensemble.index.membership(), {}, size);
+        MessageCardLayer messages(ensemble.index, ensemble.viewState);
+        ensemble.execute("client ada at 1");
+        ensemble.pass(500ms);
         int pills = 0;
         int dotsDuringWrites = 0;
         for (const char* commandText : {"client ada: create /hello a", "client ada: set /hello b", "kill leader"}) {
-            bench.executeCommand(commandText);
+            ensemble.execute(commandText);
             for (int ms = 0; ms < 400; ++ms) {
-                bench.pass(1);
-                const TopologyScene scene = buildScene(bench.index, bench.view, {});
+                ensemble.pass(1ms);
+                const TopologyScene scene = buildScene(ensemble.index, ensemble.viewState, {});
                 std::vector<QRectF> taken = occupiedBoxes(scene, layout);
-                messages.placeMessageCards(scene, layout, bench.index.now(), MessageCardLayer::MotionMode::Moving, 0,
+                messages.placeMessageCards(scene, layout, ensemble.index.now(), MessageCardLayer::MotionMode::Moving, 0,
                                            taken);
                 std::ptrdiff_t represented = 0;
                 for (const MessageCardLayer::PlacedCard& card : messages.cards()) {
@@ -169,12 +169,13 @@ private slots:
                     taken.push_back(card.box);
                     ++pills;
                 }
-                QCOMPARE(represented, std::ranges::count_if(bench.index.inFlightMessages(), [&](const auto& each) {
-                             return scene.visibleLinks.isMessageVisible(each.second, bench.view);
+                QCOMPARE(represented, std::ranges::count_if(ensemble.index.inFlightMessages(), [&](const auto& each) {
+                             return scene.visibleLinks.isMessageVisible(each.second, ensemble.viewState);
                          }));
             }
         }
         QVERIFY(pills > 100);
+
         // With five nodes in the smallest window, the shortest link has space for only one pill.
         const bool isCrowded = voters == 9 || (voters == 5 && size == CanvasSizes[0]);
         if (!isCrowded) QCOMPARE(dotsDuringWrites, 0);

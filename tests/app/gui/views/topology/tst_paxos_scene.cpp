@@ -14,7 +14,9 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
+#include "tests/support/scenes.h"
+#include "tests/support/widgets.h"
 
 namespace tst_paxos_scene {
 
@@ -25,19 +27,30 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-simulator::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::withSeparateRoles(2, 3, 1)) {
-    simulator::SimulatorConfig out;
-    out.protocol = Protocol::Paxos;
-    out.paxosSettings.rules = rules;
-    return out;
-}
+/// Two proposers and one learner, and the message cards of their topology view.
+struct PaxosTopology : test::SimulatedRun {
+    MessageCardLayer layer{index, viewState};
+
+    explicit PaxosTopology(int acceptors = 3)
+        : SimulatedRun(
+              {.protocol = Protocol::Paxos, .paxosSettings = {PaxosRules::withSeparateRoles(2, acceptors, 1)}}) {}
+
+    TopologyLayout layoutIn(QSizeF size = {1204, 456}) const {
+        return computePaxosLayout(index.settings().paxosRules, size, 1);
+    }
+    void placeCards(const TopologyLayout& layout,
+                    MessageCardLayer::MotionMode mode = MessageCardLayer::MotionMode::Paused,
+                    std::uint64_t highlighted = 0) {
+        layer.placeMessageCards(test::sceneOf(*this), layout, index.now(), mode, highlighted);
+    }
+};
 
 QRectF boxOf(const TopologyLayout& layout, NodeId node) {
-    const QPointF c = layout.nodeCenters.at(node);
+    const QPointF center = layout.nodeCenters.at(node);
     const auto size = layout.nodeBoxSizes.find(node);
     const QSizeF half =
         size == layout.nodeBoxSizes.end() ? QSizeF(layout.nodeRadius, layout.nodeRadius) : size->second / 2;
-    return {c - QPointF(half.width(), half.height()), 2 * half};
+    return {center - QPointF(half.width(), half.height()), 2 * half};
 }
 
 }  // namespace
@@ -71,22 +84,20 @@ private slots:
     }
 
     void cardsDoNotOverlapNodesOrEachOther() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("propose P1 tea");
-        bench.executeCommand("propose P2 coffee");
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCardLayer cards(bench.index, bench.view);
+        PaxosTopology ensemble;
+        ensemble.execute("propose P1 tea");
+        ensemble.execute("propose P2 coffee");
+        const TopologyLayout layout = ensemble.layoutIn();
         std::size_t maxCards = 0;
         for (int i = 0; i < 200; ++i) {
-            bench.pass(1);
-            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                                    MessageCardLayer::MotionMode::Moving);
-            maxCards = std::max(maxCards, cards.cards().size());
-            for (std::size_t a = 0; a < cards.cards().size(); ++a) {
+            ensemble.pass(1ms);
+            ensemble.placeCards(layout, MessageCardLayer::MotionMode::Moving);
+            maxCards = std::max(maxCards, ensemble.layer.cards().size());
+            for (std::size_t a = 0; a < ensemble.layer.cards().size(); ++a) {
                 for (std::size_t b = 0; b < a; ++b)
-                    QVERIFY(!cards.cards()[a].box.intersects(cards.cards()[b].box));
+                    QVERIFY(!ensemble.layer.cards()[a].box.intersects(ensemble.layer.cards()[b].box));
                 for (const auto& [node, center] : layout.nodeCenters)
-                    QVERIFY(!boxOf(layout, node).contains(cards.cards()[a].box.center()));
+                    QVERIFY(!boxOf(layout, node).contains(ensemble.layer.cards()[a].box.center()));
             }
         }
         QVERIFY(maxCards >= 6);
@@ -103,23 +114,23 @@ private slots:
     void cardsDoNotCoverNodeLabels() {
         QFETCH(const int, acceptors);
         QFETCH(const QSizeF, size);
-        SimulatorFixture bench(paxos(PaxosRules::withSeparateRoles(2, acceptors, 1)));
-        bench.executeCommand("hold all->all");
-        bench.executeCommand("propose P1 tea");
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(20);
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
-        const TopologyScene scene = buildScene(bench.index, bench.view, {});
+        PaxosTopology ensemble(acceptors);
+        ensemble.executeEach({"hold all->all", "propose P1 tea", "propose P2 coffee"});
+        ensemble.pass(20ms);
+        const TopologyLayout layout = ensemble.layoutIn(size);
+        const TopologyScene scene = test::sceneOf(ensemble);
         QPixmap sheet(size.toSize());
         QPainter painter(&sheet);
         const std::vector<QRectF> taken = paintPaxosScene(painter, scene, layout, lightTheme());
         // The nodes, and two lines below each proposer and the learner.
         QCOMPARE(taken.size(), scene.nodes.size() + 6);
-        MessageCardLayer cards(bench.index, bench.view);
-        cards.placeMessageCards(scene, layout, bench.index.now(), MessageCardLayer::MotionMode::Paused, 0, taken);
-        QCOMPARE(int(cards.cards().size()) + cards.omittedMessageCount(), 2 * acceptors);
-        QVERIFY(cards.omittedMessageCount() <= (acceptors > 5 ? 2 : 0));
-        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
+
+        ensemble.layer.placeMessageCards(scene, layout, ensemble.index.now(), MessageCardLayer::MotionMode::Paused, 0,
+                                         taken);
+        QCOMPARE(int(ensemble.layer.cards().size()) + ensemble.layer.omittedMessageCount(), 2 * acceptors);
+        QVERIFY(ensemble.layer.omittedMessageCount() <= (acceptors > 5 ? 2 : 0));
+
+        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
             QVERIFY(card.box.top() > layout.headlineArea.bottom() && card.box.bottom() < layout.tallyArea.top());
             for (const QRectF& box : taken)
                 QVERIFY2(!card.box.intersects(box), qPrintable(card.text));
@@ -128,14 +139,14 @@ private slots:
 
     /// The link between a proposer and a learner passes the acceptors. A fault marker on it must not cover any of them.
     void faultMarkersDoNotCoverAcceptors() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("hold all->all");
-        bench.executeCommand("cut P2->L1");
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        const std::vector<QRectF> marks = linkFaultBoxes(buildScene(bench.index, bench.view, {}), layout);
+        PaxosTopology ensemble;
+        ensemble.execute("hold all->all");
+        ensemble.execute("cut P2->L1");
+        const TopologyLayout layout = ensemble.layoutIn();
+        const std::vector<QRectF> marks = linkFaultBoxes(test::sceneOf(ensemble), layout);
         QVERIFY(marks.size() >= 11);
         for (const QRectF& mark : marks)
-            for (const NodeId acceptor : bench.index.settings().paxosRules.acceptors.nodes())
+            for (const NodeId acceptor : ensemble.index.settings().paxosRules.acceptors.nodes())
                 QVERIFY(!mark.intersects(boxOf(layout, acceptor)));
     }
 
@@ -144,40 +155,35 @@ private slots:
     void crashedAcceptorShowsPersistedState() {
         for (const ProtocolVariant variant :
              {ProtocolVariant(), ProtocolVariant::without({Rule::PaxosDurablePromise})}) {
-            simulator::SimulatorConfig config = paxos();
-            config.variant = config.paxosSettings.rules.variant = variant;
-            SimulatorFixture bench(config);
-            bench.executeCommand("hold PROMISE all->all");
-            bench.executeCommand("propose P1 tea");
-            bench.pass(100);
-            const auto promised = [&bench] {
-                return buildScene(bench.index, bench.view, {}).paxos->nodes[2].promisedBallot;
-            };
+            simulator::SimulatorConfig config{.protocol = Protocol::Paxos, .variant = variant};
+            config.paxosSettings.rules.variant = variant;
+            test::SimulatedRun ensemble(config);
+            ensemble.execute("hold PROMISE all->all");
+            ensemble.execute("propose P1 tea");
+            ensemble.pass(100ms);
+            const auto promised = [&ensemble] { return test::sceneOf(ensemble).paxos->nodes[2].promisedBallot; };
             QCOMPARE(promised(), u"1.1"_s);
-            bench.executeCommand("kill A1");
+            ensemble.execute("kill A1");
             QCOMPARE(promised(), variant.isComplete() ? u"1.1"_s : QString());
-            QVERIFY(!presenterOf(bench.index)
-                         .describeNode(bench.index.node(NodeId{3}), bench.index)
+            QVERIFY(!presenterOf(ensemble.index)
+                         .describeNode(ensemble.index.node(NodeId{3}), ensemble.index)
                          .join(u' ')
                          .contains(u"Promised to reject"_s));
         }
     }
 
     void repeatedMessagesShareCardOnTheirLink() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("hold all->all");
-        bench.executeCommand("propose P1 tea");
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(2000);
-        QVERIFY(bench.index.inFlightMessages().size() > 12);
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCardLayer cards(bench.index, bench.view);
-        cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                                MessageCardLayer::MotionMode::Moving);
-        QCOMPARE(cards.cards().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
-        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
+        PaxosTopology ensemble;
+        ensemble.executeEach({"hold all->all", "propose P1 tea", "propose P2 coffee"});
+        ensemble.pass(2s);
+        QVERIFY(ensemble.index.inFlightMessages().size() > 12);
+        const TopologyLayout layout = ensemble.layoutIn();
+        ensemble.placeCards(layout, MessageCardLayer::MotionMode::Moving);
+        QCOMPARE(ensemble.layer.cards().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
+
+        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
             QVERIFY(card.messageCount > 1);
-            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
+            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(card.sentSeq);
             const QLineF line = linkLine(layout, {flight.from, flight.message.to});
             const double part = (card.box.center().x() - line.x1()) / line.dx();
             QVERIFY(std::abs(line.pointAt(part).y() - card.box.center().y()) < card.box.height());
@@ -186,20 +192,18 @@ private slots:
 
     /// A card's arrow points to the receiver. The highlighted message represents all messages that share its card.
     void cardsPointToTheReceiver() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("propose P1 tea");
-        bench.pass(12);  // promises are in flight
-        bench.executeCommand("hold all->all");
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(2000);
-        const std::uint64_t last = bench.index.inFlightMessages().rbegin()->first;
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCardLayer cards(bench.index, bench.view);
-        cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                                MessageCardLayer::MotionMode::Paused, last);
+        PaxosTopology ensemble;
+        ensemble.execute("propose P1 tea");
+        ensemble.pass(12ms);  // promises are in flight
+        ensemble.execute("hold all->all");
+        ensemble.execute("propose P2 coffee");
+        ensemble.pass(2s);
+        const std::uint64_t last = ensemble.index.inFlightMessages().rbegin()->first;
+        const TopologyLayout layout = ensemble.layoutIn();
+        ensemble.placeCards(layout, MessageCardLayer::MotionMode::Paused, last);
         bool isThere = false;
-        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
-            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
+        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
+            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(card.sentSeq);
             const QPointF direction = layout.nodeCenters.at(flight.message.to) - layout.nodeCenters.at(flight.from);
             QCOMPARE(std::cos(card.directionAngle) > 0, direction.x() > 0);
             isThere = isThere || card.sentSeq == last;
@@ -219,22 +223,21 @@ private slots:
         QFETCH(int, acceptors);
         QFETCH(QSizeF, size);
         QFETCH(bool, isCrowded);
-        SimulatorFixture bench(paxos(PaxosRules::withSeparateRoles(2, acceptors, 1)));
-        bench.executeCommand("propose P1 tea");
-        bench.pass(12);  // promises for P1's ballot are in flight
-        bench.executeCommand("hold all->all");
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(100);
-        bench.executeCommand("propose P1 tea");
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
-        const TopologyScene scene = buildScene(bench.index, bench.view, {});
-        MessageCardLayer cards(bench.index, bench.view);
-        cards.placeMessageCards(scene, layout, bench.index.now(), MessageCardLayer::MotionMode::Paused);
+        PaxosTopology ensemble(acceptors);
+        ensemble.execute("propose P1 tea");
+        ensemble.pass(12ms);  // promises for P1's ballot are in flight
+        ensemble.execute("hold all->all");
+        ensemble.execute("propose P2 coffee");
+        ensemble.pass(100ms);
+        ensemble.execute("propose P1 tea");
+        const TopologyLayout layout = ensemble.layoutIn(size);
+        const TopologyScene scene = test::sceneOf(ensemble);
+        ensemble.placeCards(layout);
         int named = 0;
-        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
-            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
-            const QString route = nodeDisplayName(flight.from, bench.index.tables()) + u"→"_s +
-                                  nodeDisplayName(flight.message.to, bench.index.tables());
+        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
+            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(card.sentSeq);
+            const QString route = nodeDisplayName(flight.from, ensemble.index.tables()) + u"→"_s +
+                                  nodeDisplayName(flight.message.to, ensemble.index.tables());
             QCOMPARE(card.text.startsWith(route + u' '), card.showsRoute);
             if (card.showsRoute) {
                 ++named;
@@ -248,109 +251,106 @@ private slots:
                 QVERIFY2(isOwn || distanceToSegment(card.box.center(), line) > 8, qPrintable(card.text));
             }
         }
-        QVERIFY(cards.cards().size() >= 6);
+        QVERIFY(ensemble.layer.cards().size() >= 6);
         QCOMPARE(named > 0, isCrowded);
     }
 
     /// Going back to the caption "A2 accepted it and reported it in its promise" shows that promise.
     void messageOfEarlierCaptionHasCard() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("propose P1 tea");
-        bench.pass(3000);
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(3000);
-        const auto& captions = bench.index.captions().captions();
+        PaxosTopology ensemble;
+        ensemble.executeEach({"propose P1 tea", "propose P2 coffee"}, 3s);
+        const auto& captions = ensemble.index.captions().captions();
         const auto isForced = [](const Caption& each) {
             const auto* proposed = trace::as<trace::ValueProposed>(each.record);
             return proposed && proposed->reporter;
         };
+
         const auto forced = std::ranges::find_if(captions, isForced);
         QVERIFY(forced != captions.end());
-        bench.index.seekToRecord(forced->record.seq);
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCardLayer cards(bench.index, bench.view);
+
+        ensemble.index.seekToRecord(forced->record.seq);
+        const TopologyLayout layout = ensemble.layoutIn();
         const auto promiseOf = [&](NodeId acceptor) {
-            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                                    MessageCardLayer::MotionMode::Paused);
-            return std::ranges::count_if(cards.cards(), [&](const MessageCardLayer::PlacedCard& card) {
-                const trace::Record& r = bench.index.records().at(card.sentSeq);
-                const auto& sent = std::get<trace::MessageSent>(r.event);
-                return r.node == acceptor && sent.kind == MessageKind::Promise && sent.ballot()->value.index != 0;
+            ensemble.placeCards(layout);
+            return std::ranges::count_if(ensemble.layer.cards(), [&](const MessageCardLayer::PlacedCard& card) {
+                const trace::Record& record = ensemble.index.records().at(card.sentSeq);
+                const auto& sent = std::get<trace::MessageSent>(record.event);
+                return record.node == acceptor && sent.kind == MessageKind::Promise && sent.ballot()->value.index != 0;
             });
         };
+
         const NodeId reporter = trace::as<trace::ValueProposed>(forced->record)->reporter;
-        QVERIFY(!bench.index.inFlightMessages().contains(
-            paxosMessageSeqsOf(*forced, bench.index.records(), forced->record.seq).front()));
+        QVERIFY(!ensemble.index.inFlightMessages().contains(
+            paxosMessageSeqsOf(*forced, ensemble.index.records(), forced->record.seq).front()));
         QCOMPARE(promiseOf(reporter), 1);
-        bench.index.goLive();
+
+        ensemble.index.goLive();
         QCOMPARE(promiseOf(reporter), 0);
     }
 
     /// Stepping back to a caption such as "A1, A2 and A3 promise ballot 1.2" shows every message that it describes.
     void stepBackShowsAllMessagesOfCaption() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("propose P1 tea");
-        bench.pass(3000);
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(3000);
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        PaxosTopology ensemble;
+        ensemble.executeEach({"propose P1 tea", "propose P2 coffee"}, 3s);
+        const TopologyLayout layout = ensemble.layoutIn();
         int captionCount = 0;
-        for (const Caption& each : bench.index.captions().captions()) {
+        for (const Caption& each : ensemble.index.captions().captions()) {
             const bool isBegun = trace::as<trace::BallotStarted>(each.record) != nullptr;
             if (!isBegun && !trace::as<trace::BallotPromised>(each.record)) continue;
             ++captionCount;
-            bench.index.seekToRecord(bench.index.captions().cursorFor(each).recordSeq);
-            QCOMPARE(bench.index.captions().captionAt(bench.index.shownState().seq())->record.seq, each.record.seq);
-            const auto described = paxosMessageSeqsOf(each, bench.index.records(), bench.index.shownState().seq());
+            ensemble.index.seekToRecord(ensemble.index.captions().cursorFor(each).recordSeq);
+            QCOMPARE(ensemble.index.captions().captionAt(ensemble.index.shownState().seq())->record.seq,
+                     each.record.seq);
+            const auto described =
+                paxosMessageSeqsOf(each, ensemble.index.records(), ensemble.index.shownState().seq());
             QCOMPARE(static_cast<int>(described.size()), isBegun ? 3 : each.nodes.size());
-            MessageCardLayer cards(bench.index, bench.view);
-            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+            MessageCardLayer fresh(ensemble.index, ensemble.viewState);
+            fresh.placeMessageCards(test::sceneOf(ensemble), layout, ensemble.index.now(),
                                     MessageCardLayer::MotionMode::Paused);
             for (const std::uint64_t sent : described)
-                QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCardLayer::PlacedCard::sentSeq) == 1);
+                QVERIFY(std::ranges::count(fresh.cards(), sent, &MessageCardLayer::PlacedCard::sentSeq) == 1);
         }
         QCOMPARE(captionCount, 4);
     }
 
     /// At "Your command. P2 prepares ballot 1.2", none of the messages that the caption describes has been sent yet.
     void commandCaptionHighlightsNoMessages() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("propose P1 tea");
-        for (int ms = 0; ms < 100 && bench.index.inFlightMessages().empty(); ++ms)
-            bench.pass(1);
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(3000);
-        std::uint64_t command = bench.index.records().lastSeq();
-        while (!trace::as<trace::CommandIssued>(bench.index.records().at(command)))
+        PaxosTopology ensemble;
+        ensemble.execute("propose P1 tea");
+        QVERIFY(ensemble.passUntil([&] { return !ensemble.index.inFlightMessages().empty(); }));
+
+        ensemble.execute("propose P2 coffee");
+        ensemble.pass(3s);
+        std::uint64_t command = ensemble.index.records().lastSeq();
+        while (!trace::as<trace::CommandIssued>(ensemble.index.records().at(command)))
             --command;
-        bench.index.seekToRecord(command);
-        const Caption* before = bench.index.captions().captionAt(command);
-        QVERIFY(before && !paxosMessageSeqsOf(*before, bench.index.records(), command).empty());
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCardLayer cards(bench.index, bench.view);
-        cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                                MessageCardLayer::MotionMode::Paused);
-        QCOMPARE(std::ranges::count_if(cards.cards(), [&](const auto& card) { return cards.isHighlighted(card); }), 0);
+        ensemble.index.seekToRecord(command);
+        const Caption* before = ensemble.index.captions().captionAt(command);
+        QVERIFY(before && !paxosMessageSeqsOf(*before, ensemble.index.records(), command).empty());
+
+        const TopologyLayout layout = ensemble.layoutIn();
+        ensemble.placeCards(layout);
+        QCOMPARE(std::ranges::count_if(ensemble.layer.cards(),
+                                       [&](const auto& card) { return ensemble.layer.isHighlighted(card); }),
+                 0);
     }
 
     void deliveryDoesNotMoveOtherCards() {
-        SimulatorFixture bench(paxos());
-        bench.executeCommand("hold all->all");
-        bench.executeCommand("propose P1 tea");
-        bench.executeCommand("propose P2 coffee");
-        bench.pass(100);
-        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(844, 456), 1);
-        MessageCardLayer cards(bench.index, bench.view);
+        PaxosTopology ensemble;
+        ensemble.executeEach({"hold all->all", "propose P1 tea", "propose P2 coffee"});
+        ensemble.pass(100ms);
+        const TopologyLayout layout = ensemble.layoutIn(QSizeF(844, 456));
         const auto place = [&] {
-            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                                    MessageCardLayer::MotionMode::Paused);
-            return cards.cards();
+            ensemble.placeCards(layout);
+            return ensemble.layer.cards();
         };
+
         auto before = place();
         QCOMPARE(before.size(), std::size_t{6});
+
         while (!before.empty()) {
-            const InFlightMessage first = bench.index.inFlightMessages().at(before.front().sentSeq);
-            bench.submit(command::Drop{deliverCommand(first.from, first.message, first.sentSeq).messages});
+            const InFlightMessage first = ensemble.index.inFlightMessages().at(before.front().sentSeq);
+            ensemble.execute(command::Drop{deliverCommand(first.from, first.message, first.sentSeq).messages});
             const auto after = place();
             QCOMPARE(after.size(), before.size() - 1);
             for (const MessageCardLayer::PlacedCard& card : after)
@@ -373,6 +373,7 @@ private slots:
                 out += tally.title;
             return out;
         };
+
         QCOMPARE(titles({true, true, true, false}, 2), u"34"_s);
         QCOMPARE(titles({true, false, false, false}, 2), u"14"_s);
         QCOMPARE(titles({true, false}, 1), u"2"_s);
@@ -380,57 +381,58 @@ private slots:
     }
 
     void doubleClickDeliversOnlyThatMessage() {
-        SimulatorFixture bench(paxos());
-        TopologyCanvas canvas(bench.index, bench.view, bench);
-        canvas.resize(1204, 456);
-        canvas.show();
-        bench.executeCommand("hold all->all");
-        bench.executeCommand("propose P1 tea");
-        bench.pass(100);
-        canvas.setTime(bench.index.now());
+        PaxosTopology ensemble;
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
+        test::showWindow(canvas, {1204, 456});
+        ensemble.execute("hold all->all");
+        ensemble.execute("propose P1 tea");
+        ensemble.pass(100ms);
+        canvas.setTime(ensemble.index.now());
         canvas.grab();
         QPoint at;
         for (int x = 0; x < canvas.width() && at.isNull(); x += 4)
             for (int y = 0; y < canvas.height() && at.isNull(); y += 4)
                 if (canvas.toolTipFor(QPointF(x, y)).contains(u"PREPARE"_s)) at = {x, y};
         QVERIFY(!at.isNull());
-        QTest::mouseClick(&canvas, Qt::LeftButton, {}, at);
-        QCOMPARE(bench.lines, QStringList());
-        QVERIFY(bench.view.selectedRecord() != 0);
-        const quint64 sent = bench.view.selectedRecord();
+
+        test::click(canvas, at);
+        QCOMPARE(ensemble.submitted, QStringList());
+        QVERIFY(ensemble.viewState.selectedRecord() != 0);
+        const quint64 sent = ensemble.viewState.selectedRecord();
         QTest::mouseDClick(&canvas, Qt::LeftButton, {}, at);
-        QCOMPARE(bench.lines.size(), 1);
-        QCOMPARE(bench.rejections, QStringList());
-        bench.pass(1);
-        QVERIFY(!bench.index.inFlightMessages().contains(sent));
+        QCOMPARE(ensemble.submitted.size(), 1);
+
+        ensemble.pass(1ms);
+        QVERIFY(!ensemble.index.inFlightMessages().contains(sent));
+
         // The context menu offers to deliver or drop the message.
-        bench.lines.clear();
-        canvas.setTime(bench.index.now());
+        canvas.setTime(ensemble.index.now());
         canvas.grab();
         const auto isThere = [&](int x, int y) { return canvas.toolTipFor(QPointF(x, y)).contains(u"PREPARE"_s); };
         for (int i = 0; i < canvas.width() / 4 * (canvas.height() / 4) && !isThere(at.x(), at.y()); ++i)
             at = {i % (canvas.width() / 4) * 4, i / (canvas.width() / 4) * 4};
         QContextMenuEvent asked(QContextMenuEvent::Mouse, at, canvas.mapToGlobal(at));
         QCoreApplication::sendEvent(&canvas, &asked);
-        const auto* menu = canvas.findChild<QMenu*>();
-        QVERIFY(menu);
-        const auto actions = menu->actions();
+        const auto& menu = test::child<QMenu>(canvas);
+        const auto actions = menu.actions();
         const auto drop = std::ranges::find(actions, u"Drop"_s, &QAction::text);
         QVERIFY(drop != actions.end());
-        const std::size_t before = bench.index.inFlightMessages().size();
+
+        const std::size_t before = ensemble.index.inFlightMessages().size();
         (*drop)->trigger();
-        QCOMPARE(bench.rejections, QStringList());
-        QCOMPARE(bench.index.inFlightMessages().size(), before - 1);
+        ensemble.flush();
+        QCOMPARE(ensemble.index.inFlightMessages().size(), before - 1);
     }
 
     void linksConnectDifferentRoles() {
-        SimulatorFixture bench(paxos());
+        PaxosTopology ensemble;
         SceneInteractionState focus;
         focus.hoveredItem = {NodeId{1}, {}};
-        const TopologyScene scene = buildScene(bench.index, bench.view, focus);
+        const TopologyScene scene = test::sceneOf(ensemble, focus);
         QStringList links;
         for (const LinkItem& link : scene.links)
-            links << nodeDisplayName(link.from, bench.index.tables()) + nodeDisplayName(link.to, bench.index.tables());
+            links << nodeDisplayName(link.from, ensemble.index.tables()) +
+                         nodeDisplayName(link.to, ensemble.index.tables());
         QCOMPARE(links, (QStringList{u"P1A1"_s, u"P1A2"_s, u"P1A3"_s, u"P1L1"_s}));
     }
 };

@@ -5,9 +5,9 @@
 #include "app/gui/views/topology/card_layout.h"
 #include "app/gui/views/topology/scene_painter.h"
 #include "app/gui/views/topology/topology_canvas.h"
-#include "app/model/run/run.h"
-#include "tests/support/run_fixture.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
+#include "tests/support/scenes.h"
+#include "tests/support/widgets.h"
 
 namespace tst_scene {
 
@@ -15,6 +15,7 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 class TestScene : public QObject {
     Q_OBJECT
@@ -33,14 +34,14 @@ private slots:
     void showsLinksThatCarryMessages() {
         QFETCH(QString, commands);
         QFETCH(int, hovered);
-        SimulatorFixture bench(5);
+        test::SimulatedRun ensemble({.voterCount = 5});
         for (const QString& commandText : commands.split(u';', Qt::SkipEmptyParts))
-            bench.executeCommand(qPrintable(commandText));
-        bench.pass(commands.startsWith(u"kill"_s) ? 40 : 10'000);
+            ensemble.execute(commandText.toStdString());
+        ensemble.pass(commands.startsWith(u"kill"_s) ? 40ms : 10s);
         SceneInteractionState focus;
-        focus.hoveredItem = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
+        focus.hoveredItem = {test::nodeId(hovered), {}};
         QStringList links;
-        for (const LinkItem& link : buildScene(bench.index, bench.view, focus).links) {
+        for (const LinkItem& link : test::sceneOf(ensemble, focus).links) {
             if (!link.isActive && !link.isCut() && link.faults.empty()) continue;
             const QString sign = link.isCutForward && link.isCutBackward ? u"x"_s : link.isCutForward ? u">"_s : u"<"_s;
             links << u"%1%2%3"_s.arg(link.from.value).arg(link.isCut() ? sign : u"-"_s).arg(link.to.value);
@@ -50,29 +51,26 @@ private slots:
     }
 
     void tallyOmitsQuorumSizeDuringQuestion() {
-        SimulatorFixture bench(4);
-        bench.executeCommand("client ada at 4");
-        bench.executeCommand("client ada: create /x");
-        bench.pass(200);
-        QCOMPARE(buildScene(bench.index, bench.view, {}).proposals.at(0).ackCountText, u"4 of 4 ACKs, 3 required"_s);
+        test::SimulatedRun ensemble({.voterCount = 4});
+        ensemble.execute("client ada at 4");
+        ensemble.execute("client ada: create /x");
+        ensemble.pass(200ms);
+        QCOMPARE(test::sceneOf(ensemble).proposals.at(0).ackCountText, u"4 of 4 ACKs, 3 required"_s);
 
-        bench.view.setAwaitingPrediction(true);
-        const ProposalItem tally = buildScene(bench.index, bench.view, {}).proposals.at(0);
+        ensemble.viewState.setAwaitingPrediction(true);
+        const ProposalItem tally = test::sceneOf(ensemble).proposals.at(0);
         QCOMPARE(tally.ackCountText, QString());
         QCOMPARE(tally.voters.size(), std::size_t{4});
     }
 
     void paxosOmitsVerdictsDuringQuestion() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Paxos;
-        config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
-        SimulatorFixture bench(config);
-        bench.executeCommand("propose P1 tea");
-        bench.pass(200);
+        test::SimulatedRun ensemble({.protocol = Protocol::Paxos});
+        ensemble.execute("propose P1 tea");
+        ensemble.pass(200ms);
 
         for (const bool isAsking : {false, true}) {
-            bench.view.setAwaitingPrediction(isAsking);
-            const PaxosScene scene = buildScene(bench.index, bench.view, {}).paxos.value();
+            ensemble.viewState.setAwaitingPrediction(isAsking);
+            const PaxosScene scene = test::sceneOf(ensemble).paxos.value();
             QCOMPARE(scene.headline.isEmpty(), isAsking);
             QCOMPARE(scene.tallies.at(0).summary.isEmpty(), isAsking);
         }
@@ -83,16 +81,15 @@ private slots:
         for (const bool emptiesQueue : {false, true}) {
             simulator::SimulatorConfig config;
             config.variant.setOff(Rule::ZabKeepProposals, emptiesQueue);
-            SimulatorFixture bench(config);
-            bench.executeCommand("client ada at 3");
-            bench.pass(200);
-            for (const char* command :
-                 {"kill 1", "hold ACK 2->3", "hold UPTODATE 3->1", "client ada: create /x", "restart 1"})
-                bench.executeCommand(command);
-            bench.pass(400);
+            test::SimulatedRun ensemble(config);
+            ensemble.execute("client ada at 3");
+            ensemble.pass(200ms);
+            ensemble.executeEach(
+                {"kill 1", "hold ACK 2->3", "hold UPTODATE 3->1", "client ada: create /x", "restart 1"});
+            ensemble.pass(400ms);
 
-            TopologyScene scene = buildScene(bench.index, bench.view, {});
-            addNodeCardData(scene, bench.index, bench.view);
+            TopologyScene scene = test::sceneOf(ensemble);
+            addNodeCardData(scene, ensemble.index, ensemble.viewState);
             QCOMPARE(scene.nodes.at(0).data.fields[1].value, emptiesQueue ? u"empty"_s : u"1:2"_s);
             QVERIFY(scene.nodes.at(1).data.fields[1].isCommitPoint);
 
@@ -103,25 +100,25 @@ private slots:
     }
 
     void showsIdleLinksOfUpToFiveNodes() {
-        SimulatorFixture five(5);
-        QCOMPARE(buildScene(five.index, five.view, {}).links.size(), std::size_t{10});
+        test::SimulatedRun five({.voterCount = 5});
+        QCOMPARE(test::sceneOf(five).links.size(), std::size_t{10});
 
-        SimulatorFixture seven(7);
+        test::SimulatedRun seven({.voterCount = 7});
         SceneInteractionState focus;
-        QCOMPARE(buildScene(seven.index, seven.view, focus).links.size(), std::size_t{6});
+        QCOMPARE(test::sceneOf(seven, focus).links.size(), std::size_t{6});
         focus.hoveredItem = {NodeId{1}, {}};
-        QCOMPARE(buildScene(seven.index, seven.view, focus).links.size(), std::size_t{11});
+        QCOMPARE(test::sceneOf(seven, focus).links.size(), std::size_t{11});
     }
 
     /// A new leader is shown as LEADING only once it is serving, which matches the time band.
     void leaderIsProspectiveUntilServing() {
-        SimulatorFixture bench(3);
-        bench.executeCommand("kill leader");
+        test::SimulatedRun ensemble;
+        ensemble.execute("kill leader");
         QStringList roles;
         for (int i = 0; i < 2000; ++i) {
-            bench.pass(1);
-            for (const NodeItem& node : buildScene(bench.index, bench.view, {}).nodes)
-                if (bench.index.node(node.id).role == trace::Role::Leading && !roles.contains(node.roleText))
+            ensemble.pass(1ms);
+            for (const NodeItem& node : test::sceneOf(ensemble).nodes)
+                if (ensemble.index.node(node.id).role == trace::Role::Leading && !roles.contains(node.roleText))
                     roles << node.roleText;
         }
         QCOMPARE(roles, (QStringList{u"Prospective leader"_s, u"LEADING"_s}));
@@ -129,27 +126,31 @@ private slots:
 
     /// Session creation is not a user's write. After a rejected write, it could be mistaken for that write.
     void sessionCreationIsNotShownAsWrite() {
-        SimulatorFixture bench(3);
-        const auto watch = [&bench](int millis) {
+        test::SimulatedRun ensemble;
+        // Returns the kinds of the messages that are drawn within 300 ms, and the largest number of tallies.
+        const auto watch = [&ensemble] {
             std::set<MessageKind> seen;
             std::size_t tallies = 0;
-            for (int i = 0; i < millis; ++i) {
-                bench.pass(1);
-                const TopologyScene scene = buildScene(bench.index, bench.view, {});
+            for (int i = 0; i < 300; ++i) {
+                ensemble.pass(1ms);
+                const TopologyScene scene = test::sceneOf(ensemble);
                 tallies = std::max(tallies, scene.proposals.size());
-                for (const auto& [sent, flight] : bench.index.inFlightMessages())
-                    if (scene.visibleLinks.isMessageVisible(flight, bench.view)) seen.insert(flight.message.kind);
+                for (const auto& [sent, flight] : ensemble.index.inFlightMessages())
+                    if (scene.visibleLinks.isMessageVisible(flight, ensemble.viewState))
+                        seen.insert(flight.message.kind);
             }
             return std::pair(seen, tallies);
         };
-        bench.executeCommand("client ada at 1");
-        const auto opening = watch(300);
-        QCOMPARE(bench.index.clients().size(), std::size_t{1});
-        QVERIFY(bench.index.clients().begin()->second.session);
+
+        ensemble.execute("client ada at 1");
+        const auto opening = watch();
+        QCOMPARE(ensemble.index.clients().size(), std::size_t{1});
+        QVERIFY(ensemble.index.clients().begin()->second.session);
         QCOMPARE(opening.first.size(), std::size_t{0});
         QCOMPARE(opening.second, std::size_t{0});
-        bench.executeCommand("client ada: create /a");
-        const auto writing = watch(300);
+
+        ensemble.execute("client ada: create /a");
+        const auto writing = watch();
         QCOMPARE(writing.first, (std::set<MessageKind>{MessageKind::Ack, MessageKind::Proposal, MessageKind::Commit,
                                                        MessageKind::Request}));
         QCOMPARE(writing.second, std::size_t{1});
@@ -157,36 +158,26 @@ private slots:
 
     /// A wiped disk can lose an acknowledged write. The card must then stop showing the write as committed.
     void lostWriteIsNotShownAsCommitted() {
-        simulator::Simulator simulator{simulator::SimulatorConfig{}};
-        Run run(simulator.ensembleSettings());
-        const auto responseAfter = [&](const QStringList& commands, int millis) {
-            for (const QString& commandText : commands)
-                if (!simulator.execute(command::parse(commandText.toStdString()).value(), trace::CommandSource::User)
-                         .ok())
-                    qFatal("%s", qPrintable(commandText));
-            simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
-            run.append(simulator.takeBatch());
-            const auto cards = buildScene(run.index, run.viewState, {}, run.clients.requests).cards;
-            return cards.empty() ? QString() : cards.front().responseText;
-        };
-        responseAfter({}, 3000);
-        QCOMPARE(
-            responseAfter({u"client ada at leader"_s, u"hold PROPOSAL 3->2"_s, u"client ada: create /paid"_s}, 500),
-            u"written"_s);
-        QCOMPARE(responseAfter({u"kill all"_s, u"disk 1 wipe"_s, u"restart 1,2"_s}, 2000),
-                 u"acknowledged, then lost"_s);
+        test::SimulatedRun ensemble;
+        ensemble.executeEach({"client ada at leader", "hold PROPOSAL 3->2", "client ada: create /paid"});
+        ensemble.pass(500ms);
+        QCOMPARE(test::sceneOf(ensemble).cards.at(0).responseText, u"written"_s);
+
+        ensemble.executeEach({"kill all", "disk 1 wipe", "restart 1,2"});
+        ensemble.pass(2s);
+        QCOMPARE(test::sceneOf(ensemble).cards.at(0).responseText, u"acknowledged, then lost"_s);
     }
 
     /// Every fault label of a link stays readable, whether the link is horizontal or steep.
     void faultLabelsDoNotOverlap() {
-        SimulatorFixture bench(3);
-        for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
-                                  "hold ACK 1->2", "delay 1->2 20ms"})
-            bench.executeCommand(fault);
-        const TopologyScene scene = buildScene(bench.index, bench.view, {});
-        const TopologyLayout layout = computeLayout(bench.index.membership(), {}, QSizeF(1364, 600));
+        test::SimulatedRun ensemble;
+        ensemble.executeEach({"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
+                              "hold ACK 1->2", "delay 1->2 20ms"});
+        const TopologyScene scene = test::sceneOf(ensemble);
+        const TopologyLayout layout = computeLayout(ensemble.index.membership(), {}, QSizeF(1364, 600));
         const std::vector<QRectF> boxes = linkFaultBoxes(scene, layout);
         QCOMPARE(boxes.size(), std::size_t{8});
+
         for (std::size_t i = 0; i < boxes.size(); ++i)
             for (std::size_t j = 0; j < i; ++j)
                 QVERIFY(!boxes[i].intersects(boxes[j]));
@@ -194,33 +185,34 @@ private slots:
 
     /// A demo holds messages only to show them one at a time.
     void demoHoldsAreNotFaults() {
-        SimulatorFixture bench(3);
+        test::SimulatedRun ensemble;
         for (const char* commandText : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
-            bench.executeAsScenario(commandText);
-        const auto links = [&bench] { return buildScene(bench.index, bench.view, {}).links; };
+            ensemble.execute(commandText, trace::CommandSource::Scenario);
+        const auto links = [&ensemble] { return test::sceneOf(ensemble).links; };
         QCOMPARE(std::ranges::count(links(), true, &LinkItem::isActive), 2);
+
         for (const LinkItem& link : links()) {
             if (!link.isActive) continue;
             QVERIFY(!link.hasNonCutFault());
             QCOMPARE(link.faults.size(), std::size_t{1});  // one subtle marker without a label
             QVERIFY(link.faults.front().text.isEmpty());
         }
-        bench.executeCommand("delay 1->3 5ms");
+        ensemble.execute("delay 1->3 5ms");
         QVERIFY(std::ranges::any_of(links(), &LinkItem::hasNonCutFault));
     }
 
     void faultLabelsDoNotCoverProposals() {
-        SimulatorFixture bench(3);
-        bench.executeCommand("client ada at 3");
-        bench.pass(500);
-        for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
-            bench.executeCommand(fault);
-        bench.executeCommand("client ada: create /a");
-        bench.pass(100);
-        const TopologyScene scene = buildScene(bench.index, bench.view, {});
+        test::SimulatedRun ensemble;
+        ensemble.execute("client ada at 3");
+        ensemble.pass(500ms);
+        ensemble.executeEach({"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"});
+        ensemble.execute("client ada: create /a");
+        ensemble.pass(100ms);
+        const TopologyScene scene = test::sceneOf(ensemble);
         QCOMPARE(scene.proposals.size(), std::size_t{1});
+
         for (const QSizeF size : {QSizeF(1204, 456), QSizeF(1364, 600)}) {
-            const TopologyLayout layout = computeCardLayout(bench.index.membership(), {}, size);
+            const TopologyLayout layout = computeCardLayout(ensemble.index.membership(), {}, size);
             for (const QRectF& label : linkFaultBoxes(scene, layout))
                 QVERIFY(!label.intersects(layout.sides.front().tallyBox));
         }
@@ -239,18 +231,16 @@ private slots:
     }
 
     void crowdedSideKeepsItsTallyAndItsLinksVisible() {
-        RunFixture bench(5);
-        for (const char* text : {"client ada at 2", "client ben at 3", "client ada: get -w /", "client ben: get -w /",
-                                 "cut 1,2,3<->4,5"}) {
-            bench.executeCommand(text);
-            bench.pass(300);
-        }
+        test::SimulatedRun ensemble({.voterCount = 5});
+        ensemble.executeEach(
+            {"client ada at 2", "client ben at 3", "client ada: get -w /", "client ben: get -w /", "cut 1,2,3<->4,5"},
+            300ms);
 
         const TopologyLayout layout =
-            computeCardLayout(bench.run.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, {820, 333});
+            computeCardLayout(ensemble.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, {820, 333});
         QVERIFY(!layout.sides.front().tallyBox.isNull());
 
-        TopologyScene scene = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests);
+        TopologyScene scene = test::sceneOf(ensemble);
         ClientCardLayer cards;
         cards.placeAll(scene, {}, layout, layout.size);
         QVERIFY(!cards.positions().empty());
@@ -260,41 +250,38 @@ private slots:
 
     /// Closing a session is not a user's write. After a rejected write, it could be mistaken for that write.
     void labelsSessionClose() {
-        SimulatorFixture bench(3);
-        bench.executeCommand("client ada at 1");
-        bench.pass(500);
-        bench.executeCommand("client ada: close");
-        bench.pass(500);
-        QCOMPARE(buildScene(bench.index, bench.view, {}).proposals.at(0).title, u"close session"_s);
+        test::SimulatedRun ensemble;
+        ensemble.execute("client ada at 1");
+        ensemble.pass(500ms);
+        ensemble.execute("client ada: close");
+        ensemble.pass(500ms);
+        QCOMPARE(test::sceneOf(ensemble).proposals.at(0).title, u"close session"_s);
     }
 
     /// Next to "cannot commit", an older write would appear to have been committed on that side.
     void sideWithoutQuorumShowsNoCommittedWrite() {
-        SimulatorFixture bench(3);
-        bench.executeCommand("client ada at all");
-        bench.executeCommand("client ada: create /a");
-        bench.pass(300);
-        QCOMPARE(buildScene(bench.index, bench.view, {}).proposals.size(), std::size_t{1});
-        bench.executeCommand("cut leader<->all");
-        bench.pass(20);
-        const TopologyScene cut = buildScene(bench.index, bench.view, {});
+        test::SimulatedRun ensemble;
+        ensemble.execute("client ada at all");
+        ensemble.execute("client ada: create /a");
+        ensemble.pass(300ms);
+        QCOMPARE(test::sceneOf(ensemble).proposals.size(), std::size_t{1});
+
+        ensemble.execute("cut leader<->all");
+        ensemble.pass(20ms);
+        const TopologyScene cut = test::sceneOf(ensemble);
         QCOMPARE(cut.sides.size(), std::size_t{2});
         QCOMPARE(cut.proposals.size(), std::size_t{0});
     }
 
     /// The view shows which node the Write button uses, both before and after the first request.
     void guiClientHasPencilIcon() {
-        SimulatorFixture bench(3);
-        analysis::RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
-        bench.index.attach(tracker);
+        test::SimulatedRun ensemble;
         for (const char* commandText : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
-            QVERIFY(bench.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
-            bench.simulator.runUntil(bench.simulator.now() +
-                                     VirtualTime::ofMs(10'000));  // its card has collapsed by then
-            bench.observe();
-            const NodeId node = servingNodeOf("you", bench.index.shownState(), tracker);
+            ensemble.execute(commandText);
+            ensemble.pass(10s);  // its card has collapsed by then
+            const NodeId node = servingNodeOf("you", ensemble.index.shownState(), ensemble.run.clients.requests);
             QCOMPARE(bool(node), commandText != std::string_view("client ben at 2"));
-            for (const NodeItem& item : buildScene(bench.index, bench.view, {}, tracker).nodes)
+            for (const NodeItem& item : test::sceneOf(ensemble).nodes)
                 for (const ClientSymbol& client : item.clients)
                     QCOMPARE(client.isGuiClient, item.id == node);
         }
@@ -308,78 +295,70 @@ private slots:
     }
     void clientStaysVisibleDuringPartition() {
         QFETCH(const int, at);
-        SimulatorFixture bench(3);
-        analysis::RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
-        bench.index.attach(tracker);
-        TopologyCanvas canvas(bench.index, bench.view, bench);
-        canvas.setRequestTracker(tracker);
-        canvas.resize(1204, 456);
-        canvas.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        test::SimulatedRun ensemble;
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
+        canvas.setRequestTracker(ensemble.run.clients.requests);
+        test::showWindow(canvas, {1204, 456});
         const std::string node = std::to_string(at);
-        const auto execute = [&](const std::string& text) {
-            QVERIFY(bench.simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
-        };
-        const auto runFor = [&](int millis) {
-            bench.simulator.runUntil(bench.simulator.now() + VirtualTime::ofMs(millis));
-            bench.observe();
-            canvas.grab();
-        };
         const auto isShown = [&canvas] {
+            canvas.grab();
             for (int y = 0; y < canvas.height(); y += 6)
                 for (int x = 0; x < canvas.width(); x += 6)
                     if (canvas.toolTipFor(QPointF(x, y)).startsWith(u"client ada, "_s)) return true;
             return false;
         };
-        execute("client ada at " + node);
-        execute("client ada: create /a");
-        runFor(300);
+
+        ensemble.execute("client ada at " + node);
+        ensemble.execute("client ada: create /a");
+        ensemble.pass(300ms);
         QVERIFY(isShown());
-        execute("cut " + node + "<->all");
-        for (const int wait : {1, 500, 1800, 3000, 3000}) {
-            runFor(wait);
-            QVERIFY2(isShown(), qPrintable(QString::number(bench.simulator.now().ms())));
+
+        ensemble.execute("cut " + node + "<->all");
+        for (const Time wait : {1ms, 500ms, 1800ms, 3000ms, 3000ms}) {
+            ensemble.pass(wait);
+            QVERIFY2(isShown(), qPrintable(QString::number(ensemble.simulator.now().ms())));
         }
     }
 
     /// A one-time watch is shown from the moment it is set until its notification is sent.
     void clientCardShowsWatchAndNotification() {
-        RunFixture bench;
-        const auto cardAfter = [&bench](const std::string& command, int millis) {
-            bench.executeCommand(command);
-            bench.pass(millis);
-            const auto cards = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests).cards;
+        test::SimulatedRun ensemble;
+        const auto cardAfter = [&ensemble](const std::string& command, Time span) {
+            ensemble.execute(command);
+            ensemble.pass(span);
+            const auto cards = test::sceneOf(ensemble).cards;
             const auto card = std::ranges::find(cards, "ada", &ClientCard::clientName);
             return card == cards.end() ? ClientCard() : *card;
         };
-        bench.executeCommand("client ada at 1");
-        bench.executeCommand("client ben at 2");
-        QVERIFY(!cardAfter("client ben: create /config v1", 500).symbol.isWatching);
-        const ClientCard watching = cardAfter("client ada: get -w /config", 20'000);
+
+        ensemble.execute("client ada at 1");
+        ensemble.execute("client ben at 2");
+        QVERIFY(!cardAfter("client ben: create /config v1", 500ms).symbol.isWatching);
+        const ClientCard watching = cardAfter("client ada: get -w /config", 20s);
         QVERIFY(watching.symbol.isWatching && !watching.message);
         QCOMPARE(watching.responseText, u"watching /config"_s);
         QVERIFY2(watching.requestText.endsWith(u"→ \"v1\""_s), qPrintable(watching.requestText));
-        const VirtualTime before = bench.run.index.now();
-        const ClientCard notified = cardAfter("client ben: set /config v2", 200);
+
+        const VirtualTime before = ensemble.index.now();
+        const ClientCard notified = cardAfter("client ben: set /config v2", 200ms);
         QVERIFY(!notified.symbol.isWatching && notified.message);
         QCOMPARE(notified.responseText, u"NodeDataChanged /config"_s);
-        bench.run.index.seekToTime(before - VirtualTime::ofMs(1));
-        QCOMPARE(cardAfter("client ben: get /config", 0), watching);
+
+        ensemble.index.seekToTime(before - Time(1ms));
+        QCOMPARE(cardAfter("client ben: get /config", 0ms), watching);
     }
 
     void watcherNeverReturnsToItsEarlierRead() {
-        RunFixture bench;
-        for (const char* text : {"client ada at 1", "client ben at 2", "client ben: create /a v1",
-                                 "client ada: get -w /a", "client ben: set /a v2", "client ben: get -w /a"}) {
-            bench.executeCommand(text);
-            bench.pass(300);
-        }
+        test::SimulatedRun ensemble;
+        ensemble.executeEach({"client ada at 1", "client ben at 2", "client ben: create /a v1", "client ada: get -w /a",
+                              "client ben: set /a v2", "client ben: get -w /a"},
+                             300ms);
 
-        bench.executeCommand("kill leader");
+        ensemble.execute("kill leader");
         QStringList textsOfBen;
         for (int i = 0; i < 500; ++i) {
-            bench.pass(20);
-            const auto cards = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests).cards;
+            ensemble.pass(20ms);
+            const auto cards = test::sceneOf(ensemble).cards;
             QCOMPARE(cards.size(), std::size_t{2});
             QCOMPARE(cards[0].responseText, u"NodeDataChanged /a"_s);
             QVERIFY(cards[1].showsWatch || cards[1].status != CardResponseStatus::Success);
@@ -390,19 +369,19 @@ private slots:
     }
 
     void clientCardsKeepTheirPlaces() {
-        RunFixture bench;
+        test::SimulatedRun ensemble;
         const QSizeF size(820, 356);
-        const TopologyLayout layout = computeCardLayout(bench.run.index.membership(), {}, size);
+        const TopologyLayout layout = computeCardLayout(ensemble.index.membership(), {}, size);
         ClientCardLayer cards;
         TopologyScene painted;
         ClientCardPositions first;
         for (const char* text : {"client ada at 1", "client ben at 2", "client cleo at 3", "client ada: create /a",
                                  "client ben: get -w /a", "client cleo: get /a", "cut 1<->2", "heal all", "kill leader",
                                  "restart all", "client ada: set /a a-value-that-would-get-a-much-wider-card"}) {
-            bench.executeCommand(text);
-            for (const int millis : {20, 200, 9000}) {
-                bench.pass(millis);
-                TopologyScene scene = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests);
+            ensemble.execute(text);
+            for (const Time span : {20ms, 200ms, 9000ms}) {
+                ensemble.pass(span);
+                TopologyScene scene = test::sceneOf(ensemble);
                 cards.placeAll(scene, painted, layout, size);
                 painted = scene;
                 for (const auto& [node, box] : cards.positions())
@@ -413,16 +392,15 @@ private slots:
     }
 
     void clientCardsLeaveCutMarkFree() {
-        RunFixture bench;
-        for (const char* text : {"client ada at 1", "client ben at 2", "client cleo at 3", "client ada: get /",
-                                 "client ben: get /", "client cleo: get /"})
-            bench.executeCommand(text);
-        bench.pass(200);
-        bench.executeCommand("cut 1<->3");
-        bench.pass(1);
+        test::SimulatedRun ensemble;
+        ensemble.executeEach({"client ada at 1", "client ben at 2", "client cleo at 3", "client ada: get /",
+                              "client ben: get /", "client cleo: get /"});
+        ensemble.pass(200ms);
+        ensemble.execute("cut 1<->3");
+        ensemble.pass(1ms);
 
-        const TopologyLayout layout = computeCardLayout(bench.run.index.membership(), {}, {820, 215});
-        TopologyScene scene = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests);
+        const TopologyLayout layout = computeCardLayout(ensemble.index.membership(), {}, {820, 215});
+        TopologyScene scene = test::sceneOf(ensemble);
         ClientCardLayer cards;
         cards.placeAll(scene, {}, layout, layout.size);
         QVERIFY(!cards.positions().empty());
@@ -432,9 +410,9 @@ private slots:
     }
 
     void lowRingShowsItsClientsAndCrown() {
-        SimulatorFixture bench(5);
-        const TopologyLayout layout = computeCardLayout(bench.index.membership(), {}, {820, 210});
-        TopologyScene scene = buildScene(bench.index, bench.view, {});
+        test::SimulatedRun ensemble({.voterCount = 5});
+        const TopologyLayout layout = computeCardLayout(ensemble.index.membership(), {}, {820, 210});
+        TopologyScene scene = test::sceneOf(ensemble);
         scene.proposals.clear();
         for (NodeItem& node : scene.nodes) {
             node.clients.resize(2);
@@ -451,56 +429,54 @@ private slots:
     }
 
     void nodeCardsShowTheDisplayedZnode() {
-        SimulatorFixture bench(3);
-        const auto cards = [&bench] {
-            TopologyScene scene = buildScene(bench.index, bench.view, {});
-            addNodeCardData(scene, bench.index, bench.view);
+        test::SimulatedRun ensemble;
+        const auto cards = [&ensemble] {
+            TopologyScene scene = test::sceneOf(ensemble);
+            addNodeCardData(scene, ensemble.index, ensemble.viewState);
             QStringList out;
             for (const NodeItem& node : scene.nodes)
                 out << u"%1 %2 %3=%4%5"_s.arg(node.data.fields[0].value, node.data.fields[1].value, node.data.path,
                                               node.data.value, node.data.isValueNew ? u"!"_s : QString());
             return out.join(u", "_s);
         };
-        bench.executeCommand("client ada at 3");
-        bench.executeCommand("client ada: create /a x");
-        bench.pass(300);
-        bench.executeCommand("hold COMMIT 3->1");
-        bench.executeCommand("client ada: create /b y");
-        bench.pass(300);
+
+        ensemble.execute("client ada at 3");
+        ensemble.execute("client ada: create /a x");
+        ensemble.pass(300ms);
+        ensemble.execute("hold COMMIT 3->1");
+        ensemble.execute("client ada: create /b y");
+        ensemble.pass(300ms);
         QCOMPARE(cards(), u"1:3 1:2 /b=, 1:3 1:3 /b=\"y\"!, 1:3 1:3 /b=\"y\"!"_s);
-        bench.view.selectZnode(u"/a"_s);
-        bench.executeCommand("kill 2");
+
+        ensemble.viewState.selectZnode(u"/a"_s);
+        ensemble.execute("kill 2");
         QCOMPARE(cards(), u"1:3 1:2 /a=\"x\"!, 1:3 1:3 =, 1:3 1:3 /a=\"x\""_s);
     }
 
     void storeCardsShowDivergingValues() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Eventual;
-        SimulatorFixture bench(config);
-        const auto valuesAfter = [&bench](std::initializer_list<const char*> commands) {
-            for (const char* command : commands) {
-                bench.executeCommand(command);
-                bench.pass(3000);
-            }
-            TopologyScene scene = buildScene(bench.index, bench.view, {});
-            addNodeCardData(scene, bench.index, bench.view);
+        test::SimulatedRun ensemble({.protocol = Protocol::Eventual});
+        const auto valuesAfter = [&ensemble](const std::vector<std::string>& commands) {
+            ensemble.executeEach(commands, 3s);
+            TopologyScene scene = test::sceneOf(ensemble);
+            addNodeCardData(scene, ensemble.index, ensemble.viewState);
             QString out;
             for (const NodeItem& node : scene.nodes)
                 out += node.data.value;
             return out.remove(u'"');
         };
+
         QCOMPARE(valuesAfter({"client ada at 1", "client ben at 3", "client ada: create /k a"}), u"aaa"_s);
         QCOMPARE(valuesAfter({"cut 1,2<->3", "client ada: set /k b", "client ben: set /k c"}), u"bbc"_s);
         QCOMPARE(valuesAfter({"heal all", "client ada: get /k"}), u"ccc"_s);
     }
 
     void explainsWhyNodeStaysLooking() {
-        SimulatorFixture bench(3);
-        TopologyCanvas canvas(bench.index, bench.view, bench);
+        test::SimulatedRun ensemble;
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
         canvas.resize(820, 356);
         const auto nodesAfter = [&](const char* text) {
-            bench.executeCommand(text);
-            bench.pass(20'000);
+            ensemble.execute(text);
+            ensemble.pass(20s);
             canvas.grab();
             return canvas.scene().nodes;
         };
@@ -514,18 +490,18 @@ private slots:
 
     /// Votes that a LOOKING node sends over a cut link never arrive.
     void hidesVotesOnCutLinks() {
-        SimulatorFixture bench(5);
+        test::SimulatedRun ensemble({.voterCount = 5});
         for (const char* cut : {"cut 1,2,3<->4,5", "heal 3<->4,5"}) {
-            bench.executeCommand(cut);
+            ensemble.execute(cut);
             int waiting = 0;
             for (int i = 0; i < 500; ++i) {
-                bench.pass(20);
-                const MessageVisibilityFilter visibleLinks = buildScene(bench.index, bench.view, {}).visibleLinks;
-                for (const auto& [sent, flight] : bench.index.inFlightMessages()) {
-                    if (!bench.index.isLinkCut(flight.from, flight.message.to)) continue;
+                ensemble.pass(20ms);
+                const MessageVisibilityFilter visibleLinks = test::sceneOf(ensemble).visibleLinks;
+                for (const auto& [sent, flight] : ensemble.index.inFlightMessages()) {
+                    if (!ensemble.index.isLinkCut(flight.from, flight.message.to)) continue;
                     if (flight.message.kind != MessageKind::Notification) continue;
                     ++waiting;
-                    QVERIFY(!visibleLinks.isMessageVisible(flight, bench.view));
+                    QVERIFY(!visibleLinks.isMessageVisible(flight, ensemble.viewState));
                 }
             }
             QVERIFY2(waiting > 0, cut);

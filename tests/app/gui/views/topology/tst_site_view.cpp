@@ -10,7 +10,8 @@
 #include "app/gui/views/topology/sites_dialog.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/model/text/caption_text.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
+#include "tests/support/widgets.h"
 
 namespace tst_site_view {
 
@@ -68,22 +69,23 @@ QString defectOf(const TopologyLayout& layout) {
     return {};
 }
 
-struct Fixture : SimulatorFixture {
-    TopologyCanvas canvas{index, view, *this};
+/// The canvas of five nodes in three sites.
+struct ShownSites : test::SimulatedRun {
+    TopologyCanvas canvas{index, viewState, *this};
 
-    Fixture() : SimulatorFixture(5) {
-        canvas.resize(1000, 300);
-        canvas.show();
-        if (!QTest::qWaitForWindowExposed(&canvas)) qFatal("the window was never shown");
+    ShownSites() : SimulatedRun({.voterCount = 5}) {
+        test::showWindow(canvas, {1000, 300});
         canvas.setReducedMotion(true);
-        executeCommand("sites East=3,4,5 West=1,2 North=none East<->West=60ms");
+        execute("sites East=3,4,5 West=1,2 North=none East<->West=60ms");
     }
+
     QPoint titleOf(std::size_t site) const { return canvas.siteBounds(site).topLeft().toPoint() + QPoint(20, 10); }
-    void click(const QString& name) {
+    void clickButton(const char* name) {
         canvas.updateControls();
-        auto* button = canvas.findChild<QPushButton*>(name);
-        QVERIFY2(button->isVisible(), qPrintable(name));
-        QTest::mouseClick(button, Qt::LeftButton);
+        auto& button = test::child<QPushButton>(canvas, name);
+        QVERIFY2(button.isVisible(), name);
+        test::click(button);
+        flush();
     }
     Sites sites() const { return index.shownState().sites(); }
 };
@@ -117,8 +119,8 @@ private slots:
     }
 
     void distanceIsNoFault() {
-        const Fixture f;
-        const TopologyScene& scene = f.canvas.scene();
+        const ShownSites topology;
+        const TopologyScene& scene = topology.canvas.scene();
         QCOMPARE(scene.sites.size(), std::size_t{3});
         QCOMPARE(scene.roundTrips.size(), std::size_t{3});
         QCOMPARE(scene.roundTrips.front().shortText, u"60 ms"_s);
@@ -126,102 +128,104 @@ private slots:
     }
 
     void buttonsActOnWholeSite() {
-        Fixture f;
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.titleOf(1));
-        for (const QString& name : {u"failSite"_s, u"restartSite"_s, u"cutOffSite"_s, u"reconnectSite"_s})
-            f.click(name);
+        ShownSites topology;
+        test::click(topology.canvas, topology.titleOf(1));
+        for (const char* name : {"failSite", "restartSite", "cutOffSite", "reconnectSite"})
+            topology.clickButton(name);
 
         const QStringList expected{u"kill site:West"_s, u"restart site:West"_s, u"cut site:West<->all"_s,
                                    u"heal site:West<->all"_s};
-        QCOMPARE(f.lines, expected);
-        QCOMPARE(f.rejections, QStringList());
+        QCOMPARE(topology.submitted, expected);
     }
 
     void cutOffSiteIsOneCut() {
-        Fixture f;
-        f.executeCommand("sites East=4,5 West=1,2 North=3");
-        const auto centers = f.canvas.nodeLayout().nodeCenters;
-        f.executeCommand("cut site:West<->all");
+        ShownSites topology;
+        topology.execute("sites East=4,5 West=1,2 North=3");
+        const auto centers = topology.canvas.nodeLayout().nodeCenters;
+        topology.execute("cut site:West<->all");
 
-        const TopologyScene& scene = f.canvas.scene();
-        QVERIFY(f.canvas.nodeLayout().nodeCenters == centers);
+        const TopologyScene& scene = topology.canvas.scene();
+        QVERIFY(topology.canvas.nodeLayout().nodeCenters == centers);
         QVERIFY(scene.roundTrips[0].isCut && !scene.roundTrips[1].isCut && scene.roundTrips[2].isCut);
         QVERIFY(std::ranges::none_of(scene.links, &LinkItem::isCut));
         QVERIFY(scene.sites[1].status == model::SideStatus::CannotCommit);
 
-        f.pass(100);
-        const model::Caption& caption = f.index.captions().captions().back();
-        QCOMPARE(model::captionText(caption, f.index, {}).title, u"West is cut off from the other sites"_s);
+        topology.pass(100ms);
+        const model::Caption& caption = topology.index.captions().captions().back();
+        QCOMPARE(model::captionText(caption, topology.index, {}).title, u"West is cut off from the other sites"_s);
     }
 
     void isolatedNodeShowsItsCutLinks() {
-        Fixture f;
-        f.executeCommand("cut 3<->all");
-        QCOMPARE(std::ranges::count_if(f.canvas.scene().links, &LinkItem::isCut), 4);
-        QVERIFY(!f.canvas.scene().sites[0].status);
+        ShownSites topology;
+        topology.execute("cut 3<->all");
+        QCOMPARE(std::ranges::count_if(topology.canvas.scene().links, &LinkItem::isCut), 4);
+        QVERIFY(!topology.canvas.scene().sites[0].status);
     }
 
     void dragMovesNode() {
-        Fixture f;
-        const Sites expected = f.sites().withNodeIn(NodeId{3}, 2);
-        const QPoint target = f.titleOf(2);
-        QTest::mousePress(&f.canvas, Qt::LeftButton, {}, f.canvas.nodePosition(NodeId{3}).toPoint());
-        QMouseEvent move(QEvent::MouseMove, target, f.canvas.mapToGlobal(target), Qt::NoButton, Qt::LeftButton, {});
-        QCoreApplication::sendEvent(&f.canvas, &move);
-        QTest::mouseRelease(&f.canvas, Qt::LeftButton, {}, target);
+        ShownSites topology;
+        const Sites expected = topology.sites().withNodeIn(NodeId{3}, 2);
+        const QPoint target = topology.titleOf(2);
+        QTest::mousePress(&topology.canvas, Qt::LeftButton, {}, topology.canvas.nodePosition(NodeId{3}).toPoint());
+        QMouseEvent move(QEvent::MouseMove, target, topology.canvas.mapToGlobal(target), Qt::NoButton, Qt::LeftButton,
+                         {});
+        QCoreApplication::sendEvent(&topology.canvas, &move);
+        QTest::mouseRelease(&topology.canvas, Qt::LeftButton, {}, target);
+        topology.flush();
 
-        QVERIFY(f.sites() == expected);
-        QCOMPARE(f.lines.size(), 1);
+        QVERIFY(topology.sites() == expected);
+        QCOMPARE(topology.submitted.size(), 1);
     }
 
     void buttonMovesNode() {
-        Fixture f;
-        const Sites expected = f.sites().withNodeIn(NodeId{1}, 2);
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.canvas.nodePosition(NodeId{1}).toPoint());
-        f.click(u"moveNode"_s);
+        ShownSites topology;
+        const Sites expected = topology.sites().withNodeIn(NodeId{1}, 2);
+        test::click(topology.canvas, topology.canvas.nodePosition(NodeId{1}).toPoint());
+        topology.clickButton("moveNode");
 
-        const QList<QAction*> targets = f.canvas.findChild<QMenu*>()->actions();
+        const QList<QAction*> targets = test::child<QMenu>(topology.canvas).actions();
         QCOMPARE(targets.size(), 2);
         targets.last()->trigger();
-        QVERIFY(f.sites() == expected);
+        topology.flush();
+        QVERIFY(topology.sites() == expected);
     }
 
     void dialogEditsAndRemovesSites() {
-        Fixture f;
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.titleOf(2));
-        f.click(u"editSites"_s);
-        auto* dialog = f.canvas.findChild<SitesDialog*>();
-        QVERIFY(dialog->sites() == f.sites());
+        ShownSites topology;
+        test::click(topology.canvas, topology.titleOf(2));
+        topology.clickButton("editSites");
+        auto& dialog = test::child<SitesDialog>(topology.canvas);
+        QVERIFY(dialog.sites() == topology.sites());
 
         // Node 1 follows the three nodes of East.
-        auto* map = dialog->findChild<SiteMapEditor*>();
-        QTest::mouseClick(map, Qt::LeftButton, {}, map->mapLayout().nodes.at(3).center().toPoint());
-        map->findChild<QAction*>(u"moveToSite2"_s)->trigger();
-        map->findChild<QMenu*>()->close();
-        QCOMPARE(dialog->sites().siteOf(NodeId{1}), std::size_t{2});
-        auto* count = dialog->findChild<QComboBox*>(u"siteCount"_s);
-        count->setCurrentIndex(0);
-        QVERIFY(dialog->sites() == Sites());
+        auto& map = test::child<SiteMapEditor>(dialog);
+        test::click(map, map.mapLayout().nodes.at(3).center().toPoint());
+        test::child<QAction>(map, "moveToSite2").trigger();
+        test::child<QMenu>(map).close();
+        QCOMPARE(dialog.sites().siteOf(NodeId{1}), std::size_t{2});
+        auto& count = test::child<QComboBox>(dialog, "siteCount");
+        count.setCurrentIndex(0);
+        QVERIFY(dialog.sites() == Sites());
 
-        count->setCurrentIndex(2);
-        QVERIFY(map->findChild<QSpinBox*>(u"roundTrip1"_s)->isHidden());
-        auto* roundTrip = map->findChild<QSpinBox*>(u"roundTrip0"_s);
-        roundTrip->setFocus();
-        roundTrip->selectAll();
-        QTest::keyClicks(roundTrip, u"80"_s);
-        QTest::keyClick(roundTrip, Qt::Key_Return);
-        QCOMPARE(f.lines, QStringList{u"sites East=1,3,4,5 West=2 East<->West=80ms"_s});
+        count.setCurrentIndex(2);
+        QVERIFY(test::child<QSpinBox>(map, "roundTrip1").isHidden());
+        auto& roundTrip = test::child<QSpinBox>(map, "roundTrip0");
+        roundTrip.setFocus();
+        roundTrip.selectAll();
+        QTest::keyClicks(&roundTrip, u"80"_s);
+        QTest::keyClick(&roundTrip, Qt::Key_Return);
+        QCOMPARE(topology.submitted, QStringList{u"sites East=1,3,4,5 West=2 East<->West=80ms"_s});
     }
 
     void dialogKeepsNamesAndFractionalRoundTrips() {
-        Fixture f;
-        f.executeCommand("sites West=1,2,3 Moon=4,5 West<->Moon=1250us");
-        const SitesDialog dialog(f.sites(), f.index.shownState().membership(), nullptr);
-        QVERIFY(dialog.sites() == f.sites());
-        QCOMPARE(dialog.findChild<QSpinBox*>(u"roundTrip0"_s)->text(), u"1.25 ms"_s);
+        ShownSites topology;
+        topology.execute("sites West=1,2,3 Moon=4,5 West<->Moon=1250us");
+        const SitesDialog dialog(topology.sites(), topology.index.shownState().membership(), nullptr);
+        QVERIFY(dialog.sites() == topology.sites());
+        QCOMPARE(test::child<QSpinBox>(dialog, "roundTrip0").text(), u"1.25 ms"_s);
 
-        dialog.findChild<QComboBox*>(u"siteCount"_s)->setCurrentIndex(3);
-        QCOMPARE(dialog.findChild<SiteMapEditor*>()->placement().sites.at(1).title, u"Moon"_s);
+        test::child<QComboBox>(dialog, "siteCount").setCurrentIndex(3);
+        QCOMPARE(test::child<SiteMapEditor>(dialog).placement().sites.at(1).title, u"Moon"_s);
         QCOMPARE(dialog.sites().list.at(2).name, "East");
     }
 

@@ -13,10 +13,10 @@
 #include "app/gui/views/topology/scene_painter.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/gui/views/topology/topology_commands.h"
-#include "tests/support/batches.h"
 #include "tests/support/painted_text.h"
-#include "tests/support/run_fixture.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
+#include "tests/support/scenes.h"
+#include "tests/support/widgets.h"
 
 namespace tst_topology_canvas {
 
@@ -24,16 +24,9 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 namespace {
-
-class Recorder : public CommandSink {
-public:
-    void submit(const command::Command& c) override { texts << QString::fromStdString(command::format(c)); }
-    QString disabledReason(const command::Command&) const override { return reason; }
-    QStringList texts;
-    QString reason;
-};
 
 /// Returns true if two images are equal except for rounding. In a clipped region, Qt rounds the coverage of edge pixels
 /// differently, which changes their color channels by a few units.
@@ -60,32 +53,41 @@ private:
     int m_count = 0;
 };
 
-struct Fixture {
-    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-    ViewState state;
-    Recorder sink;
-    TopologyCanvas canvas{index, state, sink};
+/// The canvas of three running nodes, with the keyboard focus.
+struct ShownCanvas : test::HandwrittenRun {
+    QString refusal;  ///< The reason why every command is unavailable, or an empty string.
+    TopologyCanvas canvas{index, viewState, *this};
     TopologyLayout layout;
-    test::Batches batches;
 
-    Fixture() {
-        for (int n = 1; n <= 3; ++n)
-            batches.add({}, n, trace::NodeStarted{1});
+    ShownCanvas() {
+        startNodes();
         flush();
-        canvas.resize(900, 600);
-        canvas.show();
-        canvas.activateWindow();
+        test::showWindow(canvas, {900, 600});
         canvas.setFocus();
-        if (!QTest::qWaitForWindowActive(&canvas)) qFatal("the window never became active");
         layout = computeCardLayout(index.membership(), {}, canvas.size());
     }
-    std::uint64_t send(int from, int to, trace::MessageKind kind, int at, int arrives) {
-        const auto zxid = Zxid::of(Epoch{1}, 5);
-        const auto sent =
-            batches.add(VirtualTime::ofMs(at), from, batches.message(to, kind, zxid, VirtualTime::ofMs(arrives)));
+    QString disabledReason(const command::Command&) const override { return refusal; }
+
+    /// Sends a message with zxid 1:5 at 10 ms.
+    std::uint64_t send(int from, int to, trace::MessageKind kind, Time arrival = 20ms) {
+        const auto sent = at(10ms).add(from, message(to, kind, Zxid::of(Epoch{1}, 5), arrival));
         flush();
         return sent;
     }
+    void makeLeader(int node) {
+        add(node, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, test::nodeId(node), Epoch{1}, {}});
+        flush();
+    }
+    void kill(int node) {
+        at(5ms).add(node, trace::NodeKilled{});
+        flush();
+    }
+    void cut(int from, int to) {
+        at(5ms).add(0, trace::FaultChanged{FaultKind::Cut, true, test::nodeId(from), test::nodeId(to)});
+        flush();
+    }
+
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(&canvas, key, modifiers); }
     void drag(QPoint from, QPoint to) {
         QTest::mousePress(&canvas, Qt::LeftButton, {}, from);
         QTest::mouseMove(&canvas, (from + to) / 2);
@@ -93,27 +95,30 @@ struct Fixture {
         QCoreApplication::sendEvent(&canvas, &move);
         QTest::mouseRelease(&canvas, Qt::LeftButton, {}, to);
     }
-    void hover(QPointF at) {
-        QMouseEvent move(QEvent::MouseMove, at, canvas.mapToGlobal(at), Qt::NoButton, Qt::NoButton, {});
+    void hover(QPointF point) {
+        QMouseEvent move(QEvent::MouseMove, point, canvas.mapToGlobal(point), Qt::NoButton, Qt::NoButton, {});
         QCoreApplication::sendEvent(&canvas, &move);
     }
-    void cut(NodeId from, NodeId to) {
-        batches.add(VirtualTime::ofMs(5), 0, trace::FaultChanged{FaultKind::Cut, true, from, to});
-        flush();
+    void clickNode(int node) { test::click(canvas, center(node)); }
+    void clickButton(const char* name) const {
+        EVENTUALLY_VERIFY2(button(name).isVisible(), name);
+        test::click(button(name));
     }
+    QMenu* openMenu(int node) {
+        QContextMenuEvent event(QContextMenuEvent::Mouse, center(node), canvas.mapToGlobal(center(node)));
+        QCoreApplication::sendEvent(&canvas, &event);
+        return canvas.findChildren<QMenu*>(Qt::FindDirectChildrenOnly).last();
+    }
+
+    QImage image() { return canvas.grab().toImage(); }
+    QPoint center(int node) const { return layout.nodeCenters.at(test::nodeId(node)).toPoint(); }
+    QPushButton& button(const char* name) const { return test::child<QPushButton>(canvas, name); }
     QStringList visibleButtons() const {
         QStringList names;
         for (const QPushButton* each : canvas.findChildren<QPushButton*>())
             if (each->isVisible()) names << each->objectName();
         return names;
     }
-    QPushButton* button(const QString& name) const { return canvas.findChild<QPushButton*>(name); }
-    void click(const QString& name) const {
-        QTRY_VERIFY2(button(name)->isVisible(), qPrintable(name));
-        QTest::mouseClick(button(name), Qt::LeftButton);
-    }
-    void flush() { index.append(batches.take()); }
-    QPoint center(int n) const { return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(n)}).toPoint(); }
 };
 
 }  // namespace
@@ -122,119 +127,113 @@ class TestTopologyCanvas : public QObject {
     Q_OBJECT
 private slots:
     void timesOutOnlyFollowers() {
-        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-        test::Batches batches;
-        for (int n = 1; n <= 3; ++n) {
-            const trace::Phase phase = n == 2 ? trace::Phase::Candidate : trace::Phase::Waiting;
-            batches.add({}, n, trace::NodeStarted{1});
-            batches.add({}, n, trace::RoleChanged{trace::Role::Looking, phase, NodeId{}, Epoch{1}, {}});
+        test::HandwrittenRun election;
+        election.startNodes();
+        for (int node = 1; node <= 3; ++node) {
+            const trace::Phase phase = node == 2 ? trace::Phase::Candidate : trace::Phase::Waiting;
+            election.add(node, trace::RoleChanged{trace::Role::Looking, phase, NodeId{}, Epoch{1}, {}});
         }
-        index.append(batches.take());
-        ViewState state;
-        Recorder sink;
+        election.flush();
+
         QWidget canvas;
-        const TopologyCommands commands(index, state, sink, canvas);
+        const TopologyCommands commands(election.index, election.viewState, election, canvas);
         QMenu menu;
         commands.fillItemMenu(menu, {NodeId{1}, NodeId{}});
         for (QAction* action : menu.actions())
             if (action->text() == TopologyCommands::tr("Time out all followers")) action->trigger();
-        QVERIFY(sink.texts.value(0).contains(u"all not 2"_s));
+        QVERIFY(election.submitted.value(0).contains(u"all not 2"_s));
     }
 
     void clickSelectsAndKeyKills() {
-        Fixture f;
-        QSignalSpy changed(&f.state, &ViewState::selectionChanged);
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
-        QCOMPARE(f.state.selectedNode().value, 2);
+        ShownCanvas topology;
+        QSignalSpy changed(&topology.viewState, &ViewState::selectionChanged);
+        topology.clickNode(2);
+        QCOMPARE(topology.viewState.selectedNode().value, 2);
         QCOMPARE(changed.size(), 1);
-        QTest::keyClick(&f.canvas, Qt::Key_K, Qt::ControlModifier);
-        QTest::keyClick(&f.canvas, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
-        QCOMPARE(f.sink.texts, QStringList({QStringLiteral("kill 2"), QStringLiteral("restart 2")}));
+        topology.press(Qt::Key_K, Qt::ControlModifier);
+        topology.press(Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(topology.submitted, QStringList({u"kill 2"_s, u"restart 2"_s}));
     }
 
     void linkIsCutAndHealedByMouseAndKey() {
-        Fixture f;
-        const QPoint on = linkLine(f.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, on);
-        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
-        QTest::keyClick(&f.canvas, Qt::Key_H, Qt::ControlModifier);
-        QCOMPARE(f.sink.texts, QStringList({QStringLiteral("cut 1<->3"), QStringLiteral("heal 1<->3")}));
+        ShownCanvas topology;
+        const QPoint on = linkLine(topology.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
+        test::click(topology.canvas, on);
+        topology.press(Qt::Key_X, Qt::ControlModifier);
+        topology.press(Qt::Key_H, Qt::ControlModifier);
+        QCOMPARE(topology.submitted, QStringList({u"cut 1<->3"_s, u"heal 1<->3"_s}));
     }
 
     void clickOnBackgroundDeselectsLink() {
-        Fixture f;
-        const QPoint on = linkLine(f.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, on);
-        QCOMPARE(f.canvas.focusedItem().second.value, 3);
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, {5, 5});
-        QVERIFY(!f.canvas.focusedItem().second);
+        ShownCanvas topology;
+        const QPoint on = linkLine(topology.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
+        test::click(topology.canvas, on);
+        QCOMPARE(topology.canvas.focusedItem().second.value, 3);
+        test::click(topology.canvas, {5, 5});
+        QVERIFY(!topology.canvas.focusedItem().second);
     }
 
     void arrowKeysNavigateNodesAndLinks() {
-        Fixture f;
-        f.canvas.setFocus();
-        QTest::keyClick(&f.canvas, Qt::Key_Right);
-        QCOMPARE(f.canvas.focusedItem().first.value, 2);
-        QTest::keyClick(&f.canvas, Qt::Key_Down);
-        QCOMPARE(f.canvas.focusedItem().second.value, 1);
-        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
-        QCOMPARE(f.sink.texts, QStringList{QStringLiteral("cut 2<->1")});
-        QTest::keyClick(&f.canvas, Qt::Key_Up);
-        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
-        QCOMPARE(f.sink.texts.last(), QStringLiteral("cut 2<->all"));
+        ShownCanvas topology;
+        topology.press(Qt::Key_Right);
+        QCOMPARE(topology.canvas.focusedItem().first.value, 2);
+
+        topology.press(Qt::Key_Down);
+        QCOMPARE(topology.canvas.focusedItem().second.value, 1);
+
+        topology.press(Qt::Key_X, Qt::ControlModifier);
+        QCOMPARE(topology.submitted, QStringList{u"cut 2<->1"_s});
+
+        topology.press(Qt::Key_Up);
+        topology.press(Qt::Key_X, Qt::ControlModifier);
+        QCOMPARE(topology.submitted.last(), u"cut 2<->all"_s);
     }
 
     /// Alt+Left navigates history, so pressing Alt must not reveal the focus indicator.
     void modifierAloneDoesNotShowFocus() {
-        Fixture f;
-        const QImage before = f.canvas.grab().toImage();
+        ShownCanvas topology;
+        const QImage before = topology.image();
         for (const Qt::Key key : {Qt::Key_Alt, Qt::Key_Control, Qt::Key_Shift})
-            QTest::keyClick(&f.canvas, key);
-        QVERIFY(alike(f.canvas.grab().toImage(), before));
-        QTest::keyClick(&f.canvas, Qt::Key_Right);
-        QVERIFY(!alike(f.canvas.grab().toImage(), before));
+            topology.press(key);
+        QVERIFY(alike(topology.image(), before));
+        topology.press(Qt::Key_Right);
+        QVERIFY(!alike(topology.image(), before));
     }
 
     void shortcutsActOnNodeSelectedElsewhere() {
-        Fixture f;
-        QTest::keyClick(&f.canvas, Qt::Key_Down);
-        QCOMPARE(f.canvas.focusedItem().second.value, 2);
-        f.state.selectNode(NodeId{1});
-        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
-        QCOMPARE(f.sink.texts, QStringList{QStringLiteral("cut 1<->all")});
+        ShownCanvas topology;
+        topology.press(Qt::Key_Down);
+        QCOMPARE(topology.canvas.focusedItem().second.value, 2);
+        topology.viewState.selectNode(NodeId{1});
+        topology.press(Qt::Key_X, Qt::ControlModifier);
+        QCOMPARE(topology.submitted, QStringList{u"cut 1<->all"_s});
     }
 
     /// A node's menu offers each fault, or its recovery command while the fault is active.
     void menuOffersOnlyApplicableActions() {
-        Fixture f;
-        const auto openMenu = [&] {
-            QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(1), f.canvas.mapToGlobal(f.center(1)));
-            QCoreApplication::sendEvent(&f.canvas, &event);
-            return f.canvas.findChildren<QMenu*>(Qt::FindDirectChildrenOnly).last();
-        };
+        ShownCanvas topology;
         const auto find = [](const QMenu* menu, const QString& command) -> QAction* {
             for (QAction* action : menu->actions())
                 if (action->toolTip() == command) return action;
             return nullptr;
         };
-        QMenu* menu = openMenu();
+        QMenu* menu = topology.openMenu(1);
         QTest::keyClick(menu, Qt::Key_Down);
         QVERIFY2(menu->activeAction() == menu->actions().at(1), "keyboard navigation must skip the title");
         QVERIFY(!find(menu, u"restart 1"_s));
         QAction* kill = find(menu, u"kill 1"_s);
         QVERIFY(kill && kill->isEnabled());
         kill->trigger();
-        QCOMPARE(f.sink.texts, QStringList{u"kill 1"_s});
+        QCOMPARE(topology.submitted, QStringList{u"kill 1"_s});
         menu->close();
-        f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
+
+        topology.canvas.setReducedMotion(true);
+        topology.kill(1);
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {1, 3}, {3, 1}})
-            f.batches.add(VirtualTime::ofMs(5), 0,
-                          trace::FaultChanged{FaultKind::Cut, true, NodeId::fromByte(std::uint8_t(from)),
-                                              NodeId::fromByte(std::uint8_t(to))});
-        f.canvas.setReducedMotion(true);
-        f.flush();
-        f.layout = computeCardLayout(f.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, f.canvas.size());
-        menu = openMenu();
+            topology.cut(from, to);
+        topology.layout =
+            computeCardLayout(topology.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, topology.canvas.size());
+        menu = topology.openMenu(1);
         QVERIFY(!find(menu, u"kill 1"_s));
         QVERIFY(find(menu, u"restart 1"_s));
         QVERIFY(find(menu, u"heal 1<->all"_s));
@@ -242,15 +241,13 @@ private slots:
     }
 
     void menuExpandsTransactionLog() {
-        Fixture f;
-        f.state.setLogCollapsed(true);
-        QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(2), f.canvas.mapToGlobal(f.center(2)));
-        QCoreApplication::sendEvent(&f.canvas, &event);
-        auto* menu = f.canvas.findChild<QMenu*>();
+        ShownCanvas topology;
+        topology.viewState.setLogCollapsed(true);
+        QMenu* menu = topology.openMenu(2);
         for (QAction* action : menu->actions())
             if (action->text() == u"Show transaction log"_s) action->trigger();
-        QVERIFY(!f.state.isLogCollapsed());
-        QCOMPARE(f.state.selectedNode().value, 2);
+        QVERIFY(!topology.viewState.isLogCollapsed());
+        QCOMPARE(topology.viewState.selectedNode().value, 2);
         menu->close();
     }
 
@@ -265,215 +262,217 @@ private slots:
     void partialRepaintMatchesFullRepaint() {
         QFETCH(double, zoom);
         QFETCH(int, width);
-        SimulatorFixture bench(5, 1);
+        test::SimulatedRun ensemble({.voterCount = 5, .observerCount = 1});
         const auto prepare = [&](TopologyCanvas& canvas) {
             canvas.resize(width, 600);
             canvas.setTheme(darkTheme());
             canvas.zoomBy(zoom, {width / 2.0, 300});
         };
+
         const auto imageOf = [&](TopologyCanvas& canvas) {
             QImage out(canvas.size(), QImage::Format_ARGB32_Premultiplied);
             canvas.render(&out);
             return out;
         };
-        TopologyCanvas canvas(bench.index, bench.view, bench);
+
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
         prepare(canvas);
         const auto asFresh = [&] {
-            TopologyCanvas fresh(bench.index, bench.view, bench);
+            TopologyCanvas fresh(ensemble.index, ensemble.viewState, ensemble);
             prepare(fresh);
-            fresh.setTime(bench.index.now());
+            fresh.setTime(ensemble.index.now());
             return alike(imageOf(canvas), imageOf(fresh));
         };
+
         for (const char* commandText : {"client ada at all", "client ada: create -s /a", "kill 2", "freeze 1",
                                         "restart 2", "thaw 1", "hold 3->4", "kill leader", "heal all", "restart all"}) {
-            bench.executeCommand(commandText);
+            ensemble.execute(commandText);
             for (int i = 0; i < 12; ++i) {
-                bench.pass(i < 8 ? 7 : 400);
-                if (i == 6) bench.view.selectNode(NodeId{});  // changes links, too, so the whole canvas is repainted
-                if (i == 10) bench.view.selectNode(NodeId{2});
+                ensemble.pass(i < 8 ? 7ms : 400ms);
+                // Deselecting changes the links too, so the whole canvas is repainted.
+                if (i == 6) ensemble.viewState.selectNode(NodeId{});
+                if (i == 10) ensemble.viewState.selectNode(NodeId{2});
                 QVERIFY2(asFresh(), qPrintable(u"frame %1 after %2"_s.arg(i).arg(QLatin1String(commandText))));
             }
         }
-        QCOMPARE(bench.rejections, QStringList());
     }
 
     void messageMovesWithTime() {
-        Fixture f;
-        f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setTime(VirtualTime::ofMs(12));
-        const QImage early = f.canvas.grab().toImage();
-        f.canvas.setTime(VirtualTime::ofMs(18));
-        QVERIFY(early != f.canvas.grab().toImage());
+        ShownCanvas topology;
+        topology.send(1, 2, trace::MessageKind::Proposal);
+        topology.canvas.setTime(Time(12ms));
+        const QImage early = topology.image();
+        topology.canvas.setTime(Time(18ms));
+        QVERIFY(early != topology.image());
     }
 
     void messagesDoNotCoverTheProposals() {
-        Fixture f;
-        f.canvas.resize(560, 380);  // small enough that the moving message's label could cover the proposal
-        f.layout = computeCardLayout(f.index.membership(), {}, f.canvas.size());
+        ShownCanvas topology;
+        topology.canvas.resize(560, 380);  // small enough that the moving message's label could cover the proposal
+        topology.layout = computeCardLayout(topology.index.membership(), {}, topology.canvas.size());
         const auto zxid = Zxid::of(Epoch{1}, 5);
-        f.batches.add({}, 3,
-                      trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
-        f.batches.add(VirtualTime::ofMs(5), 3, trace::Proposed{f.batches.create(zxid, "/a"), zxid});
-        f.flush();
-        const TopologyScene scene = buildScene(f.index, f.state, {});
+        topology.makeLeader(3);
+        topology.at(5ms).add(3, trace::Proposed{topology.createTxn(zxid, "/a"), zxid});
+        topology.flush();
+        const TopologyScene scene = test::sceneOf(topology);
         QCOMPARE(scene.proposals.size(), 1U);
-        const QRect tally = quorumTallyBox(f.layout, NodeId{3}).toAlignedRect();
+
+        const QRect tally = quorumTallyBox(topology.layout, NodeId{3}).toAlignedRect();
         QVERIFY(!tally.isEmpty());
-        f.send(3, 1, trace::MessageKind::Proposal, 10, 30);
-        f.canvas.setTime(VirtualTime::ofMs(10));
-        const QImage bare = f.canvas.grab(tally).toImage();
+
+        topology.send(3, 1, trace::MessageKind::Proposal, 30ms);
+        topology.canvas.setTime(Time(10ms));
+        const QImage bare = topology.canvas.grab(tally).toImage();
         for (int ms = 11; ms < 30; ++ms) {
-            f.canvas.setTime(VirtualTime::ofMs(ms));
-            QVERIFY2(f.canvas.grab(tally).toImage() == bare, qPrintable(QString::number(ms)));
+            topology.canvas.setTime(VirtualTime::ofMs(ms));
+            QVERIFY2(topology.canvas.grab(tally).toImage() == bare, qPrintable(QString::number(ms)));
         }
     }
 
     void clickOnMessageSelectsItsRecord() {
-        Fixture f;
-        const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setTime(VirtualTime::ofMs(15));
-        f.canvas.grab();
-        const QPoint at = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
-        QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("PROPOSAL 1:5")));
-        QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("Arrives in 5 ms")));
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, at);
-        QCOMPARE(f.state.selectedRecord(), quint64{sent});
+        ShownCanvas topology;
+        const auto sent = topology.send(1, 2, trace::MessageKind::Proposal);
+        topology.canvas.setTime(Time(15ms));
+        topology.canvas.grab();
+        const QPoint at = topology.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
+        QVERIFY(topology.canvas.toolTipFor(at).contains(u"PROPOSAL 1:5"_s));
+        QVERIFY(topology.canvas.toolTipFor(at).contains(u"Arrives in 5 ms"_s));
+        test::click(topology.canvas, at);
+        QCOMPARE(topology.viewState.selectedRecord(), quint64{sent});
     }
 
     void hiddenMessagesAreNotDrawn() {
-        Fixture f;
-        f.canvas.setTime(VirtualTime::ofMs(10));
-        const QImage nothing = f.canvas.grab().toImage();
-        f.send(1, 2, trace::MessageKind::Ping, 10, 20);
-        f.canvas.setTime(VirtualTime::ofMs(15));
-        const QPoint at = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
-        QCOMPARE(f.canvas.grab().toImage(), nothing);
-        QVERIFY(!f.canvas.toolTipFor(at).contains(u"PING"_s));
-        f.state.setPingsShown(true);
-        QVERIFY(f.canvas.grab().toImage() != nothing);
-        QVERIFY(f.canvas.toolTipFor(at).contains(u"PING"_s));
+        ShownCanvas topology;
+        topology.canvas.setTime(Time(10ms));
+        const QImage nothing = topology.image();
+        topology.send(1, 2, trace::MessageKind::Ping);
+        topology.canvas.setTime(Time(15ms));
+        const QPoint at = topology.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
+        QCOMPARE(topology.image(), nothing);
+        QVERIFY(!topology.canvas.toolTipFor(at).contains(u"PING"_s));
+
+        topology.viewState.setPingsShown(true);
+        QVERIFY(topology.image() != nothing);
+        QVERIFY(topology.canvas.toolTipFor(at).contains(u"PING"_s));
     }
 
     void reducedMotionStopsAnimation() {
-        Fixture f;
-        f.canvas.setReducedMotion(true);
-        f.send(1, 2, trace::MessageKind::Proposal, 10, 2000);
-        f.canvas.setTime(VirtualTime::ofMs(20));
-        const QImage early = f.canvas.grab().toImage();
-        f.canvas.setTime(VirtualTime::ofMs(900));
-        QCOMPARE(f.canvas.grab().toImage(), early);
-        f.canvas.setReducedMotion(false);
-        QVERIFY(f.canvas.grab().toImage() != early);
+        ShownCanvas topology;
+        topology.canvas.setReducedMotion(true);
+        topology.send(1, 2, trace::MessageKind::Proposal, 2s);
+        topology.canvas.setTime(Time(20ms));
+        const QImage early = topology.image();
+        topology.canvas.setTime(Time(900ms));
+        QCOMPARE(topology.image(), early);
+        topology.canvas.setReducedMotion(false);
+        QVERIFY(topology.image() != early);
     }
 
     void arcDisappearsWithItsTimer() {
-        Fixture f;
-        f.batches.add({}, 1,
-                      trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
-        f.flush();
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(1));
-        const QImage none = f.canvas.grab().toImage();
-        f.batches.add(VirtualTime::ofMs(10), 1, trace::TimerSet{TimerKind::LeaderTick, VirtualTime::ofMs(100)});
-        f.flush();
-        QVERIFY(f.canvas.grab().toImage() != none);
-        PaintCount count(f.canvas);
+        ShownCanvas topology;
+        topology.makeLeader(1);
+        topology.clickNode(1);
+        const QImage none = topology.image();
+        topology.at(10ms).add(1, trace::TimerSet{TimerKind::LeaderTick, Time(100ms)});
+        topology.flush();
+        QVERIFY(topology.image() != none);
+
+        PaintCount count(topology.canvas);
         count.take();
-        f.canvas.setTime(VirtualTime::ofMs(101));
+        topology.canvas.setTime(Time(101ms));
         QCOMPARE(count.take(), 1);
-        QCOMPARE(f.canvas.grab().toImage(), none);
-        f.canvas.setTime(VirtualTime::ofMs(120));
+        QCOMPARE(topology.image(), none);
+
+        topology.canvas.setTime(Time(120ms));
         QCOMPARE(count.take(), 1);  // caused by grab()
     }
 
     /// With reduced motion, a batch repaints the canvas only if it changes more than the remaining time of the timers
     /// of the selected node.
     void reducedMotionRepaintsOnlyOnChange() {
-        Fixture f;
-        f.canvas.setReducedMotion(true);
-        f.batches.add({}, 1,
-                      trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
-        f.flush();
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(1));
-        PaintCount count(f.canvas);
-        const auto paintedAfter = [&](int ms, int node, const trace::Event& event) {
-            f.batches.add(VirtualTime::ofMs(ms), node, event);
-            f.flush();
+        ShownCanvas topology;
+        topology.canvas.setReducedMotion(true);
+        topology.makeLeader(1);
+        topology.clickNode(1);
+        PaintCount count(topology.canvas);
+        const auto paintedAfter = [&](Time moment, int node, const trace::Event& event) {
+            topology.at(moment).add(node, event);
+            topology.flush();
             return count.take();
         };
-        const trace::TimerSet timer{TimerKind::LeaderTick, VirtualTime::ofMs(5000)};
+
+        const trace::TimerSet timer{TimerKind::LeaderTick, Time(5s)};
         count.take();
         for (int ms = 10; ms < 240; ms += 10)
-            QCOMPARE(paintedAfter(ms, 1, timer), 0);
-        QCOMPARE(paintedAfter(260, 1, timer), 1);
-        QCOMPARE(paintedAfter(270, 1, timer), 0);
-        QCOMPARE(paintedAfter(280, 1, f.batches.message(2, trace::MessageKind::Proposal, {}, VirtualTime::ofMs(290))),
-                 1);
-        QCOMPARE(paintedAfter(300, 3, trace::NodeKilled{}), 1);
+            QCOMPARE(paintedAfter(ms * 1ms, 1, timer), 0);
+        QCOMPARE(paintedAfter(260ms, 1, timer), 1);
+        QCOMPARE(paintedAfter(270ms, 1, timer), 0);
+        QCOMPARE(paintedAfter(280ms, 1, topology.message(2, trace::MessageKind::Proposal, {}, 290ms)), 1);
+        QCOMPARE(paintedAfter(300ms, 3, trace::NodeKilled{}), 1);
     }
 
     /// Nothing is painted while only heartbeats are in flight. During a partition, its duration is repainted once per
     /// second.
     void idleEnsembleIsNotRepainted() {
-        SimulatorFixture bench(5, 1);
-        TopologyCanvas canvas(bench.index, bench.view, bench);
-        canvas.resize(900, 600);
-        canvas.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        test::SimulatedRun ensemble({.voterCount = 5, .observerCount = 1});
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
+        test::showWindow(canvas, {900, 600});
         PaintCount count(canvas);
         const auto paintsIn = [&](int frames) {
             int paints = 0;
             for (int i = 0; i < frames; ++i) {
-                bench.pass(16);
-                canvas.setTime(bench.index.now() + VirtualTime::ofMs(8));
+                ensemble.pass(16ms);
+                canvas.setTime(ensemble.index.now() + Time(8ms));
                 paints += count.take();
             }
             return paints;
         };
-        bench.pass(1000);
+
+        ensemble.pass(1s);
         count.take();
         QCOMPARE(paintsIn(300), 0);
-        bench.executeCommand("cut 5<->all");
+
+        ensemble.execute("cut 5<->all");
         const TopologyLayout split =
-            computeCardLayout(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
-        QTRY_COMPARE(canvas.nodePosition(NodeId{5}), split.nodeCenters.at(NodeId{5}));
-        bench.pass(20'000);
+            computeCardLayout(ensemble.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
+        EVENTUALLY_COMPARE(canvas.nodePosition(NodeId{5}), split.nodeCenters.at(NodeId{5}));
+
+        ensemble.pass(20s);
         count.take();
         const int paints = paintsIn(300);
         QVERIFY2(paints >= 4 && paints <= 6, qPrintable(QString::number(paints)));
-        bench.executeCommand("heal all");
+
+        ensemble.execute("heal all");
         QVERIFY(paintsIn(300) > 0);
     }
 
     /// Nodes slide to their sides of a partition, or jump there with reduced motion.
     void partitionMovesNodesOnce() {
-        SimulatorFixture bench(5);
-        TopologyCanvas canvas(bench.index, bench.view, bench);
-        canvas.resize(900, 600);
-        canvas.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        test::SimulatedRun ensemble({.voterCount = 5});
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
+        test::showWindow(canvas, {900, 600});
         canvas.grab();
         const QPointF whole = canvas.nodePosition(NodeId{5});
         const TopologyLayout split =
-            computeCardLayout(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
+            computeCardLayout(ensemble.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
         const QPointF there = split.nodeCenters.at(NodeId{5});
-        bench.executeCommand("cut 1,2,3<->4,5");
+        ensemble.execute("cut 1,2,3<->4,5");
         QCOMPARE(canvas.nodePosition(NodeId{5}), whole);
-        QTRY_COMPARE(canvas.nodePosition(NodeId{5}), there);
+        EVENTUALLY_COMPARE(canvas.nodePosition(NodeId{5}), there);
+
         canvas.setReducedMotion(true);
-        bench.executeCommand("heal all");
+        ensemble.execute("heal all");
         QCOMPARE(canvas.nodePosition(NodeId{5}), whole);
     }
 
-    void cotallyViewAsTextAndImage() {
-        Fixture f;
-        f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.send(1, 3, trace::MessageKind::Ping, 10, 20);
-        f.batches.add(VirtualTime::ofMs(12), 2,
-                      trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
-        f.batches.add(VirtualTime::ofMs(12), 0, trace::FaultChanged{FaultKind::Cut, true, NodeId{3}, NodeId{1}});
-        f.flush();
-        const auto trigger = [&](const QString& name) { f.canvas.findChild<QAction*>(name)->trigger(); };
-        trigger(u"copyAsText"_s);
+    void copiesViewAsText() {
+        ShownCanvas topology;
+        topology.send(1, 2, trace::MessageKind::Proposal);
+        topology.send(1, 3, trace::MessageKind::Ping);
+        topology.at(12ms).add(2, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
+        topology.at(12ms).add(0, trace::FaultChanged{FaultKind::Cut, true, NodeId{3}, NodeId{1}});
+        topology.flush();
+        test::child<QAction>(topology.canvas, "copyAsText").trigger();
         const QString text = QApplication::clipboard()->text();
         QVERIFY2(text.startsWith(u"At 0.012 s:\n"_s), qPrintable(text));
         QVERIFY(text.contains(u"Node 2 is looking for a leader."_s));
@@ -485,168 +484,168 @@ private slots:
 
     /// The spotlight leaves the selected node or message as bright as it was, and darkens everything else.
     void spotlightFollowsSelection() {
-        Fixture f;
-        const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setTime(VirtualTime::ofMs(15));
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
-        const auto lightness = [&](QPointF at) {
-            return f.canvas.grab().toImage().pixelColor(at.toPoint()).lightness();
-        };
+        ShownCanvas topology;
+        const auto sent = topology.send(1, 2, trace::MessageKind::Proposal);
+        topology.canvas.setTime(Time(15ms));
+        topology.clickNode(2);
+        const auto lightness = [&](QPointF at) { return topology.image().pixelColor(at.toPoint()).lightness(); };
         const QPointF beside(0, 40);
-        const QPointF two = f.center(2) + beside;
-        const QPointF three = f.center(3) + beside;
+        const QPointF two = topology.center(2) + beside;
+        const QPointF three = topology.center(3) + beside;
         const QPointF corner(3, 3);
         const int litTwo = lightness(two);
         const int litThree = lightness(three);
         const int litCorner = lightness(corner);
-        f.canvas.setSpotlightEnabled(true);
+        topology.canvas.setSpotlightEnabled(true);
         QCOMPARE(lightness(two), litTwo);
+
         const int darkThree = lightness(three);
         QVERIFY(darkThree < litThree);
         QVERIFY(lightness(corner) < litCorner);
-        f.state.selectNode(NodeId{3});  // as another panel does
+
+        topology.viewState.selectNode(NodeId{3});  // as another panel does
         QVERIFY(lightness(three) > darkThree);
         QVERIFY(lightness(two) < litTwo);
-        f.state.selectNode(NodeId{2});
-        f.state.selectRecord(sent);
-        const QPointF message = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5) + QPointF(0, 18);
+
+        topology.viewState.selectNode(NodeId{2});
+        topology.viewState.selectRecord(sent);
+        const QPointF message = topology.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5) + QPointF(0, 18);
         QVERIFY(lightness(two) < litTwo);
         const int litMessage = lightness(message);
-        f.canvas.setSpotlightEnabled(false);
+        topology.canvas.setSpotlightEnabled(false);
         QCOMPARE(lightness(message), litMessage);
         QCOMPARE(lightness(corner), litCorner);
     }
 
     void wheelZoomsAroundTheMouse() {
-        Fixture f;
-        const QPoint at = f.center(2);
-        QWheelEvent wheel(at, f.canvas.mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::NoModifier, Qt::NoScrollPhase,
-                          false);
-        QCoreApplication::sendEvent(&f.canvas, &wheel);
-        QVERIFY(f.canvas.camera().scale > 1);
-        QVERIFY((f.canvas.nodePosition(NodeId{2}) - at).manhattanLength() < 2);
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.canvas.nodePosition(NodeId{3}).toPoint());
-        QCOMPARE(f.canvas.focusedItem().first.value, 3);
-        QTest::keyClick(&f.canvas, Qt::Key_0);
-        QCOMPARE(f.canvas.camera(), Camera{});
-        QTest::keyClick(&f.canvas, Qt::Key_Minus);
-        QVERIFY(f.canvas.camera().scale < 1);
+        ShownCanvas topology;
+        const QPoint at = topology.center(2);
+        QWheelEvent wheel(at, topology.canvas.mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::NoModifier,
+                          Qt::NoScrollPhase, false);
+        QCoreApplication::sendEvent(&topology.canvas, &wheel);
+        QVERIFY(topology.canvas.camera().scale > 1);
+        QVERIFY((topology.canvas.nodePosition(NodeId{2}) - at).manhattanLength() < 2);
+
+        test::click(topology.canvas, topology.canvas.nodePosition(NodeId{3}).toPoint());
+        QCOMPARE(topology.canvas.focusedItem().first.value, 3);
+
+        topology.press(Qt::Key_0);
+        QCOMPARE(topology.canvas.camera(), Camera{});
+
+        topology.press(Qt::Key_Minus);
+        QVERIFY(topology.canvas.camera().scale < 1);
     }
 
     void pansOnlyWhileZoomed() {
-        Fixture f;
-        f.drag({20, 60}, {80, 90});
-        QTest::keyClick(&f.canvas, Qt::Key_Right, Qt::ShiftModifier);
-        QCOMPARE(f.canvas.camera(), Camera{});
+        ShownCanvas topology;
+        topology.drag({20, 60}, {80, 90});
+        topology.press(Qt::Key_Right, Qt::ShiftModifier);
+        QCOMPARE(topology.canvas.camera(), Camera{});
 
-        f.canvas.zoomBy(1, {});
-        f.drag({20, 60}, {520, 360});
-        QCOMPARE(f.canvas.camera().offset, QPointF(500, 300));
-        QTest::keyClick(&f.canvas, Qt::Key_Right, Qt::ShiftModifier);
-        QVERIFY(f.canvas.camera().offset.x() < 500);
-        QCOMPARE(f.sink.texts, QStringList());
+        topology.canvas.zoomBy(1, {});
+        topology.drag({20, 60}, {520, 360});
+        QCOMPARE(topology.canvas.camera().offset, QPointF(500, 300));
+        topology.press(Qt::Key_Right, Qt::ShiftModifier);
+        QVERIFY(topology.canvas.camera().offset.x() < 500);
+        QCOMPARE(topology.submitted, QStringList());
 
-        f.click(u"resetZoom"_s);
-        QCOMPARE(f.canvas.camera(), Camera{});
-        QTRY_COMPARE(f.visibleButtons(), QStringList());
+        topology.clickButton("resetZoom");
+        QCOMPARE(topology.canvas.camera(), Camera{});
+        EVENTUALLY_COMPARE(topology.visibleButtons(), QStringList());
     }
 
     void dragCutsCrossedLinksUnlessCanceled() {
-        Fixture f;
-        QTest::mousePress(&f.canvas, Qt::LeftButton, {}, {20, 300});
-        f.hover({880, 300});
-        QTRY_COMPARE(std::ranges::count(f.canvas.scene().links, true, &LinkItem::hasHalo), 2);
-        QTest::keyClick(&f.canvas, Qt::Key_Escape);
-        QTest::mouseRelease(&f.canvas, Qt::LeftButton, {}, {880, 300});
-        QCOMPARE(f.sink.texts, QStringList());
+        ShownCanvas topology;
+        QTest::mousePress(&topology.canvas, Qt::LeftButton, {}, {20, 300});
+        topology.hover({880, 300});
+        EVENTUALLY_COMPARE(std::ranges::count(topology.canvas.scene().links, true, &LinkItem::hasHalo), 2);
+        topology.press(Qt::Key_Escape);
+        QTest::mouseRelease(&topology.canvas, Qt::LeftButton, {}, {880, 300});
+        QCOMPARE(topology.submitted, QStringList());
 
-        f.drag({20, 300}, {880, 300});
-        QCOMPARE(f.sink.texts, (QStringList{u"cut 1<->2"_s, u"cut 2<->3"_s}));
+        topology.drag({20, 300}, {880, 300});
+        QCOMPARE(topology.submitted, (QStringList{u"cut 1<->2"_s, u"cut 2<->3"_s}));
     }
 
     void hoveredLinkOffersCutAndCutLinksOfferHeal() {
-        Fixture f;
-        f.hover(f.canvas.pointOnLink({NodeId{3}, NodeId{1}}, 0.2));
-        f.click(u"cutLink"_s);
+        ShownCanvas topology;
+        topology.hover(topology.canvas.pointOnLink({NodeId{3}, NodeId{1}}, 0.2));
+        topology.clickButton("cutLink");
 
-        f.cut(NodeId{1}, NodeId{3});
-        f.cut(NodeId{2}, NodeId{3});
-        f.hover({5, 5});
-        QCOMPARE(f.visibleButtons(), QStringList(2, u"healLink"_s));
-        f.click(u"healLink"_s);
-        QCOMPARE(f.sink.texts, (QStringList{u"cut 1<->3"_s, u"heal 1<->3"_s}));
+        topology.cut(1, 3);
+        topology.cut(2, 3);
+        topology.hover({5, 5});
+        QCOMPARE(topology.visibleButtons(), QStringList(2, u"healLink"_s));
+        topology.clickButton("healLink");
+        QCOMPARE(topology.submitted, (QStringList{u"cut 1<->3"_s, u"heal 1<->3"_s}));
     }
 
     void partitionOffersHeal() {
-        Fixture f;
-        for (const NodeId other : {NodeId{1}, NodeId{2}}) {
-            f.cut(NodeId{3}, other);
-            f.cut(other, NodeId{3});
+        ShownCanvas topology;
+        for (const int other : {1, 2}) {
+            topology.cut(3, other);
+            topology.cut(other, 3);
         }
 
-        f.click(u"healPartition"_s);
-        QCOMPARE(f.sink.texts, QStringList{u"heal 1,2<->3"_s});
+        topology.clickButton("healPartition");
+        QCOMPARE(topology.submitted, QStringList{u"heal 1,2<->3"_s});
     }
 
     void linkMenuOffersEachDirection() {
-        Fixture f;
-        f.cut(NodeId{3}, NodeId{1});
-        f.hover(f.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.2));
-        f.click(u"linkMenu"_s);
+        ShownCanvas topology;
+        topology.cut(3, 1);
+        topology.hover(topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.2));
+        topology.clickButton("linkMenu");
 
-        auto* menu = f.canvas.findChild<QMenu*>();
-        for (QAction* action : menu->actions())
+        auto& menu = test::child<QMenu>(topology.canvas);
+        for (QAction* action : menu.actions())
             action->trigger();
-        menu->close();
-        QCOMPARE(f.sink.texts.mid(0, 5).join(u';'),
+        menu.close();
+        QCOMPARE(topology.submitted.mid(0, 5).join(u';'),
                  u"cut 1<->3;cut 1->3;heal 3->1;delay 1->3 200ms;delay 3->1 200ms"_s);
     }
 
     void linkButtonsDoNotCoverMessage() {
-        Fixture f;
-        f.send(1, 3, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setTime(VirtualTime::ofMs(15));
-        f.canvas.grab();
-        const QPointF middle = f.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.5);
-        f.hover(middle);
-        f.canvas.grab();
-        QVERIFY(f.button(u"cutLink"_s)->isVisible());
-        QVERIFY(f.canvas.hitTest(middle).message && !f.canvas.childAt(middle.toPoint()));
+        ShownCanvas topology;
+        topology.send(1, 3, trace::MessageKind::Proposal);
+        topology.canvas.setTime(Time(15ms));
+        topology.canvas.grab();
+        const QPointF middle = topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.5);
+        topology.hover(middle);
+        topology.canvas.grab();
+        QVERIFY(topology.button("cutLink").isVisible());
+        QVERIFY(topology.canvas.hitTest(middle).message && !topology.canvas.childAt(middle.toPoint()));
     }
 
     void selectedNodeOffersItsFaults() {
-        Fixture f;
+        ShownCanvas topology;
         NodeId watched;
-        f.canvas.setWatchCallback([&watched](NodeId node) { watched = node; });
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
-        for (const QString& name : {u"watchNode"_s, u"isolateNode"_s, u"crashNode"_s})
-            f.click(name);
+        topology.canvas.setWatchCallback([&watched](NodeId node) { watched = node; });
+        topology.clickNode(2);
+        for (const char* name : {"watchNode", "isolateNode", "crashNode"})
+            topology.clickButton(name);
         QCOMPARE(watched.value, 2);
 
-        f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeKilled{});
-        f.flush();
-        QTest::mouseDClick(f.button(u"restartNode"_s), Qt::LeftButton);  // This is the end of a double-click on Crash.
-        QTest::mouseRelease(f.button(u"restartNode"_s), Qt::LeftButton);
-        f.click(u"restartNode"_s);
-        QCOMPARE(f.sink.texts, (QStringList{u"cut 2<->all"_s, u"kill 2"_s, u"restart 2"_s}));
+        topology.kill(2);
+        // This is the end of a double-click on Crash.
+        QTest::mouseDClick(&topology.button("restartNode"), Qt::LeftButton);
+        QTest::mouseRelease(&topology.button("restartNode"), Qt::LeftButton);
+        topology.clickButton("restartNode");
+        QCOMPARE(topology.submitted, (QStringList{u"cut 2<->all"_s, u"kill 2"_s, u"restart 2"_s}));
 
-        QTest::keyClick(&f.canvas, Qt::Key_Escape);
-        QTRY_COMPARE(f.visibleButtons(), QStringList());
+        topology.press(Qt::Key_Escape);
+        EVENTUALLY_COMPARE(topology.visibleButtons(), QStringList());
     }
 
     void nodeButtonsCoverNoNode() {
-        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
-        ViewState state;
-        Recorder sink;
-        TopologyCanvas canvas{index, state, sink};
+        test::ViewedRun ensemble({Membership::ofSize(5, 0)});
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
         canvas.setWatchCallback([](NodeId) {});
-        canvas.resize(820, 330);
-        canvas.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        test::showWindow(canvas, {820, 330});
 
-        const std::vector<NodeId> nodes = index.membership().voters.nodes();
+        const std::vector<NodeId> nodes = ensemble.index.membership().voters.nodes();
         for (const NodeId node : nodes) {
-            QTest::mouseClick(&canvas, Qt::LeftButton, {}, canvas.nodeBounds(node).center().toPoint());
+            test::click(canvas, canvas.nodeBounds(node).center().toPoint());
             canvas.updateControls();
 
             QRect row;
@@ -665,20 +664,18 @@ private slots:
     }
     void nodeButtonsAndTipCoverNoContent() {
         QFETCH(QSize, size);
-        RunFixture bench(5);
-        TopologyCanvas canvas{bench.run.index, bench.run.viewState, bench.context.sink};
-        canvas.setRequestTracker(bench.run.clients.requests);
+        test::SimulatedRun ensemble({.voterCount = 5});
+        TopologyCanvas canvas{ensemble.index, ensemble.viewState, ensemble};
+        canvas.setRequestTracker(ensemble.run.clients.requests);
         canvas.setWatchCallback([](NodeId) {});
-        canvas.resize(size);
-        canvas.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
-        bench.executeCommand("client ada at 5");
+        test::showWindow(canvas, size);
+        ensemble.execute("client ada at 5");
 
-        for (const NodeId node : bench.run.index.membership().voters.nodes()) {
-            bench.run.viewState.selectNode(node);
+        for (const NodeId node : ensemble.index.membership().voters.nodes()) {
+            ensemble.viewState.selectNode(node);
             canvas.updateControls();
-            bench.executeCommand("client ada: create -s /a");
-            bench.pass(500);
+            ensemble.execute("client ada: create -s /a");
+            ensemble.pass(500ms);
             canvas.grab();
             canvas.updateControls();
 
@@ -696,65 +693,66 @@ private slots:
     }
 
     void tabReachesButtonsOfFocusedItem() {
-        Fixture f;
-        QTest::keyClick(&f.canvas, Qt::Key_Down);
-        QTest::keyClick(&f.canvas, Qt::Key_Tab);
-        QVERIFY(f.button(u"cutLink"_s)->hasFocus());
+        ShownCanvas topology;
+        topology.press(Qt::Key_Down);
+        topology.press(Qt::Key_Tab);
+        QVERIFY(topology.button("cutLink").hasFocus());
 
-        f.cut(NodeId{1}, NodeId{2});
-        QTRY_VERIFY(f.canvas.hasFocus());
-        QTest::keyClick(&f.canvas, Qt::Key_Right);
-        QTest::keyClick(&f.canvas, Qt::Key_Tab);
-        QVERIFY(f.button(u"crashNode"_s)->hasFocus());
+        topology.cut(1, 2);
+        EVENTUALLY_VERIFY(topology.canvas.hasFocus());
+        topology.press(Qt::Key_Right);
+        topology.press(Qt::Key_Tab);
+        QVERIFY(topology.button("crashNode").hasFocus());
     }
 
     void unavailableButtonStatesReason() {
-        Fixture f;
-        f.sink.reason = u"This is a recording."_s;
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
-        QVERIFY(!f.button(u"crashNode"_s)->isEnabled());
-        QCOMPARE(f.button(u"crashNode"_s)->toolTip(), f.sink.reason);
+        ShownCanvas topology;
+        topology.refusal = u"This is a recording."_s;
+        topology.clickNode(2);
+        QVERIFY(!topology.button("crashNode").isEnabled());
+        QCOMPARE(topology.button("crashNode").toolTip(), topology.refusal);
     }
 
     void exportedCanvasHasNoButtons() {
-        Fixture f;
-        f.canvas.hide();
-        f.canvas.setAttribute(Qt::WA_DontShowOnScreen);
-        f.canvas.show();
-        f.cut(NodeId{1}, NodeId{2});
-        f.canvas.updateControls();
-        QCOMPARE(f.visibleButtons(), QStringList());
+        ShownCanvas topology;
+        topology.canvas.hide();
+        topology.canvas.setAttribute(Qt::WA_DontShowOnScreen);
+        topology.canvas.show();
+        topology.cut(1, 2);
+        topology.canvas.updateControls();
+        QCOMPARE(topology.visibleButtons(), QStringList());
     }
 
     /// The notes next to nodes describe their processes. They appear only in the live view and only for running nodes.
     void showsNotesOnlyWhileLive() {
-        Fixture f;
-        f.batches.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
-        f.flush();
-        const QString before = f.canvas.toolTipFor(f.center(1));
-        f.canvas.setNodeToolTipNotes({{NodeId{1}, u"12.0 % CPU"_s}, {NodeId{3}, u"1.0 % CPU"_s}});
-        QCOMPARE(f.canvas.toolTipFor(f.center(1)), before + u"\n12.0 % CPU"_s);
-        QVERIFY(!f.canvas.toolTipFor(f.center(3)).contains(u"CPU"_s));
-        f.canvas.grab();
-        f.index.seekToTime(VirtualTime::ofMs(1));
-        QVERIFY(!f.canvas.toolTipFor(f.center(1)).contains(u"CPU"_s));
-        f.index.goLive();
-        f.canvas.setNodeToolTipNotes({});
-        QCOMPARE(f.canvas.toolTipFor(f.center(1)), before);
+        ShownCanvas topology;
+        topology.kill(3);
+        const QString before = topology.canvas.toolTipFor(topology.center(1));
+        topology.canvas.setNodeToolTipNotes({{NodeId{1}, u"12.0 % CPU"_s}, {NodeId{3}, u"1.0 % CPU"_s}});
+        QCOMPARE(topology.canvas.toolTipFor(topology.center(1)), before + u"\n12.0 % CPU"_s);
+        QVERIFY(!topology.canvas.toolTipFor(topology.center(3)).contains(u"CPU"_s));
+
+        topology.canvas.grab();
+        topology.index.seekToTime(Time(1ms));
+        QVERIFY(!topology.canvas.toolTipFor(topology.center(1)).contains(u"CPU"_s));
+
+        topology.index.goLive();
+        topology.canvas.setNodeToolTipNotes({});
+        QCOMPARE(topology.canvas.toolTipFor(topology.center(1)), before);
     }
 
     void cardsNameOnlyTheirOwnProcess() {
-        Fixture f;
-        f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
-        f.batches.add(VirtualTime::ofMs(9), 1, trace::NodeStarted{2});
-        f.flush();
-        f.canvas.setProcessLabels({{NodeId{1}, u"restarted"_s}, {NodeId{2}, u"original"_s}});
-        const auto isPainted = [&f](const QString& text) {
-            return std::ranges::count(test::TextRecorder(f.canvas).texts, text, &test::PaintedText::text) == 1;
+        ShownCanvas topology;
+        topology.kill(1);
+        topology.at(9ms).add(1, trace::NodeStarted{2});
+        topology.flush();
+        topology.canvas.setProcessLabels({{NodeId{1}, u"restarted"_s}, {NodeId{2}, u"original"_s}});
+        const auto isPainted = [&topology](const QString& text) {
+            return std::ranges::count(test::TextRecorder(topology.canvas).texts, text, &test::PaintedText::text) == 1;
         };
         QVERIFY(isPainted(u"restarted"_s) && isPainted(u"original"_s));
 
-        f.index.seekToTime(VirtualTime::ofMs(1));
+        topology.index.seekToTime(Time(1ms));
         QVERIFY(!isPainted(u"restarted"_s) && isPainted(u"original"_s));
     }
 
@@ -770,12 +768,12 @@ private slots:
         QFETCH(int, voters);
         QFETCH(bool, isPartitioned);
         QFETCH(QSize, size);
-        SimulatorFixture bench(voters);
-        if (isPartitioned) bench.executeCommand("cut 1,2,3<->4,5");
+        test::SimulatedRun ensemble({.voterCount = voters});
+        if (isPartitioned) ensemble.execute("cut 1,2,3<->4,5");
 
-        TopologyCanvas canvas(bench.index, bench.view, bench);
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
         std::map<NodeId, QString> labels;
-        for (const NodeId node : bench.index.membership().voters.nodes())
+        for (const NodeId node : ensemble.index.membership().voters.nodes())
             labels[node] = u"PID 29406 · port 2181"_s;
         canvas.setProcessLabels(labels);
         canvas.resize(size);
@@ -790,31 +788,28 @@ private slots:
     }
 
     void returnKeyTooltipUpdatesLive() {
-        Fixture f;
-        QTest::keyClick(&f.canvas, Qt::Key_Return);
+        ShownCanvas topology;
+        topology.press(Qt::Key_Return);
         QVERIFY(QToolTip::isVisible());
         QVERIFY(!QToolTip::text().contains(u"is down"_s));
-        f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
-        f.flush();
-        QTRY_VERIFY(QToolTip::text().startsWith(u"Node 1 is not running"_s));
+        topology.kill(1);
+        EVENTUALLY_VERIFY(QToolTip::text().startsWith(u"Node 1 is not running"_s));
     }
 
     void tooltipsDescribeLinkAndNodeFaults() {
-        Fixture f;
-        f.batches.add(VirtualTime::ofMs(5), 0,
-                      trace::FaultChanged{FaultKind::Delay, true, NodeId{1}, NodeId{2}, VirtualTime::ofMs(200).us});
-        f.batches.add(VirtualTime::ofMs(5), 0,
-                      trace::FaultChanged{FaultKind::Clog, true, NodeId{1}, NodeId{2}, VirtualTime::ofMs(1505).us});
-        f.batches.add(VirtualTime::ofMs(5), 2, trace::FaultChanged{FaultKind::DiskFull, true, NodeId{2}});
-        f.batches.add(VirtualTime::ofMs(5), 2,
-                      trace::FaultChanged{FaultKind::Slow, true, NodeId{2}, {}, VirtualTime::ofMs(20).us});
-        f.flush();
-        const QString link = f.canvas.toolTipFor(f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.7));
-        QVERIFY2(link.contains(QStringLiteral("1→2 +200 ms")), qPrintable(link));
-        QVERIFY2(link.contains(QStringLiteral("stalled, 1.5 s left")), qPrintable(link));
-        const QString node = f.canvas.toolTipFor(f.center(2));
-        QVERIFY2(node.contains(QStringLiteral("disk full")), qPrintable(node));
-        QVERIFY2(node.contains(QStringLiteral("slow: 20 ms/event")), qPrintable(node));
+        ShownCanvas topology;
+        topology.at(5ms).add(0, trace::FaultChanged{FaultKind::Delay, true, NodeId{1}, NodeId{2}, Time(200ms).us});
+        topology.at(5ms).add(0, trace::FaultChanged{FaultKind::Clog, true, NodeId{1}, NodeId{2}, Time(1505ms).us});
+        topology.at(5ms).add(2, trace::FaultChanged{FaultKind::DiskFull, true, NodeId{2}});
+        topology.at(5ms).add(2, trace::FaultChanged{FaultKind::Slow, true, NodeId{2}, {}, Time(20ms).us});
+        topology.flush();
+        const QString link = topology.canvas.toolTipFor(topology.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.7));
+        QVERIFY2(link.contains(u"1→2 +200 ms"_s), qPrintable(link));
+        QVERIFY2(link.contains(u"stalled, 1.5 s left"_s), qPrintable(link));
+
+        const QString node = topology.canvas.toolTipFor(topology.center(2));
+        QVERIFY2(node.contains(u"disk full"_s), qPrintable(node));
+        QVERIFY2(node.contains(u"slow: 20 ms/event"_s), qPrintable(node));
     }
 };
 
