@@ -2,27 +2,25 @@
 #include <QTest>
 
 #include "app/gui/tabs/explore/keep_writing_box.h"
-#include "tests/support/run_fixture.h"
+#include "tests/support/run_with_writer.h"
 #include "tests/support/timers.h"
 
 namespace tst_keep_writing_box {
 
 using namespace qs;
-using namespace qs::views;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
+using test::Time;
 
-struct Fixture : RunFixture {
-    QWidget window;
-    QuickWriteController writer{context, window};
+struct RunWithBox : test::RunWithWriter {
     KeepWritingBox box{context, writer, &window};
 
     /// Returns the number of writes that the next tick sends.
-    qsizetype tickAfter(int millis) {
-        pass(millis);
-        lines.clear();
+    qsizetype tickAfter(Time span) {
+        pass(span);
+        submitted.clear();
         test::fireTimer(box, "keepWritingTimer");
-        return lines.size();
+        return submitted.size();
     }
 };
 
@@ -31,43 +29,43 @@ class TstKeepWritingBox : public QObject {
 
 private slots:
     void writesOneAtATimeWhileChecked() {
-        Fixture b;
-        QCOMPARE(b.tickAfter(500), 0);
-        b.box.click();
-        QCOMPARE(b.tickAfter(500), 1);
-        QCOMPARE(b.tickAfter(0), 0);
-        QCOMPARE(b.tickAfter(500), 1);
-        b.box.click();
-        QCOMPARE(b.tickAfter(500), 0);
+        RunWithBox ensemble;
+        QCOMPARE(ensemble.tickAfter(500ms), 0);
+        ensemble.box.click();
+        QCOMPARE(ensemble.tickAfter(500ms), 1);
+        QCOMPARE(ensemble.tickAfter(0ms), 0);
+        QCOMPARE(ensemble.tickAfter(500ms), 1);
+        ensemble.box.click();
+        QCOMPARE(ensemble.tickAfter(500ms), 0);
     }
 
     void anotherViewCanTurnItOn() {
-        Fixture b;
-        emit b.live.keepWritingRequested();
-        QVERIFY(b.box.isChecked());
-        QCOMPARE(b.tickAfter(500), 1);
+        RunWithBox ensemble;
+        emit ensemble.live.keepWritingRequested();
+        QVERIFY(ensemble.box.isChecked());
+        QCOMPARE(ensemble.tickAfter(500ms), 1);
     }
 
     void waitsInHistoryAndWhilePaused() {
-        Fixture b;
-        b.box.click();
-        b.run.index.seekToTime(VirtualTime::ofMs(1000));
-        QCOMPARE(b.tickAfter(500), 0);
-        b.run.index.goLive();
-        QCOMPARE(b.tickAfter(500), 1);
+        RunWithBox ensemble;
+        ensemble.box.click();
+        ensemble.index.seekToTime(Time(1s));
+        QCOMPARE(ensemble.tickAfter(500ms), 0);
+        ensemble.index.goLive();
+        QCOMPARE(ensemble.tickAfter(500ms), 1);
 
         SpeedSettings speed;
         speed.paused = true;
-        b.live.setSpeedSetting(speed);
-        QCOMPARE(b.tickAfter(500), 0);
+        ensemble.live.setSpeedSetting(speed);
+        QCOMPARE(ensemble.tickAfter(500ms), 0);
     }
 
     void continuesAfterAFailover() {
-        Fixture b;
-        b.box.click();
-        QCOMPARE(b.tickAfter(500), 1);
-        b.executeCommand("kill leader");
-        QCOMPARE(b.tickAfter(10'000), 1);
+        RunWithBox ensemble;
+        ensemble.box.click();
+        QCOMPARE(ensemble.tickAfter(500ms), 1);
+        ensemble.execute("kill leader");
+        QCOMPARE(ensemble.tickAfter(10s), 1);
     }
 };
 

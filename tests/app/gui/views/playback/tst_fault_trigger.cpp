@@ -2,10 +2,10 @@
 // and then the run resumes.
 #include <QSignalSpy>
 #include <QTest>
-#include <QWidget>
 
 #include "app/gui/views/playback/fault_trigger.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/run_with_playback.h"
+#include "tests/support/waiting.h"
 
 namespace tst_fault_trigger {
 
@@ -13,35 +13,27 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 namespace {
 
 /// Runs a simulator and pauses it at the playback controller's goal, as a backend does.
-struct Fixture {
-    SimulatorFixture bench;
-    LiveStatus live;
-    QWidget window;
-    PlaybackController playback{bench.index, bench.view, live, window};
-    FaultTrigger trigger{playback, bench, bench.index, live};
+struct RunWithTrigger : test::RunWithPlayback {
+    FaultTrigger trigger{playback, *this, index, live};
     QSignalSpy notices{&live, &LiveStatus::noticePosted};
     std::optional<StopCondition> goal;
-    std::uint64_t metAt = 0;
+    std::uint64_t metAt = 0;  ///< The record that met the last goal.
 
-    explicit Fixture(int voters = 3) : bench(voters) {
+    explicit RunWithTrigger(const simulator::SimulatorConfig& config = {}) : RunWithPlayback(config) {
         QObject::connect(&playback, &PlaybackController::runUntilRequested,
-                         [this](const StopCondition& g) { goal = g; });
+                         [this](const StopCondition& requested) { goal = requested; });
         QObject::connect(&playback, &PlaybackController::speedRequested, [this] { goal.reset(); });
     }
 
-    NodeId leader() const { return bench.index.liveState().leader(); }
-    void runFor(int millis) {
-        const VirtualTime end = bench.simulator.now() + VirtualTime::ofMs(millis);
-        while (!playback.speedSetting().paused && bench.simulator.now() < end && bench.simulator.step())
-            observe();
-    }
-    void observe() {
-        const trace::Batch batch = bench.simulator.takeBatch();
-        bench.index.append(batch);
+    void flush() override {
+        const trace::Batch batch = simulator.takeBatch();
+        run.append(batch);
+
         for (const trace::Record& record : batch.records) {
             if (!goal || !goal->isMetBy(record)) continue;
             goal.reset();
@@ -50,8 +42,17 @@ struct Fixture {
             return;
         }
     }
+    /// Lets `span` pass, unless playback pauses earlier.
+    void playFor(Time span) {
+        (void)passUntil([this] { return playback.speedSetting().paused; }, span);
+    }
+
+    bool hasHolds() {
+        flush();
+        return !index.liveState().faults().of(FaultKind::Hold).empty();
+    }
     const trace::Record* commandAfter(std::uint64_t seq) const {
-        const RecordStore& records = bench.index.records();
+        const RecordStore& records = index.records();
         for (; seq <= records.lastSeq(); ++seq)
             if (trace::as<trace::CommandIssued>(records.at(seq))) return &records.at(seq);
         return nullptr;
@@ -65,167 +66,168 @@ class TstFaultTrigger : public QObject {
 
 private slots:
     void crashesLeaderAtNextAck() {
-        Fixture s;
-        const NodeId leader = s.leader();
-        s.bench.executeCommand("client ada at all");
-        s.bench.pass(500);
-        s.trigger.killLeaderAtNextAck();
-        QVERIFY(s.trigger.isArmed());
-        QVERIFY(s.notices.last().first().toString().contains(QString::number(leader.value)));
-        s.bench.executeCommand("client ada: create /x \"1\"");
-        s.runFor(200);
-        QVERIFY(s.metAt > 0);
-        const RecordStore& records = s.bench.index.records();
-        QVERIFY(trace::as<trace::ProposalAcked>(records.at(s.metAt)));
-        const trace::Record* kill = s.commandAfter(s.metAt);
+        RunWithTrigger ensemble;
+        const NodeId leader = ensemble.leader();
+        ensemble.execute("client ada at all");
+        ensemble.pass(500ms);
+        ensemble.trigger.killLeaderAtNextAck();
+        QVERIFY(ensemble.trigger.isArmed());
+        QVERIFY(ensemble.notices.last().first().toString().contains(QString::number(leader.value)));
+
+        ensemble.execute("client ada: create /x \"1\"");
+        ensemble.playFor(200ms);
+        QVERIFY(ensemble.metAt > 0);
+        const RecordStore& records = ensemble.index.records();
+        QVERIFY(trace::as<trace::ProposalAcked>(records.at(ensemble.metAt)));
+
+        const trace::Record* kill = ensemble.commandAfter(ensemble.metAt);
         QVERIFY(kill);
-        QVERIFY(kill->at == records.at(s.metAt).at);
-        QVERIFY(!s.bench.simulator.isAlive(leader));
-        QVERIFY(!s.trigger.isArmed());
-        QVERIFY(s.live.armedTriggerText().isEmpty());
-        QVERIFY2(!s.playback.speedSetting().paused, "the run must resume automatically");
+        QVERIFY(kill->at == records.at(ensemble.metAt).at);
+        QVERIFY(!ensemble.simulator.isAlive(leader));
+        QVERIFY(!ensemble.trigger.isArmed());
+        QVERIFY(ensemble.live.armedTriggerText().isEmpty());
+        QVERIFY2(!ensemble.playback.speedSetting().paused, "the run must resume automatically");
     }
 
     void isolatesLeaderWithAnEntryThatNoFollowerHas() {
-        Fixture s;
-        s.trigger.isolateLeaderDuringWrite("/x", [&s](NodeId) {
-            s.bench.executeCommand("client ada at leader");
-            s.bench.executeCommand("client ada: create /x");
+        RunWithTrigger ensemble;
+        ensemble.trigger.isolateLeaderDuringWrite("/x", [&ensemble](NodeId) {
+            ensemble.execute("client ada at leader");
+            ensemble.execute("client ada: create /x");
         });
-        s.runFor(200);
-        const auto lastZxid = [&s](std::uint8_t node) { return s.bench.index.node(NodeId{node}).lastLoggedZxid; };
+        ensemble.playFor(200ms);
+        const auto lastZxid = [&ensemble](std::uint8_t node) {
+            return ensemble.index.node(NodeId{node}).lastLoggedZxid;
+        };
+
         QVERIFY(lastZxid(3) > lastZxid(1) && lastZxid(3) > lastZxid(2));
-        QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
-        s.runFor(20'000);
-        QCOMPARE(int(s.leader().value), 2);
+        QVERIFY(!ensemble.hasHolds());
+
+        ensemble.playFor(20s);
+        QCOMPARE(ensemble.index.leader().value, 2);
     }
 
     void replacedOrRefusedTriggerReleasesItsHold() {
         for (const bool isRefused : {false, true}) {
-            Fixture s;
-            s.trigger.isolateLeaderDuringWrite("/x", [](NodeId) {});
-            QVERIFY(!s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
-            if (isRefused) s.live.reportCommandResult(u"client ada: create /x"_s, false, {});
-            if (!isRefused) s.trigger.killLeaderAtNextAck();
-            QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
+            RunWithTrigger ensemble;
+            ensemble.trigger.isolateLeaderDuringWrite("/x", [](NodeId) {});
+            QVERIFY(ensemble.hasHolds());
+            if (isRefused) ensemble.live.reportCommandResult(u"client ada: create /x"_s, false, {});
+            if (!isRefused) ensemble.trigger.killLeaderAtNextAck();
+            QVERIFY(!ensemble.hasHolds());
         }
     }
 
     void withheldVoteLetsAnotherCandidateWin() {
-        Fixture s;
-        QCOMPARE(int(s.leader().value), 3);
-        s.trigger.holdBestCandidateVotes();
-        QCOMPARE(s.bench.lines, (QStringList{u"hold NOTIFICATION 3->all"_s, u"reset 3<->all"_s}));
-        s.runFor(5000);
-        QCOMPARE(s.bench.lines.last(), u"release NOTIFICATION 3->all"_s);
-        QVERIFY(s.bench.rejections.isEmpty());
-        QCOMPARE(int(s.leader().value), 2);
-        QVERIFY(s.bench.index.liveState().node(NodeId{3}).role == trace::Role::Following);
-        QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
+        RunWithTrigger ensemble;
+        QCOMPARE(ensemble.index.leader().value, 3);
+        ensemble.trigger.holdBestCandidateVotes();
+        QCOMPARE(ensemble.submitted, (QStringList{u"hold NOTIFICATION 3->all"_s, u"reset 3<->all"_s}));
+        ensemble.playFor(5s);
+        QCOMPARE(ensemble.submitted.last(), u"release NOTIFICATION 3->all"_s);
+        QCOMPARE(ensemble.index.leader().value, 2);
+        QVERIFY(ensemble.index.liveState().node(NodeId{3}).role == trace::Role::Following);
+        QVERIFY(!ensemble.hasHolds());
     }
 
     /// Presenter mode offers the key for every protocol.
     void withholdingVotesNeedsAProtocolWithALeader() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Eventual;
-        SimulatorFixture bench(config);
-        bench.pass(500);
-        LiveStatus live;
-        QWidget window;
-        PlaybackController playback{bench.index, bench.view, live, window};
-        QSignalSpy notices(&live, &LiveStatus::noticePosted);
-        FaultTrigger(playback, bench, bench.index, live).holdBestCandidateVotes();
-        QCOMPARE(notices.size(), 1);
-        QVERIFY(bench.lines.isEmpty());
+        RunWithTrigger ensemble({.protocol = Protocol::Eventual});
+        ensemble.pass(500ms);
+        ensemble.trigger.holdBestCandidateVotes();
+        QCOMPARE(ensemble.notices.size(), 1);
+        QVERIFY(ensemble.submitted.isEmpty());
     }
 
     void bestCandidateHasMostRecentLog() {
-        Fixture s;
-        s.bench.executeCommand("kill 3");
-        s.bench.pass(5000);
-        QCOMPARE(int(s.leader().value), 2);
-        s.bench.executeCommand("client ada at 2");
-        s.bench.pass(500);
-        s.bench.executeCommand("client ada: create /x \"1\"");
-        s.bench.pass(500);
-        s.bench.executeCommand("kill 1,2");
-        s.bench.executeCommand("restart all");
-        s.trigger.holdBestCandidateVotes();
-        QCOMPARE(s.bench.lines.first(), u"hold NOTIFICATION 2->all"_s);
+        RunWithTrigger ensemble;
+        ensemble.execute("kill 3");
+        ensemble.pass(5s);
+        QCOMPARE(ensemble.index.leader().value, 2);
+
+        ensemble.execute("client ada at 2");
+        ensemble.pass(500ms);
+        ensemble.execute("client ada: create /x \"1\"");
+        ensemble.pass(500ms);
+        ensemble.execute("kill 1,2");
+        ensemble.execute("restart all");
+        ensemble.trigger.holdBestCandidateVotes();
+        QCOMPARE(ensemble.submitted.first(), u"hold NOTIFICATION 2->all"_s);
     }
 
     /// An armed trigger is visible and can be disarmed. The run then continues at its normal speed.
     void armedTriggerCanBeDisarmed() {
-        Fixture s;
-        s.trigger.killLeaderAtNextAck();
-        QVERIFY(!s.live.armedTriggerText().isEmpty());
-        emit s.live.disarmTriggerRequested();
-        QVERIFY(s.live.armedTriggerText().isEmpty() && !s.trigger.isArmed());
-        QVERIFY(!s.goal);
-        s.bench.executeCommand("client ada at all");
-        s.bench.executeCommand("client ada: create /x \"1\"");
-        s.runFor(2000);
-        QVERIFY(s.leader());
-        s.trigger.holdBestCandidateVotes();
-        emit s.live.disarmTriggerRequested();
-        QVERIFY(s.bench.index.liveState().faults().of(FaultKind::Hold).empty());
+        RunWithTrigger ensemble;
+        ensemble.trigger.killLeaderAtNextAck();
+        QVERIFY(!ensemble.live.armedTriggerText().isEmpty());
+
+        emit ensemble.live.disarmTriggerRequested();
+        QVERIFY(ensemble.live.armedTriggerText().isEmpty() && !ensemble.trigger.isArmed());
+        QVERIFY(!ensemble.goal);
+
+        ensemble.execute("client ada at all");
+        ensemble.execute("client ada: create /x \"1\"");
+        ensemble.playFor(2s);
+        QVERIFY(ensemble.leader());
+
+        ensemble.trigger.holdBestCandidateVotes();
+        emit ensemble.live.disarmTriggerRequested();
+        QVERIFY(!ensemble.hasHolds());
     }
 
     void triggerSurvivesPause() {
-        Fixture s;
-        s.trigger.holdBestCandidateVotes();
-        s.playback.setPaused(true);
-        QVERIFY(!s.goal);
-        QVERIFY(s.trigger.isArmed());
-        s.playback.setPaused(false);
-        QTRY_VERIFY(s.goal);
-        s.runFor(5000);
-        QCOMPARE(int(s.leader().value), 2);
-        QVERIFY(!s.trigger.isArmed());
+        RunWithTrigger ensemble;
+        ensemble.trigger.holdBestCandidateVotes();
+        ensemble.playback.setPaused(true);
+        QVERIFY(!ensemble.goal);
+        QVERIFY(ensemble.trigger.isArmed());
+
+        ensemble.playback.setPaused(false);
+        EVENTUALLY_VERIFY(ensemble.goal);
+
+        ensemble.playFor(5s);
+        QCOMPARE(ensemble.index.leader().value, 2);
+        QVERIFY(!ensemble.trigger.isArmed());
     }
 
     void triggerArmedWhilePausedWaitsForResume() {
-        Fixture s;
-        s.playback.setPaused(true);
-        s.trigger.holdBestCandidateVotes();
-        QVERIFY2(s.playback.speedSetting().paused && !s.goal, "the run must stay paused");
-        s.playback.setPaused(false);
-        QTRY_VERIFY(s.goal);
+        RunWithTrigger ensemble;
+        ensemble.playback.setPaused(true);
+        ensemble.trigger.holdBestCandidateVotes();
+        QVERIFY2(ensemble.playback.speedSetting().paused && !ensemble.goal, "the run must stay paused");
+        ensemble.playback.setPaused(false);
+        EVENTUALLY_VERIFY(ensemble.goal);
     }
 
     void triggerFiresWhileStepping() {
-        Fixture s;
-        s.playback.setPaused(true);
-        s.trigger.holdBestCandidateVotes();
-        for (int i = 0; i < 100'000 && s.trigger.isArmed(); ++i) {
-            s.bench.simulator.step();
-            s.bench.observe();
-        }
-        QVERIFY(!s.trigger.isArmed());
-        QVERIFY2(s.playback.speedSetting().paused, "stepping must leave the run paused");
+        RunWithTrigger ensemble;
+        ensemble.playback.setPaused(true);
+        ensemble.trigger.holdBestCandidateVotes();
+        QVERIFY(ensemble.passUntil([&] { return !ensemble.trigger.isArmed(); }));
+        QVERIFY2(ensemble.playback.speedSetting().paused, "stepping must leave the run paused");
     }
 
     void unrelatedGoalEndsInPause() {
-        Fixture s;
-        s.trigger.killLeaderAtNextAck();
+        RunWithTrigger ensemble;
+        ensemble.trigger.killLeaderAtNextAck();
         StopCondition other;
         other.kind = StopCondition::Kind::RoleChange;
-        s.playback.runUntil(other);
-        s.bench.executeCommand("kill leader");
-        s.runFor(5000);
-        QVERIFY(s.metAt > 0);
-        QVERIFY(s.playback.speedSetting().paused);
+        ensemble.playback.runUntil(other);
+        ensemble.execute("kill leader");
+        ensemble.playFor(5s);
+        QVERIFY(ensemble.metAt > 0);
+        QVERIFY(ensemble.playback.speedSetting().paused);
     }
 
     void doesNotArmWithoutLeaderOrVoters() {
-        Fixture s;
-        s.bench.executeCommand("kill all");
-        s.trigger.killLeaderAtNextAck();
-        s.trigger.holdBestCandidateVotes();
-        QVERIFY(!s.trigger.isArmed());
-        QCOMPARE(s.notices.size(), 2);
-        QVERIFY(s.bench.lines.isEmpty());
-        QVERIFY(!s.goal);
+        RunWithTrigger ensemble;
+        ensemble.execute("kill all");
+        ensemble.trigger.killLeaderAtNextAck();
+        ensemble.trigger.holdBestCandidateVotes();
+        QVERIFY(!ensemble.trigger.isArmed());
+        QCOMPARE(ensemble.notices.size(), 2);
+        QVERIFY(ensemble.submitted.isEmpty());
+        QVERIFY(!ensemble.goal);
     }
 };
 

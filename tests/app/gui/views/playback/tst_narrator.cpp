@@ -12,11 +12,9 @@
 #include "app/model/text/caption_text.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/scenario_runner.h"
-#include "engine/simulation/simulator/simulator.h"
-#include "tests/support/batches.h"
-#include "tests/support/recording_sink.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
 #include "tests/support/timers.h"
+#include "tests/support/waiting.h"
 
 namespace tst_narrator {
 
@@ -24,14 +22,13 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 namespace {
 
-constexpr int TimeoutMs = 60'000;
-
 /// Waits until no refresh is pending and the next one would be immediate.
 void waitForRefresh(const CaptionController& narrator) {
-    QTRY_VERIFY_WITH_TIMEOUT(!test::timerOf(narrator, "captionTimer").isActive(), TimeoutMs);
+    EVENTUALLY_VERIFY(!test::timerOf(narrator, "captionTimer").isActive());
 }
 
 const ProposalState* proposalOf(trace::TxnRef txn, const ClusterState& state) {
@@ -139,32 +136,25 @@ bool reasonHolds(const Caption& c, const TraceIndex& index) {
 }
 
 /// A narrator over a run in which node 1 is killed at 1 s and restarted at 11 s.
-struct Fixture {
-    Run run{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-    RecordingSink sink;
-    LiveStatus live;
-    test::Batches b;
+struct NarratedRun : test::HandwrittenRun {
     std::unique_ptr<CaptionController> narrator;
 
-    Fixture() {
-        for (int node = 1; node <= 3; ++node)
-            b.add({}, node, trace::NodeStarted{1});
-        b.add(VirtualTime::ofMs(1000), 1, trace::NodeKilled{1});
-        b.add(VirtualTime::ofMs(11'000), 1, trace::NodeStarted{2});
-        b.add(VirtualTime::ofMs(20'000), 2, trace::TimerFired{});
-        run.append(b.take());
-        narrator = std::make_unique<CaptionController>(ViewContext{run, sink, live});
-        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [this] {
-            if (run.viewState.cursor()) {
-                run.index.seekToRecord(run.viewState.cursor()->recordSeq);
-            } else {
-                run.index.goLive();
-            }
-        });
+    NarratedRun() {
+        startNodes();
+        at(1s).add(1, trace::NodeKilled{1});
+        at(11s).add(1, trace::NodeStarted{2});
+        at(20s).add(2, trace::TimerFired{});
+        flush();
+        narrator = std::make_unique<CaptionController>(context);
+    }
+
+    void freezeNode2(Time moment) {
+        at(moment).add(2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
+        flush();
     }
     QString captionText() const {
-        const CaptionController::CaptionParts& text = narrator->captionText();
-        return text.title + u' ' + text.description + u' ' + text.explanation;
+        const CaptionController::CaptionParts& parts = narrator->captionText();
+        return parts.title + u' ' + parts.description + u' ' + parts.explanation;
     }
 };
 
@@ -188,6 +178,7 @@ private slots:
         QVERIFY(in.open(QIODevice::ReadOnly));
         const auto parsed = scenario::parse(in.readAll().toStdString(), file.toStdString());
         QVERIFY(parsed.ok());
+
         if (parsed->config.protocol == Protocol::Eventual) QSKIP("the GUI does not play AP store scenarios");
         static const QRegularExpression Unfilled(u"%[0-9n]"_s);
         for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {
@@ -215,224 +206,207 @@ private slots:
     }
 
     void backAndForwardNavigateCaptions() {
-        Fixture b;
-        QVERIFY(b.captionText().contains(u"restarted"_s));
-        QVERIFY(!b.narrator->goToLiveAction()->isEnabled());
-        QSignalSpy next(&b.live, &LiveStatus::nextCaptionRequested);
-        b.narrator->forwardAction()->trigger();  // when live, Forward runs to the next caption
+        NarratedRun story;
+        QVERIFY(story.captionText().contains(u"restarted"_s));
+        QVERIFY(!story.narrator->goToLiveAction()->isEnabled());
+
+        QSignalSpy next(&story.live, &LiveStatus::nextCaptionRequested);
+        story.narrator->forwardAction()->trigger();  // when live, Forward runs to the next caption
         QCOMPARE(next.size(), 1);
-        b.live.setCapabilities({});
-        QVERIFY(!b.narrator->forwardAction()->isEnabled());
-        b.live.setCapabilities(SimulatorCapabilities);
-        b.narrator->backAction()->trigger();
-        QVERIFY(b.captionText().contains(u"crashed"_s));
-        QVERIFY(!b.run.index.isLive());
-        QVERIFY(!b.run.index.node(NodeId{1}).isAlive);
-        QCOMPARE(b.run.viewState.selectedRecord(), quint64(4));
-        QVERIFY(!b.narrator->backAction()->isEnabled());
-        b.narrator->forwardAction()->trigger();
-        QVERIFY(b.captionText().contains(u"restarted"_s));
-        QVERIFY(!b.run.index.isLive());
-        b.narrator->forwardAction()->trigger();
-        QVERIFY(b.run.index.isLive());
-        b.narrator->backAction()->trigger();
-        b.narrator->goToLiveAction()->trigger();
-        QVERIFY(b.run.index.isLive());
+
+        story.live.setCapabilities({});
+        QVERIFY(!story.narrator->forwardAction()->isEnabled());
+
+        story.live.setCapabilities(SimulatorCapabilities);
+        story.narrator->backAction()->trigger();
+        QVERIFY(story.captionText().contains(u"crashed"_s));
+        QVERIFY(!story.index.isLive());
+        QVERIFY(!story.index.node(NodeId{1}).isAlive);
+        QCOMPARE(story.viewState.selectedRecord(), quint64(4));
+        QVERIFY(!story.narrator->backAction()->isEnabled());
+
+        story.narrator->forwardAction()->trigger();
+        QVERIFY(story.captionText().contains(u"restarted"_s));
+        QVERIFY(!story.index.isLive());
+
+        story.narrator->forwardAction()->trigger();
+        QVERIFY(story.index.isLive());
+
+        story.narrator->backAction()->trigger();
+        story.narrator->goToLiveAction()->trigger();
+        QVERIFY(story.index.isLive());
     }
 
     void showsCaptionAtCursor() {
-        Fixture b;
-        b.run.viewState.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
-        QVERIFY(b.captionText().contains(u"crashed"_s));
-        b.run.viewState.setCursor(Cursor{VirtualTime{}, 1});
-        QVERIFY(b.captionText().contains(u"Nothing has happened"_s));
+        NarratedRun story;
+        story.viewState.setCursor(Cursor{Time(1s), 4});
+        QVERIFY(story.captionText().contains(u"crashed"_s));
+        story.viewState.setCursor(Cursor{VirtualTime{}, 1});
+        QVERIFY(story.captionText().contains(u"Nothing has happened"_s));
     }
 
     void showsNarrationAboveEvents() {
-        Fixture b;
+        NarratedRun story;
         trace::Batch narration;
-        narration.endTime = VirtualTime::ofMs(20'500);
+        narration.endTime = Time(20500ms);
         narration.narrations.push_back({narration.endTime, 6, {"Who <leads> now?"}});
-        b.run.append(narration);
-        QTRY_VERIFY(b.captionText().contains(u"Who <leads> now?"_s));
-        QVERIFY(b.captionText().contains(u"restarted"_s));
-        b.narrator->backAction()->trigger();
-        QVERIFY(b.captionText().contains(u"restarted"_s));
-        QVERIFY(!b.captionText().contains(u"now?"_s));
-        b.narrator->forwardAction()->trigger();
-        QVERIFY(b.captionText().contains(u"now?"_s));
-        b.run.viewState.setCursor({});
+        story.run.append(narration);
+        EVENTUALLY_VERIFY(story.captionText().contains(u"Who <leads> now?"_s));
+        QVERIFY(story.captionText().contains(u"restarted"_s));
+
+        story.narrator->backAction()->trigger();
+        QVERIFY(story.captionText().contains(u"restarted"_s));
+        QVERIFY(!story.captionText().contains(u"now?"_s));
+
+        story.narrator->forwardAction()->trigger();
+        QVERIFY(story.captionText().contains(u"now?"_s));
+
+        story.viewState.setCursor({});
         // The node freezes without a user command, so the narration stays and the event appears below it.
-        b.b.add(VirtualTime::ofMs(40'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
-        b.run.append(b.b.take());
-        b.narrator->refreshNow();
-        QVERIFY(b.narrator->captionText().description.contains(u"now?"_s));
-        QVERIFY(b.narrator->captionText().explanation.contains(u"frozen"_s));
-        b.b.add(VirtualTime::ofMs(41'000), 0, trace::CommandIssued{trace::CommandSource::User, {}});
-        b.run.append(b.b.take());
-        b.narrator->refreshNow();
-        QVERIFY(!b.captionText().contains(u"now?"_s));
+        story.freezeNode2(40s);
+        story.narrator->refreshNow();
+        QVERIFY(story.narrator->captionText().description.contains(u"now?"_s));
+        QVERIFY(story.narrator->captionText().explanation.contains(u"frozen"_s));
+
+        story.at(41s).issue("thaw 2");
+        story.flush();
+        story.narrator->refreshNow();
+        QVERIFY(!story.captionText().contains(u"now?"_s));
     }
 
     void showsViolationFromItsRecordOnward() {
-        Fixture b;
+        NarratedRun story;
         trace::Batch found;
-        found.endTime = VirtualTime::ofMs(20'500);
+        found.endTime = Time(20500ms);
         found.violations.push_back({"Z-01", 5, "two leaders in one epoch"});
-        b.run.append(found);
-        b.narrator->refreshNow();
-        QVERIFY(b.narrator->captionText().explanation.contains(u"two leaders"_s));
-        b.run.viewState.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
-        QVERIFY(!b.narrator->captionText().explanation.contains(u"two leaders"_s));
+        story.run.append(found);
+        story.narrator->refreshNow();
+        QVERIFY(story.narrator->captionText().explanation.contains(u"two leaders"_s));
+        story.viewState.setCursor(Cursor{Time(1s), 4});
+        QVERIFY(!story.narrator->captionText().explanation.contains(u"two leaders"_s));
     }
 
     void showsNewCaptionsWhileLive() {
-        Fixture b;
-        b.b.add(VirtualTime::ofMs(30'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
-        b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
+        NarratedRun story;
+        story.freezeNode2(30s);
+        EVENTUALLY_VERIFY(story.captionText().contains(u"frozen"_s));
     }
 
     void captionNeverLagsBehindTheView() {
-        Fixture b;
-        b.b.add(VirtualTime::ofMs(30'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
-        b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
-        waitForRefresh(*b.narrator);
-        b.b.add(VirtualTime::ofMs(31'000), 3, trace::NodeKilled{1});
-        b.run.append(b.b.take());
-        QVERIFY2(b.captionText().contains(u"crashed"_s), qPrintable(b.captionText()));
+        NarratedRun story;
+        story.freezeNode2(30s);
+        EVENTUALLY_VERIFY(story.captionText().contains(u"frozen"_s));
+        waitForRefresh(*story.narrator);
+        story.at(31s).add(3, trace::NodeKilled{1});
+        story.flush();
+        QVERIFY2(story.captionText().contains(u"crashed"_s), qPrintable(story.captionText()));
     }
 
     /// Adopting a reported value is the key step in Paxos, so no earlier caption may delay it.
     void showsAdoptedValueImmediately() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Paxos;
-        simulator::Simulator simulator(config);
-        Run run(simulator.ensembleSettings());
-        RecordingSink sink;
-        LiveStatus live;
-        const CaptionController narrator(ViewContext{run, sink, live});
-        const auto isAdoption = [](const trace::Record& r) {
-            const auto* proposed = trace::as<trace::ValueProposed>(r);
-            return proposed && proposed->reporter;
+        test::SimulatedRun ensemble({.protocol = Protocol::Paxos}, 0s);
+        const CaptionController narrator(ensemble.context);
+        const auto hasAdopted = [&records = ensemble.index.records()] {
+            for (std::uint64_t seq = 1; seq <= records.lastSeq(); ++seq) {
+                const auto* proposed = trace::as<trace::ValueProposed>(records.at(seq));
+                if (proposed && proposed->reporter) return true;
+            }
+            return false;
         };
-        QVERIFY(simulator.execute(command::parse("propose P1 tea").value(), trace::CommandSource::User).ok());
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
-        QVERIFY(simulator.execute(command::parse("propose P2 coffee").value(), trace::CommandSource::User).ok());
-        run.append(simulator.takeBatch());
-        QTRY_VERIFY(narrator.captionText().title.startsWith(u"P2 prepares"_s));
-        for (bool found = false; !found;) {
-            QVERIFY(simulator.nextEventAt());
-            simulator.runUntil(*simulator.nextEventAt());
-            const trace::Batch batch = simulator.takeBatch();
-            found = std::ranges::any_of(batch.records, isAdoption);
-            run.append(batch);
-        }
+
+        ensemble.execute("propose P1 tea");
+        ensemble.pass(3s);
+        ensemble.execute("propose P2 coffee");
+        EVENTUALLY_VERIFY(narrator.captionText().title.startsWith(u"P2 prepares"_s));
+
+        QVERIFY(ensemble.passUntil(hasAdopted));
         waitForRefresh(narrator);
         QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
     }
 
     /// Paxos lessons refer to the invariants as safety rules.
     void reportsPaxosViolationAsSafetyViolation() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Paxos;
-        config.variant = config.paxosSettings.rules.variant = ProtocolVariant::without({Rule::PaxosReportVote});
-        simulator::Simulator simulator(config);
-        Run run(simulator.ensembleSettings());
-        RecordingSink sink;
-        LiveStatus live;
-        for (const char* commandText : {"propose P1 tea", "propose P2 coffee"}) {
-            QVERIFY(simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
-            simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
-        }
-        trace::Batch batch = simulator.takeBatch();
+        test::SimulatedRun ensemble(test::configWithout(Rule::PaxosReportVote), 0s);
+        ensemble.executeEach({"propose P1 tea", "propose P2 coffee"}, 3s);
+        trace::Batch batch = ensemble.simulator.takeBatch();
         batch.violations.push_back({"P-06", 1, "P2 proposes coffee"});
-        run.append(batch);
-        const CaptionController narrator(ViewContext{run, sink, live});
+        ensemble.run.append(batch);
+
+        const CaptionController narrator(ensemble.context);
         const QString why = narrator.captionText().explanation;
         QVERIFY2(why.startsWith(u"Safety violated: "_s) && why.endsWith(u'.'), qPrintable(why));
     }
 
     /// A notice stays long enough to be read even if events follow immediately, and is then dismissed.
     void noticeStaysUntilNextEvent() {
-        Fixture b;
-        emit b.live.noticePosted(u"Saved: some file"_s);
-        QCOMPARE(b.narrator->notice(), u"Saved: some file."_s);
-        QVERIFY(b.captionText().contains(u"restarted"_s) && !b.captionText().contains(u"Saved"_s));
-        b.b.add(VirtualTime::ofMs(30'000), 2, trace::FaultChanged{FaultKind::Frozen, true, NodeId{2}});
-        b.run.append(b.b.take());
-        b.narrator->refreshNow();
-        QVERIFY(b.captionText().contains(u"frozen"_s));
-        QVERIFY(b.narrator->notice().contains(u"Saved"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), TimeoutMs);
+        NarratedRun story;
+        emit story.live.noticePosted(u"Saved: some file"_s);
+        QCOMPARE(story.narrator->notice(), u"Saved: some file."_s);
+        QVERIFY(story.captionText().contains(u"restarted"_s) && !story.captionText().contains(u"Saved"_s));
+        story.freezeNode2(30s);
+        story.narrator->refreshNow();
+        QVERIFY(story.captionText().contains(u"frozen"_s));
+        QVERIFY(story.narrator->notice().contains(u"Saved"_s));
+        EVENTUALLY_VERIFY(story.narrator->notice().isEmpty());
     }
 
     void noticeIsSentenceAndClearsOnNextAction() {
-        const auto noticed = [](Fixture& b) {
-            emit b.live.noticePosted(u"no messages are in flight"_s);
-            return b.narrator->notice();
+        NarratedRun story;
+        const auto noticed = [&story] {
+            emit story.live.noticePosted(u"no messages are in flight"_s);
+            return story.narrator->notice();
         };
-        Fixture b;
-        QCOMPARE(noticed(b), u"No messages are in flight."_s);
-        b.live.setSpeedSetting(SpeedSettings{true, false, 1});
-        QVERIFY(b.narrator->notice().isEmpty());
-        noticed(b);
+
+        QCOMPARE(noticed(), u"No messages are in flight."_s);
+        story.live.setSpeedSetting(SpeedSettings{true, false, 1});
+        QVERIFY(story.narrator->notice().isEmpty());
+
+        noticed();
         QWidget window;
         QTest::keyClick(&window, Qt::Key_Escape);
-        QVERIFY(b.narrator->notice().isEmpty());
-        noticed(b);
-        test::fireTimer(*b.narrator, "sameActionTimer");
-        b.live.reportCommandResult(u"kill leader"_s, true, u"killed 3"_s);
-        QVERIFY(b.narrator->notice().isEmpty());
+        QVERIFY(story.narrator->notice().isEmpty());
+
+        noticed();
+        test::fireTimer(*story.narrator, "sameActionTimer");
+        story.live.reportCommandResult(u"kill leader"_s, true, u"killed 3"_s);
+        QVERIFY(story.narrator->notice().isEmpty());
+
         // If one of two commands submitted together is rejected, the other one's success must not hide the notice.
-        noticed(b);
-        b.live.reportCommandResult(u"heal all"_s, true, u"healed"_s);
-        QVERIFY(!b.narrator->notice().isEmpty());
+        noticed();
+        story.live.reportCommandResult(u"heal all"_s, true, u"healed"_s);
+        QVERIFY(!story.narrator->notice().isEmpty());
     }
 
     void whyJumpsToCause() {
-        Fixture b;
+        NarratedRun story;
         // The proposal of node 2 is the cause of its commit.
         const auto zxid = Zxid::of(Epoch{1}, 1);
-        const auto txn = b.b.create(zxid, "/a");
-        b.b.add(VirtualTime::ofMs(21'000), 2,
-                trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{2}, Epoch{1}, {}});
-        const auto proposed = b.b.add(VirtualTime::ofMs(22'000), 2, trace::Proposed{txn, zxid});
-        b.b.add(VirtualTime::ofMs(23'000), 2, trace::Committed{txn, zxid, 0}, proposed);
-        b.run.append(b.b.take());
-        b.narrator->refreshNow();
-        QVERIFY2(b.narrator->goToCauseAction()->isEnabled(), qPrintable(b.captionText()));
-        b.narrator->goToCauseAction()->trigger();
-        QCOMPARE(b.run.viewState.selectedRecord(), quint64{proposed});
-        QVERIFY(!b.narrator->goToCauseAction()->isEnabled());
+        const auto txn = story.createTxn(zxid, "/a");
+        story.at(21s).add(2,
+                          trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{2}, Epoch{1}, {}});
+        const auto proposed = story.at(22s).add(2, trace::Proposed{txn, zxid});
+        story.at(23s).add(2, trace::Committed{txn, zxid, 0}, proposed);
+        story.flush();
+        story.narrator->refreshNow();
+        QVERIFY2(story.narrator->goToCauseAction()->isEnabled(), qPrintable(story.captionText()));
+
+        story.narrator->goToCauseAction()->trigger();
+        QCOMPARE(story.viewState.selectedRecord(), quint64{proposed});
+        QVERIFY(!story.narrator->goToCauseAction()->isEnabled());
     }
 
     /// Every causal chain in a partition ends at the command that caused it, or at node startup.
     void everyPartitionEventTracesBackToCommand() {
-        simulator::SimulatorConfig config;
-        config.voterCount = 7;
-        simulator::Simulator simulator(config);
-        Run run(simulator.ensembleSettings());
-        RecordingSink sink;
-        LiveStatus live;
-        const auto runFor = [&](int millis) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis)); };
-        const auto execute = [&](const char* text) {
-            QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
-        };
-        runFor(3000);
-        execute("client you at all");
-        execute("client you: create /hello a");
-        runFor(3000);
-        execute("cut minority<->majority");
-        runFor(15'000);
-        execute("heal all");
-        runFor(10'000);
-        run.append(simulator.takeBatch());
-        CaptionController narrator(ViewContext{run, sink, live});
-        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] {
-            if (run.viewState.cursor()) run.index.seekToRecord(run.viewState.cursor()->recordSeq);
-        });
+        test::SimulatedRun ensemble({.voterCount = 7});
+        ensemble.executeEach({"client you at all", "client you: create /hello a"});
+        ensemble.pass(3s);
+        ensemble.execute("cut minority<->majority");
+        ensemble.pass(15s);
+        ensemble.execute("heal all");
+        ensemble.pass(10s);
+
+        Run& run = ensemble.run;
+        CaptionController narrator(ensemble.context);
         int ends = 0;
         for (const Caption& caption : run.index.captions().captions()) {
             if (caption.record.at < VirtualTime::ofMs(3000)) continue;
@@ -454,23 +428,23 @@ private slots:
 
     /// Stepping back to the "Node 3 proposes ..." caption shows the proposal in flight.
     void stepBackShowsMessagesSentByEvent() {
-        SimulatorFixture bench;
-        bench.executeCommand("client ada at 1");
-        bench.pass(1000);
-        bench.executeCommand("client ada: create /hello 1");
-        bench.pass(3000);
-        const CaptionLog& log = bench.index.captions();
+        test::SimulatedRun ensemble;
+        ensemble.execute("client ada at 1");
+        ensemble.pass(1s);
+        ensemble.execute("client ada: create /hello 1");
+        ensemble.pass(3s);
+        const CaptionLog& log = ensemble.index.captions();
         int captionCount = 0;
         for (const Caption& each : log.captions()) {
             const bool isCommitted = each.kind == CaptionKind::Committed;
             if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
             ++captionCount;
             const Cursor moment = log.cursorFor(each);
-            bench.index.seekToRecord(moment.recordSeq);
+            ensemble.index.seekToRecord(moment.recordSeq);
             QCOMPARE(log.captionAt(moment.recordSeq)->record.seq, each.record.seq);
             const MessageKind kind = isCommitted ? MessageKind::Commit : MessageKind::Proposal;
             const auto hasKind = [kind](const auto& flight) { return flight.second.message.kind == kind; };
-            QCOMPARE(std::ranges::count_if(bench.index.inFlightMessages(), hasKind), 2);
+            QCOMPARE(std::ranges::count_if(ensemble.index.inFlightMessages(), hasKind), 2);
         }
         QVERIFY(captionCount >= 2);
     }
@@ -493,21 +467,15 @@ private slots:
     }
     void describesUserCommands() {
         QFETCH(QByteArray, command);
-        simulator::Simulator simulator(simulator::SimulatorConfig{});
-        Run run(simulator.ensembleSettings());
-        RecordingSink sink;
-        LiveStatus live;
-        for (const std::string& commandText : {std::string("client amy at 1"), command.toStdString()}) {
-            simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
-            QVERIFY(simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
-        }
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(60));
-        run.append(simulator.takeBatch());
-        CaptionController narrator(ViewContext{run, sink, live});
+        test::SimulatedRun ensemble;
+        ensemble.execute("client amy at 1");
+        ensemble.pass(3s);
+        ensemble.execute(command.toStdString());
+        ensemble.pass(60ms);
+
+        CaptionController narrator(ensemble.context);
         QTEST(narrator.captionText().title, "title");
-        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] {
-            if (run.viewState.cursor()) run.index.seekToRecord(run.viewState.cursor()->recordSeq);
-        });
+
         while (narrator.goToCauseAction()->isEnabled())
             narrator.goToCauseAction()->trigger();
         const CaptionController::CaptionParts& text = narrator.captionText();
@@ -515,10 +483,10 @@ private slots:
     }
 
     void showsBackendFailure() {
-        Fixture b;
-        b.live.setFailureReason(u"port 2181 is busy"_s);
-        b.narrator->refreshNow();
-        QVERIFY(b.captionText().contains(u"Port 2181 is busy."_s));
+        NarratedRun story;
+        story.live.setFailureReason(u"port 2181 is busy"_s);
+        story.narrator->refreshNow();
+        QVERIFY(story.captionText().contains(u"Port 2181 is busy."_s));
     }
 };
 

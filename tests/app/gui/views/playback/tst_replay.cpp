@@ -5,10 +5,10 @@
 #include "app/gui/views/playback/caption_controller.h"
 #include "app/gui/views/playback/history_player.h"
 #include "app/gui/views/playback/playback_controller.h"
-#include "app/gui/views/topology/topology_scene.h"
 #include "app/model/run/live_command_sink.h"
-#include "app/model/run/view_context.h"
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/runs.h"
+#include "tests/support/scenes.h"
+#include "tests/support/widgets.h"
 
 namespace tst_replay {
 
@@ -16,44 +16,31 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::Time;
 
-constexpr int FrameMs = 20;
+constexpr Time FrameTime = 20ms;
 
-struct FastCluster : CommandSink {
-    simulator::Simulator simulator;
-    Run run{simulator.ensembleSettings()};
-    ViewState& state = run.viewState;
-    LiveStatus live;
-    LiveCommandSink sink{*this, run.index, state, live};
+struct FastCluster : test::SimulatedRun {
+    LiveCommandSink sink{*this, index, viewState, live};
     QWidget window;
-    PlaybackController& playback = *new PlaybackController(run.index, state, live, window);
-    HistoryPlayer& player = *playback.findChild<HistoryPlayer*>();
+    PlaybackController playback{index, viewState, live, window};
+    HistoryPlayer& player = test::child<HistoryPlayer>(playback);
     CaptionController captions{{run, sink, live}};
 
-    explicit FastCluster(Protocol protocol = Protocol::Zab) : simulator(configOf(protocol)) {
+    explicit FastCluster(Protocol protocol = Protocol::Zab)
+        : SimulatedRun({.protocol = protocol, .latency = Time(20us)}, 0s) {
         live.setCapabilities({.runsInBackground = true});
-        QObject::connect(&state, &ViewState::cursorChanged, &window, [this] { run.seekToCursor(); });
-        pass(10'000);
+        pass(10s);
         act("client ada at " + toString(follower()));
-        pass(2000);
+        pass(2s);
         playback.setAnimationVisible(true);
     }
 
-    static simulator::SimulatorConfig configOf(Protocol protocol) {
-        simulator::SimulatorConfig out;
-        out.protocol = protocol;
-        out.latency = VirtualTime{20};
-        return out;
-    }
-
-    NodeId follower() const { return run.index.liveState().leader() == NodeId{1} ? NodeId{2} : NodeId{1}; }
+    NodeId follower() const { return index.liveState().leader() == NodeId{1} ? NodeId{2} : NodeId{1}; }
+    /// Submits a command through the window, as the user does. execute() bypasses the window.
     void act(const std::string& text) { sink.submit(command::parse(text).value()); }
-    void submit(const command::Command& command) override {
-        QVERIFY(simulator.execute(command, trace::CommandSource::User).ok());
-    }
 
-    void pass(int millis) {
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
+    void flush() override {
         HistoryUpdate update;
         update.batch = simulator.takeBatch();
         update.extent.endTime = simulator.now();
@@ -61,31 +48,32 @@ struct FastCluster : CommandSink {
         run.apply(update);
     }
 
-    /// Lets the cluster run and the window play. Returns for how many milliseconds each message was drawn.
-    std::map<std::uint64_t, int> watch(int millis) {
-        std::map<std::uint64_t, int> drawnMs;
-        for (int elapsed = 0; elapsed < millis; elapsed += FrameMs) {
-            pass(FrameMs);
-            if (player.isPlaying()) player.advance(FrameMs * qint64{1000});
+    /// Lets the cluster run and the window play. Returns for how long each message was drawn.
+    std::map<std::uint64_t, VirtualTime> watch(Time span) {
+        std::map<std::uint64_t, VirtualTime> drawnTimes;
+        for (const VirtualTime end = simulator.now() + span; simulator.now() < end;) {
+            pass(FrameTime);
+            if (player.isPlaying()) player.advance(FrameTime.us);
 
-            const MessageVisibilityFilter filter(run.index, false);
-            for (const auto& [seq, flight] : run.index.inFlightMessages())
-                if (state.replay() && filter.isMessageVisible(flight, state)) drawnMs[seq] += FrameMs;
+            const MessageVisibilityFilter filter(index, false);
+            for (const auto& [seq, flight] : index.inFlightMessages())
+                if (viewState.replay() && filter.isMessageVisible(flight, viewState))
+                    drawnTimes[seq] = drawnTimes[seq] + FrameTime;
         }
-        return drawnMs;
+        return drawnTimes;
     }
 
-    int countLegible(const std::map<std::uint64_t, int>& drawnMs, MessagePurpose purpose) const {
-        return static_cast<int>(std::ranges::count_if(drawnMs, [&](const auto& each) {
-            const auto& message = std::get<trace::MessageSent>(run.index.records().at(each.first).event);
-            return typeOf(message.kind).purpose == purpose && each.second >= 500;
+    int countLegible(const std::map<std::uint64_t, VirtualTime>& drawnTimes, MessagePurpose purpose) const {
+        return static_cast<int>(std::ranges::count_if(drawnTimes, [&](const auto& each) {
+            const auto& message = std::get<trace::MessageSent>(index.records().at(each.first).event);
+            return typeOf(message.kind).purpose == purpose && each.second >= Time(500ms);
         }));
     }
 
     std::uint64_t callFor(const std::string& path) const {
-        for (std::uint64_t seq = 1; seq <= run.index.records().lastSeq(); ++seq) {
-            const auto* call = trace::as<trace::ClientCall>(run.index.records().at(seq));
-            if (call && run.index.tables().text(call->path) == path) return seq;
+        for (std::uint64_t seq = 1; seq <= index.records().lastSeq(); ++seq) {
+            const auto* call = trace::as<trace::ClientCall>(index.records().at(seq));
+            if (call && index.tables().text(call->path) == path) return seq;
         }
         return 0;
     }
@@ -107,32 +95,32 @@ private slots:
         QFETCH(Protocol, protocol);
         FastCluster cluster(protocol);
         cluster.act("client ada: create /a");
-        cluster.pass(50);
-        QVERIFY(!cluster.run.index.node(cluster.follower()).tree.find("/a"));
+        cluster.pass(50ms);
+        QVERIFY(!cluster.index.node(cluster.follower()).tree.find("/a"));
         QVERIFY(cluster.captions.captionText().explanation.contains(u"replay"));
 
-        const auto drawnMs = cluster.watch(8000);
-        QCOMPARE(cluster.countLegible(drawnMs, MessagePurpose::Request), 1);
-        QCOMPARE(cluster.countLegible(drawnMs, MessagePurpose::Ack), 2);
-        QCOMPARE(drawnMs.size(), 7U);  // Each follower also receives a proposal and a commit.
-        QVERIFY(cluster.run.index.isLive());
+        const auto drawnTimes = cluster.watch(8s);
+        QCOMPARE(cluster.countLegible(drawnTimes, MessagePurpose::Request), 1);
+        QCOMPARE(cluster.countLegible(drawnTimes, MessagePurpose::Ack), 2);
+        QCOMPARE(drawnTimes.size(), 7U);  // Each follower also receives a proposal and a commit.
+        QVERIFY(cluster.index.isLive());
     }
 
     void returnsToPresentWhileNodeKeepsLooking() {
         FastCluster cluster;
         cluster.act("cut leader<->" + toString(cluster.follower()));
-        cluster.watch(45'000);
-        QVERIFY(cluster.watch(20'000).empty());
-        QVERIFY(cluster.run.index.isLive());
+        cluster.watch(45s);
+        QVERIFY(cluster.watch(20s).empty());
+        QVERIFY(cluster.index.isLive());
     }
 
     void doesNotReplayKeepWriting() {
         FastCluster cluster;
         cluster.act("client ada: create /a");
-        cluster.watch(8000);
-        cluster.state.setKeepsWriting(true);
+        cluster.watch(8s);
+        cluster.viewState.setKeepsWriting(true);
         cluster.act("client ada: set /a next");
-        QVERIFY(cluster.watch(1000).empty());
+        QVERIFY(cluster.watch(1s).empty());
     }
 
     void drawsOnlyReplayedRequestUnderLoad_data() { addProtocols(); }
@@ -142,16 +130,16 @@ private slots:
         cluster.playback.replayActionsAction()->trigger();
         for (int i = 0; i < 60; ++i) {
             cluster.act("client ada: create /n" + std::to_string(i));
-            cluster.pass(i % 2);
+            cluster.pass(i % 2 * 1ms);
         }
-        cluster.pass(2000);
-        QVERIFY(cluster.run.index.isLive());
+        cluster.pass(2s);
+        QVERIFY(cluster.index.isLive());
 
-        const Zxid zxid = cluster.run.index.node(cluster.follower()).tree.find("/n30")->czxid;
+        const Zxid zxid = cluster.index.node(cluster.follower()).tree.find("/n30")->czxid;
         cluster.playback.replayRequest(cluster.callFor("/n30"));
-        QCOMPARE(cluster.state.replay()->zxid.value, zxid.value);
+        QCOMPARE(cluster.viewState.replay()->zxid.value, zxid.value);
         QVERIFY(cluster.captions.captionText().explanation.contains(u"leaves out"));
-        QCOMPARE(cluster.watch(8000).size(), 7U);
+        QCOMPARE(cluster.watch(8s).size(), 7U);
     }
 
     void requestArrivesBeforeItIsProposed() {
@@ -159,15 +147,15 @@ private slots:
         cluster.act("client ada: create /a");
         QList<ClientMessage::Kind> seen;
         do {
-            cluster.watch(FrameMs);
-            const TopologyScene scene = buildScene(cluster.run.index, cluster.state, {}, cluster.run.clients.requests);
+            cluster.watch(FrameTime);
+            const TopologyScene scene = test::sceneOf(cluster);
             const std::optional<ClientMessage>& message = scene.cards.at(0).message;
             if (!message) continue;
 
             if (!seen.contains(message->kind)) seen << message->kind;
-            const bool isProposed = cluster.run.index.shownState().lastWrittenPath() == "/a";
+            const bool isProposed = cluster.index.shownState().lastWrittenPath() == "/a";
             QCOMPARE(isProposed, message->kind == ClientMessage::Kind::Response);
-        } while (cluster.state.replay());
+        } while (cluster.viewState.replay());
         QVERIFY(seen == QList({ClientMessage::Kind::Request, ClientMessage::Kind::Response}));
     }
 
@@ -175,20 +163,20 @@ private slots:
         FastCluster cluster;
         cluster.act("disk leader slow 100ms");
         cluster.act("client ada: create /a");
-        cluster.watch(10'000);
-        QCOMPARE(cluster.run.index.liveState().zab().proposals().back().durablyAckedBy().size(), 3);
+        cluster.watch(10s);
+        QCOMPARE(cluster.index.liveState().zab().proposals().back().durablyAckedBy().size(), 3);
     }
 
     void actionEndsReplayAndAppliesToLiveCluster() {
         FastCluster cluster;
         cluster.act("client ada: create /a");
-        cluster.watch(1000);
-        QVERIFY(!cluster.run.index.isLive());
+        cluster.watch(1s);
+        QVERIFY(!cluster.index.isLive());
 
         cluster.act("client ada: create /a/b");
-        QVERIFY(cluster.run.index.isLive());
-        cluster.pass(50);
-        QCOMPARE(cluster.state.replay()->path, std::string("/a/b"));
+        QVERIFY(cluster.index.isLive());
+        cluster.pass(50ms);
+        QCOMPARE(cluster.viewState.replay()->path, std::string("/a/b"));
     }
 
     void replaysElectionThatHappensDuringAnotherReplay_data() { addProtocols(); }
@@ -196,11 +184,11 @@ private slots:
         QFETCH(Protocol, protocol);
         FastCluster cluster(protocol);
         cluster.act("client ada: create /a");
-        cluster.watch(1000);
-        cluster.submit(command::parse("kill leader").value());  // It bypasses the window.
+        cluster.watch(1s);
+        cluster.execute("kill leader");
 
-        QVERIFY(cluster.countLegible(cluster.watch(30'000), MessagePurpose::Vote) >= 2);
-        QVERIFY(cluster.run.index.isLive() && cluster.run.index.leader());
+        QVERIFY(cluster.countLegible(cluster.watch(30s), MessagePurpose::Vote) >= 2);
+        QVERIFY(cluster.index.isLive() && cluster.index.leader());
     }
 
     void nodeWithoutLeaderDoesNotKeepViewInPast_data() { addProtocols(); }
@@ -208,23 +196,23 @@ private slots:
         QFETCH(Protocol, protocol);
         FastCluster cluster(protocol);
         cluster.act("cut leader<->" + toString(cluster.follower()));
-        cluster.watch(40'000);
-        QVERIFY(cluster.watch(20'000).empty());
+        cluster.watch(40s);
+        QVERIFY(cluster.watch(20s).empty());
     }
 
     void replayCanBePausedAndStepped() {
         FastCluster cluster;
         cluster.act("client ada: create /a");
-        cluster.watch(1000);
+        cluster.watch(1s);
         cluster.playback.pauseAction()->trigger();
-        const Cursor paused = cluster.state.cursor().value();
-        cluster.watch(10'000);
-        QCOMPARE(cluster.state.cursor(), paused);
+        const Cursor paused = cluster.viewState.cursor().value();
+        cluster.watch(10s);
+        QCOMPARE(cluster.viewState.cursor(), paused);
 
         cluster.playback.stepAction()->trigger();
-        QVERIFY(cluster.state.replay() && cluster.state.cursor()->recordSeq > paused.recordSeq);
+        QVERIFY(cluster.viewState.replay() && cluster.viewState.cursor()->recordSeq > paused.recordSeq);
         cluster.playback.replayActionsAction()->trigger();
-        QVERIFY(cluster.run.index.isLive());
+        QVERIFY(cluster.index.isLive());
     }
 
     void playsHistoryInSlowMotionAndAtFixedSpeed() {
@@ -233,19 +221,19 @@ private slots:
         const Cursor start{cluster.simulator.now() - VirtualTime{1}};
         for (const char* text : {"client ada: create /a", "client ada: create /b"}) {
             cluster.act(text);
-            cluster.pass(20'000);
+            cluster.pass(20s);
         }
 
-        cluster.state.setCursor(start);
+        cluster.viewState.setCursor(start);
         cluster.playback.pauseAction()->trigger();
-        QCOMPARE(cluster.countLegible(cluster.watch(20'000), MessagePurpose::Commit), 4);
-        QVERIFY(cluster.run.index.isLive());
+        QCOMPARE(cluster.countLegible(cluster.watch(20s), MessagePurpose::Commit), 4);
+        QVERIFY(cluster.index.isLive());
 
-        cluster.state.setCursor(start);
+        cluster.viewState.setCursor(start);
         cluster.playback.requestSpeed({.autoSlowMotion = false, .factor = 10});
         cluster.playback.pauseAction()->trigger();
-        cluster.watch(3000);
-        QCOMPARE((cluster.run.index.now() - start.time).ms(), 30'000);
+        cluster.watch(3s);
+        QCOMPARE((cluster.index.now() - start.time).ms(), 30'000);
     }
 };
 

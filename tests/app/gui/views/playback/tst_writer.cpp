@@ -7,7 +7,9 @@
 
 #include "app/gui/views/faults/active_fault_list.h"
 #include "app/model/clients/placed_clients.h"
-#include "tests/support/writer_fixture.h"
+#include "tests/support/run_with_writer.h"
+#include "tests/support/runs.h"
+#include "tests/support/widgets.h"
 
 namespace tst_writer {
 
@@ -16,199 +18,231 @@ using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns the last request of the single client pinned to the node.
+analysis::RequestOutcome lastRequestAt(const test::ViewedRun& viewed, NodeId node) {
+    for (const PlacedClient& client : clientsAt(viewed.index.liveState(), viewed.run.clients.requests))
+        if (client.node == node && client.lastRequest) return *client.lastRequest;
+    return {};
+}
+
+/// Returns the leader's value of /hello, or an empty string if the znode does not exist.
+std::string helloOf(const test::ViewedRun& viewed) {
+    const tree::Znode* znode = viewed.index.node(viewed.index.leader()).tree.find("/hello");
+    return znode ? std::string(*znode->data) : std::string();
+}
+
+}  // namespace
+
 class TstWriter : public QObject {
     Q_OBJECT
 
 private slots:
     void generatesSuccessiveValues() {
-        QCOMPARE(nextAlphabeticValue(""), std::string("a"));
-        QCOMPARE(nextAlphabeticValue("a"), std::string("b"));
-        QCOMPARE(nextAlphabeticValue("z"), std::string("aa"));
-        QCOMPARE(nextAlphabeticValue("az"), std::string("ba"));
-        QCOMPARE(nextAlphabeticValue("some text"), std::string("a"));
+        QCOMPARE(nextAlphabeticValue(""), "a");
+        QCOMPARE(nextAlphabeticValue("a"), "b");
+        QCOMPARE(nextAlphabeticValue("z"), "aa");
+        QCOMPARE(nextAlphabeticValue("az"), "ba");
+        QCOMPARE(nextAlphabeticValue("some text"), "a");
     }
 
     void eachClickWritesNextValue() {
-        WriterFixture b;
-        b.writer.writeNextValue();
-        b.writer.writeNextValue();  // before the first one is committed
-        b.pass(1000);
-        QCOMPARE(b.hello(), std::string("b"));
-        b.writer.writeNextValue();
-        b.pass(1000);
-        QCOMPARE(b.hello(), std::string("c"));
+        test::RunWithWriter ensemble;
+        ensemble.writer.writeNextValue();
+        ensemble.writer.writeNextValue();  // before the first one is committed
+        ensemble.pass(1s);
+        QCOMPARE(helloOf(ensemble), "b");
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        QCOMPARE(helloOf(ensemble), "c");
     }
 
     void twoQuickClicksAfterCustomDataWriteTwoValues() {
-        WriterFixture b;
-        b.executeCommand("client amy at 1");
-        b.executeCommand("client amy: create /hello \"some text\"");
-        b.pass(1000);
-        b.writer.writeNextValue();
-        b.writer.writeNextValue();
-        b.pass(1000);
-        QCOMPARE(b.hello(), std::string("b"));
+        test::RunWithWriter ensemble;
+        ensemble.execute("client amy at 1");
+        ensemble.execute("client amy: create /hello \"some text\"");
+        ensemble.pass(1s);
+        ensemble.writer.writeNextValue();
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        QCOMPARE(helloOf(ensemble), "b");
     }
 
     /// The server crashes, and the client sends a write before it notices. No server ever receives the request.
     void writeToJustCrashedServerHasUnknownOutcome() {
-        WriterFixture b;
-        b.writer.writeNextValue();
-        b.pass(1000);
+        test::RunWithWriter ensemble;
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
         std::vector<bool> known;
-        connect(&b.run.clients, &ClientInfo::responseReceived, &b.window,
+        connect(&ensemble.run.clients, &ClientInfo::responseReceived, &ensemble.window,
                 [&](const analysis::RequestOutcome& response) { known.push_back(response.isOutcomeKnown); });
-        b.executeCommand("kill 1");  // the writer connects to node 1
-        b.writer.writeNextValue();
-        b.pass(3000);
+        ensemble.execute("kill 1");  // the writer connects to node 1
+        ensemble.writer.writeNextValue();
+        ensemble.pass(3s);
         QCOMPARE(known, std::vector<bool>{false});
-        b.writer.writeNextValue();
-        b.pass(1000);
+
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
         QCOMPARE(known, (std::vector<bool>{false, true}));
-        QCOMPARE(b.hello(), std::string("c"));
+        QCOMPARE(helloOf(ensemble), "c");
     }
 
     void watchAtNodeFiresAtTheNextWrite() {
-        WriterFixture b;
+        test::RunWithWriter ensemble;
         for (int fired = 1; fired <= 2; ++fired) {  // The znode exists only the second time.
-            b.writer.watchAtNode(NodeId{2});
-            b.pass(1000);
-            b.writer.writeNextValue();
-            b.pass(1000);
-            QCOMPARE(std::ranges::count(b.run.index.captions().captions(), CaptionKind::WatchFired, &Caption::kind),
+            ensemble.writer.watchAtNode(NodeId{2});
+            ensemble.pass(1s);
+            ensemble.writer.writeNextValue();
+            ensemble.pass(1s);
+            QCOMPARE(std::ranges::count(ensemble.index.captions().captions(), CaptionKind::WatchFired, &Caption::kind),
                      fired);
         }
     }
 
     /// A write at a node uses that node's client, which is started only once.
     void writeAtNodeUsesPinnedClient() {
-        WriterFixture b;
-        b.writer.writeNextValueToNode(NodeId{2});
-        b.pass(1000);
-        b.writer.writeNextValueToNode(NodeId{2});
-        b.pass(1000);
-        QCOMPARE(b.lines, (QStringList{u"client ben at 2 readonly send-timeout 1s"_s,
-                                       u"client ben: create /hello \"a\""_s, u"client ben: set /hello \"b\""_s}));
-        QCOMPARE(b.hello(), std::string("b"));
+        test::RunWithWriter ensemble;
+        ensemble.writer.writeNextValueToNode(NodeId{2});
+        ensemble.pass(1s);
+        ensemble.writer.writeNextValueToNode(NodeId{2});
+        ensemble.pass(1s);
+        QCOMPARE(ensemble.submitted,
+                 (QStringList{u"client ben at 2 readonly send-timeout 1s"_s, u"client ben: create /hello \"a\""_s,
+                              u"client ben: set /hello \"b\""_s}));
+        QCOMPARE(helloOf(ensemble), "b");
     }
 
     void writeUsesSelectedNodeWhileItRuns() {
-        WriterFixture b;
-        b.run.viewState.selectNode(NodeId{2});
-        QVERIFY(b.writer.defaultWriteNode() == NodeId{2});
-        b.writer.writeNextValue();
-        b.pass(1000);
-        QCOMPARE(b.lines.last(), u"client ben: create /hello \"a\""_s);
+        test::RunWithWriter ensemble;
+        ensemble.viewState.selectNode(NodeId{2});
+        QVERIFY(ensemble.writer.defaultWriteNode() == NodeId{2});
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        QCOMPARE(ensemble.submitted.last(), u"client ben: create /hello \"a\""_s);
 
-        b.executeCommand("kill 2");
-        b.pass(1);
-        b.writer.writeNextValue();
-        b.pass(1000);
-        QCOMPARE(b.hello(), std::string("b"));
+        ensemble.execute("kill 2");
+        ensemble.pass(1ms);
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        QCOMPARE(helloOf(ensemble), "b");
     }
 
     /// The next write creates the znode, because the rejected write did not.
     void withdrawsRejectedWrite() {
-        WriterFixture b(5);
-        const NodeId node = b.simulator.selectNodes(command::parseNodeSelection("minority").value()).front();
-        b.executeCommand("cut minority<->majority");
-        b.pass(3000);
-        b.writer.writeNextValueToNode(node);
-        b.pass(3000);
-        QVERIFY(b.lastAt(node).cancelReason == trace::AbandonReason::NoQuorum);
-        b.executeCommand("heal all");
-        b.pass(5000);
-        QCOMPARE(b.hello(), std::string());
-        b.writer.writeNextValue();
-        b.pass(1000);
-        QCOMPARE(b.hello(), std::string("b"));
+        test::RunWithWriter ensemble({.voterCount = 5});
+        const NodeId node = ensemble.node("minority");
+        ensemble.execute("cut minority<->majority");
+        ensemble.pass(3s);
+        ensemble.writer.writeNextValueToNode(node);
+        ensemble.pass(3s);
+        QVERIFY(lastRequestAt(ensemble, node).cancelReason == trace::AbandonReason::NoQuorum);
+
+        ensemble.execute("heal all");
+        ensemble.pass(5s);
+        QCOMPARE(helloOf(ensemble), "");
+
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        QCOMPARE(helloOf(ensemble), "b");
     }
 
     void dialogDefaultsToNodeOfWriteButton() {
-        WriterFixture b;
-        const auto offered = [&b] {
-            b.writer.showWriteDialog();
-            auto* dialog = b.window.findChild<QDialog*>(u"write"_s);
-            const QString out = dialog->findChild<QComboBox*>()->currentText();
-            delete dialog;
-            return out;
+        test::RunWithWriter ensemble;
+        const auto offered = [&ensemble] {
+            ensemble.writer.showWriteDialog();
+            const std::unique_ptr<QDialog> dialog(&test::child<QDialog>(ensemble.window, "write"));
+            return test::child<QComboBox>(*dialog).currentText();
         };
+
         QCOMPARE(offered(), u"any node"_s);
-        b.writer.writeNextValue();
-        b.pass(1000);
-        const NodeId node = servingNodeOf(GuiClient::ClientName, b.run.index.liveState(), b.run.clients.requests);
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        const NodeId node =
+            servingNodeOf(GuiClient::ClientName, ensemble.index.liveState(), ensemble.run.clients.requests);
         QVERIFY(node);
         QCOMPARE(offered(), u"node %1"_s.arg(node.value));
     }
 
     void proposedWriteIsNotWithdrawn() {
-        WriterFixture b(5);
-        const NodeId leader = b.simulator.leader();
-        b.writer.addPinnedClient(leader);
-        b.pass(500);
-        b.executeCommand("cut minority<->majority");
-        b.writer.writeNextValueToNode(leader);
-        b.pass(100);
-        QVERIFY(b.lastAt(leader).respondedAt.isNever());
-        b.pass(4000);
-        QVERIFY(!b.lastAt(leader).isOutcomeKnown);
-        QVERIFY(!b.lastAt(leader).cancelReason);
+        test::RunWithWriter ensemble({.voterCount = 5});
+        const NodeId leader = ensemble.leader();
+        ensemble.writer.addPinnedClient(leader);
+        ensemble.pass(500ms);
+        ensemble.execute("cut minority<->majority");
+        ensemble.writer.writeNextValueToNode(leader);
+        ensemble.pass(100ms);
+        QVERIFY(lastRequestAt(ensemble, leader).respondedAt.isNever());
+
+        ensemble.pass(4s);
+        QVERIFY(!lastRequestAt(ensemble, leader).isOutcomeKnown);
+        QVERIFY(!lastRequestAt(ensemble, leader).cancelReason);
     }
 
     /// Uses only the client's context menu to write, inject faults and close the session, which deletes its ephemeral
     /// znodes.
     void clientMenuOffersRequestsAndFaults() {
-        WriterFixture b;
-        b.writer.addPinnedClient(NodeId{2});
-        b.pass(500);
-        b.executeCommand("client ben: create -e /lock");
-        b.pass(500);
-        const auto trigger = [&b](const QString& text) {
+        test::RunWithWriter ensemble;
+        ensemble.writer.addPinnedClient(NodeId{2});
+        ensemble.pass(500ms);
+        ensemble.execute("client ben: create -e /lock");
+        ensemble.pass(500ms);
+        const auto trigger = [&ensemble](const QString& text) {
             QMenu menu;
-            b.writer.fillClientMenu(menu, {"ben", {}});
+            ensemble.writer.fillClientMenu(menu, {"ben", {}});
             for (QAction* action : menu.actions())
                 if (action->text() == text && action->isEnabled()) action->trigger();
-            b.pass(500);
+            ensemble.pass(500ms);
         };
-        const auto holdsLock = [&b] { return b.run.index.node(b.run.index.leader()).tree.find("/lock") != nullptr; };
+
+        const auto holdsLock = [&ensemble] {
+            return ensemble.index.node(ensemble.index.leader()).tree.find("/lock") != nullptr;
+        };
         trigger(u"Write"_s);
-        QCOMPARE(b.hello(), std::string("a"));
+        QCOMPARE(helloOf(ensemble), "a");
+
         trigger(u"Read"_s);
-        QCOMPARE(b.lastAt(NodeId{2}).getResult->data, std::optional<std::string>("a"));
+        QCOMPARE(lastRequestAt(ensemble, NodeId{2}).getResult->data, std::optional<std::string>("a"));
+
         trigger(u"Break connection"_s);
         QVERIFY(holdsLock());
+
         trigger(u"Freeze"_s);
-        QCOMPARE(activeFaults(b.run.index).size(), 1);
+        QCOMPARE(activeFaults(ensemble.index).size(), 1);
+
         trigger(u"Thaw"_s);
-        QVERIFY(activeFaults(b.run.index).isEmpty());
+        QVERIFY(activeFaults(ensemble.index).isEmpty());
+
         for (const auto& [fault, end] : {std::pair(u"Isolate from all servers"_s, u"Reconnect"_s),
                                          std::pair(u"Delay messages"_s, u"Remove delay"_s)}) {
             trigger(fault);
-            QCOMPARE(activeFaults(b.run.index).size(), 1);
+            QCOMPARE(activeFaults(ensemble.index).size(), 1);
             trigger(end);
-            QVERIFY(activeFaults(b.run.index).isEmpty());
+            QVERIFY(activeFaults(ensemble.index).isEmpty());
         }
         trigger(u"Close session"_s);
         QVERIFY(!holdsLock());
     }
 
     void menuDisablesRequestsThatWouldBeRejected() {
-        WriterFixture b;
-        const auto offers = [&b](const std::string& client, const QString& text) {
+        test::RunWithWriter ensemble;
+        const auto offers = [&ensemble](const std::string& client, const QString& text) {
             QMenu menu;
-            b.writer.fillClientMenu(menu, {client, {}});
+            ensemble.writer.fillClientMenu(menu, {client, {}});
             const QList<QAction*> actions = menu.actions();
             const auto found = std::ranges::find(actions, text, &QAction::text);
             return found != actions.end() && (*found)->isEnabled();
         };
-        b.writer.addPinnedClient(NodeId{2});
-        b.executeCommand("recipe lock /locks clients=2");
-        b.pass(2000);
+
+        ensemble.writer.addPinnedClient(NodeId{2});
+        ensemble.execute("recipe lock /locks clients=2");
+        ensemble.pass(2s);
         QVERIFY(offers("ben", u"Close session"_s));
         QVERIFY(!offers("ada", u"Close session"_s));
         QVERIFY(offers("ada", u"Freeze"_s));
-        b.executeCommand("freeze client ben");
-        b.pass(100);
+
+        ensemble.execute("freeze client ben");
+        ensemble.pass(100ms);
         QVERIFY(!offers("ben", u"Close session"_s));
         QVERIFY(offers("ben", u"Thaw"_s));
     }
@@ -216,50 +250,51 @@ private slots:
     /// A client that was frozen for longer than its session timeout discovers the expiry and still executes its next
     /// request.
     void expiredClientAcceptsRequestImmediately() {
-        WriterFixture b;
-        b.writer.addPinnedClient(NodeId{2});
-        b.pass(500);
-        b.executeCommand("freeze client ben");
-        b.pass(20'000);
-        b.executeCommand("thaw client ben");
-        b.pass(60);
-        b.executeCommand("client ben: close");
-        b.pass(3000);
-        QVERIFY(b.run.clients.requests.clients().at("ben").isClosing);
-        const auto last = b.run.clients.requests.history().lastRequest("ben", b.run.index.shownState().seq());
+        test::RunWithWriter ensemble;
+        ensemble.writer.addPinnedClient(NodeId{2});
+        ensemble.pass(500ms);
+        ensemble.execute("freeze client ben");
+        ensemble.pass(20s);
+        ensemble.execute("thaw client ben");
+        ensemble.pass(60ms);
+        ensemble.execute("client ben: close");
+        ensemble.pass(3s);
+        QVERIFY(ensemble.run.clients.requests.clients().at("ben").isClosing);
+
+        const auto last = ensemble.run.clients.requests.history().lastRequest("ben", ensemble.index.shownState().seq());
         QVERIFY(last && !last->cancelReason && last->isOutcomeKnown && last->error == tree::ErrorCode::Ok);
     }
 
     /// After the session of the GUI's client is closed, the GUI writes through a new client.
     void replacesGuiClientAfterClose() {
-        WriterFixture b;
-        b.writer.writeNextValue();
-        b.pass(1000);
-        b.submit(closeRequest(GuiClient::ClientName));
-        b.pass(1);
-        b.writer.writeNextValue();  // before the session is closed
-        b.pass(1000);
-        QCOMPARE(b.hello(), std::string("b"));
-        QCOMPARE(b.lines.last(), u"client you-2: set /hello \"b\""_s);
+        test::RunWithWriter ensemble;
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        ensemble.execute(closeRequest(GuiClient::ClientName));
+        ensemble.pass(1ms);
+        ensemble.writer.writeNextValue();  // before the session is closed
+        ensemble.pass(1s);
+        QCOMPARE(helloOf(ensemble), "b");
+        QCOMPARE(ensemble.submitted.last(), u"client you-2: set /hello \"b\""_s);
         QVERIFY(isGuiClient("you-2") && !isGuiClient("you-cleaner") && !isGuiClient("yours"));
     }
 
     /// A client that lost its session while its node was frozen opens a new one on another node, and appears only
     /// there.
     void clientWithNewSessionAppearsOnOneNode() {
-        WriterFixture b;
-        b.executeCommand("client ada at 1,2");
-        b.executeCommand("client ada: create /a x");
-        b.pass(500);
-        b.executeCommand("kill 2");
-        b.executeCommand("freeze 1");
-        b.pass(20'000);
-        b.executeCommand("client ada: set /a y");
-        b.executeCommand("restart 2");
-        b.pass(20'000);
-        b.executeCommand("client ada: get /a");
-        b.pass(1000);
-        const auto clients = clientsAt(b.run.index.liveState(), b.run.clients.requests);
+        test::RunWithWriter ensemble;
+        ensemble.execute("client ada at 1,2");
+        ensemble.execute("client ada: create /a x");
+        ensemble.pass(500ms);
+        ensemble.execute("kill 2");
+        ensemble.execute("freeze 1");
+        ensemble.pass(20s);
+        ensemble.execute("client ada: set /a y");
+        ensemble.execute("restart 2");
+        ensemble.pass(20s);
+        ensemble.execute("client ada: get /a");
+        ensemble.pass(1s);
+        const auto clients = clientsAt(ensemble.index.liveState(), ensemble.run.clients.requests);
         QCOMPARE(clients.size(), std::size_t{1});
         QCOMPARE(clients.front().name, std::string("ada"));
         QVERIFY(clients.front().node == NodeId{2} && clients.front().lastRequest->getResult);
@@ -267,19 +302,19 @@ private slots:
 
     /// An isolated node keeps serving reads until it detects the partition.
     void readReportsStaleness() {
-        WriterFixture b;
-        const NodeId follower{b.simulator.leader() == NodeId{2} ? NodeId{3}
-                                                                : NodeId{2}};  // the writer connects to node 1
-        b.writer.writeNextValue();
-        b.writer.addPinnedClient(follower);
-        b.pass(500);
-        b.executeCommand(("cut " + toString(follower) + "<->all").c_str());
-        b.writer.writeNextValue();
-        b.writer.writeNextValue();
-        b.pass(200);
-        b.writer.readFromNode(follower);
-        b.pass(100);
-        const auto read = b.lastAt(follower).getResult;
+        test::RunWithWriter ensemble;
+        // the writer connects to node 1
+        const NodeId follower = ensemble.leader() == NodeId{2} ? NodeId{3} : NodeId{2};
+        ensemble.writer.writeNextValue();
+        ensemble.writer.addPinnedClient(follower);
+        ensemble.pass(500ms);
+        ensemble.execute("cut " + toString(follower) + "<->all");
+        ensemble.writer.writeNextValue();
+        ensemble.writer.writeNextValue();
+        ensemble.pass(200ms);
+        ensemble.writer.readFromNode(follower);
+        ensemble.pass(100ms);
+        const auto read = lastRequestAt(ensemble, follower).getResult;
         QVERIFY(read);
         QCOMPARE(read->data, std::optional<std::string>("a"));
         QCOMPARE(read->unappliedWriteCount, 2);
@@ -287,25 +322,27 @@ private slots:
 
     /// Each additional client on a node gets a unique name, and requests use the newest client.
     void clientsStayPinnedToTheirNode() {
-        WriterFixture b;
+        test::RunWithWriter ensemble;
         QMenu menu;
-        b.writer.fillNodeMenu(menu, NodeId{3});
+        ensemble.writer.fillNodeMenu(menu, NodeId{3});
         for (int i = 0; i < 2; ++i) {
             menu.actions().at(3)->trigger();
-            b.pass(500);
+            ensemble.pass(500ms);
         }
-        b.executeCommand("kill 3");
-        b.pass(500);
+        ensemble.execute("kill 3");
+        ensemble.pass(500ms);
         std::vector<std::string> names;
-        for (const PlacedClient& client : clientsAt(b.run.index.liveState(), b.run.clients.requests)) {
+        for (const PlacedClient& client : clientsAt(ensemble.index.liveState(), ensemble.run.clients.requests)) {
             QVERIFY(client.node == NodeId{3});
             names.push_back(client.name);
         }
         QCOMPARE(names, (std::vector<std::string>{"cleo", "cleo-2"}));
-        b.writer.readFromNode(NodeId{3});
-        QCOMPARE(b.lines.last(), u"client cleo-2: get /hello"_s);
-        b.pass(2000);
-        QVERIFY(b.lastAt(NodeId{3}).cancelReason == trace::AbandonReason::ServerUnresponsive);
+
+        ensemble.writer.readFromNode(NodeId{3});
+        QCOMPARE(ensemble.submitted.last(), u"client cleo-2: get /hello"_s);
+
+        ensemble.pass(2s);
+        QVERIFY(lastRequestAt(ensemble, NodeId{3}).cancelReason == trace::AbandonReason::ServerUnresponsive);
     }
 };
 

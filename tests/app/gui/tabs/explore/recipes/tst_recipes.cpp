@@ -10,7 +10,8 @@
 #include "app/gui/tabs/explore/recipes/recipe_canvas.h"
 #include "app/gui/tabs/explore/recipes/recipe_page.h"
 #include "app/model/text/caption_text.h"
-#include "tests/support/run_fixture.h"
+#include "tests/support/runs.h"
+#include "tests/support/widgets.h"
 
 namespace tst_recipes {
 
@@ -18,41 +19,46 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 namespace {
 
-struct Fixture : RunFixture {
+/// Returns each card as "title: state".
+QStringList cardsOf(const RecipeScene& scene) {
+    QStringList out;
+    for (const RecipeCard& card : scene.cards)
+        out << card.title + u": "_s + card.stateText;
+    return out;
+}
+
+qsizetype arrowCount(const RecipeScene& scene, RecipeArrow::Style style) {
+    return std::ranges::count(scene.arrows, style, &RecipeArrow::style);
+}
+
+struct ShownRecipes : test::SimulatedRun {
     std::shared_ptr<RecipeSelection> shown = std::make_shared<RecipeSelection>();
     int resumed = 0;
     int hurried = 0;
     RecipePage page{context, shown, {[this] { ++resumed; }, [this](command::Recipe) { ++hurried; }}};
     RecipeButtonRow row{context, shown};
 
-    Fixture() {
-        page.resize(1360, 600);
-        page.show();
-        QCoreApplication::processEvents();
-    }
-    /// Advances virtual time by `millis` and returns the scene.
-    const RecipeScene& after(int millis) {
-        pass(millis);
+    ShownRecipes() { test::showWindow(page, {1360, 600}); }
+
+    const RecipeScene& scene() {
         emit live.refreshRequested();
-        return page.findChild<RecipeCanvas*>()->scene();
+        return test::child<RecipeCanvas>(page).scene();
     }
+    /// Lets `span` pass, refreshes the page, and returns the scene.
+    const RecipeScene& after(Time span) {
+        pass(span);
+        return scene();
+    }
+    QStringList cardsAfter(Time span) { return cardsOf(after(span)); }
     void press(const QByteArray& name) {
         auto* button = page.findChild<QAbstractButton*>(QLatin1String(name));
         if (!button) button = row.findChild<QAbstractButton*>(QLatin1String(name));
         QVERIFY2(button && button->isEnabled(), name.constData());
         button->click();
-    }
-    static QStringList cards(const RecipeScene& scene) {
-        QStringList out;
-        for (const RecipeCard& card : scene.cards)
-            out << card.title + u": "_s + card.stateText;
-        return out;
-    }
-    static qsizetype count(const RecipeScene& scene, RecipeArrow::Style style) {
-        return std::ranges::count(scene.arrows, style, &RecipeArrow::style);
     }
 };
 
@@ -69,29 +75,30 @@ private slots:
     }
 
     void showsQueueOfLock() {
-        Fixture b;
-        b.press("lockAdd");
-        QCOMPARE(b.lines.last(), u"recipe lock /lock"_s);
-        const RecipeScene& scene = b.after(2000);
-        QCOMPARE(Fixture::cards(scene),
+        ShownRecipes recipes;
+        recipes.press("lockAdd");
+        QCOMPARE(recipes.submitted.last(), u"recipe lock /lock"_s);
+        const RecipeScene& scene = recipes.after(2s);
+        QCOMPARE(cardsOf(scene),
                  (QStringList{u"ada: holds the lock"_s, u"bob: waiting"_s, u"cem: waiting"_s, u"dan: waiting"_s}));
-        QCOMPARE(Fixture::count(scene, RecipeArrow::Style::Watch), 3);
-        QCOMPARE(Fixture::count(scene, RecipeArrow::Style::AcceptedWrite), 1);
-        b.press("lockRelease");
-        QCOMPARE(Fixture::cards(b.after(2000)).first(), u"bob: holds the lock"_s);
+        QCOMPARE(arrowCount(scene, RecipeArrow::Style::Watch), 3);
+        QCOMPARE(arrowCount(scene, RecipeArrow::Style::AcceptedWrite), 1);
+
+        recipes.press("lockRelease");
+        QCOMPARE(recipes.cardsAfter(2s).first(), u"bob: holds the lock"_s);
     }
 
     void expiredClientIsNotReportedAsHolder() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock");
-        b.pass(2000);
-        b.executeCommand("delay client bob 400ms");
-        b.executeCommand("release lock");
-        b.pass(1800);  // the response that makes bob the holder is now in flight
-        b.executeCommand("expire client bob");
-        b.pass(1000);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock");
+        recipes.pass(2s);
+        recipes.execute("delay client bob 400ms");
+        recipes.execute("release lock");
+        recipes.pass(1800ms);  // the response that makes bob the holder is now in flight
+        recipes.execute("expire client bob");
+        recipes.pass(1s);
         QStringList titles;
-        TraceIndex& index = b.run.index;
+        TraceIndex& index = recipes.index;
         for (const Caption& caption : index.captions().captions()) {
             index.seekToRecord(caption.record.seq);
             titles << captionText(caption, index, {}).title;
@@ -102,113 +109,113 @@ private slots:
 
     /// Merely viewing a recipe must not write to the run.
     void runsExampleOnlyOnRequest() {
-        Fixture b;
-        b.press("recipe-registry");
-        const RecipeScene offered = b.after(0);
+        ShownRecipes recipes;
+        recipes.press("recipe-registry");
+        const RecipeScene offered = recipes.after(0ms);
         QVERIFY2(offered.showsStartButton && offered.placeholderText.contains(u"/services"_s),
                  qPrintable(offered.placeholderText));
-        b.page.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&b.page));
-        b.page.findChild<QWidget*>(u"recipeBegin"_s)->setFocus();
-        b.press("recipeBegin");
-        QCOMPARE(b.hurried, 1);
-        QCOMPARE(b.lines, QStringList{u"recipe registry /services"_s});
-        QVERIFY(!b.after(2000).showsStartButton);
-        QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
+
+        test::child(recipes.page, "recipeBegin").setFocus();
+        recipes.press("recipeBegin");
+        QCOMPARE(recipes.hurried, 1);
+        QCOMPARE(recipes.submitted, QStringList{u"recipe registry /services"_s});
+        QVERIFY(!recipes.after(2s).showsStartButton);
+        QCOMPARE(recipes.page.focusWidget(), recipes.page.findChild<RecipeCanvas*>());
     }
 
     void offersExampleWhileOtherClientsUseAnotherPath() {
-        Fixture b;
-        for (const char* command : {"client eve at 1", "client eve: create /a x", "client eve: get -w /a"}) {
-            b.executeCommand(command);
-            b.pass(1000);
-        }
-        b.press("recipe-config");
-        QCOMPARE(b.after(0).path, u"/a"_s);
-        QVERIFY(b.after(0).showsStartButton);
+        ShownRecipes recipes;
+        recipes.executeEach({"client eve at 1", "client eve: create /a x", "client eve: get -w /a"}, 1s);
+        recipes.press("recipe-config");
+        QCOMPARE(recipes.after(0ms).path, u"/a"_s);
+        QVERIFY(recipes.after(0ms).showsStartButton);
 
-        b.press("recipeBegin");
-        QCOMPARE(b.after(2000).path, u"/config"_s);
+        recipes.press("recipeBegin");
+        QCOMPARE(recipes.after(2s).path, u"/config"_s);
     }
 
     /// The holder freezes, loses the lock and thaws. Its write is then rejected by fencing.
     void fencingRejectsThawedHolder() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock clients=3");
-        b.after(2000);
-        b.press("lockFreeze");
-        const RecipeScene frozen = b.after(8000);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock clients=3");
+        recipes.after(2s);
+        recipes.press("lockFreeze");
+        const RecipeScene frozen = recipes.after(8s);
         QCOMPARE(frozen.cards.front().title, u"bob"_s);
         QCOMPARE(frozen.cards.back().style, RecipeCard::Style::Stale);
         QVERIFY2(frozen.cards.back().stateText.contains(u"Still believes it holds the lock"_s),
                  qPrintable(frozen.cards.back().stateText));
-        b.press("lockFreeze");
-        QCOMPARE(b.lines.last(), u"thaw client ada"_s);
-        const RecipeScene thawed = b.after(1000);
-        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::RejectedWrite), 1);
-        QCOMPARE(Fixture::count(b.after(30'000), RecipeArrow::Style::RejectedWrite), 0);
+
+        recipes.press("lockFreeze");
+        QCOMPARE(recipes.submitted.last(), u"thaw client ada"_s);
+        const RecipeScene thawed = recipes.after(1s);
+        QCOMPARE(arrowCount(thawed, RecipeArrow::Style::RejectedWrite), 1);
+        QCOMPARE(arrowCount(recipes.after(30s), RecipeArrow::Style::RejectedWrite), 0);
     }
 
     /// The old holder thaws before the next client has been notified that the lock is free.
     void staleWriteBeforeNewHolderGoesUndetected() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock clients=3");
-        b.after(2000);
-        b.press("lockFreeze");
-        for (int ms = 0; ms < 8000 && b.after(1).cards.front().title == u"ada"_s; ++ms)
-            ;
-        QCOMPARE(Fixture::cards(b.after(0)).first(), u"bob: first, not notified"_s);
-        QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockCrash"_s)->isEnabled());
-        b.press("lockFreeze");
-        QCOMPARE(b.lines.last(), u"thaw client ada"_s);
-        const RecipeScene& thawed = b.after(3000);
-        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::StaleWrite), 1);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock clients=3");
+        recipes.after(2s);
+        recipes.press("lockFreeze");
+        QVERIFY(recipes.passUntil([&recipes] { return recipes.scene().cards.front().title != u"ada"_s; }, 8s));
+        QCOMPARE(recipes.cardsAfter(0ms).first(), u"bob: first, not notified"_s);
+        QVERIFY(!test::child<QAbstractButton>(recipes.row, "lockCrash").isEnabled());
+
+        recipes.press("lockFreeze");
+        QCOMPARE(recipes.submitted.last(), u"thaw client ada"_s);
+        const RecipeScene& thawed = recipes.after(3s);
+        QCOMPARE(arrowCount(thawed, RecipeArrow::Style::StaleWrite), 1);
         QCOMPARE(thawed.cards.back().style, RecipeCard::Style::Stale);
         QVERIFY(thawed.cards.back().stateText.contains(u"had not written yet"_s));
     }
 
     void acceptsStaleWriteWithoutFencing() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock clients=3");
-        b.after(2000);
-        b.press("lockFence");
-        QCOMPARE(b.lines.last(), u"recipe lock /lock fence=off"_s);
-        b.press("lockFreeze");
-        b.after(8000);
-        b.press("lockFreeze");
-        const RecipeScene& thawed = b.after(1000);
-        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::StaleWrite), 1);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock clients=3");
+        recipes.after(2s);
+        recipes.press("lockFence");
+        QCOMPARE(recipes.submitted.last(), u"recipe lock /lock fence=off"_s);
+
+        recipes.press("lockFreeze");
+        recipes.after(8s);
+        recipes.press("lockFreeze");
+        const RecipeScene& thawed = recipes.after(1s);
+        QCOMPARE(arrowCount(thawed, RecipeArrow::Style::StaleWrite), 1);
         QVERIFY(thawed.cards.back().stateText.contains(u"overwrote"_s));
-        b.press("lockFence");
-        QCOMPARE(b.lines.last(), u"recipe lock /lock fence=on"_s);
+
+        recipes.press("lockFence");
+        QCOMPARE(recipes.submitted.last(), u"recipe lock /lock fence=on"_s);
     }
 
     /// A client that releases the lock or crashes is drawn as the holder until its znode is deleted.
     void releasingOrCrashedHolderKeepsHolderStyle() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock clients=3");
-        b.after(2000);
-        b.press("lockRelease");
-        QCOMPARE(Fixture::cards(b.after(1)).first(), u"ada: releasing the lock"_s);
-        QCOMPARE(b.after(0).cards.front().style, RecipeCard::Style::Holder);
-        b.after(2000);
-        b.press("lockCrash");
-        QCOMPARE(Fixture::cards(b.after(1)).first(), u"bob: crashed"_s);
-        QCOMPARE(b.after(0).cards.front().style, RecipeCard::Style::Holder);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock clients=3");
+        recipes.after(2s);
+        recipes.press("lockRelease");
+        QCOMPARE(recipes.cardsAfter(1ms).first(), u"ada: releasing the lock"_s);
+        QCOMPARE(recipes.after(0ms).cards.front().style, RecipeCard::Style::Holder);
+
+        recipes.after(2s);
+        recipes.press("lockCrash");
+        QCOMPARE(recipes.cardsAfter(1ms).first(), u"bob: crashed"_s);
+        QCOMPARE(recipes.after(0ms).cards.front().style, RecipeCard::Style::Holder);
     }
 
     /// Like external clients, these clients do not report whether they believe they hold the lock.
     void externalClientStaysVisibleAfterLosingLock() {
-        Fixture b;
-        b.executeCommand("client zoe at 1");
-        b.executeCommand("client zoe: create /jobs");
-        b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
-        b.executeCommand("client yan at 2");
-        b.pass(1000);
-        b.executeCommand("client yan: create -e -s /jobs/yan-lock- \"yan\"");
-        b.after(2000);
-        b.executeCommand("freeze client zoe");
-        const RecipeScene& lost = b.after(8000);
+        ShownRecipes recipes;
+        recipes.execute("client zoe at 1");
+        recipes.execute("client zoe: create /jobs");
+        recipes.execute("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        recipes.execute("client yan at 2");
+        recipes.pass(1s);
+        recipes.execute("client yan: create -e -s /jobs/yan-lock- \"yan\"");
+        recipes.after(2s);
+        recipes.execute("freeze client zoe");
+        const RecipeScene& lost = recipes.after(8s);
         QCOMPARE(lost.cards.size(), std::size_t{2});
         QCOMPARE(lost.cards.front().title, u"yan"_s);
         QCOMPARE(lost.cards.back().style, RecipeCard::Style::Stale);
@@ -216,89 +223,95 @@ private slots:
         QCOMPARE(lost.subtitle, u"yan acquired the lock because zoe's session expired"_s);
         QVERIFY2(lost.cards.back().stateText.contains(u"has not been notified"_s),
                  qPrintable(lost.cards.back().stateText));
-        b.press("lockAdd");  // joins the displayed queue
-        QCOMPARE(b.lines.last(), u"recipe lock /jobs clients=1"_s);
-        QVERIFY(b.after(2000).cards.at(1).title == u"ada"_s);
-        QVERIFY(b.after(600'000).cards.back().style != RecipeCard::Style::Stale);
+
+        recipes.press("lockAdd");  // joins the displayed queue
+        QCOMPARE(recipes.submitted.last(), u"recipe lock /jobs clients=1"_s);
+        QVERIFY(recipes.after(2s).cards.at(1).title == u"ada"_s);
+        QVERIFY(recipes.after(600s).cards.back().style != RecipeCard::Style::Stale);
     }
 
     void isolatedHolderStaysVisibleWithEmptyQueue() {
-        Fixture b;
-        b.executeCommand("client zoe at 1");
-        b.executeCommand("client zoe: create /jobs");
-        b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
-        b.after(1000);
-        b.executeCommand("cut client zoe");
-        const RecipeCard cut = b.after(1000).cards.at(0);
+        ShownRecipes recipes;
+        recipes.execute("client zoe at 1");
+        recipes.execute("client zoe: create /jobs");
+        recipes.execute("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        recipes.after(1s);
+        recipes.execute("cut client zoe");
+        const RecipeCard cut = recipes.after(1s).cards.at(0);
         QCOMPARE(cut.stateText, u"holder, isolated"_s);
         QVERIFY(cut.isExpiring && cut.remainingTimeoutFraction.value() < 1);
-        const RecipeScene& lost = b.after(20'000);
+
+        const RecipeScene& lost = recipes.after(20s);
         QCOMPARE(lost.path, u"/jobs"_s);
         QCOMPARE(lost.cards.at(0).style, RecipeCard::Style::Stale);
-        QCOMPARE(b.run.viewState.selectedLock(), std::string("/jobs"));
-        b.executeCommand("heal all");
-        QVERIFY2(b.after(10'000).cards.at(0).stateText.contains(u"was notified at"_s),
-                 qPrintable(b.after(0).cards.at(0).stateText));
+        QCOMPARE(recipes.viewState.selectedLock(), std::string("/jobs"));
+
+        recipes.execute("heal all");
+        QVERIFY2(recipes.after(10s).cards.at(0).stateText.contains(u"was notified at"_s),
+                 qPrintable(recipes.after(0ms).cards.at(0).stateText));
     }
 
     void connectedClientHasNoSessionBar() {
         RecipeCard card;
-        card.setSessionState({SessionLifetime::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
+        card.setSessionState({SessionLifetime::State::Renewed, Time(6s), false, true}, 6000);
         QVERIFY(!card.remainingTimeoutFraction);
         QCOMPARE(card.sessionText, u"session timeout 6 s"_s);
     }
 
     void narrowPageUsesShortNames() {
-        Fixture b;
-        const auto* button = b.page.findChild<QAbstractButton*>(u"recipe-config"_s);
-        b.page.setFixedWidth(800);
-        QCOMPARE(button->text(), u"Config"_s);
-        b.page.setFixedWidth(1200);
-        QCOMPARE(button->text(), u"Config management"_s);
+        ShownRecipes recipes;
+        const auto& button = test::child<QAbstractButton>(recipes.page, "recipe-config");
+        recipes.page.setFixedWidth(800);
+        QCOMPARE(button.text(), u"Config"_s);
+        recipes.page.setFixedWidth(1200);
+        QCOMPARE(button.text(), u"Config management"_s);
     }
 
     void buttonsKeepTheirWidthBesidePanel() {
-        Fixture b;
+        ShownRecipes recipes;
         for (const int width : {820, 700, 560}) {
-            b.page.setFixedWidth(width);
-            for (const auto* button : b.page.findChild<QWidget*>(u"recipeHead"_s)->findChildren<QAbstractButton*>()) {
-                QTRY_VERIFY(button->mapTo(&b.page, button->rect().topRight()).x() < width);
-                QTRY_VERIFY(button->visibleRegion().boundingRect().width() >= button->sizeHint().width());
+            recipes.page.setFixedWidth(width);
+            for (const auto* button : test::child(recipes.page, "recipeHead").findChildren<QAbstractButton*>()) {
+                EVENTUALLY_VERIFY(button->mapTo(&recipes.page, button->rect().topRight()).x() < width);
+                EVENTUALLY_VERIFY(button->visibleRegion().boundingRect().width() >= button->sizeHint().width());
             }
         }
     }
 
     void sceneGrowsWithWindow() {
-        Fixture b;
-        b.page.resize(1840, 840);
-        const auto* canvas = b.page.findChild<RecipeCanvas*>();
-        QTRY_VERIFY(canvas->width() > 1.4 * canvas->sceneSize().width());
+        ShownRecipes recipes;
+        recipes.page.resize(1840, 840);
+        const auto& canvas = test::child<RecipeCanvas>(recipes.page);
+        EVENTUALLY_VERIFY(canvas.width() > 1.4 * canvas.sceneSize().width());
     }
 
     void herdPanelSwitchesWakeMode() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock");
-        b.after(2000);
-        b.press("wakeAll");
-        QCOMPARE(b.lines.last(), u"recipe lock /lock wake=all"_s);
-        const RecipeScene herd = b.after(1000);
-        QVERIFY(Fixture::count(herd, RecipeArrow::Style::Herd) >= 2);
-        b.press("wakeMany");
-        QCOMPARE(b.lines.last(), u"recipe lock /lock clients=50"_s);
-        QCOMPARE(b.after(3000).overflowMarkers.size(), std::size_t{1});
-        b.press("lockRelease");
-        QVERIFY2(b.after(2000).subtitle.startsWith(u"49 "_s), qPrintable(b.after(0).subtitle));
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock");
+        recipes.after(2s);
+        recipes.press("wakeAll");
+        QCOMPARE(recipes.submitted.last(), u"recipe lock /lock wake=all"_s);
+
+        const RecipeScene herd = recipes.after(1s);
+        QVERIFY(arrowCount(herd, RecipeArrow::Style::Herd) >= 2);
+
+        recipes.press("wakeMany");
+        QCOMPARE(recipes.submitted.last(), u"recipe lock /lock clients=50"_s);
+        QCOMPARE(recipes.after(3s).overflowMarkers.size(), std::size_t{1});
+
+        recipes.press("lockRelease");
+        QVERIFY2(recipes.after(2s).subtitle.startsWith(u"49 "_s), qPrintable(recipes.after(0ms).subtitle));
     }
 
     /// A long queue omits some cards, but never the card of the user's own client.
     void longQueueKeepsUserClientVisible() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock clients=12");
-        b.after(2000);
-        b.executeCommand("client zoe at 1");
-        b.pass(100);
-        b.executeCommand("client zoe: create -e -s /lock/zoe__lock__ zoe");
-        const RecipeScene& scene = b.after(1000);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock clients=12");
+        recipes.after(2s);
+        recipes.execute("client zoe at 1");
+        recipes.pass(100ms);
+        recipes.execute("client zoe: create -e -s /lock/zoe__lock__ zoe");
+        const RecipeScene& scene = recipes.after(1s);
         QVERIFY(!scene.overflowMarkers.empty());
         QCOMPARE(scene.cards.back().title, u"zoe"_s);
         QCOMPARE(scene.cards.back().badge, u"position 13"_s);
@@ -318,15 +331,15 @@ private slots:
     void cardsFitWithoutOverlap() {
         QFETCH(QSize, size);
         QFETCH(QByteArray, recipe);
-        Fixture b;
-        b.page.setFixedSize(size);
+        ShownRecipes recipes;
+        recipes.page.setFixedSize(size);
         QCoreApplication::processEvents();
-        b.press("recipe-" + recipe.left(recipe.indexOf(' ')));
-        b.executeCommand("recipe " + recipe.toStdString() + " clients=20");
-        b.after(2000);
-        b.executeCommand(recipe.startsWith("registry") ? "freeze client web-1" : "freeze client ada");
-        const RecipeScene scene = b.after(8000);
-        const QRectF bounds({}, b.page.findChild<RecipeCanvas*>()->sceneSize());
+        recipes.press("recipe-" + recipe.left(recipe.indexOf(' ')));
+        recipes.execute("recipe " + recipe.toStdString() + " clients=20");
+        recipes.after(2s);
+        recipes.execute(recipe.startsWith("registry") ? "freeze client web-1" : "freeze client ada");
+        const RecipeScene scene = recipes.after(8s);
+        const QRectF bounds({}, test::child<RecipeCanvas>(recipes.page).sceneSize());
         std::vector<QRectF> boxes;
         if (scene.resource) boxes.push_back(scene.resource->box);
         for (const RecipeOverflowMarker& rest : scene.overflowMarkers)
@@ -341,134 +354,146 @@ private slots:
     }
 
     void frozenLeaderStillBelievesItIsLeader() {
-        Fixture b;
-        b.press("recipe-election");
-        b.executeCommand("recipe lock /lock clients=2");
-        b.press("electionAdd");
-        QCOMPARE(Fixture::cards(b.after(2000)).first(), u"cem: leader"_s);
-        b.press("electionResign");
-        QCOMPARE(Fixture::cards(b.after(2000)).first(), u"dan: leader"_s);
-        b.press("electionFreeze");
-        const RecipeScene& scene = b.after(8000);
+        ShownRecipes recipes;
+        recipes.press("recipe-election");
+        recipes.execute("recipe lock /lock clients=2");
+        recipes.press("electionAdd");
+        QCOMPARE(recipes.cardsAfter(2s).first(), u"cem: leader"_s);
+
+        recipes.press("electionResign");
+        QCOMPARE(recipes.cardsAfter(2s).first(), u"dan: leader"_s);
+
+        recipes.press("electionFreeze");
+        const RecipeScene& scene = recipes.after(8s);
         QCOMPARE(scene.cards.front().title, u"eve"_s);
         QVERIFY2(scene.cards.back().stateText.endsWith(u"believes it is the leader."_s),
                  qPrintable(scene.cards.back().stateText));
-        b.press("recipe-lock");
-        QCOMPARE(Fixture::cards(b.after(0)).first(), u"ada: holds the lock"_s);
+
+        recipes.press("recipe-lock");
+        QCOMPARE(recipes.cardsAfter(0ms).first(), u"ada: holds the lock"_s);
     }
 
     /// web-1 and web-2 are the consumers.
     void crashedInstanceStaysRegisteredUntilExpiry() {
-        Fixture b;
-        b.press("recipe-registry");
-        b.press("registryAdd");
-        QCOMPARE(b.lines.last(), u"recipe registry /services"_s);
-        QCOMPARE(Fixture::cards(b.after(2000)),
+        ShownRecipes recipes;
+        recipes.press("recipe-registry");
+        recipes.press("registryAdd");
+        QCOMPARE(recipes.submitted.last(), u"recipe registry /services"_s);
+        QCOMPARE(recipes.cardsAfter(2s),
                  (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s, u"orders-3: registered"_s,
                               u"web-1: Up to date with 3 instance(s)."_s, u"web-2: Up to date with 3 instance(s)."_s}));
-        b.press("registryCrash");
-        QCOMPARE(Fixture::cards(b.after(2000)).at(2), u"orders-3: crashed, registered"_s);
-        b.press("registryFreeze");
-        QCOMPARE(b.lines.last(), u"freeze client web-2"_s);
-        QCOMPARE(Fixture::cards(b.after(6000)),
+
+        recipes.press("registryCrash");
+        QCOMPARE(recipes.cardsAfter(2s).at(2), u"orders-3: crashed, registered"_s);
+
+        recipes.press("registryFreeze");
+        QCOMPARE(recipes.submitted.last(), u"freeze client web-2"_s);
+        QCOMPARE(recipes.cardsAfter(6s),
                  (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s,
                               u"web-1: Up to date with 2 instance(s)."_s, u"web-2: Still sees orders-3 as up."_s}));
-        b.press("registryFreeze");
-        QCOMPARE(Fixture::cards(b.after(2000)).last(), u"web-2: Up to date with 2 instance(s)."_s);
+
+        recipes.press("registryFreeze");
+        QCOMPARE(recipes.cardsAfter(2s).last(), u"web-2: Up to date with 2 instance(s)."_s);
     }
 
     /// These clients use a registry without running a built-in recipe.
     void detectsExternalRegistry() {
-        Fixture b;
-        b.press("recipe-registry");
-        b.executeCommand("client zoe at 1");
-        b.executeCommand("client zoe: create /apps");
-        b.executeCommand("client zoe: create -e /apps/billing");
-        b.executeCommand("client yan at 2");
-        b.pass(500);
-        b.executeCommand("client yan: ls -w /apps");
-        QCOMPARE(Fixture::cards(b.after(500)),
+        ShownRecipes recipes;
+        recipes.press("recipe-registry");
+        recipes.execute("client zoe at 1");
+        recipes.execute("client zoe: create /apps");
+        recipes.execute("client zoe: create -e /apps/billing");
+        recipes.execute("client yan at 2");
+        recipes.pass(500ms);
+        recipes.execute("client yan: ls -w /apps");
+        QCOMPARE(recipes.cardsAfter(500ms),
                  (QStringList{u"billing: registered"_s, u"yan: Up to date with 1 instance(s)."_s}));
-        QVERIFY(b.row.findChild<QAbstractButton*>(u"registryAdd"_s)->isEnabled());
+        QVERIFY(test::child<QAbstractButton>(recipes.row, "registryAdd").isEnabled());
     }
 
     void publishesBeforeEarlierValuesArrive() {
-        Fixture b;
-        b.press("recipe-config");
-        b.executeCommand("recipe config /config value=v1");
-        b.after(0);
-        b.press("configPublish");
-        b.press("configPublish");
-        QCOMPARE(b.lines, (QStringList{u"recipe config /config value=v2"_s, u"recipe config /config value=v3"_s}));
-        QVERIFY(Fixture::cards(b.after(2000)).contains(u"v3: cached by 3 client(s)"_s));
+        ShownRecipes recipes;
+        recipes.press("recipe-config");
+        recipes.execute("recipe config /config value=v1");
+        recipes.after(0ms);
+        recipes.press("configPublish");
+        recipes.press("configPublish");
+        QCOMPARE(recipes.submitted,
+                 (QStringList{u"recipe config /config value=v2"_s, u"recipe config /config value=v3"_s}));
+        QVERIFY(recipes.cardsAfter(2s).contains(u"v3: cached by 3 client(s)"_s));
     }
 
     void showsSkippedConfigValues() {
-        Fixture b;
-        b.press("recipe-config");
-        b.press("configAdd");
-        QCOMPARE(Fixture::cards(b.after(2000)),
+        ShownRecipes recipes;
+        recipes.press("recipe-config");
+        recipes.press("configAdd");
+        QCOMPARE(recipes.cardsAfter(2s),
                  (QStringList{u"(empty): read, then replaced"_s, u"v1: cached by 3 client(s)"_s, u"bob: up to date"_s,
                               u"cem: up to date"_s, u"dan: up to date"_s}));
-        b.press("configFreeze");
-        b.press("configBurst");
-        const QStringList cards = Fixture::cards(b.after(2000));
+
+        recipes.press("configFreeze");
+        recipes.press("configBurst");
+        const QStringList cards = recipes.cardsAfter(2s);
         QCOMPARE(cards.mid(2, 2), (QStringList{u"v3: never read"_s, u"v4: cached by 2 client(s)"_s}));
         QCOMPARE(cards.last(), u"dan: still has v1"_s);
     }
 
     void namesRepeatUnderRecreatedParent() {
-        Fixture b;
-        b.press("recipe-names");
-        b.press("namesTake");
-        QCOMPARE(b.after(2000).cards.size(), std::size_t{4});
-        b.press("namesTake");
-        const RecipeScene names = b.after(1000);
+        ShownRecipes recipes;
+        recipes.press("recipe-names");
+        recipes.press("namesTake");
+        QCOMPARE(recipes.after(2s).cards.size(), std::size_t{4});
+
+        recipes.press("namesTake");
+        const RecipeScene names = recipes.after(1s);
         QCOMPARE(names.cards.size(), std::size_t{8});
         QCOMPARE(names.cards.front().title, u"7"_s);
-        b.press("namesDelete");
-        QVERIFY(b.after(1000).frames.front().title.contains(u"restarts at 0"_s));
-        b.press("namesTake");
-        const RecipeScene& again = b.after(1000);
+
+        recipes.press("namesDelete");
+        QVERIFY(recipes.after(1s).frames.front().title.contains(u"restarts at 0"_s));
+
+        recipes.press("namesTake");
+        const RecipeScene& again = recipes.after(1s);
         QCOMPARE(again.cards.size(), std::size_t{12});
         QCOMPARE(std::ranges::count(again.cards, RecipeCard::Style::Error, &RecipeCard::style), 8);
     }
 
     void marksDeletedNames() {
-        Fixture b;
-        b.press("recipe-names");
-        b.executeCommand("client zoe at 1");
-        b.executeCommand("client zoe: create /names");
-        b.executeCommand("client zoe: create -s /names/zoe-");
-        b.executeCommand("client zoe: create -s /names/zoe-");
-        b.pass(500);
-        b.executeCommand("client zoe: delete /names/zoe-0000000000");
-        QCOMPARE(Fixture::cards(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
+        ShownRecipes recipes;
+        recipes.press("recipe-names");
+        recipes.execute("client zoe at 1");
+        recipes.execute("client zoe: create /names");
+        recipes.execute("client zoe: create -s /names/zoe-");
+        recipes.execute("client zoe: create -s /names/zoe-");
+        recipes.pass(500ms);
+        recipes.execute("client zoe: delete /names/zoe-0000000000");
+        QCOMPARE(recipes.cardsAfter(500ms), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
     }
 
     void labelsEmptyValue() {
-        Fixture b;
-        b.press("recipe-config");
-        b.executeCommand("recipe config /config clients=2");
-        b.after(2000);
-        b.executeCommand("freeze client bob");
-        b.executeCommand("recipe config /config value=blue");
-        QCOMPARE(Fixture::cards(b.after(1000)).last(), u"bob: still has (empty)"_s);
+        ShownRecipes recipes;
+        recipes.press("recipe-config");
+        recipes.execute("recipe config /config clients=2");
+        recipes.after(2s);
+        recipes.execute("freeze client bob");
+        recipes.execute("recipe config /config value=blue");
+        QCOMPARE(recipes.cardsAfter(1s).last(), u"bob: still has (empty)"_s);
     }
 
     /// The herd effect panel also uses the terms of the displayed recipe.
     void electionUsesLeaderTerminology() {
-        Fixture b;
-        b.press("recipe-election");
-        b.press("electionAdd");
-        QVERIFY(b.after(2000).resource->note.contains(u"leader"_s));
-        b.press("wakeAll");
-        b.after(0);
-        const auto* panel = b.page.findChild<QWidget*>(u"wakePanel"_s);
+        ShownRecipes recipes;
+        recipes.press("recipe-election");
+        recipes.press("electionAdd");
+        QVERIFY(recipes.after(2s).resource->note.contains(u"leader"_s));
+
+        recipes.press("wakeAll");
+        recipes.after(0ms);
+        const auto& panel = test::child(recipes.page, "wakePanel");
         QStringList texts;
-        for (const QLabel* each : panel->findChildren<QLabel*>())
+        for (const QLabel* each : panel.findChildren<QLabel*>())
             texts << each->text();
-        for (const QAbstractButton* each : panel->findChildren<QAbstractButton*>())
+        for (const QAbstractButton* each : panel.findChildren<QAbstractButton*>())
             texts << each->text() << each->accessibleDescription() << each->toolTip();
         QVERIFY2(texts.filter(u"leader"_s).size() == 2, qPrintable(texts.join(u'\n')));
         QVERIFY2(texts.filter(u"lock"_s).isEmpty() && texts.filter(u"holder"_s).isEmpty(),
@@ -477,61 +502,67 @@ private slots:
 
     /// New clients cannot connect while the simulation is paused.
     void showsPauseAndOffersResume() {
-        Fixture b;
-        b.live.setSpeedSetting({true});
-        b.press("lockAdd");
-        QVERIFY2(b.after(0).placeholderText.contains(u"4 client(s) still connecting"_s),
-                 qPrintable(b.after(0).placeholderText));
-        b.press("recipeGoOn");
-        QCOMPARE(b.resumed, 1);
-        b.live.setSpeedSetting({});
-        QVERIFY(!b.after(2000).showsResumeButton);
-        b.live.setSpeedSetting({true});
-        QVERIFY(!b.after(0).showsResumeButton);
-        b.press("lockAdd");
-        QVERIFY2(b.after(0).subtitle.contains(u"1 client(s) still connecting"_s), qPrintable(b.after(0).subtitle));
+        ShownRecipes recipes;
+        recipes.live.setSpeedSetting({true});
+        recipes.press("lockAdd");
+        QVERIFY2(recipes.after(0ms).placeholderText.contains(u"4 client(s) still connecting"_s),
+                 qPrintable(recipes.after(0ms).placeholderText));
+
+        recipes.press("recipeGoOn");
+        QCOMPARE(recipes.resumed, 1);
+
+        recipes.live.setSpeedSetting({});
+        QVERIFY(!recipes.after(2s).showsResumeButton);
+
+        recipes.live.setSpeedSetting({true});
+        QVERIFY(!recipes.after(0ms).showsResumeButton);
+
+        recipes.press("lockAdd");
+        QVERIFY2(recipes.after(0ms).subtitle.contains(u"1 client(s) still connecting"_s),
+                 qPrintable(recipes.after(0ms).subtitle));
     }
 
     void warnsAboutMixedLockLibraries() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock clients=2");
-        b.executeCommand("client zoe at 1");
-        b.after(2000);
-        QVERIFY(!b.after(0).isSubtitleWarning);
-        b.executeCommand("client zoe: create -e -s /lock/_c_1-lock- zoe");
-        const RecipeScene& scene = b.after(500);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock clients=2");
+        recipes.execute("client zoe at 1");
+        recipes.after(2s);
+        QVERIFY(!recipes.after(0ms).isSubtitleWarning);
+        recipes.execute("client zoe: create -e -s /lock/_c_1-lock- zoe");
+        const RecipeScene& scene = recipes.after(500ms);
         QVERIFY(scene.isSubtitleWarning && scene.subtitle.contains(u"are not mutually exclusive"_s));
-        QCOMPARE(Fixture::cards(scene).last(), u"zoe: holds the lock"_s);
+        QCOMPARE(cardsOf(scene).last(), u"zoe: holds the lock"_s);
     }
 
     /// The sample code contains the client addresses. If no client port is open, the panel shows a note.
     void sampleCodeUsesOpenPorts() {
-        Fixture b;
-        b.press("showCode");
-        const auto* note = b.page.findChild<QWidget*>(u"recipeNoPorts"_s);
-        QVERIFY(note->isVisible());
-        b.live.setEndpoints({{NodeId{1}, 4181}});
-        QVERIFY(!note->isVisible());
-        QVERIFY(b.page.findChild<QPlainTextEdit*>(u"recipeCode"_s)->toPlainText().contains(u"127.0.0.1:4181\""_s));
+        ShownRecipes recipes;
+        recipes.press("showCode");
+        const auto& note = test::child(recipes.page, "recipeNoPorts");
+        QVERIFY(note.isVisible());
+        recipes.live.setEndpoints({{NodeId{1}, 4181}});
+        QVERIFY(!note.isVisible());
+        QVERIFY(test::child<QPlainTextEdit>(recipes.page, "recipeCode").toPlainText().contains(u"127.0.0.1:4181\""_s));
     }
 
     void selectsAnotherLock() {
-        Fixture b;
-        b.executeCommand("recipe lock /lock");
-        b.executeCommand("client zoe at 1");
-        b.executeCommand("client zoe: create /jobs");
-        b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
-        b.after(3000);
-        auto* box = b.page.findChild<QComboBox*>(u"recipePaths"_s);
-        QVERIFY(box->isVisible());
-        QCOMPARE(box->currentText(), u"/lock"_s);
-        box->setCurrentText(u"/jobs"_s);
-        emit box->activated(box->currentIndex());
-        const RecipeScene& scene = b.after(100);
+        ShownRecipes recipes;
+        recipes.execute("recipe lock /lock");
+        recipes.execute("client zoe at 1");
+        recipes.execute("client zoe: create /jobs");
+        recipes.execute("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        recipes.after(3s);
+        auto& box = test::child<QComboBox>(recipes.page, "recipePaths");
+        QVERIFY(box.isVisible());
+        QCOMPARE(box.currentText(), u"/lock"_s);
+
+        box.setCurrentText(u"/jobs"_s);
+        emit box.activated(box.currentIndex());
+        const RecipeScene& scene = recipes.after(100ms);
         QCOMPARE(scene.cards.front().title, u"zoe"_s);
         QVERIFY(!scene.resource->representsResource);
-        QVERIFY(!b.page.findChild<QAbstractButton*>(u"wakeAll"_s)->isEnabled());
-        QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockRelease"_s)->isEnabled());
+        QVERIFY(!test::child<QAbstractButton>(recipes.page, "wakeAll").isEnabled());
+        QVERIFY(!test::child<QAbstractButton>(recipes.row, "lockRelease").isEnabled());
     }
 };
 
