@@ -3,15 +3,17 @@
 
 #include "app/gui/views/charts/axis_scale.h"
 #include "app/gui/views/charts/time_window.h"
+#include "tests/support/durations.h"
 
 namespace tst_axis_scale {
 
 using namespace qs;
 using namespace qs::views;
+using test::Time;
 
 namespace {
-constexpr VirtualTime s(std::int64_t seconds) {
-    return VirtualTime::ofMs(seconds * 1000);
+constexpr TimeSpan between(Time from, Time to) {
+    return {from, to};
 }
 }  // namespace
 
@@ -54,64 +56,64 @@ private slots:
 
     void lastMinuteScrollsAndWholeRunGrows() {
         TimeWindow window;
-        const auto spanAt = [&window](int now) {
-            window.setTimes(s(now));
+        const auto spanAt = [&window](Time now) {
+            window.setTimes(now);
             return window.span();
         };
-        QCOMPARE(spanAt(2), (TimeSpan{s(0), s(10)}));
-        QCOMPARE(spanAt(30), (TimeSpan{s(0), s(30)}));
-        QCOMPARE(spanAt(100), (TimeSpan{s(40), s(100)}));
+        QCOMPARE(spanAt(2s), between(0s, 10s));
+        QCOMPARE(spanAt(30s), between(0s, 30s));
+        QCOMPARE(spanAt(100s), between(40s, 100s));
 
         window.follow(TimeWindow::Mode::WholeRun);
-        QCOMPARE(spanAt(100), (TimeSpan{s(0), s(100)}));
-        QCOMPARE(spanAt(200), (TimeSpan{s(0), s(200)}));
+        QCOMPARE(spanAt(100s), between(0s, 100s));
+        QCOMPARE(spanAt(200s), between(0s, 200s));
     }
 
     void lastMinuteContainsTheCursor() {
         TimeWindow window;
-        window.setTimes(s(500), s(450));
-        QCOMPARE(window.span(), (TimeSpan{s(440), s(500)}));
-        window.setTimes(s(500), s(130));
-        QCOMPARE(window.span(), (TimeSpan{s(120), s(180)}));
+        window.setTimes(Time(500s), Time(450s));
+        QCOMPARE(window.span(), between(440s, 500s));
+        window.setTimes(Time(500s), Time(130s));
+        QCOMPARE(window.span(), between(120s, 180s));
     }
 
     void zoomKeepsAnchorAndStopsFollowing() {
         TimeWindow window;
         window.follow(TimeWindow::Mode::WholeRun);
-        window.setTimes(s(100));
-        window.zoom(0.5, s(25));
-        window.setTimes(s(500));
-        QCOMPARE(window.span(), (TimeSpan{VirtualTime::ofMs(12'500), VirtualTime::ofMs(62'500)}));
+        window.setTimes(Time(100s));
+        window.zoom(0.5, Time(25s));
+        window.setTimes(Time(500s));
+        QCOMPARE(window.span(), between(12500ms, 62500ms));
     }
 
     void clampsZoomToMinSpanAndWholeRun() {
         TimeWindow window;
-        window.setTimes(s(100));
+        window.setTimes(Time(100s));
         for (int i = 0; i < 50; ++i)
-            window.zoom(0.5, s(50));
+            window.zoom(0.5, Time(50s));
         QCOMPARE(window.span().length().us, TimeWindow::MinSpan.us);
 
         for (int i = 0; i < 50; ++i)
-            window.zoom(2, s(50));
+            window.zoom(2, Time(50s));
         QCOMPARE(window.mode(), TimeWindow::Mode::WholeRun);
         QVERIFY(!window.isZoomed());
     }
 
     void clampsPanToRun() {
         TimeWindow window;
-        window.setTimes(s(100));
-        window.zoomTo({s(20), s(30)});
+        window.setTimes(Time(100s));
+        window.zoomTo(between(20s, 30s));
         window.pan(-10);
-        QCOMPARE(window.span(), (TimeSpan{s(0), s(10)}));
+        QCOMPARE(window.span(), between(0s, 10s));
         window.pan(100);
-        QCOMPARE(window.span(), (TimeSpan{s(90), s(100)}));
+        QCOMPARE(window.span(), between(90s, 100s));
     }
 
     void ignoresPanWhileFollowing() {
         TimeWindow window;
-        window.setTimes(s(100));
+        window.setTimes(Time(100s));
         window.pan(-1);
-        QCOMPARE(window.span(), (TimeSpan{s(40), s(100)}));
+        QCOMPARE(window.span(), between(40s, 100s));
     }
 };
 

@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "app/gui/views/timeline/holder_bars.h"
-#include "tests/support/run_fixture.h"
+#include "tests/support/runs.h"
 
 namespace tst_holder_bars {
 
@@ -15,27 +15,29 @@ class TstHolderBars : public QObject {
 
 private slots:
     void unawareHolderOverlapsNextHolder() {
-        RunFixture b;
+        test::SimulatedRun ensemble;
         for (const std::string name : {"zoe", "yan"}) {
-            b.executeCommand("client " + name + " at 1");
-            b.executeCommand("client " + name + ": create -e -s /x-lock-");
-            b.pass(1000);
+            ensemble.execute("client " + name + " at 1");
+            ensemble.execute("client " + name + ": create -e -s /x-lock-");
+            ensemble.pass(1s);
         }
-        b.executeCommand("cut client zoe");
-        b.pass(30'000);
-        TimeBandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
+        ensemble.execute("cut client zoe");
+        ensemble.pass(30s);
+        TimeBandIndex band(ensemble.index.records(), ensemble.index.intervals(), ensemble.index.membership());
         const auto bars = [&](const std::string& path) {
             band.readNewRecords();
-            return lockHolderBarsOf(path, band, b.run.index, b.run.clients);
+            return lockHolderBarsOf(path, band, ensemble.index, ensemble.run.clients);
         };
+
         const std::vector<LockHolderBar> whileIsolated = bars("/");
         QCOMPARE(whileIsolated.size(), std::size_t{3});
         QCOMPARE(whileIsolated[1].label, u"zoe may be unaware of loss"_s);
         QVERIFY(!whileIsolated[0].isStale && whileIsolated[1].isStale && !whileIsolated[2].isStale);
         QVERIFY(whileIsolated[1].lane == whileIsolated[0].lane && whileIsolated[2].lane != whileIsolated[1].lane);
         QCOMPARE(whileIsolated[1].right, whileIsolated[2].right);
-        b.executeCommand("heal all");
-        b.pass(30'000);
+
+        ensemble.execute("heal all");
+        ensemble.pass(30s);
         const std::vector<LockHolderBar> afterHeal = bars("/");
         QCOMPARE(afterHeal.size(), std::size_t{3});
         QVERIFY(afterHeal[1].isStale && afterHeal[1].right < afterHeal[2].right);
@@ -52,15 +54,15 @@ private slots:
     void builtInHolderIsUnawareOnlyWhileItBelieves() {
         QFETCH(QString, fault);
         QFETCH(bool, isUnaware);
-        RunFixture b;
-        b.executeCommand("recipe lock /lock clients=2");
-        b.pass(500);
-        b.executeCommand(fault.toStdString());
-        b.pass(30'000);
+        test::SimulatedRun ensemble;
+        ensemble.execute("recipe lock /lock clients=2");
+        ensemble.pass(500ms);
+        ensemble.execute(fault.toStdString());
+        ensemble.pass(30s);
 
-        TimeBandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
+        TimeBandIndex band(ensemble.index.records(), ensemble.index.intervals(), ensemble.index.membership());
         band.readNewRecords();
-        const std::vector<LockHolderBar> bars = lockHolderBarsOf("/lock", band, b.run.index, b.run.clients);
+        const std::vector<LockHolderBar> bars = lockHolderBarsOf("/lock", band, ensemble.index, ensemble.run.clients);
         QVERIFY(bars.size() >= 2 && bars.front().holderName != bars.back().holderName);
         QCOMPARE(std::ranges::count(bars, true, &LockHolderBar::isStale), isUnaware ? 1 : 0);
         QCOMPARE(bars[1].isStale && bars[1].right == band.totalWidth(), isUnaware);

@@ -9,24 +9,21 @@
 #include "app/gui/views/timeline/time_axis.h"
 #include "app/gui/views/timeline/time_band.h"
 #include "app/model/run/manual_delivery.h"
-#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/painted_text.h"
+#include "tests/support/runs.h"
 #include "tests/support/sliced_work.h"
+#include "tests/support/widgets.h"
 
 namespace tst_time_band {
 
 using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
+using namespace Qt::StringLiterals;
+using test::Time;
 using Kind = TimeBandEvent::Kind;
 
 namespace {
-
-simulator::SimulatorConfig five() {
-    simulator::SimulatorConfig out;
-    out.voterCount = 5;
-    return out;
-}
 
 /// Counts how often the band is painted.
 class CountedBand : public TimeBand {
@@ -41,31 +38,18 @@ protected:
     }
 };
 
-struct Fixture {
-    simulator::Simulator simulator;
-    TraceIndex index{simulator.ensembleSettings()};
-    ViewState state;
-    CountedBand band{index, state};
+struct ShownBand : test::SimulatedRun {
+    CountedBand band{index, viewState};
 
-    explicit Fixture(const simulator::SimulatorConfig& config = five()) : simulator(config) {
-        band.resize(1100, 83);
-        band.show();
-        if (!QTest::qWaitForWindowExposed(&band)) qFatal("no window");
-        runFor(3000);
-        QObject::connect(&state, &ViewState::cursorChanged, &band, [this] {
-            if (!state.cursor()) return index.goLive();
-            if (state.cursor()->recordSeq != 0) return index.seekToRecord(state.cursor()->recordSeq);
-            index.seekToTime(state.cursor()->time);
-        });
+    explicit ShownBand(const simulator::SimulatorConfig& config = {.voterCount = 5}) : SimulatedRun(config, 0s) {
+        test::showWindow(band, {1100, 83});
+        pass(StartupTime);
     }
-    void runFor(int millis) {
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
-        index.append(simulator.takeBatch());
-    }
-    void execute(const std::string& text) {
-        const auto result = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
-        if (!result) qFatal("%s", text.c_str());
-        runFor(300);
+
+    QString toolTipAt(QPoint point) {
+        QHelpEvent help(QEvent::ToolTip, point, band.mapToGlobal(point));
+        QCoreApplication::sendEvent(&band, &help);
+        return QToolTip::text();
     }
     const std::vector<TimeBandEvent>& stops() const { return band.bandIndex().events(); }
     const std::vector<TimeBandEvent>& writes() const { return band.bandIndex().writes(); }
@@ -85,172 +69,165 @@ class TestTimeBand : public QObject {
     Q_OBJECT
 private slots:
     void labelsAvoidPlayhead() {
-        Fixture b;
-        b.execute("kill leader");
-        b.runFor(3000);
+        ShownBand timeline;
+        timeline.execute("kill leader");
+        timeline.pass(3s);
         for (int millis = 0; millis < 6000; millis += 50) {
-            b.index.seekToTime(VirtualTime::ofMs(millis));
-            const TimeBandGeometry geometry = b.band.bandGeometry();
-            const double x = geometry.pixelOf(b.index.now(), b.index.shownState().seq());
+            timeline.index.seekToTime(VirtualTime::ofMs(millis));
+            const TimeBandGeometry geometry = timeline.band.bandGeometry();
+            const double x = geometry.pixelOf(timeline.index.now(), timeline.index.shownState().seq());
             const QRectF playhead(x - 1, 0, 2, geometry.barRowRect().bottom());
-            for (const test::PaintedText& each : QList(test::TextRecorder(b.band).texts))
+            for (const test::PaintedText& each : QList(test::TextRecorder(timeline.band).texts))
                 QVERIFY2(!each.ink.intersects(playhead), qPrintable(each.text));
         }
     }
 
     void offersResetWhileZoomed() {
-        Fixture f;
-        auto* reset = f.band.findChild<QToolButton*>(QStringLiteral("resetTimelineZoom"));
-        QVERIFY(reset && reset->isHidden());
-        QTest::keyClick(&f.band, Qt::Key_Plus);
-        QVERIFY(reset->isVisible());
-        reset->click();
-        QVERIFY(reset->isHidden());
+        ShownBand timeline;
+        auto& reset = test::child<QToolButton>(timeline.band, "resetTimelineZoom");
+        QVERIFY(reset.isHidden());
+        QTest::keyClick(&timeline.band, Qt::Key_Plus);
+        QVERIFY(reset.isVisible());
+        reset.click();
+        QVERIFY(reset.isHidden());
     }
 
     /// The end of the label may be elided, so the important word comes first.
     void chosenValueLabelStartsWithChosen() {
-        simulator::SimulatorConfig paxos;
-        paxos.protocol = Protocol::Paxos;
-        paxos.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
-        Fixture b(paxos);
-        b.execute("propose P1 tea");
-        const auto chosen = std::ranges::find(b.stops(), Kind::Committed, &TimeBandEvent::kind);
-        QVERIFY(chosen != b.stops().end());
-        const QPoint at = b.pointOf(*chosen);
-        QHelpEvent help(QEvent::ToolTip, at, b.band.mapToGlobal(at));
-        QCoreApplication::sendEvent(&b.band, &help);
-        QVERIFY2(QToolTip::text().startsWith(QStringLiteral("chosen: tea")), qPrintable(QToolTip::text()));
+        ShownBand timeline({.protocol = Protocol::Paxos});
+        timeline.execute("propose P1 tea");
+        timeline.pass(300ms);
+        const auto chosen = std::ranges::find(timeline.stops(), Kind::Committed, &TimeBandEvent::kind);
+        QVERIFY(chosen != timeline.stops().end());
+        const QString tip = timeline.toolTipAt(timeline.pointOf(*chosen));
+        QVERIFY2(tip.startsWith(u"chosen: tea"_s), qPrintable(tip));
     }
 
     /// An AP store has no leader by design, so the band must not report a missing one.
     void apStoreIsLabeledLeaderless() {
-        simulator::SimulatorConfig store;
-        store.protocol = Protocol::Eventual;
-        Fixture b(store);
-        const QPoint bar(static_cast<int>(b.band.pixelOf(VirtualTime::ofMs(1000))), b.band.height() * 6 / 10);
-        QHelpEvent help(QEvent::ToolTip, bar, b.band.mapToGlobal(bar));
-        QCoreApplication::sendEvent(&b.band, &help);
-        QVERIFY2(QToolTip::text().startsWith(QStringLiteral("leaderless")), qPrintable(QToolTip::text()));
+        ShownBand timeline({.protocol = Protocol::Eventual});
+        const QPoint bar(static_cast<int>(timeline.band.pixelOf(Time(1s))), timeline.band.height() * 6 / 10);
+        const QString tip = timeline.toolTipAt(bar);
+        QVERIFY2(tip.startsWith(u"leaderless"_s), qPrintable(tip));
     }
 
     /// With manual delivery, no time passes between the two choices that violate agreement.
     void twoChosenValuesGetSeparateMarks() {
-        simulator::SimulatorConfig paxos;
-        paxos.protocol = Protocol::Paxos;
-        paxos.variant = paxos.paxosSettings.rules.variant = ProtocolVariant::without({Rule::PaxosReportVote});
-        Fixture b(paxos);
+        ShownBand timeline(test::configWithout(Rule::PaxosReportVote));
         const auto isWanted = [&](const InFlightMessage& flight, const std::string& move) {
-            const trace::Tables& tables = b.index.tables();
+            const trace::Tables& tables = timeline.index.tables();
             return move == std::string(toString(flight.message.kind)) + " " + tables.nameOf(flight.from) + "->" +
                                tables.nameOf(flight.message.to);
         };
+
         for (const std::string move :
              {"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1",
               "PROMISE A2->P1", "PREPARE P2->A3", "ACCEPT P1->A1", "PREPARE P2->A1", "PROMISE A3->P2", "PROMISE A1->P2",
               "ACCEPT P2->A3", "ACCEPT P1->A2", "ACCEPT P2->A1"}) {
-            const auto& flights = b.index.inFlightMessages();
+            const auto& flights = timeline.index.inFlightMessages();
             const auto found =
                 std::ranges::find_if(flights, [&](const auto& each) { return isWanted(each.second, move); });
             const command::Command next =
                 found == flights.end()
                     ? command::parse(move).value()
                     : deliverCommand(found->second.from, found->second.message, found->second.sentSeq);
-            QVERIFY(b.simulator.execute(next, trace::CommandSource::User).ok());
-            b.simulator.runUntil(b.simulator.now());
-            b.simulator.settle();
-            b.index.append(b.simulator.takeBatch());
+            timeline.execute(next);
+            timeline.pass(0ms);
+            timeline.simulator.settle();
+            timeline.flush();
         }
-        QCOMPARE(b.count(Kind::Committed), 2);
-        const auto first = std::ranges::find(b.stops(), Kind::Committed, &TimeBandEvent::kind);
+        QCOMPARE(timeline.count(Kind::Committed), 2);
+
+        const auto first = std::ranges::find(timeline.stops(), Kind::Committed, &TimeBandEvent::kind);
         QVERIFY(std::next(first)->x - first->x > 100);  // each has space for its label
     }
 
     /// The ballots of two proposers overlap, so each gets its own lane. With manual delivery no time passes, but the
     /// user's steps are still spaced apart.
     void overlappingBallotsGetSeparateLanes() {
-        simulator::SimulatorConfig paxos;
-        paxos.protocol = Protocol::Paxos;
-        Fixture b(paxos);
+        ShownBand timeline({.protocol = Protocol::Paxos});
         for (const char* text : {"hold all->all", "propose P1 tea", "propose P2 coffee"}) {
-            QVERIFY(b.simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
-            b.simulator.settle();
-            b.index.append(b.simulator.takeBatch());
+            timeline.execute(text);
+            timeline.simulator.settle();
+            timeline.flush();
         }
-        const auto& spans = b.band.bandIndex().leaderSpans();
+        const auto& spans = timeline.band.bandIndex().leaderSpans();
         QCOMPARE(spans.size(), std::size_t{3});
         QVERIFY(spans[1].lane != spans[2].lane);
         QVERIFY(spans[1].endTime.isNever() && spans[2].endTime.isNever());
-        QVERIFY(b.stops()[spans[1].startEventIndex].startTime == b.stops()[spans[2].startEventIndex].startTime);
-        QVERIFY(b.stops()[spans[2].startEventIndex].x - b.stops()[spans[1].startEventIndex].x > 20);
-        b.execute("release all");
-        b.runFor(3000);
+        QVERIFY(timeline.stops()[spans[1].startEventIndex].startTime ==
+                timeline.stops()[spans[2].startEventIndex].startTime);
+        QVERIFY(timeline.stops()[spans[2].startEventIndex].x - timeline.stops()[spans[1].startEventIndex].x > 20);
+
+        timeline.execute("release all");
+        timeline.pass(3s);
         QVERIFY(!spans[1].endTime.isNever());
     }
 
     void showsStaleRaftLeaderUntilItStepsDown() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Raft;
-        config.variant = ProtocolVariant::without({Rule::RaftCheckQuorum});
-        Fixture b(config);
-        const NodeId first = b.simulator.leader();
-        const auto& spans = b.band.bandIndex().leaderSpans();
+        ShownBand timeline(test::configWithout(Rule::RaftCheckQuorum));
+        const NodeId first = timeline.leader();
+        const auto& spans = timeline.band.bandIndex().leaderSpans();
 
-        b.execute("cut leader<->all");
-        b.runFor(30'000);
+        timeline.execute("cut leader<->all");
+        timeline.pass(30s);
         QVERIFY(spans.back().leader != first && spans.back().otherLeaders == NodeSet::of(first));
 
-        b.execute("heal all");
-        b.runFor(10'000);
+        timeline.execute("heal all");
+        timeline.pass(10s);
         QVERIFY(spans.back().leader && spans.back().otherLeaders.empty());
     }
 
     void showsLeadersAndCommits() {
-        Fixture b;
-        const NodeId first = b.simulator.leader();
-        QVERIFY(b.band.bandIndex().leaderSpans().back().leader == first);
-        b.execute("client x at all");
-        QCOMPARE(b.count(Kind::Committed), 0);  // opening a session changes no znode
-        b.execute("client x: create /hello a");
-        b.execute("client x: set /hello b");
-        QCOMPARE(b.count(Kind::Committed), 2);
-        b.execute("kill leader");
-        b.runFor(5000);
-        const auto& spans = b.band.bandIndex().leaderSpans();
-        QVERIFY(spans.back().leader == b.simulator.leader());
+        ShownBand timeline;
+        const NodeId first = timeline.leader();
+        QVERIFY(timeline.band.bandIndex().leaderSpans().back().leader == first);
+
+        timeline.execute("client x at all");
+        timeline.pass(300ms);
+        QCOMPARE(timeline.count(Kind::Committed), 0);  // opening a session changes no znode
+
+        timeline.executeEach({"client x: create /hello a", "client x: set /hello b"}, 300ms);
+        QCOMPARE(timeline.count(Kind::Committed), 2);
+
+        timeline.execute("kill leader");
+        timeline.pass(5s);
+        const auto& spans = timeline.band.bandIndex().leaderSpans();
+        QVERIFY(spans.back().leader == timeline.leader());
         QVERIFY(spans.back().epoch > Epoch{1});
         QVERIFY(!spans[spans.size() - 2].leader);
         QVERIFY(spans[spans.size() - 3].leader == first);
-        const auto fault = std::ranges::find(b.stops(), Kind::Fault, &TimeBandEvent::kind);
-        QVERIFY(fault != b.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
+
+        const auto fault = std::ranges::find(timeline.stops(), Kind::Fault, &TimeBandEvent::kind);
+        QVERIFY(fault != timeline.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
     }
 
     /// A partition is one mark, regardless of how many links it cuts.
     void partitionIsOneMarkWithSideSizes() {
-        Fixture b;
-        b.execute("cut 1,2<->3,4,5");
-        QCOMPARE(b.count(Kind::Fault), 1);
-        QCOMPARE(b.stops().back().sideSizes, (std::vector{3, 2}));
-        b.execute("heal all");
-        QCOMPARE(b.count(Kind::Recovered), 1);
+        ShownBand timeline;
+        timeline.execute("cut 1,2<->3,4,5");
+        timeline.pass(300ms);
+        QCOMPARE(timeline.count(Kind::Fault), 1);
+        QCOMPARE(timeline.stops().back().sideSizes, (std::vector{3, 2}));
+        timeline.execute("heal all");
+        timeline.pass(300ms);
+        QCOMPARE(timeline.count(Kind::Recovered), 1);
     }
 
     void partitionCountsOnlyRunningNodes() {
-        Fixture b;
-        b.execute("kill 4");
-        b.execute("cut minority<->majority");
-        QCOMPARE(b.stops().back().sideSizes, (std::vector{3, 1}));
+        ShownBand timeline;
+        timeline.executeEach({"kill 4", "cut minority<->majority"}, 300ms);
+        QCOMPARE(timeline.stops().back().sideSizes, (std::vector{3, 1}));
     }
 
     /// A mark covers one kind of fault, so two simultaneous commands produce two marks, each with space for its label.
     void differentFaultKindsGetSeparateMarks() {
-        Fixture b;
-        for (const char* commandText : {"kill 4", "cut 1,2<->3,4,5"})
-            QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
-        b.runFor(10);
-        QCOMPARE(b.count(Kind::Fault), 2);
-        const TimeBandEvent& cut = b.stops().back();
-        const TimeBandEvent& crash = b.stops()[b.stops().size() - 2];
+        ShownBand timeline;
+        timeline.executeEach({"kill 4", "cut 1,2<->3,4,5"});
+        timeline.pass(10ms);
+        QCOMPARE(timeline.count(Kind::Fault), 2);
+        const TimeBandEvent& cut = timeline.stops().back();
+        const TimeBandEvent& crash = timeline.stops()[timeline.stops().size() - 2];
         QVERIFY(crash.fault == FaultKind::Dead && cut.fault == FaultKind::Cut);
         QCOMPARE(crash.nodes.size(), 1);
         QVERIFY(cut.x - crash.x > 60);
@@ -258,111 +235,107 @@ private slots:
 
     /// A demo holds messages only to show them one at a time.
     void demoHoldsAreNotFaults() {
-        Fixture b;
+        ShownBand timeline;
         for (const char* commandText : {"hold PROPOSAL leader->followers", "release all"}) {
-            QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::Scenario).ok());
-            b.runFor(300);
+            timeline.execute(commandText, trace::CommandSource::Scenario);
+            timeline.pass(300ms);
         }
-        QCOMPARE(b.count(Kind::Fault) + b.count(Kind::Recovered), 0);
-        b.execute("hold ACK 1->leader");
-        QCOMPARE(b.count(Kind::Fault), 1);
+        QCOMPARE(timeline.count(Kind::Fault) + timeline.count(Kind::Recovered), 0);
+        timeline.execute("hold ACK 1->leader");
+        timeline.pass(300ms);
+        QCOMPARE(timeline.count(Kind::Fault), 1);
     }
 
     void marksProposalWithoutQuorum() {
-        Fixture b;
-        b.execute("client x at leader");
-        b.execute("cut leader->all");
-        b.execute("client x: create /lonely");
-        QCOMPARE(b.count(Kind::NoQuorum), 1);
+        ShownBand timeline;
+        timeline.executeEach({"client x at leader", "cut leader->all", "client x: create /lonely"}, 300ms);
+        QCOMPARE(timeline.count(Kind::NoQuorum), 1);
     }
 
     void marksRejectedWrite() {
-        Fixture b;
-        b.execute("client dan at 1 send-timeout 1s");
-        b.execute("cut 1<->all");
-        b.runFor(5000);
-        b.execute("client dan: create /hello a");
-        b.runFor(3000);
-        QCOMPARE(b.count(Kind::Refused), 1);
-        QCOMPARE(b.count(Kind::OutcomeUnknown), 0);
+        ShownBand timeline;
+        timeline.executeEach({"client dan at 1 send-timeout 1s", "cut 1<->all"}, 300ms);
+        timeline.pass(5s);
+        timeline.execute("client dan: create /hello a");
+        timeline.pass(3s);
+        QCOMPARE(timeline.count(Kind::Refused), 1);
+        QCOMPARE(timeline.count(Kind::OutcomeUnknown), 0);
     }
 
     /// A session that expires and loses its lock is marked. A session that is closed normally is not.
     void marksExpiredSession() {
-        Fixture b;
-        const std::string node = toString(b.simulator.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
-        b.execute("client x at " + node);
-        b.execute("client x: create -e /lock");
-        b.execute("client x: close");
-        QCOMPARE(b.count(Kind::SessionExpired), 0);
-        b.execute("client y at " + node);
-        b.execute("client y: create -e /lock");
-        b.execute("cut " + node + "<->all");
-        b.runFor(20'000);
-        QCOMPARE(b.count(Kind::SessionExpired), 1);
+        ShownBand timeline;
+        const std::string node = toString(timeline.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
+        timeline.executeEach({"client x at " + node, "client x: create -e /lock", "client x: close"}, 300ms);
+        QCOMPARE(timeline.count(Kind::SessionExpired), 0);
+        timeline.executeEach({"client y at " + node, "client y: create -e /lock", "cut " + node + "<->all"}, 300ms);
+        timeline.pass(20s);
+        QCOMPARE(timeline.count(Kind::SessionExpired), 1);
     }
 
     void marksClientFaults() {
-        Fixture b;
-        b.execute("client x at 1");
-        for (const char* each : {"drop client x", "delay client x 100ms", "delay client x ok", "cut client x",
-                                 "heal all", "freeze client x", "thaw client x", "kill client x"})
-            b.execute(each);
+        ShownBand timeline;
+        timeline.execute("client x at 1");
+        timeline.pass(300ms);
+        timeline.executeEach({"drop client x", "delay client x 100ms", "delay client x ok", "cut client x", "heal all",
+                              "freeze client x", "thaw client x", "kill client x"},
+                             300ms);
         QStringList marks;
-        for (const TimeBandEvent& stop : b.stops())
-            if (stop.isMark()) marks << b.band.labelOf(stop);
+        for (const TimeBandEvent& stop : timeline.stops())
+            if (stop.isMark()) marks << timeline.band.labelOf(stop);
         QCOMPARE(marks.join(QLatin1String(", ")),
                  QLatin1String("x: connection reset, x delayed, x recovered, x isolated, x recovered, x frozen, x "
                                "recovered, x crashed"));
     }
 
     void powerFailureIsNotMarkedAsCrash() {
-        Fixture b;
-        b.execute("poweroff 1");
-        QCOMPARE(b.band.labelOf(b.stops().back()), QLatin1String("node 1 lost power"));
+        ShownBand timeline;
+        timeline.execute("poweroff 1");
+        timeline.pass(300ms);
+        QCOMPARE(timeline.band.labelOf(timeline.stops().back()), QLatin1String("node 1 lost power"));
     }
 
     void writesNeverMoveFaultAndZoomKeepsCursor() {
-        Fixture b;
-        b.execute("client x at leader");
-        const VirtualTime crash = b.simulator.now();
-        b.execute("kill 1");
-        const double place = b.band.pixelOf(crash);
-        for (int i = 0; i < 100; ++i)
-            b.execute("client x: create -s /item");
-        QCOMPARE(b.band.pixelOf(crash), place);
-        QVERIFY(place > 0 && b.band.pixelOf(b.simulator.now()) < b.band.width());
+        ShownBand timeline;
+        timeline.execute("client x at leader");
+        timeline.pass(300ms);
+        const VirtualTime crash = timeline.simulator.now();
+        timeline.execute("kill 1");
+        timeline.pass(300ms);
+        const double place = timeline.band.pixelOf(crash);
+        timeline.executeEach(std::vector<std::string>(100, "client x: create -s /item"), 300ms);
+        QCOMPARE(timeline.band.pixelOf(crash), place);
+        QVERIFY(place > 0 && timeline.band.pixelOf(timeline.simulator.now()) < timeline.band.width());
 
-        b.state.setCursor(Cursor{crash, 0});
-        QTest::keyClick(&b.band, Qt::Key_Plus);
-        QCOMPARE(qRound(b.band.pixelOf(crash)), qRound(place));
-        QVERIFY(b.band.pixelOf(b.simulator.now()) > b.band.width());
+        timeline.viewState.setCursor(Cursor{crash, 0});
+        QTest::keyClick(&timeline.band, Qt::Key_Plus);
+        QCOMPARE(qRound(timeline.band.pixelOf(crash)), qRound(place));
+        QVERIFY(timeline.band.pixelOf(timeline.simulator.now()) > timeline.band.width());
     }
 
     /// Consecutive writes share a mark so that there are few of them under load.
     void groupsConsecutiveWrites() {
-        Fixture b;
-        b.execute("client x at leader");
-        b.execute("client x: create /a");
+        ShownBand timeline;
+        timeline.executeEach({"client x at leader", "client x: create /a"}, 300ms);
         for (int i = 0; i < 50; ++i)
-            QVERIFY(b.simulator.execute(command::parse("client x: set /a b").value(), trace::CommandSource::User).ok());
-        b.runFor(2000);
-        QVERIFY2(b.count(Kind::Committed) <= 6, qPrintable(QString::number(b.count(Kind::Committed))));
+            timeline.execute("client x: set /a b");
+        timeline.pass(2s);
+        QVERIFY2(timeline.count(Kind::Committed) <= 6, qPrintable(QString::number(timeline.count(Kind::Committed))));
+
         int all = 0;
-        for (const TimeBandEvent& stop : b.writes())
+        for (const TimeBandEvent& stop : timeline.writes())
             all += stop.occurrenceCount;
         QCOMPARE(all, 51);
     }
 
     void positionAndTimeConversionsAreInverse() {
-        Fixture b;
-        b.execute("client x at all");
-        b.execute("client x: create /hello a");
-        b.runFor(20'000);
-        b.execute("client x: set /hello b");
-        b.runFor(2000);
-        const TimeBandIndex& band = b.band.bandIndex();
-        const VirtualTime end = b.simulator.now();
+        ShownBand timeline;
+        timeline.executeEach({"client x at all", "client x: create /hello a"}, 300ms);
+        timeline.pass(20s);
+        timeline.execute("client x: set /hello b");
+        timeline.pass(2s);
+        const TimeBandIndex& band = timeline.band.bandIndex();
+        const VirtualTime end = timeline.simulator.now();
         double before = -1;
         for (std::int64_t us = 0; us <= end.us; us += 100'000) {
             const double place = band.positionOf(VirtualTime{us}, end);
@@ -374,78 +347,85 @@ private slots:
     }
 
     void clickMovesCursorAndDoubleClickOpensSequenceDiagram() {
-        Fixture b;
-        b.execute("client x at all");
-        b.execute("client x: create /hello a");
-        b.runFor(2000);
-        const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const TimeBandEvent written = b.writes().back();
-        QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
-        QVERIFY(b.state.cursor());
-        QCOMPARE(b.state.cursor()->recordSeq, quint64{written.lastSeq});
-        QTest::mouseClick(&b.band, Qt::LeftButton, {}, {b.band.width() - 4, 60});
-        QVERIFY(!b.state.cursor());
+        ShownBand timeline;
+        timeline.executeEach({"client x at all", "client x: create /hello a"}, 300ms);
+        timeline.pass(2s);
+        const QSignalSpy lanes(&timeline.band, &TimeBand::diagramRequested);
+        const TimeBandEvent written = timeline.writes().back();
+        test::click(timeline.band, timeline.pointOf(written));
+        QVERIFY(timeline.viewState.cursor());
+        QCOMPARE(timeline.viewState.cursor()->recordSeq, quint64{written.lastSeq});
+
+        test::click(timeline.band, {timeline.band.width() - 4, 60});
+        QVERIFY(!timeline.viewState.cursor());
+
         // Mimic the window system, which delivers the second press as a double-click event. QTest would send both.
-        QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
-        const QPointF at = b.pointOf(written);
-        QMouseEvent second(QEvent::MouseButtonDblClick, at, b.band.mapToGlobal(at), Qt::LeftButton, Qt::LeftButton, {});
-        QApplication::sendEvent(&b.band, &second);
+        test::click(timeline.band, timeline.pointOf(written));
+        const QPointF at = timeline.pointOf(written);
+        QMouseEvent second(QEvent::MouseButtonDblClick, at, timeline.band.mapToGlobal(at), Qt::LeftButton,
+                           Qt::LeftButton, {});
+        QApplication::sendEvent(&timeline.band, &second);
         QCOMPARE(lanes.size(), 1);
-        QVERIFY(!b.state.cursor());
+        QVERIFY(!timeline.viewState.cursor());
     }
 
     void arrowKeysMoveBetweenMarks() {
-        Fixture b;
-        b.execute("client x at all");
-        b.execute("client x: create /hello a");
-        b.execute("client x: set /hello b");
-        b.band.setFocus();
-        const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const std::vector<TimeBandEvent> stops = b.writes();
-        QTest::keyClick(&b.band, Qt::Key_Left);
-        QCOMPARE(b.state.cursor()->recordSeq, quint64{stops.back().lastSeq});
-        QTest::keyClick(&b.band, Qt::Key_Left);
-        QCOMPARE(b.state.cursor()->recordSeq, quint64{stops[stops.size() - 2].lastSeq});
-        QTest::keyClick(&b.band, Qt::Key_Right);
-        QTest::keyClick(&b.band, Qt::Key_Right);
-        QVERIFY(!b.state.cursor());
-        QTest::keyClick(&b.band, Qt::Key_Home);
-        QCOMPARE(b.state.cursor()->time.us, std::int64_t{0});
-        QTest::keyClick(&b.band, Qt::Key_End);
-        QVERIFY(!b.state.cursor());
-        QTest::keyClick(&b.band, Qt::Key_Return);
+        ShownBand timeline;
+        timeline.executeEach({"client x at all", "client x: create /hello a", "client x: set /hello b"}, 300ms);
+        timeline.band.setFocus();
+        const QSignalSpy lanes(&timeline.band, &TimeBand::diagramRequested);
+        const std::vector<TimeBandEvent> stops = timeline.writes();
+        QTest::keyClick(&timeline.band, Qt::Key_Left);
+        QCOMPARE(timeline.viewState.cursor()->recordSeq, quint64{stops.back().lastSeq});
+
+        QTest::keyClick(&timeline.band, Qt::Key_Left);
+        QCOMPARE(timeline.viewState.cursor()->recordSeq, quint64{stops[stops.size() - 2].lastSeq});
+
+        QTest::keyClick(&timeline.band, Qt::Key_Right);
+        QTest::keyClick(&timeline.band, Qt::Key_Right);
+        QVERIFY(!timeline.viewState.cursor());
+
+        QTest::keyClick(&timeline.band, Qt::Key_Home);
+        QCOMPARE(timeline.viewState.cursor()->time.us, std::int64_t{0});
+
+        QTest::keyClick(&timeline.band, Qt::Key_End);
+        QVERIFY(!timeline.viewState.cursor());
+
+        QTest::keyClick(&timeline.band, Qt::Key_Return);
         QCOMPARE(lanes.size(), 1);
     }
 
     void axisMarksIdleTimeButNotElections() {
-        Fixture b;
-        b.runFor(60'000);
-        b.execute("kill leader");
-        b.runFor(500);
+        ShownBand timeline;
+        timeline.pass(60s);
+        timeline.execute("kill leader");
+        timeline.pass(800ms);
 
-        const TimeAxis axis = timeAxisOf(b.band.bandGeometry());
+        const TimeAxis axis = timeAxisOf(timeline.band.bandGeometry());
         QCOMPARE(axis.compressedSpans.size(), std::size_t{1});
-        QCOMPARE(axis.compressedSpans.front().right, b.band.pixelOf(VirtualTime::ofMs(63'000)));
+        QCOMPARE(axis.compressedSpans.front().right, timeline.band.pixelOf(Time(63s)));
         QVERIFY(axis.ticks.size() >= 5);
-        QCOMPARE(axis.ticks.front().label, QStringLiteral("0 s"));
+        QCOMPARE(axis.ticks.front().label, u"0 s"_s);
         for (const TimeAxis::Tick& tick : axis.ticks)
-            QVERIFY(qAbs(b.band.bandGeometry().timeAt(tick.box.left()).us - tick.time.us) <= 1);
+            QVERIFY(qAbs(timeline.band.bandGeometry().timeAt(tick.box.left()).us - tick.time.us) <= 1);
     }
 
     /// Ten more seconds move the ticks of the axis by less than 5 %.
     void rarelyRepaintsWhenOnlyTimePasses() {
-        Fixture b;
-        b.runFor(240'000);
+        ShownBand timeline;
+        timeline.pass(240s);
         test::finishPainting();
-        const int before = b.band.paints;
+        const int before = timeline.band.paints;
         for (int i = 0; i < 40; ++i) {
-            b.runFor(250);
+            timeline.pass(250ms);
             QCoreApplication::processEvents();
         }
-        const int idle = b.band.paints;
+        const int idle = timeline.band.paints;
         QVERIFY(idle <= before + 1);
-        b.execute("kill 1");
-        QTRY_VERIFY(b.band.paints > idle);
+
+        timeline.execute("kill 1");
+        timeline.pass(300ms);
+        EVENTUALLY_VERIFY(timeline.band.paints > idle);
     }
 };
 

@@ -10,13 +10,13 @@ using namespace qs::views;
 namespace {
 
 GridGeometry grid(int scrollX = 0) {
-    GridGeometry g;
-    g.metrics = {100, 40, 0, 25, 30};
-    g.viewport = {700, 200};
-    g.rowCount = 3;
-    g.columnCount = 1'000'000;
-    g.scrollX = scrollX;
-    return g;
+    GridGeometry geometry;
+    geometry.metrics = {100, 40, 0, 25, 30};
+    geometry.viewport = {700, 200};
+    geometry.rowCount = 3;
+    geometry.columnCount = 1'000'000;
+    geometry.scrollX = scrollX;
+    return geometry;
 }
 
 }  // namespace
@@ -32,15 +32,16 @@ private slots:
     }
     void hitTestFindsVisibleCells() {
         QFETCH(int, scroll);
-        const GridGeometry g = grid(scroll);
-        const auto [first, last] = g.visibleColumns();
-        QVERIFY(first < last && last <= g.columnCount);
+        const GridGeometry geometry = grid(scroll);
+        const auto [first, last] = geometry.visibleColumns();
+        QVERIFY(first < last && last <= geometry.columnCount);
+
         int found = 0;
         for (std::size_t column = first; column < last; ++column) {
-            for (std::size_t row = 0; row < g.rowCount; ++row) {
-                const QPoint center = g.cellRect({row, column}).center();
-                if (!g.bodyRect().contains(center)) continue;
-                QCOMPARE(g.cellAt(center), std::optional(GridCell{row, column}));
+            for (std::size_t row = 0; row < geometry.rowCount; ++row) {
+                const QPoint center = geometry.cellRect({row, column}).center();
+                if (!geometry.bodyRect().contains(center)) continue;
+                QCOMPARE(geometry.cellAt(center), std::optional(GridCell{row, column}));
                 ++found;
             }
         }
@@ -48,22 +49,22 @@ private slots:
     }
 
     void hitTestFindsNothingOutsideBody() {
-        GridGeometry g = grid();
-        QVERIFY(!g.cellAt({50, 60}));
-        QVERIFY(!g.cellAt({300, 10}));
-        QVERIFY(!g.cellAt({300, 190}));
-        QVERIFY(!g.cellAt({300, 40 + 3 * 25 + 5}));
-        g.columnCount = 2;
-        QVERIFY(!g.cellAt({100 + 61, 50}));
-        QCOMPARE(g.maxScrollX(), 0);
+        GridGeometry geometry = grid();
+        QVERIFY(!geometry.cellAt({50, 60}));
+        QVERIFY(!geometry.cellAt({300, 10}));
+        QVERIFY(!geometry.cellAt({300, 190}));
+        QVERIFY(!geometry.cellAt({300, 40 + 3 * 25 + 5}));
+        geometry.columnCount = 2;
+        QVERIFY(!geometry.cellAt({100 + 61, 50}));
+        QCOMPARE(geometry.maxScrollX(), 0);
     }
 
     void scrollsNoFurtherThanNeeded() {
-        const GridGeometry g = grid(300);
-        QCOMPARE(g.scrollPositionFor({0, 15}), QPoint(300, 0));
-        QCOMPARE(g.scrollPositionFor({0, 2}), QPoint(60, 0));
-        QCOMPARE(g.scrollPositionFor({0, 40}), QPoint(41 * 30 - 600, 0));
-        QCOMPARE(g.scrollPositionFor({0, 999'999}), QPoint(g.maxScrollX(), 0));
+        const GridGeometry geometry = grid(300);
+        QCOMPARE(geometry.scrollPositionFor({0, 15}), QPoint(300, 0));
+        QCOMPARE(geometry.scrollPositionFor({0, 2}), QPoint(60, 0));
+        QCOMPARE(geometry.scrollPositionFor({0, 40}), QPoint(41 * 30 - 600, 0));
+        QCOMPARE(geometry.scrollPositionFor({0, 999'999}), QPoint(geometry.maxScrollX(), 0));
     }
 
     void zoomKeepsCellUnderMouse() {

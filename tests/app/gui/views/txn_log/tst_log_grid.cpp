@@ -8,8 +8,9 @@
 #include "app/gui/views/txn_log/log_grid.h"
 #include "app/gui/views/txn_log/raft_log_content.h"
 #include "engine/simulation/scenario/scenario_runner.h"
-#include "tests/support/batches.h"
+#include "tests/support/runs.h"
 #include "tests/support/sliced_work.h"
+#include "tests/support/widgets.h"
 
 namespace tst_log_grid {
 
@@ -17,52 +18,45 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::ui;
 using namespace qs::views;
+using namespace Qt::StringLiterals;
+using test::Time;
 using trace::TxnRef;
 
 namespace {
 
-struct Fixture {
-    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-    ViewState state;
-    LogGrid grid{index, state};
-    test::Batches batches;
-    int clock = 0;
+struct ShownLogGrid : test::HandwrittenRun {
+    LogGrid grid{index, viewState};
     Epoch epoch{1};
     std::uint32_t counter = 0;  ///< the counter of the epoch's last transaction
 
-    Fixture() {
-        for (int n = 1; n <= 3; ++n)
-            batches.add({}, n, trace::NodeStarted{1});
+    ShownLogGrid() {
+        startNodes();
         flush();
-        grid.resize(700, 220);
-        grid.show();
-        grid.activateWindow();
+        test::showWindow(grid, {700, 220});
         grid.setFocus();
-        if (!QTest::qWaitForWindowActive(&grid)) qFatal("the window never became active");
     }
+
     void flush() {
-        index.append(batches.take());
+        HandwrittenRun::flush();
         test::finishSlicedWork();
     }
     /// Adds a transaction that node 1 proposes and that is durable on nodes 1 and 2. Returns the seq of node 2's
     /// Persisted record.
     std::uint64_t write() {
         const Zxid zxid = Zxid::of(epoch, ++counter);
-        const TxnRef txn = batches.create(zxid, "/n" + toString(zxid));
-        const VirtualTime at = VirtualTime::ofMs(++clock * 10);
-        batches.add(at, 1, trace::Proposed{txn, zxid});
+        const TxnRef txn = createTxn(zxid, "/n" + toString(zxid));
+        pass(10ms);
+        add(1, trace::Proposed{txn, zxid});
         std::uint64_t last = 0;
         for (int n = 1; n <= 2; ++n) {
-            batches.add(at, n, trace::TxnLogged{txn, zxid});
-            last = batches.add(at, n, trace::Persisted{trace::PersistedKind::Txn, {}, txn, zxid});
+            add(n, trace::TxnLogged{txn, zxid});
+            last = add(n, trace::Persisted{trace::PersistedKind::Txn, {}, txn, zxid});
         }
         flush();
         return last;
     }
     QPoint center(std::size_t row, std::size_t column) { return grid.gridGeometry().cellRect({row, column}).center(); }
-    void click(std::size_t row, std::size_t column) {
-        QTest::mouseClick(grid.viewport(), Qt::LeftButton, {}, center(row, column));
-    }
+    void clickCell(std::size_t row, std::size_t column) { test::click(*grid.viewport(), center(row, column)); }
 };
 
 }  // namespace
@@ -71,47 +65,39 @@ class TestLogGrid : public QObject {
     Q_OBJECT
 private slots:
     void keepsSubjectOfCaptionInView() {
-        Fixture f;
+        ShownLogGrid log;
         for (int i = 0; i < 20; ++i)
-            f.write();
-        f.batches.add(VirtualTime::ofMs(500), 1, trace::Committed{TxnRef{2}, Zxid::of(f.epoch, 2), 6});
-        f.flush();
+            log.write();
+        log.at(500ms).add(1, trace::Committed{TxnRef{2}, Zxid::of(log.epoch, 2), 6});
+        log.flush();
 
-        QCOMPARE(f.grid.subjectColumn(), std::optional<std::size_t>(1));
-        const GridGeometry grid = f.grid.gridGeometry();
+        QCOMPARE(log.grid.subjectColumn(), std::optional<std::size_t>(1));
+        const GridGeometry grid = log.grid.gridGeometry();
         const QRect cell = grid.cellRect({1, 1});
         QVERIFY(grid.bodyRect().contains(cell));
-        const QImage picture = f.grid.viewport()->grab().toImage();
-        QCOMPARE(picture.pixelColor(cell.topLeft()), themeOf(f.grid.palette()).accent);
+        const QImage picture = log.grid.viewport()->grab().toImage();
+        QCOMPARE(picture.pixelColor(cell.topLeft()), themeOf(log.grid.palette()).accent);
     }
 
     void legendStartsWithVisibleStates() {
-        Fixture f;
-        QVERIFY(f.grid.legend().front().first == CellState::Committed);
-        f.write();
-        QVERIFY(f.grid.legend().front().first == CellState::Logged);
+        ShownLogGrid log;
+        QVERIFY(log.grid.legend().front().first == CellState::Committed);
+        log.write();
+        QVERIFY(log.grid.legend().front().first == CellState::Logged);
     }
 
     /// These protocols log a request before they validate it, so a committed entry may change nothing.
     void marksEntryThatFailed() {
         for (const Protocol protocol : {Protocol::Raft, Protocol::MultiPaxos}) {
-            simulator::SimulatorConfig config;
-            config.protocol = protocol;
-            simulator::Simulator simulator(config);
-            const auto runOn = [&simulator] { simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000)); };
-            runOn();
-            for (const char* text :
-                 {"client amy at 1", R"(client amy: create /x "a")", R"(client amy: create /x "b")"}) {
-                QVERIFY2(simulator.execute(command::parse(text).value(), trace::CommandSource::User), text);
-                runOn();
-            }
-            TraceIndex index{simulator.ensembleSettings()};
-            index.append(simulator.takeBatch());
+            test::SimulatedRun ensemble({.protocol = protocol});
+            ensemble.executeEach({"client amy at 1", "client amy: create /x a", "client amy: create /x b"}, 3s);
+
+            const TraceIndex& index = ensemble.index;
             const std::size_t end = SlotLogContent(index).shownColumnCount();
             const LogFrame frame = protocol == Protocol::Raft ? RaftLogContent(index).frame(end - 2, end, true)
                                                               : SlotLogContent(index).frame(end - 2, end, true);
-            QCOMPARE(frame.rows[0].cells[0].content, QStringLiteral("/x=a"));
-            QCOMPARE(frame.rows[0].cells[1].content, QStringLiteral("failed"));
+            QCOMPARE(frame.rows[0].cells[0].content, u"/x=a"_s);
+            QCOMPARE(frame.rows[0].cells[1].content, u"failed"_s);
         }
     }
 
@@ -129,11 +115,11 @@ private slots:
 
         // The entry stays visible after its last copy is gone.
         QVERIFY(runner.simulator().execute(command::parse("restart 1").value(), trace::CommandSource::User));
-        runner.runUntil(runner.simulator().now() + VirtualTime::ofMs(3000));
+        runner.runUntil(runner.simulator().now() + Time(3s));
         index.append(runner.takeBatch());
         QVERIFY(cellOf(0).state == CellState::Truncated);
-        QCOMPARE(cellOf(0).heading, QStringLiteral("2\u21923"));
-        QCOMPARE(cellOf(0).content, QStringLiteral("/hello=b"));
+        QCOMPARE(cellOf(0).heading, u"2\u21923"_s);
+        QCOMPARE(cellOf(0).content, u"/hello=b"_s);
     }
 
     void eachRowShowsTheProgressAtItsOwnLeader() {
@@ -146,164 +132,173 @@ private slots:
         index.append(runner.takeBatch());
 
         const LogFrame frame = RaftLogContent(index).frame(0, 1, true);
-        QCOMPARE(frame.rows[0].status, QStringLiteral("still believes that it leads term 1"));
+        QCOMPARE(frame.rows[0].status, u"still believes that it leads term 1"_s);
         QVERIFY(!frame.rows[0].nextColumn);
-        QCOMPARE(frame.rows[1].status, QStringLiteral("matchIndex 1, nextIndex 2"));
-        QCOMPARE(frame.rows[3].status, QStringLiteral("matchIndex 0, nextIndex 1"));
+        QCOMPARE(frame.rows[1].status, u"matchIndex 1, nextIndex 2"_s);
+        QCOMPARE(frame.rows[3].status, u"matchIndex 0, nextIndex 1"_s);
     }
 
     void clickSelectsReplicaAndRecord() {
-        Fixture f;
-        const auto durable = f.write();
-        f.click(1, 0);
-        QCOMPARE(f.state.selectedNode().value, 2);
-        QCOMPARE(f.state.selectedRecord(), quint64{durable});
-        QVERIFY(!f.state.cursor());
+        ShownLogGrid log;
+        const auto durable = log.write();
+        log.clickCell(1, 0);
+        QCOMPARE(log.viewState.selectedNode().value, 2);
+        QCOMPARE(log.viewState.selectedRecord(), quint64{durable});
+        QVERIFY(!log.viewState.cursor());
     }
 
     void doubleClickAndEnterMoveTheCursor() {
-        Fixture f;
-        const auto first = f.write();
-        const auto second = f.write();
-        QTest::mouseDClick(f.grid.viewport(), Qt::LeftButton, {}, f.center(1, 0));
-        QCOMPARE(f.state.cursor(), std::optional(Cursor{f.index.records().at(first).at, first}));
-        f.state.setCursor(std::nullopt);
-        f.click(1, 0);
-        QTest::keyClick(&f.grid, Qt::Key_Right);
-        QTest::keyClick(&f.grid, Qt::Key_Return);
-        QCOMPARE(f.state.cursor(), std::optional(Cursor{f.index.records().at(second).at, second}));
+        ShownLogGrid log;
+        const auto first = log.write();
+        const auto second = log.write();
+        QTest::mouseDClick(log.grid.viewport(), Qt::LeftButton, {}, log.center(1, 0));
+        QCOMPARE(log.viewState.cursor(), std::optional(Cursor{log.index.records().at(first).at, first}));
+
+        log.viewState.setCursor(std::nullopt);
+        log.clickCell(1, 0);
+        QTest::keyClick(&log.grid, Qt::Key_Right);
+        QTest::keyClick(&log.grid, Qt::Key_Return);
+        QCOMPARE(log.viewState.cursor(), std::optional(Cursor{log.index.records().at(second).at, second}));
     }
 
     void emptyCellSelectsNothing() {
-        Fixture f;
-        f.write();
-        f.click(2, 0);
-        QCOMPARE(f.grid.currentCell(), std::optional(GridCell{2, 0}));
-        QCOMPARE(f.state.selectedRecord(), quint64{0});
-        QTest::keyClick(&f.grid, Qt::Key_Return);
-        QVERIFY(!f.state.cursor());
+        ShownLogGrid log;
+        log.write();
+        log.clickCell(2, 0);
+        QCOMPARE(log.grid.currentCell(), std::optional(GridCell{2, 0}));
+        QCOMPARE(log.viewState.selectedRecord(), quint64{0});
+        QTest::keyClick(&log.grid, Qt::Key_Return);
+        QVERIFY(!log.viewState.cursor());
     }
 
     void followsLatestUnlessScrolledAway() {
-        Fixture f;
+        ShownLogGrid log;
         for (int i = 0; i < 80; ++i)
-            f.write();
-        QScrollBar* bar = f.grid.horizontalScrollBar();
+            log.write();
+        QScrollBar* bar = log.grid.horizontalScrollBar();
         QVERIFY(bar->maximum() > 0);
         QCOMPARE(bar->value(), bar->maximum());
+
         bar->setValue(50);
-        QVERIFY(!f.grid.isFollowing());
-        f.write();
+        QVERIFY(!log.grid.isFollowing());
+
+        log.write();
         QCOMPARE(bar->value(), 50);
-        QTest::keyClick(&f.grid, Qt::Key_End);
-        QVERIFY(f.grid.isFollowing());
-        f.write();
+
+        QTest::keyClick(&log.grid, Qt::Key_End);
+        QVERIFY(log.grid.isFollowing());
+
+        log.write();
         QCOMPARE(bar->value(), bar->maximum());
     }
 
     /// The epoch number appears above the epoch's first column, even if the previous epoch has only one column.
     void everyEpochHasHeading() {
-        Fixture f;
+        ShownLogGrid log;
         for (std::uint32_t epoch = 1; epoch <= 3; ++epoch) {
-            f.epoch = Epoch{epoch};
-            f.counter = 0;
-            f.write();
+            log.epoch = Epoch{epoch};
+            log.counter = 0;
+            log.write();
         }
-        const QImage image = f.grid.viewport()->grab().toImage();
-        const GridGeometry grid = f.grid.gridGeometry();
+        const QImage image = log.grid.viewport()->grab().toImage();
+        const GridGeometry grid = log.grid.gridGeometry();
         for (std::size_t column = 0; column < 3; ++column) {
             const QRect cell = grid.cellRect({0, column});
-            const QRect head(cell.x() + 1, 0, cell.width() - 2, f.grid.fontMetrics().height());
+            const QRect head(cell.x() + 1, 0, cell.width() - 2, log.grid.fontMetrics().height());
             std::set<QRgb> colors;
             for (int x = head.left(); x <= head.right(); ++x)
                 for (int y = head.top(); y <= head.bottom(); ++y)
                     colors.insert(image.pixel(x, y));
-            QVERIFY2(colors.size() > 1, qPrintable(QStringLiteral("epoch %1 has no heading").arg(column + 1)));
+            QVERIFY2(colors.size() > 1, qPrintable(u"epoch %1 has no heading"_s.arg(column + 1)));
         }
     }
 
     /// A heading covers only its own columns. A barely visible old epoch must not label the columns of the next one.
     void barelyVisibleEpochHasNoHeading() {
-        Fixture f;
+        ShownLogGrid log;
         for (int i = 0; i < 40; ++i)
-            f.write();
-        f.epoch = Epoch{2};
-        f.counter = 0;
+            log.write();
+        log.epoch = Epoch{2};
+        log.counter = 0;
         for (int i = 0; i < 40; ++i)
-            f.write();
-        const GridMetrics metrics = f.grid.gridGeometry().metrics;
-        f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - 3);
-        const auto heads = f.grid.headers();
+            log.write();
+        const GridMetrics metrics = log.grid.gridGeometry().metrics;
+        log.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - 3);
+        const auto heads = log.grid.headers();
         QCOMPARE(heads.size(), std::size_t{2});
         QCOMPARE(heads[0].rect.width(), 3);
         QVERIFY(heads[0].label.isEmpty());
-        QCOMPARE(heads[1].label, QStringLiteral("Epoch 2, led by node 1"));
-        QCOMPARE(heads[1].rect.x(), f.grid.gridGeometry().bodyRect().x() + 3);
+        QCOMPARE(heads[1].label, u"Epoch 2, led by node 1"_s);
+        QCOMPARE(heads[1].rect.x(), log.grid.gridGeometry().bodyRect().x() + 3);
+
         // After scrolling back so that more of epoch 1 is visible, each epoch has its own heading.
-        const int half = f.grid.gridGeometry().bodyRect().width() / 2;
-        f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
-        QCOMPARE(f.grid.headers()[0].label, QStringLiteral("Epoch 1, led by node 1"));
-        QCOMPARE(f.grid.headers()[1].label, QStringLiteral("Epoch 2, led by node 1"));
+        const int half = log.grid.gridGeometry().bodyRect().width() / 2;
+        log.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
+        QCOMPARE(log.grid.headers()[0].label, u"Epoch 1, led by node 1"_s);
+        QCOMPARE(log.grid.headers()[1].label, u"Epoch 2, led by node 1"_s);
     }
 
     void showsHistoricalState() {
-        Fixture f;
-        const auto first = f.write();
-        f.write();
-        const QImage now = f.grid.grab().toImage();
-        f.index.seekToRecord(first - 1);
-        const QImage then = f.grid.grab().toImage();
+        ShownLogGrid log;
+        const auto first = log.write();
+        log.write();
+        const QImage now = log.grid.grab().toImage();
+        log.index.seekToRecord(first - 1);
+        const QImage then = log.grid.grab().toImage();
         QVERIFY(now != then);
-        f.click(1, 0);
-        QCOMPARE(f.state.selectedRecord(), quint64{first - 1});
-        f.index.goLive();
-        f.state.selectRecord(0);
+
+        log.clickCell(1, 0);
+        QCOMPARE(log.viewState.selectedRecord(), quint64{first - 1});
+
+        log.index.goLive();
+        log.viewState.selectRecord(0);
     }
 
     void recordSelectedElsewhereBecomesCurrentCell() {
-        Fixture f;
-        const auto first = f.write();
+        ShownLogGrid log;
+        const auto first = log.write();
         for (int i = 0; i < 80; ++i)
-            f.write();
-        f.state.selectRecord(first);
-        QCOMPARE(f.grid.currentCell(), std::optional(GridCell{1, 0}));
-        QVERIFY(f.grid.gridGeometry().bodyRect().contains(f.center(1, 0)));
+            log.write();
+        log.viewState.selectRecord(first);
+        QCOMPARE(log.grid.currentCell(), std::optional(GridCell{1, 0}));
+        QVERIFY(log.grid.gridGeometry().bodyRect().contains(log.center(1, 0)));
         // The grid moves its current cell without changing the selection.
-        QCOMPARE(f.state.selectedRecord(), quint64{first});
+        QCOMPARE(log.viewState.selectedRecord(), quint64{first});
     }
 
     void widthChangesByKeyAndWheel() {
-        Fixture f;
-        f.write();
-        const int before = f.grid.gridGeometry().metrics.cellWidth;
-        QTest::keyClick(&f.grid, Qt::Key_Plus);
-        QVERIFY(f.grid.gridGeometry().metrics.cellWidth > before);
-        QTest::keyClick(&f.grid, Qt::Key_Minus);
-        QTest::keyClick(&f.grid, Qt::Key_Minus);
-        const int narrow = f.grid.gridGeometry().metrics.cellWidth;
+        ShownLogGrid log;
+        log.write();
+        const int before = log.grid.gridGeometry().metrics.cellWidth;
+        QTest::keyClick(&log.grid, Qt::Key_Plus);
+        QVERIFY(log.grid.gridGeometry().metrics.cellWidth > before);
+
+        QTest::keyClick(&log.grid, Qt::Key_Minus);
+        QTest::keyClick(&log.grid, Qt::Key_Minus);
+        const int narrow = log.grid.gridGeometry().metrics.cellWidth;
         QVERIFY(narrow < before);
-        const QPoint at = f.center(0, 0);
-        QWheelEvent wheel(at, f.grid.viewport()->mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::ControlModifier,
+        const QPoint at = log.center(0, 0);
+        QWheelEvent wheel(at, log.grid.viewport()->mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::ControlModifier,
                           Qt::NoScrollPhase, false);
-        QCoreApplication::sendEvent(f.grid.viewport(), &wheel);
-        QCOMPARE(f.grid.gridGeometry().metrics.cellWidth, before);
+        QCoreApplication::sendEvent(log.grid.viewport(), &wheel);
+        QCOMPARE(log.grid.gridGeometry().metrics.cellWidth, before);
     }
 
     void contextMenuListsStepsAndJumpsToThem() {
-        Fixture f;
-        const auto durable = f.write();
-        QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(1, 0), f.grid.mapToGlobal(f.center(1, 0)));
-        QCoreApplication::sendEvent(f.grid.viewport(), &event);
-        auto* menu = f.grid.findChild<QMenu*>();
-        QVERIFY(menu);
+        ShownLogGrid log;
+        const auto durable = log.write();
+        QContextMenuEvent event(QContextMenuEvent::Mouse, log.center(1, 0), log.grid.mapToGlobal(log.center(1, 0)));
+        QCoreApplication::sendEvent(log.grid.viewport(), &event);
+        auto& menu = test::child<QMenu>(log.grid);
         QAction* written = nullptr;
-        for (QAction* action : menu->actions())
-            if (action->text().contains(QStringLiteral("appended to the log"))) written = action;
+        for (QAction* action : menu.actions())
+            if (action->text().contains(u"appended to the log"_s)) written = action;
         QVERIFY(written);
+
         written->trigger();
-        QVERIFY(f.state.cursor());
-        QCOMPARE(f.state.cursor()->recordSeq, quint64{durable - 1});
-        menu->close();
+        QVERIFY(log.viewState.cursor());
+        QCOMPARE(log.viewState.cursor()->recordSeq, quint64{durable - 1});
+        menu.close();
     }
 };
 

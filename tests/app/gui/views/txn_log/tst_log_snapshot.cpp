@@ -2,13 +2,14 @@
 #include <QTest>
 
 #include "app/gui/views/txn_log/log_snapshot.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
 
 namespace tst_log_snapshot {
 
 using namespace qs;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 namespace {
 
@@ -24,39 +25,41 @@ class TestLogSnapshot : public QObject {
 private slots:
     /// The old leader logs a write that no follower receives, and truncates it when it rejoins.
     void showsEveryStateOfAWrite() {
-        SimulatorFixture bench(3);
-        TxnLogIndex logIndex(bench.index.records(), bench.index.intervals(), bench.index.membership());
+        test::SimulatedRun ensemble;
+        TxnLogIndex logIndex(ensemble.index.records(), ensemble.index.intervals(), ensemble.index.membership());
         // Returns the successive states of the newest transaction of epoch 1 in a row, and that row's status texts.
-        const auto play = [&](std::size_t row, std::initializer_list<const char*> commands, int millis) {
-            for (const char* command : commands)
-                bench.executeCommand(command);
-            const std::uint64_t first = bench.index.records().lastSeq();
-            bench.pass(millis);
+        const auto play = [&](std::size_t row, const std::vector<std::string>& commands, Time span) {
+            ensemble.executeEach(commands);
+            const std::uint64_t first = ensemble.index.records().lastSeq();
+            ensemble.pass(span);
             catchUp(logIndex);
             trace::TxnRef txn;
             for (const trace::TxnRef each : logIndex.columns())
-                if (bench.index.tables().zxid(each).epoch() == Epoch{1}) txn = each;
+                if (ensemble.index.tables().zxid(each).epoch() == Epoch{1}) txn = each;
             QStringList states;
             QStringList texts;
-            for (std::uint64_t seq = first; seq <= bench.index.records().lastSeq(); ++seq) {
-                bench.index.seekToRecord(seq);
-                const LogSnapshot snapshot(bench.index, logIndex);
+            for (std::uint64_t seq = first; seq <= ensemble.index.records().lastSeq(); ++seq) {
+                ensemble.index.seekToRecord(seq);
+                const LogSnapshot snapshot(ensemble.index, logIndex);
                 const QString state = LogSnapshot::stateName(snapshot.cellState(row, txn));
                 if (!state.isEmpty() && !states.endsWith(state)) states << state;
                 texts << snapshot.statusText(row);
             }
-            bench.index.goLive();
+            ensemble.index.goLive();
             return std::pair(states.join(u", "_s), texts);
         };
-        play(0, {"client ada at 3"}, 500);
-        const auto write = play(0, {"client ada: create /a"}, 500);
+
+        play(0, {"client ada at 3"}, 500ms);
+        const auto write = play(0, {"client ada: create /a"}, 500ms);
         QCOMPARE(write.first, u"In flight, Awaiting fsync, Logged, Committed"_s);
+
         for (const QString& text : {u"PROPOSAL 1:2 in flight"_s, u"Syncing 1:2 to disk"_s, u"ACK 1:2 in flight"_s})
             QVERIFY2(write.second.contains(text), qPrintable(text));
-        const auto isolated = play(2, {"cut 3<->all", "client ada: set /a x"}, 20'000);
+        const auto isolated = play(2, {"cut 3<->all", "client ada: set /a x"}, 20s);
         QCOMPARE(isolated.first, u"Awaiting fsync, Logged"_s);
         QCOMPARE(isolated.second.last(), u"1:3 is not committed"_s);
-        const auto healed = play(2, {"heal all"}, 20'000);
+
+        const auto healed = play(2, {"heal all"}, 20s);
         QCOMPARE(healed.first, u"Logged, Truncated"_s);
         QVERIFY(healed.second.contains(u"SNAP 2:1 in flight"_s));
     }

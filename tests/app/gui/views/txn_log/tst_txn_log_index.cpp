@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "app/gui/views/txn_log/txn_log_index.h"
-#include "tests/support/batches.h"
-#include "tests/support/indexed_records.h"
+#include "app/model/state/interval_index.h"
+#include "tests/support/handwritten_trace.h"
 
 namespace tst_txn_log_index {
 
@@ -15,51 +15,47 @@ using trace::TxnRef;
 
 namespace {
 
-VirtualTime ms(int t) {
-    return VirtualTime::ofMs(t);
-}
-
 /// A transaction log index over a trace of three replicas. Helpers such as propose() add one record 1 ms after the
 /// previous one and return its seq.
-struct Run {
-    test::IndexedRecords store;
-    TxnLogIndex logIndex{store, store.intervals, Membership::ofSize(3, 0)};
-    test::Batches batches;
-    int clock = 0;
+/// The records are too incomplete for a TraceIndex, so they go to a bare store.
+struct IndexedLog : test::HandwrittenTrace {
+    RecordStore store;
+    IntervalIndex intervals{store, Membership::ofSize(3, 0)};
+    TxnLogIndex logIndex{store, intervals, Membership::ofSize(3, 0)};
 
-    Zxid zxid(TxnRef t) { return store.tables().zxid(t); }
+    Zxid zxid(TxnRef txn) { return tables().zxid(txn); }
     TxnRef create(std::uint32_t epoch, std::uint32_t counter) {
-        const TxnRef txn = batches.create(Zxid::of(Epoch{epoch}, counter), "/" + std::to_string(counter));
-        flush();
-        return txn;
+        return createTxn(Zxid::of(Epoch{epoch}, counter), "/" + std::to_string(counter));
     }
-    void flush() {
-        store.append(batches.take());
+    /// Adds a record, and indexes it.
+    std::uint64_t add(int node, const trace::Event& event) {
+        pass(1ms);
+        const std::uint64_t seq = HandwrittenTrace::add(node, event);
+
+        const trace::Batch batch = takeBatch();
+        store.append(batch);
+        intervals.apply(batch.records.back());
         while (!logIndex.readNewRecords()) {
         }
-    }
-    std::uint64_t add(int node, const trace::Event& event) {
-        const std::uint64_t seq = batches.add(ms(++clock), node, event);
-        flush();
         return seq;
     }
-    std::uint64_t propose(int leader, TxnRef t) { return add(leader, trace::Proposed{t, zxid(t)}); }
-    std::uint64_t log(int node, TxnRef t) { return add(node, trace::TxnLogged{t, zxid(t)}); }
-    std::uint64_t persist(int node, TxnRef t, PersistedKind what = PersistedKind::Txn) {
-        return add(node, trace::Persisted{what, {}, t, zxid(t)});
+    std::uint64_t propose(int leader, TxnRef txn) { return add(leader, trace::Proposed{txn, zxid(txn)}); }
+    std::uint64_t log(int node, TxnRef txn) { return add(node, trace::TxnLogged{txn, zxid(txn)}); }
+    std::uint64_t persist(int node, TxnRef txn, PersistedKind what = PersistedKind::Txn) {
+        return add(node, trace::Persisted{what, {}, txn, zxid(txn)});
     }
-    std::uint64_t ack(int leader, int by, TxnRef t) {
-        return add(leader, trace::ProposalAcked{NodeId{static_cast<std::uint8_t>(by)}, zxid(t)});
+    std::uint64_t ack(int leader, int by, TxnRef txn) {
+        return add(leader, trace::ProposalAcked{test::nodeId(by), zxid(txn)});
     }
-    std::uint64_t commit(int leader, TxnRef t) { return add(leader, trace::Committed{t, zxid(t), 0}); }
-    std::uint64_t apply(int node, TxnRef t) { return add(node, trace::Applied{t, zxid(t)}); }
+    std::uint64_t commit(int leader, TxnRef txn) { return add(leader, trace::Committed{txn, zxid(txn), 0}); }
+    std::uint64_t apply(int node, TxnRef txn) { return add(node, trace::Applied{txn, zxid(txn)}); }
 
-    EntryStatus at(std::uint64_t seq, int node, TxnRef t) {
-        return logIndex.entryStatus(logIndex.stateAt(seq), static_cast<std::size_t>(node - 1), t);
+    EntryStatus status(std::uint64_t seq, int node, TxnRef txn) {
+        return logIndex.entryStatus(logIndex.stateAt(seq), static_cast<std::size_t>(node - 1), txn);
     }
-    EntryStage step(std::uint64_t seq, int node, TxnRef t) { return at(seq, node, t).stage; }
-    EntryHistory info(std::uint64_t seq, int node, TxnRef t) {
-        return logIndex.entryHistory(seq, static_cast<std::size_t>(node - 1), t);
+    EntryStage stage(std::uint64_t seq, int node, TxnRef txn) { return status(seq, node, txn).stage; }
+    EntryHistory history(std::uint64_t seq, int node, TxnRef txn) {
+        return logIndex.entryHistory(seq, static_cast<std::size_t>(node - 1), txn);
     }
 };
 
@@ -69,210 +65,209 @@ class TestTxnLogIndex : public QObject {
     Q_OBJECT
 private slots:
     void findsEveryStepAtItsRecord() {
-        Run run;
-        const TxnRef t = run.create(1, 1);
-        const auto proposed = run.propose(1, t);
-        const auto written = run.log(2, t);
-        const auto durable = run.persist(2, t);
-        const auto acked = run.ack(1, 2, t);
-        const auto committed = run.commit(1, t);
-        const auto applied = run.apply(2, t);
-        QCOMPARE(run.step(proposed, 2, t), EntryStage::Absent);
-        QCOMPARE(run.step(written, 2, t), EntryStage::Logged);
-        QCOMPARE(run.step(durable, 2, t), EntryStage::Durable);
-        QCOMPARE(run.step(acked, 2, t), EntryStage::Acked);
-        QCOMPARE(run.step(committed, 2, t), EntryStage::Acked);  // node 2 has not received the COMMIT yet
-        QCOMPARE(run.step(applied, 2, t), EntryStage::Applied);
-        QCOMPARE(run.step(applied, 3, t), EntryStage::Absent);
-        const EntryHistory info = run.info(applied, 2, t);
+        IndexedLog replicas;
+        const TxnRef txn = replicas.create(1, 1);
+        const auto proposed = replicas.propose(1, txn);
+        const auto written = replicas.log(2, txn);
+        const auto durable = replicas.persist(2, txn);
+        const auto acked = replicas.ack(1, 2, txn);
+        const auto committed = replicas.commit(1, txn);
+        const auto applied = replicas.apply(2, txn);
+        QCOMPARE(replicas.stage(proposed, 2, txn), EntryStage::Absent);
+        QCOMPARE(replicas.stage(written, 2, txn), EntryStage::Logged);
+        QCOMPARE(replicas.stage(durable, 2, txn), EntryStage::Durable);
+        QCOMPARE(replicas.stage(acked, 2, txn), EntryStage::Acked);
+        QCOMPARE(replicas.stage(committed, 2, txn), EntryStage::Acked);  // node 2 has not received the COMMIT yet
+        QCOMPARE(replicas.stage(applied, 2, txn), EntryStage::Applied);
+        QCOMPARE(replicas.stage(applied, 3, txn), EntryStage::Absent);
+
+        const EntryHistory info = replicas.history(applied, 2, txn);
         QCOMPARE(info.loggedSeq, written);
         QCOMPARE(info.durableSeq, durable);
         QCOMPARE(info.ackedSeq, acked);
         QCOMPARE(info.committedSeq, committed);
         QCOMPARE(info.appliedSeq, applied);
-        QCOMPARE(run.info(acked, 2, t).appliedSeq, std::uint64_t{0});
+        QCOMPARE(replicas.history(acked, 2, txn).appliedSeq, std::uint64_t{0});
     }
 
     /// A crashed leader forgets what it committed, and an isolated node never receives the COMMIT.
     void commitIsKnownOnlyWhereCommittedOrApplied() {
-        Run run;
-        const TxnRef t = run.create(1, 1);
-        run.propose(1, t);
+        IndexedLog replicas;
+        const TxnRef txn = replicas.create(1, 1);
+        replicas.propose(1, txn);
         for (const int node : {1, 2, 3}) {
-            run.log(node, t);
-            run.persist(node, t);
+            replicas.log(node, txn);
+            replicas.persist(node, txn);
         }
-        const auto committed = run.commit(1, t);
-        QCOMPARE(run.step(committed, 1, t), EntryStage::Committed);
-        const auto killed = run.add(1, trace::NodeKilled{1});
-        const auto started = run.add(1, trace::NodeStarted{2});
-        QCOMPARE(run.step(committed, 1, t), EntryStage::Committed);
-        QCOMPARE(run.step(killed, 1, t), EntryStage::Durable);
-        QCOMPARE(run.step(started, 1, t), EntryStage::Durable);
-        QCOMPARE(run.step(started, 3, t), EntryStage::Durable);
+        const auto committed = replicas.commit(1, txn);
+        QCOMPARE(replicas.stage(committed, 1, txn), EntryStage::Committed);
+
+        const auto killed = replicas.add(1, trace::NodeKilled{1});
+        const auto started = replicas.add(1, trace::NodeStarted{2});
+        QCOMPARE(replicas.stage(committed, 1, txn), EntryStage::Committed);
+        QCOMPARE(replicas.stage(killed, 1, txn), EntryStage::Durable);
+        QCOMPARE(replicas.stage(started, 1, txn), EntryStage::Durable);
+        QCOMPARE(replicas.stage(started, 3, txn), EntryStage::Durable);
     }
 
     void tracksEntryLoggedAgainAfterTruncation() {
-        Run run;
-        const TxnRef base = run.create(1, 1);
-        const TxnRef tail = run.create(1, 2);
-        run.log(1, base);
-        run.persist(1, base);
-        run.log(1, tail);
-        const auto first = run.persist(1, tail);
-        const auto cut = run.persist(1, base, PersistedKind::Truncation);
-        const auto again = run.log(1, tail);
-        const auto second = run.persist(1, tail);
-        QCOMPARE(run.step(first, 1, tail), EntryStage::Durable);
-        QCOMPARE(run.step(cut, 1, tail), EntryStage::Removed);
-        QCOMPARE(run.step(cut, 1, base), EntryStage::Durable);
-        QCOMPARE(run.step(again, 1, tail), EntryStage::Logged);
-        QCOMPARE(run.step(second, 1, tail), EntryStage::Durable);
-        QCOMPARE(run.info(first, 1, tail).durableSeq, first);
-        QCOMPARE(run.info(second, 1, tail).durableSeq, second);
-        QCOMPARE(run.info(cut, 1, tail).removedSeq, cut);
+        IndexedLog replicas;
+        const TxnRef base = replicas.create(1, 1);
+        const TxnRef tail = replicas.create(1, 2);
+        replicas.log(1, base);
+        replicas.persist(1, base);
+        replicas.log(1, tail);
+        const auto first = replicas.persist(1, tail);
+        const auto cut = replicas.persist(1, base, PersistedKind::Truncation);
+        const auto again = replicas.log(1, tail);
+        const auto second = replicas.persist(1, tail);
+        QCOMPARE(replicas.stage(first, 1, tail), EntryStage::Durable);
+        QCOMPARE(replicas.stage(cut, 1, tail), EntryStage::Removed);
+        QCOMPARE(replicas.stage(cut, 1, base), EntryStage::Durable);
+        QCOMPARE(replicas.stage(again, 1, tail), EntryStage::Logged);
+        QCOMPARE(replicas.stage(second, 1, tail), EntryStage::Durable);
+        QCOMPARE(replicas.history(first, 1, tail).durableSeq, first);
+        QCOMPARE(replicas.history(second, 1, tail).durableSeq, second);
+        QCOMPARE(replicas.history(cut, 1, tail).removedSeq, cut);
     }
 
     /// A truncation removes only durable transactions. A transaction that is logged but not yet durable was appended
     /// after the truncation was requested, so it remains.
     void keepsEntryLoggedAfterTruncationRequest() {
-        Run run;
-        const TxnRef old = run.create(1, 1);
-        run.log(1, old);
-        run.persist(1, old);
-        const TxnRef fresh = run.create(2, 1);
-        run.log(1, fresh);
-        const auto cut = run.add(1, trace::Persisted{PersistedKind::Truncation, {}, {}, {}});
-        QCOMPARE(run.step(cut, 1, old), EntryStage::Removed);
-        QCOMPARE(run.step(cut, 1, fresh), EntryStage::Logged);
+        IndexedLog replicas;
+        const TxnRef old = replicas.create(1, 1);
+        replicas.log(1, old);
+        replicas.persist(1, old);
+        const TxnRef fresh = replicas.create(2, 1);
+        replicas.log(1, fresh);
+        const auto cut = replicas.add(1, trace::Persisted{PersistedKind::Truncation, {}, {}, {}});
+        QCOMPARE(replicas.stage(cut, 1, old), EntryStage::Removed);
+        QCOMPARE(replicas.stage(cut, 1, fresh), EntryStage::Logged);
     }
 
     void unsyncedEntryIsRemovedAtRestart() {
-        Run run;
-        const TxnRef kept = run.create(1, 1);
-        const TxnRef lost = run.create(1, 2);
-        run.log(1, kept);
-        run.log(1, lost);
-        const auto killed = run.add(1, trace::NodeKilled{1});
-        QCOMPARE(run.step(killed, 1, lost), EntryStage::Logged);
-        run.add(1, trace::DiskRead{});
-        const auto found = run.persist(1, kept);
-        QCOMPARE(run.step(found, 1, lost), EntryStage::Logged);
-        const auto started = run.add(1, trace::TreeReset{});
-        QCOMPARE(run.step(started, 1, kept), EntryStage::Durable);
-        QCOMPARE(run.step(started, 1, lost), EntryStage::Removed);
+        IndexedLog replicas;
+        const TxnRef kept = replicas.create(1, 1);
+        const TxnRef lost = replicas.create(1, 2);
+        replicas.log(1, kept);
+        replicas.log(1, lost);
+        const auto killed = replicas.add(1, trace::NodeKilled{1});
+        QCOMPARE(replicas.stage(killed, 1, lost), EntryStage::Logged);
+
+        replicas.add(1, trace::DiskRead{});
+        const auto found = replicas.persist(1, kept);
+        QCOMPARE(replicas.stage(found, 1, lost), EntryStage::Logged);
+        const auto started = replicas.add(1, trace::TreeReset{});
+        QCOMPARE(replicas.stage(started, 1, kept), EntryStage::Durable);
+        QCOMPARE(replicas.stage(started, 1, lost), EntryStage::Removed);
     }
 
     void crashDiscardsAppliedState() {
-        Run run;
-        const TxnRef t = run.create(1, 1);
-        run.log(1, t);
-        run.persist(1, t);
-        const auto first = run.apply(1, t);
-        const auto killed = run.add(1, trace::NodeKilled{1});
-        QCOMPARE(run.step(killed, 1, t), EntryStage::Durable);
-        run.add(1, trace::TreeReset{});
-        const auto second = run.apply(1, t);
-        QCOMPARE(run.info(second, 1, t).appliedSeq, second);
-        QCOMPARE(run.info(first, 1, t).appliedSeq, first);
+        IndexedLog replicas;
+        const TxnRef txn = replicas.create(1, 1);
+        replicas.log(1, txn);
+        replicas.persist(1, txn);
+        const auto first = replicas.apply(1, txn);
+        const auto killed = replicas.add(1, trace::NodeKilled{1});
+        QCOMPARE(replicas.stage(killed, 1, txn), EntryStage::Durable);
+
+        replicas.add(1, trace::TreeReset{});
+        const auto second = replicas.apply(1, txn);
+        QCOMPARE(replicas.history(second, 1, txn).appliedSeq, second);
+        QCOMPARE(replicas.history(first, 1, txn).appliedSeq, first);
     }
 
     void entryFromGapIsNotMissing() {
-        Run run;
-        const TxnRef missed = run.create(1, 1);
-        run.log(1, missed);
-        const auto begun = run.add(2, trace::TraceGap{true});
+        IndexedLog replicas;
+        const TxnRef missed = replicas.create(1, 1);
+        replicas.log(1, missed);
+        const auto begun = replicas.add(2, trace::TraceGap{true});
 
-        trace::Batch resumed;
-        tree::Txn txn = *run.store.tables().txn(missed);
+        tree::Txn txn = *replicas.tables().txn(missed);
         txn.zxid = Zxid::of(Epoch{1}, 9);
-        resumed.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
-        run.store.append(resumed);
-        const auto ended = run.add(2, trace::TreeReset{TxnRef{missed.index + 1}, txn.zxid});
-        QCOMPARE(run.step(begun, 2, missed), EntryStage::Absent);
-        QCOMPARE(run.step(ended, 2, missed), EntryStage::Applied);
-        QCOMPARE(run.step(ended, 3, missed), EntryStage::Absent);
+        const auto ended = replicas.add(2, trace::TreeReset{replicas.txn(txn, {}), txn.zxid});
+        QCOMPARE(replicas.stage(begun, 2, missed), EntryStage::Absent);
+        QCOMPARE(replicas.stage(ended, 2, missed), EntryStage::Applied);
+        QCOMPARE(replicas.stage(ended, 3, missed), EntryStage::Absent);
     }
 
     void snapshotReplacesDivergentHistory() {
-        Run run;
-        const TxnRef one = run.create(1, 1);
-        const TxnRef two = run.create(1, 2);
+        IndexedLog replicas;
+        const TxnRef one = replicas.create(1, 1);
+        const TxnRef two = replicas.create(1, 2);
         // `other` has the same zxid as `two` but belongs to a different history. Both follow `one`.
-        trace::Batch fork;
-        tree::Txn txn = *run.store.tables().txn(two);
+        tree::Txn txn = *replicas.tables().txn(two);
         txn.body = tree::CreateTxn{"/other", tree::Data("y"), tree::openAcl(), tree::ZnodeKind::Persistent, 1};
-        fork.txns.push_back({std::make_shared<const tree::Txn>(txn), one});
-        run.store.append(fork);
-        const TxnRef other{two.index + 1};
-        run.log(3, one);
-        run.persist(3, one);
-        run.log(3, other);
-        run.persist(3, other);
-        const auto installed = run.persist(3, two, PersistedKind::Snapshot);
-        QCOMPARE(run.step(installed, 3, one), EntryStage::Durable);
-        QCOMPARE(run.step(installed, 3, two), EntryStage::Durable);
-        QCOMPARE(run.step(installed, 3, other), EntryStage::Removed);
+        const TxnRef other = replicas.txn(txn, one);
+
+        replicas.log(3, one);
+        replicas.persist(3, one);
+        replicas.log(3, other);
+        replicas.persist(3, other);
+        const auto installed = replicas.persist(3, two, PersistedKind::Snapshot);
+        QCOMPARE(replicas.stage(installed, 3, one), EntryStage::Durable);
+        QCOMPARE(replicas.stage(installed, 3, two), EntryStage::Durable);
+        QCOMPARE(replicas.stage(installed, 3, other), EntryStage::Removed);
         // `two` and `other` have the same zxid but separate columns.
-        QCOMPARE(run.logIndex.columns().size(), std::size_t{3});
-        QVERIFY(*run.logIndex.columnOf(two) != *run.logIndex.columnOf(other));
-        const auto applied = run.apply(3, other);
-        QCOMPARE(run.step(applied, 3, two), EntryStage::Durable);
-        QCOMPARE(run.step(applied, 3, other), EntryStage::Applied);
+        QCOMPARE(replicas.logIndex.columns().size(), std::size_t{3});
+        QVERIFY(*replicas.logIndex.columnOf(two) != *replicas.logIndex.columnOf(other));
+        const auto applied = replicas.apply(3, other);
+        QCOMPARE(replicas.stage(applied, 3, two), EntryStage::Durable);
+        QCOMPARE(replicas.stage(applied, 3, other), EntryStage::Applied);
     }
 
     void distinguishesAppliedBeforeSync() {
-        Run run;
-        const TxnRef t = run.create(1, 1);
-        run.log(2, t);
-        const auto applied = run.apply(2, t);
-        QCOMPARE(run.at(applied, 2, t), (EntryStatus{EntryStage::Applied, false}));
+        IndexedLog replicas;
+        const TxnRef txn = replicas.create(1, 1);
+        replicas.log(2, txn);
+        const auto applied = replicas.apply(2, txn);
+        QCOMPARE(replicas.status(applied, 2, txn), (EntryStatus{EntryStage::Applied, false}));
     }
 
     void diskLossRemovesAllEntries() {
-        Run run;
-        const TxnRef t = run.create(1, 1);
-        run.log(2, t);
-        run.persist(2, t);
-        const auto lost = run.add(2, trace::DiskLost{});
-        QCOMPARE(run.step(lost, 2, t), EntryStage::Removed);
+        IndexedLog replicas;
+        const TxnRef txn = replicas.create(1, 1);
+        replicas.log(2, txn);
+        replicas.persist(2, txn);
+        const auto lost = replicas.add(2, trace::DiskLost{});
+        QCOMPARE(replicas.stage(lost, 2, txn), EntryStage::Removed);
     }
 
     void newEpochCommitsItsHistory() {
-        Run run;
-        const TxnRef one = run.create(1, 1);
-        const TxnRef two = run.create(1, 2);
-        run.log(1, one);
-        run.log(1, two);
-        const auto before = run.persist(1, two);
-        const auto established = run.add(1, trace::EpochEstablished{Epoch{2}, two, 0});
-        QCOMPARE(run.logIndex.commitRecordSeqOf(one, before), std::uint64_t{0});
-        QCOMPARE(run.logIndex.commitRecordSeqOf(one, established), established);
-        QCOMPARE(run.step(established, 1, two), EntryStage::Committed);
+        IndexedLog replicas;
+        const TxnRef one = replicas.create(1, 1);
+        const TxnRef two = replicas.create(1, 2);
+        replicas.log(1, one);
+        replicas.log(1, two);
+        const auto before = replicas.persist(1, two);
+        const auto established = replicas.add(1, trace::EpochEstablished{Epoch{2}, two, 0});
+        QCOMPARE(replicas.logIndex.commitRecordSeqOf(one, before), std::uint64_t{0});
+        QCOMPARE(replicas.logIndex.commitRecordSeqOf(one, established), established);
+        QCOMPARE(replicas.stage(established, 1, two), EntryStage::Committed);
     }
 
     void matchesAcksToProposingLeader() {
-        Run run;
-        const TxnRef t = run.create(1, 1);
-        run.propose(1, t);
-        run.log(2, t);
-        run.persist(2, t);
-        const auto foreign = run.ack(3, 2, t);
-        QCOMPARE(run.step(foreign, 2, t), EntryStage::Durable);
-        const auto own = run.ack(1, 2, t);
-        QCOMPARE(run.step(own, 2, t), EntryStage::Acked);
+        IndexedLog replicas;
+        const TxnRef txn = replicas.create(1, 1);
+        replicas.propose(1, txn);
+        replicas.log(2, txn);
+        replicas.persist(2, txn);
+        const auto foreign = replicas.ack(3, 2, txn);
+        QCOMPARE(replicas.stage(foreign, 2, txn), EntryStage::Durable);
+        const auto own = replicas.ack(1, 2, txn);
+        QCOMPARE(replicas.stage(own, 2, txn), EntryStage::Acked);
     }
 
     void insertsLateTransactionsInZxidOrder() {
-        Run run;
-        const TxnRef early = run.create(1, 1);
-        const TxnRef late = run.create(2, 1);
-        const TxnRef between = run.create(1, 2);
-        run.log(1, early);
-        const auto second = run.log(1, late);
-        run.log(3, between);
-        QCOMPARE(run.logIndex.columns(), (std::vector<TxnRef>{early, between, late}));
-        QVERIFY(!run.logIndex.isKnownAt(between, second));
+        IndexedLog replicas;
+        const TxnRef early = replicas.create(1, 1);
+        const TxnRef late = replicas.create(2, 1);
+        const TxnRef between = replicas.create(1, 2);
+        replicas.log(1, early);
+        const auto second = replicas.log(1, late);
+        replicas.log(3, between);
+        QCOMPARE(replicas.logIndex.columns(), (std::vector<TxnRef>{early, between, late}));
+        QVERIFY(!replicas.logIndex.isKnownAt(between, second));
     }
 };
 
