@@ -13,8 +13,9 @@
 #include <QToolButton>
 
 #include "app/gui/views/events/command_console.h"
-#include "tests/support/recording_sink.h"
+#include "tests/support/runs.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/widgets.h"
 
 namespace tst_command_console {
 
@@ -25,22 +26,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Fixture {
-    RecordingSink sink;
-    TraceIndex index{{Membership::ofSize(3, 0)}};
-    LiveStatus live;
-    CommandConsole console{index, sink, live};
-    QPlainTextEdit* log = console.findChild<QPlainTextEdit*>(u"consoleLog"_s);
-    QAbstractItemView* popup = console.findChild<QCompleter*>()->popup();
-    QLineEdit* line = console.findChild<QLineEdit*>(u"console"_s);
-    QLabel* response = console.findChild<QLabel*>(u"consoleAnswer"_s);
+struct ShownConsole : test::ViewedRun {
+    CommandConsole widget{index, *this, live};
+    QPlainTextEdit& log = test::child<QPlainTextEdit>(widget, "consoleLog");
+    QAbstractItemView& popup = *test::child<QCompleter>(widget).popup();
+    QLineEdit& line = test::child<QLineEdit>(widget, "console");
+    QLabel& response = test::child<QLabel>(widget, "consoleAnswer");
 
-    Fixture() { console.show(); }
-    void type(const QString& text) {
-        line->clear();
-        QTest::keyClicks(line, text);
-        QTest::keyClick(line, Qt::Key_Return);
-    }
+    ShownConsole() { test::showWindow(widget); }
+
+    void enter(const QString& text) { test::enter(line, text); }
+    void press(Qt::Key key) { QTest::keyClick(&line, key); }
 };
 
 }  // namespace
@@ -52,76 +48,81 @@ private slots:
     void init() { QSettings().clear(); }
 
     void submitsCommandAndClearsLine() {
-        Fixture b;
-        b.type(u"  kill leader "_s);
-        QCOMPARE(b.sink.lines, QStringList{u"kill leader"_s});
-        QVERIFY(b.line->text().isEmpty());
-        QVERIFY(!b.response->isVisible());
+        ShownConsole console;
+        console.enter(u"  kill leader "_s);
+        QCOMPARE(console.submitted, QStringList{u"kill leader"_s});
+        QVERIFY(console.line.text().isEmpty());
+        QVERIFY(!console.response.isVisible());
     }
 
     void keepsInvalidCommandAndReportsColumn() {
-        Fixture b;
-        b.type(u"kill nobody"_s);
-        QVERIFY(b.sink.lines.isEmpty());
-        QCOMPARE(b.line->text(), u"kill nobody"_s);
-        QVERIFY(b.response->isVisible());
-        QVERIFY2(b.response->text().contains(u"column 6"_s), qPrintable(b.response->text()));
+        ShownConsole console;
+        console.enter(u"kill nobody"_s);
+        QVERIFY(console.submitted.isEmpty());
+        QCOMPARE(console.line.text(), u"kill nobody"_s);
+        QVERIFY(console.response.isVisible());
+        QVERIFY2(console.response.text().contains(u"column 6"_s), qPrintable(console.response.text()));
     }
 
     /// Narration is not sent to the ensemble as a command, but it is part of the run.
     void sayAddsNarration() {
-        Fixture b;
-        QSignalSpy narrations(&b.live, &LiveStatus::narrationRequested);
-        b.type(u"say \"Who leads now?\""_s);
+        ShownConsole console;
+        QSignalSpy narrations(&console.live, &LiveStatus::narrationRequested);
+        console.enter(u"say \"Who leads now?\""_s);
         QCOMPARE(narrations.size(), 1);
         QCOMPARE(narrations.first().first().toString(), u"Who leads now?"_s);
-        QVERIFY(b.sink.lines.isEmpty() && b.line->text().isEmpty());
+        QVERIFY(console.submitted.isEmpty() && console.line.text().isEmpty());
     }
 
     void handlesHelpAndStatusLocally() {
-        Fixture b;
-        b.type(u"help"_s);
-        QVERIFY(b.response->isVisible() && b.line->text().isEmpty());
-        QVERIFY2(b.response->text().contains(u"kill, stop, restart"_s), qPrintable(b.response->text()));
-        b.type(u"status"_s);
-        QCOMPARE(b.response->text(), u"1 down\n2 down\n3 down"_s);
-        QVERIFY(b.sink.lines.isEmpty());
+        ShownConsole console;
+        console.enter(u"help"_s);
+        QVERIFY(console.response.isVisible() && console.line.text().isEmpty());
+        QVERIFY2(console.response.text().contains(u"kill, stop, restart"_s), qPrintable(console.response.text()));
+        console.enter(u"status"_s);
+        QCOMPARE(console.response.text(), u"1 down\n2 down\n3 down"_s);
+        QVERIFY(console.submitted.isEmpty());
     }
 
     void ignoresEmptyLine() {
-        Fixture b;
-        b.type(u"   "_s);
-        QVERIFY(b.sink.lines.isEmpty());
-        QVERIFY(!b.response->isVisible());
+        ShownConsole console;
+        console.enter(u"   "_s);
+        QVERIFY(console.submitted.isEmpty());
+        QVERIFY(!console.response.isVisible());
     }
 
     void arrowKeysBrowseHistoryAndRestoreDraft() {
-        Fixture b;
-        b.type(u"kill 1"_s);
-        b.type(u"restart 1"_s);
-        QTest::keyClicks(b.line, u"hea"_s);
-        QTest::keyClick(b.line, Qt::Key_Up);
-        QCOMPARE(b.line->text(), u"restart 1"_s);
-        QTest::keyClick(b.line, Qt::Key_Up);
-        QTest::keyClick(b.line, Qt::Key_Up);
-        QCOMPARE(b.line->text(), u"kill 1"_s);
-        QTest::keyClick(b.line, Qt::Key_Down);
-        QTest::keyClick(b.line, Qt::Key_Down);
-        QCOMPARE(b.line->text(), u"hea"_s);
+        ShownConsole console;
+        console.enter(u"kill 1"_s);
+        console.enter(u"restart 1"_s);
+        QTest::keyClicks(&console.line, u"hea"_s);
+        console.press(Qt::Key_Up);
+        QCOMPARE(console.line.text(), u"restart 1"_s);
+
+        console.press(Qt::Key_Up);
+        console.press(Qt::Key_Up);
+        QCOMPARE(console.line.text(), u"kill 1"_s);
+
+        console.press(Qt::Key_Down);
+        console.press(Qt::Key_Down);
+        QCOMPARE(console.line.text(), u"hea"_s);
     }
 
     void logsEveryCommandWithItsResponse() {
-        Fixture b;
-        QVERIFY(!b.log->isVisible());
-        b.live.reportCommandResult(u"cut 1<->2"_s, true, u"cut"_s);
-        QVERIFY(!b.response->isVisible());
-        b.live.reportCommandResult(u"kill 3"_s, false, u"3 is already down"_s);
-        QVERIFY(b.response->text().contains(u"3 is already down"_s));
-        b.live.appendConsoleLine(u"ann #1: connection loss, outcome unknown"_s);
-        QTest::mouseClick(b.console.findChild<QToolButton*>(u"consoleMore"_s), Qt::LeftButton);
-        QVERIFY(b.log->isVisible());
-        QTRY_VERIFY(b.log->toPlainText().contains(u"outcome unknown"_s));
-        const QStringList lines = b.log->toPlainText().split(u'\n');
+        ShownConsole console;
+        QVERIFY(!console.log.isVisible());
+
+        console.live.reportCommandResult(u"cut 1<->2"_s, true, u"cut"_s);
+        QVERIFY(!console.response.isVisible());
+
+        console.live.reportCommandResult(u"kill 3"_s, false, u"3 is already down"_s);
+        QVERIFY(console.response.text().contains(u"3 is already down"_s));
+
+        console.live.appendConsoleLine(u"ann #1: connection loss, outcome unknown"_s);
+        test::click(test::child<QToolButton>(console.widget, "consoleMore"));
+        QVERIFY(console.log.isVisible());
+        EVENTUALLY_VERIFY(console.log.toPlainText().contains(u"outcome unknown"_s));
+        const QStringList lines = console.log.toPlainText().split(u'\n');
         QCOMPARE(lines.size(), 3);
         QVERIFY(lines.at(0).startsWith(u"cut 1<->2 "_s));
         QVERIFY(lines.at(1).contains(u"failed"_s));
@@ -129,13 +130,11 @@ private slots:
     }
 
     void showsEarlierResponsesWhenCreatedLate() {
-        RecordingSink sink;
-        const TraceIndex index{{Membership::ofSize(3, 0)}};
-        LiveStatus live;
+        test::ViewedRun viewed;
         for (std::size_t i = 0; i <= LiveStatus::MaxConsoleLines; ++i)
-            live.appendConsoleLine(QString::number(i));
-        const CommandConsole console(index, sink, live);
-        const QStringList lines = console.findChild<QPlainTextEdit*>(u"consoleLog"_s)->toPlainText().split(u'\n');
+            viewed.live.appendConsoleLine(QString::number(i));
+        const CommandConsole console(viewed.index, viewed, viewed.live);
+        const QStringList lines = test::child<QPlainTextEdit>(console, "consoleLog").toPlainText().split(u'\n');
         QCOMPARE(lines.size(), static_cast<qsizetype>(LiveStatus::MaxConsoleLines));
         QCOMPARE(lines.first(), u"1"_s);
         QCOMPARE(lines.last(), QString::number(LiveStatus::MaxConsoleLines));
@@ -143,92 +142,91 @@ private slots:
 
     void historyPersistsAcrossInstances() {
         {
-            Fixture b;
-            b.type(u"kill 2"_s);
+            ShownConsole console;
+            console.enter(u"kill 2"_s);
         }
-        Fixture b;
-        QTest::keyClick(b.line, Qt::Key_Up);
-        QCOMPARE(b.line->text(), u"kill 2"_s);
+        ShownConsole console;
+        console.press(Qt::Key_Up);
+        QCOMPARE(console.line.text(), u"kill 2"_s);
     }
 
     void historyOmitsPasswords() {
-        Fixture b;
-        b.type(u"client ada: auth ada:secret"_s);  // invalid because "digest" is missing
-        QCOMPARE(b.line->text(), u"client ada: auth ada:secret"_s);
-        b.type(u"client ada: auth digest ada:secret"_s);
+        ShownConsole console;
+        console.enter(u"client ada: auth ada:secret"_s);  // invalid because "digest" is missing
+        QCOMPARE(console.line.text(), u"client ada: auth ada:secret"_s);
+        console.enter(u"client ada: auth digest ada:secret"_s);
         const QStringList stored = QSettings().value(u"console/history"_s).toStringList();
         QCOMPARE(stored.size(), 2);
         QVERIFY2(!stored.join(u' ').contains(u"secret"_s), qPrintable(stored.join(u'\n')));
-        QTest::keyClick(b.line, Qt::Key_Up);
-        QVERIFY(b.line->text().startsWith(u"client ada: auth hashed \"ada:"_s));
+        console.press(Qt::Key_Up);
+        QVERIFY(console.line.text().startsWith(u"client ada: auth hashed \"ada:"_s));
     }
 
     void tabCompletesUniqueMatch() {
-        Fixture b;
-        QTest::keyClicks(b.line, u"fre"_s);
-        QTest::keyClick(b.line, Qt::Key_Tab);
-        QCOMPARE(b.line->text(), u"freeze "_s);
-        QTest::keyClicks(b.line, u"lea"_s);
-        QTest::keyClick(b.line, Qt::Key_Tab);
-        QTest::keyClick(b.line, Qt::Key_Return);
-        QCOMPARE(b.sink.lines, QStringList{u"freeze leader"_s});
+        ShownConsole console;
+        QTest::keyClicks(&console.line, u"fre"_s);
+        console.press(Qt::Key_Tab);
+        QCOMPARE(console.line.text(), u"freeze "_s);
+        QTest::keyClicks(&console.line, u"lea"_s);
+        console.press(Qt::Key_Tab);
+        console.press(Qt::Key_Return);
+        QCOMPARE(console.submitted, QStringList{u"freeze leader"_s});
     }
 
     void offersMultipleMatchesInPopup() {
-        Fixture b;
-        QTest::keyClicks(b.line, u"kill follower"_s);
-        QTest::keyClick(b.line, Qt::Key_Backspace);
-        QTest::keyClick(b.line, Qt::Key_Tab);
-        QVERIFY(b.popup->isVisible());
-        QTest::keyClick(b.popup, Qt::Key_Down);
-        QTest::keyClick(b.popup, Qt::Key_Return);
-        QVERIFY(!b.popup->isVisible());
-        QCOMPARE(b.line->text(), u"kill followers "_s);
+        ShownConsole console;
+        QTest::keyClicks(&console.line, u"kill follower"_s);
+        console.press(Qt::Key_Backspace);
+        console.press(Qt::Key_Tab);
+        QVERIFY(console.popup.isVisible());
+        QTest::keyClick(&console.popup, Qt::Key_Down);
+        QTest::keyClick(&console.popup, Qt::Key_Return);
+        QVERIFY(!console.popup.isVisible());
+        QCOMPARE(console.line.text(), u"kill followers "_s);
     }
 
     /// Ctrl+Z undoes typing if the line has text. If the line is empty, the key goes to the main window, which undoes
     /// the last move of an exercise.
     void emptyLineDoesNotConsumeUndoShortcut() {
-        Fixture b;
-        const auto consumesUndo = [&b] {
+        ShownConsole console;
+        const auto consumesUndo = [&console] {
             QKeyEvent undo(QEvent::ShortcutOverride, Qt::Key_Z, Qt::ControlModifier);
             undo.ignore();
-            QApplication::sendEvent(b.line, &undo);
+            QApplication::sendEvent(&console.line, &undo);
             return undo.isAccepted();
         };
-        b.type(u"kill 1"_s);
+
+        console.enter(u"kill 1"_s);
         QVERIFY(!consumesUndo());
-        QTest::keyClicks(b.line, u"ki"_s);
+
+        QTest::keyClicks(&console.line, u"ki"_s);
         QVERIFY(consumesUndo());
     }
 
     void escapeRestoresPreviousFocus() {
         QWidget window;
         QLineEdit before(&window);
-        RecordingSink sink;
-        TraceIndex index{{Membership::ofSize(3, 0)}};
-        LiveStatus live;
-        CommandConsole console(index, sink, live, &window);
-        window.show();
-        window.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&window));
+        test::ViewedRun viewed;
+        CommandConsole console(viewed.index, viewed, viewed.live, &window);
+        test::showWindow(window);
         before.setFocus();
         console.focusInput();
         console.focusInput();
-        auto* line = console.findChild<QLineEdit*>(u"console"_s);
-        QCOMPARE(QApplication::focusWidget(), line);
-        QTest::keyClicks(line, u"ki"_s);
-        QTest::keyClick(line, Qt::Key_Escape);
+        auto& line = test::child<QLineEdit>(console, "console");
+        QCOMPARE(QApplication::focusWidget(), &line);
+
+        QTest::keyClicks(&line, u"ki"_s);
+        QTest::keyClick(&line, Qt::Key_Escape);
         QCOMPARE(QApplication::focusWidget(), &before);
-        QCOMPARE(line->text(), u"ki"_s);
+        QCOMPARE(line.text(), u"ki"_s);
     }
 
     void tabOnEmptyLineDoesNotComplete() {
-        Fixture b;
-        b.line->setFocus();
-        QTest::keyClick(b.line, Qt::Key_Tab);
-        QVERIFY(!b.popup->isVisible());
-        QVERIFY(b.line->text().isEmpty());
+        ShownConsole console;
+        console.line.setFocus();
+        console.press(Qt::Key_Tab);
+        QVERIFY(!console.popup.isVisible());
+        QVERIFY(console.line.text().isEmpty());
     }
 
 private:

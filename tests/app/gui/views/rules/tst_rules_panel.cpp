@@ -11,8 +11,8 @@
 #include "app/model/text/caption_text.h"
 #include "app/model/text/partition_sides.h"
 #include "engine/simulation/scenario/scenario_runner.h"
-#include "tests/support/batches.h"
-#include "tests/support/recording_sink.h"
+#include "tests/support/runs.h"
+#include "tests/support/widgets.h"
 
 namespace tst_rules_panel {
 
@@ -23,30 +23,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-simulator::SimulatorConfig configOf(Protocol protocol, std::initializer_list<Rule> disabledRules = {}) {
-    simulator::SimulatorConfig out;
-    out.protocol = protocol;
-    out.variant = ProtocolVariant::without(disabledRules);
-    out.paxosSettings.rules.variant = out.variant;
-    return out;
-}
-
 /// A visible panel, as high as in a window of 1280x720.
-struct PanelFixture {
-    Run run;
-    RecordingSink sink;
-    LiveStatus live;
-    RulesPanel panel{{run, sink, live}};
+struct ShownRules {
+    LiveStatus& live;
+    RulesPanel panel;
 
-    explicit PanelFixture(const trace::EnsembleSettings& settings) : run(settings) {
-        panel.resize(380, 440);
-        panel.show();
+    explicit ShownRules(const ViewContext& context) : live(context.live), panel(context) {
+        test::showWindow(panel, {380, 440});
     }
-    QString text(const QString& name) {
+
+    QString text(const char* name) {
         emit live.refreshRequested();
-        return panel.findChild<QLabel*>(name)->text();
+        return test::child<QLabel>(panel, name).text();
     }
-    QString stepText() { return text(u"ruleStep"_s); }
+    QString stepText() { return text("ruleStep"); }
     RuleRow& row(Rule rule) { return *panel.findChild<RuleRow*>(u"rule-"_s + QString::fromUtf8(toString(rule))); }
     std::vector<Rule> rulesWith(RuleRow::Highlight highlight) {
         std::vector<Rule> out;
@@ -56,41 +46,26 @@ struct PanelFixture {
     }
 };
 
-struct SimulatedRun {
-    simulator::Simulator simulator;
-    PanelFixture view{simulator.ensembleSettings()};
-    TraceIndex& index = view.run.index;
+void seekToLast(TraceIndex& index, RuleCase ruleCase) {
+    for (std::uint64_t seq = index.records().lastSeq(); seq > 0; --seq) {
+        const auto* applied = trace::as<trace::RuleApplied>(index.records().at(seq));
+        if (applied && applied->ruleCase == ruleCase) return index.seekToRecord(index.records().endOfStep(seq));
+    }
+    QFAIL("the rule was not applied");
+}
 
-    explicit SimulatedRun(const simulator::SimulatorConfig& config) : simulator(config) { pass(3000); }
-    void pass(int millis) {
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
-        view.run.append(simulator.takeBatch());
+/// Returns the text of each caption, as shown at the caption's record.
+QString captionsOf(Run& run) {
+    TraceIndex& index = run.index;
+    QStringList out;
+    for (const Caption& caption : index.captions().captions()) {
+        index.seekToRecord(caption.record.seq);
+        const CaptionText text = captionText(caption, index, run.clients.requests);
+        out << text.title + u": "_s + text.summary + u' ' + text.explanation;
     }
-    void execute(std::initializer_list<const char*> commands) {
-        for (const char* text : commands) {
-            QVERIFY2(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok(), text);
-            pass(100);
-        }
-    }
-    void seekToLast(RuleCase ruleCase) {
-        for (std::uint64_t seq = index.records().lastSeq(); seq > 0; --seq) {
-            const auto* applied = trace::as<trace::RuleApplied>(index.records().at(seq));
-            if (applied && applied->ruleCase == ruleCase) return index.seekToRecord(index.records().endOfStep(seq));
-        }
-        QFAIL("the rule was not applied");
-    }
-    /// Returns the text of each caption, as shown at the caption's record.
-    QString captions() {
-        QStringList out;
-        for (const Caption& caption : index.captions().captions()) {
-            index.seekToRecord(caption.record.seq);
-            const CaptionText text = captionText(caption, index, view.run.clients.requests);
-            out << text.title + u": "_s + text.summary + u' ' + text.explanation;
-        }
-        index.goLive();
-        return out.join(u'\n');
-    }
-};
+    index.goLive();
+    return out.join(u'\n');
+}
 
 /// Returns the exercises first, because they are short and apply most rules.
 std::vector<scenario::Scenario> builtInScenarios() {
@@ -115,18 +90,19 @@ class TstRulesPanel : public QObject {
 
 private slots:
     void highlightsRuleWithItsValuesAtCursor() {
-        SimulatedRun f(configOf(Protocol::Zab));
-        f.execute({"client amy at 3", "client amy: create /x v"});
-        const QRect before = f.view.row(Rule::ZabStepDown).geometry();
+        test::SimulatedRun ensemble({.protocol = Protocol::Zab});
+        ShownRules rules(ensemble.context);
+        ensemble.executeEach({"client amy at 3", "client amy: create /x v"}, 100ms);
+        const QRect before = rules.row(Rule::ZabStepDown).geometry();
 
-        f.seekToLast(RuleCase::ZabCommits);
-        QCOMPARE(f.view.stepText(), u"Rule 9: Node 3 commits 1:2 with 2 of 3 ACKs, which is a quorum."_s);
-        QVERIFY(f.view.rulesWith(LatestStep) == std::vector{Rule::ZabCommitQuorum});
+        seekToLast(ensemble.index, RuleCase::ZabCommits);
+        QCOMPARE(rules.stepText(), u"Rule 9: Node 3 commits 1:2 with 2 of 3 ACKs, which is a quorum."_s);
+        QVERIFY(rules.rulesWith(LatestStep) == std::vector{Rule::ZabCommitQuorum});
 
-        f.seekToLast(RuleCase::ZabProposes);
-        QCOMPARE(f.view.stepText(), u"Rule 7: Node 3 proposes 1:2. Its log ended at 1:1."_s);
-        QVERIFY(f.view.rulesWith(LatestStep) == std::vector{Rule::ZabPropose});
-        QCOMPARE(f.view.row(Rule::ZabStepDown).geometry(), before);
+        seekToLast(ensemble.index, RuleCase::ZabProposes);
+        QCOMPARE(rules.stepText(), u"Rule 7: Node 3 proposes 1:2. Its log ended at 1:1."_s);
+        QVERIFY(rules.rulesWith(LatestStep) == std::vector{Rule::ZabPropose});
+        QCOMPARE(rules.row(Rule::ZabStepDown).geometry(), before);
     }
 
     void highlightsEveryRuleInSomeScenario() {
@@ -140,176 +116,189 @@ private slots:
 
             scenario::ScenarioRunner runner(each, scenario::ScenarioRunner::TranscriptMode::Narration);
             runner.run();
-            PanelFixture f(runner.simulator().ensembleSettings());
-            f.run.append(runner.takeBatch());
+            test::ViewedRun ensemble(runner.simulator().ensembleSettings());
+            ShownRules rules(ensemble.context);
+            ensemble.run.append(runner.takeBatch());
 
-            const RecordStore& records = f.run.index.records();
+            const RecordStore& records = ensemble.index.records();
             for (std::uint64_t seq = records.firstSeq(); seq <= records.lastSeq(); ++seq) {
                 const auto* applied = trace::as<trace::RuleApplied>(records.at(seq));
                 if (!applied || missing.erase(applied->rule()) == 0) continue;
 
                 const Rule rule = applied->rule();
-                f.run.index.seekToRecord(records.endOfStep(seq));
+                ensemble.index.seekToRecord(records.endOfStep(seq));
                 const QString values = u"Rule %1: "_s.arg(numberOf(rule, each.config.variant));
-                QVERIFY2(f.stepText().contains(values), typeOf(rule).text);
-                QVERIFY2(std::ranges::count(f.rulesWith(LatestStep), rule) == 1, typeOf(rule).text);
+                QVERIFY2(rules.stepText().contains(values), typeOf(rule).text);
+                QVERIFY2(std::ranges::count(rules.rulesWith(LatestStep), rule) == 1, typeOf(rule).text);
             }
         }
         QVERIFY2(missing.empty(), missing.empty() ? "" : typeOf(*missing.begin()).text);
     }
 
     void highlightsEveryRuleOfOneStep() {
-        SimulatedRun f(configOf(Protocol::Paxos));
-        f.execute({"propose P1 tea"});
-        f.seekToLast(RuleCase::PaxosHasPromises);
-        QCOMPARE(f.view.stepText(),
+        test::SimulatedRun ensemble({.protocol = Protocol::Paxos});
+        ShownRules rules(ensemble.context);
+        ensemble.execute("propose P1 tea");
+        ensemble.pass(100ms);
+        seekToLast(ensemble.index, RuleCase::PaxosHasPromises);
+        QCOMPARE(rules.stepText(),
                  u"Rule 2: P1 has 2 of 3 promises for ballot 1.1, and starts phase 2.\n"
                  "Rule 3: P1 proposes its own value, because no promise reports one."_s);
-        QVERIFY(f.view.rulesWith(LatestStep) == (std::vector{Rule::PaxosMajority, Rule::PaxosAdoptValue}));
+        QVERIFY(rules.rulesWith(LatestStep) == (std::vector{Rule::PaxosMajority, Rule::PaxosAdoptValue}));
     }
 
     void doesNotAttributeEarlierRuleToLatestStep() {
-        SimulatedRun f(configOf(Protocol::Zab));
-        f.execute({"client amy at 3", "client amy: create /x v", "client amy: get /x"});
-        QTRY_VERIFY(f.view.rulesWith(EarlierStep) == std::vector{Rule::ZabCommitOrder});
-        QVERIFY(f.view.rulesWith(LatestStep).empty());
-        QVERIFY(f.view.stepText().startsWith(u"Earlier, rule 10:"));
+        test::SimulatedRun ensemble({.protocol = Protocol::Zab});
+        ShownRules rules(ensemble.context);
+        ensemble.executeEach({"client amy at 3", "client amy: create /x v", "client amy: get /x"}, 100ms);
+        EVENTUALLY_VERIFY(rules.rulesWith(EarlierStep) == std::vector{Rule::ZabCommitOrder});
+        QVERIFY(rules.rulesWith(LatestStep).empty());
+        QVERIFY(rules.stepText().startsWith(u"Earlier, rule 10:"));
     }
 
     void scrollsToHighlightedRule() {
-        SimulatedRun f(configOf(Protocol::Raft));
-        f.execute({"client amy at 1", "client amy: create /x v"});
-        const auto isInView = [&f](Rule rule) {
-            const RuleRow& row = f.view.row(rule);
+        test::SimulatedRun ensemble({.protocol = Protocol::Raft});
+        ShownRules rules(ensemble.context);
+        ensemble.executeEach({"client amy at 1", "client amy: create /x v"}, 100ms);
+        const auto isInView = [&rules](Rule rule) {
+            const RuleRow& row = rules.row(rule);
             return row.visibleRegion().boundingRect() == row.rect();
         };
 
-        f.seekToLast(RuleCase::RaftStartsElection);
-        QTRY_VERIFY(isInView(Rule::RaftTimeout) && !isInView(Rule::RaftFollowCommit));
-        f.seekToLast(RuleCase::RaftFollowsCommit);
-        QTRY_VERIFY(isInView(Rule::RaftFollowCommit));
+        seekToLast(ensemble.index, RuleCase::RaftStartsElection);
+        EVENTUALLY_VERIFY(isInView(Rule::RaftTimeout) && !isInView(Rule::RaftFollowCommit));
+        seekToLast(ensemble.index, RuleCase::RaftFollowsCommit);
+        EVENTUALLY_VERIFY(isInView(Rule::RaftFollowCommit));
     }
 
     /// Stepping and slow motion skip heartbeats, but would stop at each RuleApplied record.
     void idleEnsembleAppliesNoRule() {
         for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft}) {
-            SimulatedRun f(configOf(protocol));
-            f.pass(10'000);
-            const RuleStep before = latestRuleStep(f.index.records(), f.index.records().lastSeq());
-            f.pass(10'000);
+            test::SimulatedRun ensemble({.protocol = protocol});
+            ensemble.pass(10s);
+            const RuleStep before = latestRuleStep(ensemble.index.records(), ensemble.index.records().lastSeq());
+            ensemble.pass(10s);
             QVERIFY(!before.uses.empty());
-            QVERIFY(latestRuleStep(f.index.records(), f.index.records().lastSeq()).uses == before.uses);
+            QVERIFY(latestRuleStep(ensemble.index.records(), ensemble.index.records().lastSeq()).uses == before.uses);
         }
     }
 
     void searchIsBounded() {
-        test::Batches batches;
-        batches.add({}, 1, trace::applied(RuleCase::ZabProposes, 2, 1));
+        test::HandwrittenTrace history;
+        history.add(1, trace::applied(RuleCase::ZabProposes, 2, 1));
+        history.pass(1ms);
         for (std::uint64_t i = 0; i <= MaxRuleLookback; ++i)
-            batches.add(VirtualTime::ofMs(1), 1, trace::TimerFired{});
+            history.add(1, trace::TimerFired{});
         RecordStore records;
-        records.append(batches.take());
+        records.append(history.takeBatch());
 
         QVERIFY(latestRuleStep(records, records.lastSeq() - 1).isLatest);
         QVERIFY(latestRuleStep(records, records.lastSeq()).uses.empty());
     }
 
     void apacheReportsNoRules() {
-        PanelFixture f({.membership = Membership::ofSize(3, 0), .coverage = trace::ProxyCoverage});
-        QVERIFY(f.stepText().startsWith(u"Apache ZooKeeper does not report"));
+        test::ViewedRun ensemble({.membership = Membership::ofSize(3, 0), .coverage = trace::ProxyCoverage});
+        ShownRules rules(ensemble.context);
+        QVERIFY(rules.stepText().startsWith(u"Apache ZooKeeper does not report"));
     }
 
     void apStoreShowsOnlyInvariants() {
-        PanelFixture f({.membership = Membership::ofSize(3, 0), .protocol = Protocol::Eventual});
+        test::ViewedRun ensemble({.membership = Membership::ofSize(3, 0), .protocol = Protocol::Eventual});
+        ShownRules rules(ensemble.context);
         trace::Batch batch;
         batch.checkerStatuses = {{"A-05", "Durable writes", "A write stays on disk."}};
-        f.run.append(batch);
+        ensemble.run.append(batch);
 
-        QTRY_VERIFY(f.panel.findChild<InvariantRow*>()->isVisible());
-        QVERIFY(!f.panel.findChild<RuleRow*>());
-        QVERIFY(!f.panel.findChild<QLabel*>(u"ruleStep"_s)->isVisible());
+        EVENTUALLY_VERIFY(test::child<InvariantRow>(rules.panel).isVisible());
+        QVERIFY(!rules.panel.findChild<RuleRow*>());
+        QVERIFY(!test::child<QLabel>(rules.panel, "ruleStep").isVisible());
     }
 
     void namesViolationThatHappenedWhileClosed() {
-        PanelFixture f({Membership::ofSize(3, 0)});
-        f.panel.hide();
+        test::ViewedRun ensemble;
+        ShownRules rules(ensemble.context);
+        rules.panel.hide();
         trace::Batch batch;
         batch.checkerStatuses = {{"Z-21", "Message legality", "Every message is valid.", 1, 1, 1}};
         batch.violations = {{"Z-21", 41, "a message was rejected"}};
-        f.run.append(batch);
-        f.panel.show();
+        ensemble.run.append(batch);
+        rules.panel.show();
 
-        QCOMPARE(f.panel.findChild<QLabel*>(u"violatedInvariants"_s)->text(), u"Violated: Message legality"_s);
-        QCOMPARE(f.text(u"invariantMessage"_s), u"a message was rejected"_s);
+        QCOMPARE(test::child<QLabel>(rules.panel, "violatedInvariants").text(), u"Violated: Message legality"_s);
+        QCOMPARE(rules.text("invariantMessage"), u"a message was rejected"_s);
     }
 
     void checkboxOnlyRequestsTheSwitch() {
-        PanelFixture f({Membership::ofSize(3, 0)});
+        test::ViewedRun ensemble;
+        ShownRules rules(ensemble.context);
         std::vector<std::pair<Rule, bool>> requests;
-        connect(&f.panel, &RulesPanel::ruleSwitchRequested, this,
+        connect(&rules.panel, &RulesPanel::ruleSwitchRequested, this,
                 [&](Rule rule, bool isOn) { requests.emplace_back(rule, isOn); });
-        auto* box = f.row(Rule::ZabCommitQuorum).findChild<QCheckBox*>();
+        auto& box = test::child<QCheckBox>(rules.row(Rule::ZabCommitQuorum));
 
-        box->click();
+        box.click();
         QVERIFY(requests == (std::vector{std::pair(Rule::ZabCommitQuorum, false)}));
-        QVERIFY(box->isChecked());
-        QVERIFY(!f.row(Rule::ZabPropose).findChild<QCheckBox*>());
+        QVERIFY(box.isChecked());
+        QVERIFY(!rules.row(Rule::ZabPropose).findChild<QCheckBox*>());
     }
 
     void checkboxIsDisabledOutsideSimulator() {
-        PanelFixture f({Membership::ofSize(3, 0)});
-        const auto* box = f.row(Rule::ZabCommitQuorum).findChild<QCheckBox*>();
-        QVERIFY(box->isEnabled());
+        test::ViewedRun ensemble;
+        ShownRules rules(ensemble.context);
+        const auto& box = test::child<QCheckBox>(rules.row(Rule::ZabCommitQuorum));
+        QVERIFY(box.isEnabled());
 
-        f.live.setCapabilities({.runsInBackground = true});
-        QVERIFY(!box->isEnabled() && box->toolTip().contains(u"simulator"));
-        f.live.setCapabilities({.isReadOnly = true});
-        QVERIFY(!box->isEnabled() && box->toolTip().contains(u"recording"));
+        ensemble.live.setCapabilities({.runsInBackground = true});
+        QVERIFY(!box.isEnabled() && box.toolTip().contains(u"simulator"));
+        ensemble.live.setCapabilities({.isReadOnly = true});
+        QVERIFY(!box.isEnabled() && box.toolTip().contains(u"recording"));
     }
 
     void leaderCommitsAloneWithoutItsRule() {
-        SimulatedRun f(configOf(Protocol::Zab, {Rule::ZabCommitQuorum}));
-        f.execute({"client amy at 3", "cut 3<->all", "client amy: create /x v"});
-        const RuleRow& row = f.view.row(Rule::ZabCommitQuorum);
-        QVERIFY(row.findChild<QLabel*>(u"ruleText"_s)->font().strikeOut());
-        QVERIFY(row.findChild<QLabel*>(u"ruleTextWhenOff"_s)->isVisible());
-        QVERIFY(!row.findChild<QCheckBox*>()->isChecked());
+        test::SimulatedRun ensemble(test::configWithout(Rule::ZabCommitQuorum));
+        ShownRules rules(ensemble.context);
+        ensemble.executeEach({"client amy at 3", "cut 3<->all", "client amy: create /x v"}, 100ms);
+        const RuleRow& row = rules.row(Rule::ZabCommitQuorum);
+        QVERIFY(test::child<QLabel>(row, "ruleText").font().strikeOut());
+        QVERIFY(test::child<QLabel>(row, "ruleTextWhenOff").isVisible());
+        QVERIFY(!test::child<QCheckBox>(row).isChecked());
 
-        f.seekToLast(RuleCase::ZabCommitsEarly);
-        QCOMPARE(f.view.stepText(), u"Rule 9: Node 3 commits 1:2 with 1 of 3 ACKs, which is not a quorum."_s);
-        QVERIFY(partitionSides(f.index.shownState()).back().status == SideStatus::CommitsAlone);
+        seekToLast(ensemble.index, RuleCase::ZabCommitsEarly);
+        QCOMPARE(rules.stepText(), u"Rule 9: Node 3 commits 1:2 with 1 of 3 ACKs, which is not a quorum."_s);
+        QVERIFY(partitionSides(ensemble.index.shownState()).back().status == SideStatus::CommitsAlone);
 
-        const QString captions = f.captions();
+        const QString captions = captionsOf(ensemble.run);
         QVERIFY2(captions.contains(u"Node 3 commits 1:2 alone: Rule 9 would have made it wait"), qPrintable(captions));
         QVERIFY2(!captions.contains(u"cannot commit"), qPrintable(captions));
     }
 
     void captionsDoNotClaimTruncation() {
-        SimulatedRun f(configOf(Protocol::Zab, {Rule::ZabTruncate}));
-        f.execute({"client amy at 3", "cut 3<->all", "client amy: create /x v", "kill 3"});
-        f.pass(3000);
-        f.execute({"heal all", "restart 3"});
-        f.pass(3000);
+        test::SimulatedRun ensemble(test::configWithout(Rule::ZabTruncate));
+        ensemble.executeEach({"client amy at 3", "cut 3<->all", "client amy: create /x v", "kill 3"}, 100ms);
+        ensemble.pass(3s);
+        ensemble.executeEach({"heal all", "restart 3"}, 100ms);
+        ensemble.pass(3s);
 
-        const QString captions = f.captions();
+        const QString captions = captionsOf(ensemble.run);
         QVERIFY2(captions.contains(u"Node 3 is asked to truncate"), qPrintable(captions.right(800)));
         QVERIFY2(!captions.contains(u"truncates") && !captions.contains(u"discarded."), qPrintable(captions));
     }
 
     void captionsDoNotClaimThatNothingWasReported() {
-        SimulatedRun f(configOf(Protocol::Paxos, {Rule::PaxosAdoptValue}));
-        f.execute({"cut P2<->all", "propose P1 tea", "heal all", "propose P2 coffee"});
+        test::SimulatedRun ensemble(test::configWithout(Rule::PaxosAdoptValue));
+        ensemble.executeEach({"cut P2<->all", "propose P1 tea", "heal all", "propose P2 coffee"}, 100ms);
 
-        const QString captions = f.captions();
+        const QString captions = captionsOf(ensemble.run);
         QVERIFY2(captions.contains(u"P2 proposes coffee: Rule 3 is off"), qPrintable(captions));
     }
 
     void captionsDoNotClaimThatPromisesAreKept() {
-        SimulatedRun f(configOf(Protocol::Paxos, {Rule::PaxosKeepPromise}));
-        f.execute({"hold ACCEPT P1->all", "propose P1 tea", "propose P2 coffee", "release ACCEPT P1->all"});
-        f.seekToLast(RuleCase::PaxosBreaksPromise);
+        test::SimulatedRun ensemble(test::configWithout(Rule::PaxosKeepPromise));
+        ensemble.executeEach({"hold ACCEPT P1->all", "propose P1 tea", "propose P2 coffee", "release ACCEPT P1->all"},
+                             100ms);
+        seekToLast(ensemble.index, RuleCase::PaxosBreaksPromise);
 
-        const QString captions = f.captions();
+        const QString captions = captionsOf(ensemble.run);
         for (const QString& claim :
              {u"reject tea"_s, u"rejects tea"_s, u"will reject"_s, u"not promised"_s, u"Only "_s})
             QVERIFY2(!captions.contains(claim), qPrintable(captions));
