@@ -2,39 +2,40 @@
 #include <QTest>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_agreement {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 
 class TestAgreement : public QObject {
     Q_OBJECT
 private slots:
     void holdsWhenOneNodeIsBehind() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
         for (const int n : {1, 2})
-            h.serving(n);
-        h.applied(1, a);
-        h.applied(1, b);
-        h.applied(2, a);
-        const auto result = h.evaluate(makeAgreementChecker());
+            trace.serving(n);
+        trace.applied(1, a);
+        trace.applied(1, b);
+        trace.applied(2, a);
+        const auto result = trace.evaluate(makeAgreementChecker());
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkerStatuses[0].evaluationCount, 3U);
         QCOMPARE(result.checkerStatuses[0].exercisedCount, 1U);
     }
     void violatedByDifferentTxnWithSameZxid() {
-        History h;
-        const auto a = h.txn(1, 1, {}, "/a");
-        const auto other = h.txn(1, 1, {}, "/b");
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {}, "/a");
+        const auto other = trace.txn(1, 1, {}, "/b");
         for (const int n : {1, 2})
-            h.serving(n);
-        h.applied(1, a);
-        h.applied(2, other);
-        const auto result = h.evaluate(makeAgreementChecker());
+            trace.serving(n);
+        trace.applied(1, a);
+        trace.applied(2, other);
+        const auto result = trace.evaluate(makeAgreementChecker());
         QCOMPARE(result.violations.size(), 1U);
         QCOMPARE(result.violations[0].checkerId, std::string("Z-03"));
         QCOMPARE(result.violations[0].recordSeq, 4U);
@@ -43,89 +44,90 @@ private slots:
         QVERIFY(result.violations[0].text.english.find("/b") != std::string::npos);
     }
     void violatedBySkippedTransaction() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
-        const auto c = h.txn(1, 3, b);
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
+        const auto c = trace.txn(1, 3, b);
         for (const int n : {1, 2})
-            h.serving(n);
+            trace.serving(n);
         for (const auto t : {a, b, c})
-            h.applied(1, t);
-        h.applied(2, a);
-        h.applied(2, c);
-        QCOMPARE(h.evaluate(makeAgreementChecker()).checkerStatuses[0].violationCount, 1U);
+            trace.applied(1, t);
+        trace.applied(2, a);
+        trace.applied(2, c);
+        QCOMPARE(trace.evaluate(makeAgreementChecker()).checkerStatuses[0].violationCount, 1U);
     }
     void appliedTxnsCountOnlyOnceServing() {
-        History h;
-        const auto a = h.txn(1, 1, {}, "/a");
-        const auto tail = h.txn(1, 1, {}, "/tail");
-        h.serving(1);
-        h.applied(1, a);
-        h.applied(2, tail);
-        QVERIFY(h.evaluate(makeAgreementChecker()).violations.empty());
-        h.serving(2, tail);
-        QCOMPARE(h.evaluate(makeAgreementChecker()).violations.size(), 1U);
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {}, "/a");
+        const auto tail = trace.txn(1, 1, {}, "/tail");
+        trace.serving(1);
+        trace.applied(1, a);
+        trace.applied(2, tail);
+        QVERIFY(trace.evaluate(makeAgreementChecker()).violations.empty());
+
+        trace.serving(2, tail);
+        QCOMPARE(trace.violationCount(makeAgreementChecker()), 1U);
     }
     void truncatedTailIsNotViolation() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto tail = h.txn(1, 2, a, "/tail");
-        const auto next = h.txn(2, 1, a, "/next");
-        h.serving(1);
-        h.applied(1, a);
-        h.applied(1, next);
-        h.applied(2, a);
-        h.applied(2, tail);
-        h.add(2, trace::TreeReset{a, h.zxid(a)});
-        h.serving(2, a);
-        h.applied(2, next);
-        const auto result = h.evaluate(makeAgreementChecker());
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto tail = trace.txn(1, 2, a, "/tail");
+        const auto next = trace.txn(2, 1, a, "/next");
+        trace.serving(1);
+        trace.applied(1, a);
+        trace.applied(1, next);
+        trace.applied(2, a);
+        trace.applied(2, tail);
+        trace.add(2, trace::TreeReset{a, trace.zxid(a)});
+        trace.serving(2, a);
+        trace.applied(2, next);
+        const auto result = trace.evaluate(makeAgreementChecker());
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkerStatuses[0].exercisedCount, 2U);
     }
     void snapshotDeliversItsWholeHistory() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
-        const auto other = h.txn(1, 2, a, "/other");
-        h.serving(1);
-        h.applied(1, a);
-        h.applied(1, b);
-        h.add(2, trace::TreeReset{other, h.zxid(other)});
-        h.serving(2, other);
-        const auto result = h.evaluate(makeAgreementChecker());
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
+        const auto other = trace.txn(1, 2, a, "/other");
+        trace.serving(1);
+        trace.applied(1, a);
+        trace.applied(1, b);
+        trace.add(2, trace::TreeReset{other, trace.zxid(other)});
+        trace.serving(2, other);
+        const auto result = trace.evaluate(makeAgreementChecker());
         QCOMPARE(result.violations.size(), 1U);
         QVERIFY(result.violations[0].text.english.find("at position 2") != std::string::npos);
     }
     void rechecksRestartedNode() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
         for (const int n : {1, 2})
-            h.serving(n);
+            trace.serving(n);
         for (const int n : {1, 2})
-            h.applied(n, a);
-        h.applied(1, b);
-        h.add(2, trace::NodeKilled{1});
-        h.add(2, trace::TreeReset{});
-        h.applied(2, a);
-        h.serving(2, a);
-        h.applied(2, b);
-        const auto result = h.evaluate(makeAgreementChecker());
+            trace.applied(n, a);
+        trace.applied(1, b);
+        trace.add(2, trace::NodeKilled{1});
+        trace.add(2, trace::TreeReset{});
+        trace.applied(2, a);
+        trace.serving(2, a);
+        trace.applied(2, b);
+        const auto result = trace.evaluate(makeAgreementChecker());
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkerStatuses[0].exercisedCount, 3U);
     }
     void reportsDivergedNodeOnce() {
-        History h;
-        const auto a = h.txn(1, 1, {}, "/a");
-        const auto other = h.txn(1, 1, {}, "/b");
-        const auto more = h.txn(1, 2, other, "/c");
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {}, "/a");
+        const auto other = trace.txn(1, 1, {}, "/b");
+        const auto more = trace.txn(1, 2, other, "/c");
         for (const int n : {1, 2})
-            h.serving(n);
-        h.applied(1, a);
-        h.applied(2, other);
-        h.applied(2, more);
-        QCOMPARE(h.evaluate(makeAgreementChecker()).violations.size(), 1U);
+            trace.serving(n);
+        trace.applied(1, a);
+        trace.applied(2, other);
+        trace.applied(2, more);
+        QCOMPARE(trace.violationCount(makeAgreementChecker()), 1U);
     }
 };
 

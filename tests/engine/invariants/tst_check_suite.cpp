@@ -4,32 +4,28 @@
 #include <array>
 
 #include "engine/zookeeper/tree/tree.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_check_suite {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 
 namespace {
+
+const trace::EnsembleSettings ThreeVoters{Membership::ofSize(3, 0)};
 
 std::uint64_t violationsOf(std::string_view id, const CheckerSuite& suite) {
     const auto all = suite.statuses();
     return std::ranges::find(all, id, &trace::CheckerStatus::id)->violationCount;
 }
 
-/// Returns a batch that contains only the last record.
-trace::Batch lastOf(const History& h) {
-    trace::Batch b;
-    b.records = {h.records().back()};
-    return b;
-}
-
 /// Returns a tree in which transaction 1:`counter` has created /x.
 tree::Tree snapshotAt(std::uint32_t counter) {
-    History h;
+    CheckedTrace trace;
     tree::Tree out;
-    out.apply(*h.tables().txn(h.txn(1, counter, {})));
+    out.apply(*trace.tables().txn(trace.txn(1, counter, {})));
     return out;
 }
 
@@ -37,132 +33,115 @@ tree::Tree snapshotAt(std::uint32_t counter) {
 
 class TestCheckSuite : public QObject {
     Q_OBJECT
-    static trace::Batch batchOf(const History& h) {
-        trace::Batch b;
-        b.records = h.records();
-        for (trace::TxnRef ref{1}; ref.index < h.tables().txnCount(); ++ref.index)
-            b.txns.push_back({h.tables().txn(ref), h.tables().previous(ref), h.tables().treeAfter(ref)});
-        return b;
-    }
-
 private slots:
     void reportsViolationsAndStatuses() {
-        History h;
-        h.established(3, 1);
-        h.established(2, 1);
-        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch b = batchOf(h);
-        suite.observe(b, h.tables());
-        QCOMPARE(b.violations.size(), 1U);
-        QCOMPARE(b.checkerStatuses.size(), suite.statuses().size());
+        CheckedTrace trace;
+        trace.established(3, 1);
+        trace.established(2, 1);
+        CheckerSuite suite(ThreeVoters);
+        const trace::Batch batch = trace.feed(suite);
+        QCOMPARE(batch.violations.size(), 1U);
+        QCOMPARE(batch.checkerStatuses.size(), suite.statuses().size());
         QCOMPARE(suite.violationCount(), 1U);
     }
     /// The versions and digests that follow from the snapshot are checked.
     void startsFromASnapshot() {
         for (const int version : {1, 2}) {
             tree::Tree state = snapshotAt(5);
-            History h;
-            const trace::TxnRef base = h.recovered(state);
+            CheckedTrace trace;
+            const trace::TxnRef base = trace.recovered(state);
             tree::Txn set;
             set.zxid = Zxid::of(Epoch{2}, 1);
             set.body = tree::SetDataTxn{"/x", tree::Data(std::string(2000, 'y')), version};
             state.apply(set);
-            const trace::TxnRef next = h.intern(set, base);
-            h.established(1, 2, base);
-            h.committed(1, next);
-            h.add(1, trace::Applied{next, set.zxid, state.digest()});
-            CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-            trace::Batch batch = batchOf(h);
-            suite.observe(batch, h.tables());
+            const trace::TxnRef next = trace.txn(set, base);
+
+            trace.established(1, 2, base);
+            trace.committed(1, next);
+            trace.add(1, trace::Applied{next, set.zxid, state.digest()});
+            CheckerSuite suite(ThreeVoters);
+            trace.feed(suite);
             QVERIFY(!suite.isTracePartial());
             QCOMPARE(violationsOf("S-06", suite), version == 1 ? 0U : 1U);
         }
     }
     /// Nothing tells whether the two servers agree. The suite then marks no invariant as exercised.
     void unrelatedSnapshotsAreNotChecked() {
-        History h;
-        const trace::TxnRef older = h.recovered(snapshotAt(5));
-        const trace::TxnRef newer = h.recovered(snapshotAt(9));
-        h.established(1, 2, newer);
-        h.serving(2, older);
-        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch batch = batchOf(h);
-        suite.observe(batch, h.tables());
+        CheckedTrace trace;
+        const trace::TxnRef older = trace.recovered(snapshotAt(5));
+        const trace::TxnRef newer = trace.recovered(snapshotAt(9));
+        trace.established(1, 2, newer);
+        trace.serving(2, older);
+        CheckerSuite suite(ThreeVoters);
+        const trace::Batch batch = trace.feed(suite);
         QVERIFY(suite.isTracePartial() && CheckerSuite(suite).isTracePartial());
         QVERIFY(std::ranges::none_of(batch.checkerStatuses, &trace::CheckerStatus::evaluationCount));
         QCOMPARE(violationsOf("Z-03", suite), 0U);
     }
     void reportsViolationOnce() {
-        History h;
-        h.established(3, 1);
-        h.established(2, 1);
-        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch first = batchOf(h);
-        suite.observe(first, h.tables());
-        trace::Batch second;
-        suite.observe(second, h.tables());
-        QVERIFY(second.violations.empty());
+        CheckedTrace trace;
+        trace.established(3, 1);
+        trace.established(2, 1);
+        CheckerSuite suite(ThreeVoters);
+        trace.feed(suite);
+        QVERIFY(trace.feed(suite).violations.empty());
         QCOMPARE(suite.violationCount(), 1U);
     }
     void copyIsIndependent() {
-        History before;
+        CheckedTrace before;
         before.established(3, 1);
-        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch b = batchOf(before);
-        suite.observe(b, before.tables());
+        CheckerSuite suite(ThreeVoters);
+        before.feed(suite);
         CheckerSuite copy(suite);
 
-        History after;
+        CheckedTrace after;
         after.established(2, 1);
-        trace::Batch more = batchOf(after);
-        copy.observe(more, after.tables());
+        after.feed(copy);
         QCOMPARE(copy.violationCount(), 1U);
         QCOMPARE(suite.violationCount(), 0U);
     }
     void copyHasItsOwnTree() {
         const auto create = [](std::uint32_t counter, const std::string& path, std::int32_t parentCversion) {
-            tree::Txn t;
-            t.zxid = Zxid::of(Epoch{1}, counter);
-            t.body = tree::CreateTxn{path, nullptr, tree::openAcl(), tree::ZnodeKind::Persistent, parentCversion};
-            return t;
+            tree::Txn txn;
+            txn.zxid = Zxid::of(Epoch{1}, counter);
+            txn.body = tree::CreateTxn{path, nullptr, tree::openAcl(), tree::ZnodeKind::Persistent, parentCversion};
+            return txn;
         };
-        History h;
-        const trace::TxnRef first = h.intern(create(1, "/a", 1), {});
-        h.committed(1, first);
-        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch b = lastOf(h);
-        suite.observe(b, h.tables());
+
+        CheckedTrace trace;
+        const trace::TxnRef first = trace.txn(create(1, "/a", 1), {});
+        trace.committed(1, first);
+        CheckerSuite suite(ThreeVoters);
+        trace.feed(suite);
+
         CheckerSuite copy(suite);
-        History other = h;
-        h.committed(1, h.intern(create(2, "/b", 7), first));  // wrong cversion, only in the trace of `suite`
-        b = lastOf(h);
-        suite.observe(b, h.tables());
-        other.committed(1, other.intern(create(2, "/c", 2), first));
-        b = lastOf(other);
-        copy.observe(b, other.tables());
-        QCOMPARE(violationsOf("S-06", suite), std::uint64_t{1});
-        QCOMPARE(violationsOf("S-06", copy), std::uint64_t{0});
+        CheckedTrace other = trace;
+        trace.committed(1, trace.txn(create(2, "/b", 7), first));  // wrong cversion, only in the trace of `suite`
+        trace.feed(suite);
+        other.committed(1, other.txn(create(2, "/c", 2), first));
+        other.feed(copy);
+
+        QCOMPARE(violationsOf("S-06", suite), 1U);
+        QCOMPARE(violationsOf("S-06", copy), 0U);
     }
     void copyHasItsOwnLogs() {
-        History h;
-        const trace::TxnRef txn = h.txn(1, 1, {});
-        h.durable(1, txn);
-        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch b = lastOf(h);
-        suite.observe(b, h.tables());
+        CheckedTrace trace;
+        const trace::TxnRef txn = trace.txn(1, 1, {});
+        trace.durable(1, txn);
+        CheckerSuite suite(ThreeVoters);
+        trace.feed(suite);
+
         CheckerSuite copy(suite);
-        History other = h;
-        h.durable(2, txn);  // reaches a quorum only in the trace of `suite`
-        b = lastOf(h);
-        suite.observe(b, h.tables());
-        h.committed(1, txn);
-        b = lastOf(h);
-        suite.observe(b, h.tables());
+        CheckedTrace other = trace;
+        trace.durable(2, txn);  // reaches a quorum only in the trace of `suite`
+        trace.feed(suite);
+        trace.committed(1, txn);
+        trace.feed(suite);
         other.committed(1, txn);
-        b = lastOf(other);
-        copy.observe(b, other.tables());
-        QCOMPARE(violationsOf("Z-11", suite), std::uint64_t{0});
-        QCOMPARE(violationsOf("Z-11", copy), std::uint64_t{1});
+        other.feed(copy);
+
+        QCOMPARE(violationsOf("Z-11", suite), 0U);
+        QCOMPARE(violationsOf("Z-11", copy), 1U);
     }
     void channelDeterminesWhetherFaultIsOutOfModel_data() {
         QTest::addColumn<trace::Channel>("channel");
@@ -177,22 +156,21 @@ private slots:
         const std::array<trace::Event, 2> faults{trace::MessageDropped{1, trace::DropReason::DroppedByCommand, channel},
                                                  trace::MessageDuplicated{1, 2, channel}};
         for (const trace::Event& fault : faults) {
-            History h;
-            h.established(3, 1);
-            h.add(3, fault);
-            h.established(2, 1);
-            CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-            trace::Batch b = batchOf(h);
-            suite.observe(b, h.tables());
-            QCOMPARE(b.violations.size(), 1U);
-            QCOMPARE(b.violations[0].text.english.find("(outside the fault model") != std::string::npos, outside);
+            CheckedTrace trace;
+            trace.established(3, 1);
+            trace.add(3, fault);
+            trace.established(2, 1);
+            CheckerSuite suite(ThreeVoters);
+            const trace::Batch batch = trace.feed(suite);
+            QCOMPARE(batch.violations.size(), 1U);
+            QCOMPARE(batch.violations[0].text.english.find("(outside the fault model") != std::string::npos, outside);
         }
     }
     void everyCheckerHasIdNameAndDescription() {
-        for (const auto& c : CheckerSuite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses()) {
-            QVERIFY(c.id.starts_with("Z-") || c.id.starts_with("S-"));
-            QVERIFY(!c.name.empty());
-            QVERIFY(c.description.ends_with('.'));
+        for (const auto& status : CheckerSuite(ThreeVoters).statuses()) {
+            QVERIFY(status.id.starts_with("Z-") || status.id.starts_with("S-"));
+            QVERIFY(!status.name.empty());
+            QVERIFY(status.description.ends_with('.'));
         }
     }
 };

@@ -3,58 +3,56 @@
 #include <QTest>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_election_checks {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 using trace::MessageKind;
 using trace::Phase;
 using trace::Role;
 
 namespace {
 
-VirtualTime seconds(std::int64_t s) {
-    return VirtualTime::ofMs(1000 * s);
-}
-
-struct TraceBuilder {
-    History h;
-
+/// The trace of three voters.
+struct ElectionTrace : CheckedTrace {
     void role(int n, Role role, Phase phase, int leader, std::uint32_t epoch = 1) {
-        h.add(n, trace::RoleChanged{role, phase, leader == 0 ? NodeId{} : node(leader), Epoch{epoch}, {}});
+        add(n, trace::RoleChanged{role, phase, nodeId(leader), Epoch{epoch}, {}});
     }
     void startLooking(int n) { role(n, Role::Looking, Phase::Election, 0); }
-    void votes(int n, int voteFor, std::uint32_t round) { h.add(n, trace::VoteChanged{node(voteFor), {}, {}, round}); }
+    void votes(int n, int voteFor, std::uint32_t round) { add(n, trace::VoteChanged{nodeId(voteFor), {}, {}, round}); }
     void receiveVote(int n, int from, int voteFor, std::uint32_t round, Role state = Role::Looking,
                      std::uint32_t epoch = 0) {
         trace::MessageSent sent{};
-        sent.to = node(n);
+        sent.to = nodeId(n);
         sent.channel = trace::Channel::Election;
         sent.kind = MessageKind::Notification;
-        sent.content = trace::SentVote{{}, Epoch{epoch}, round, state, node(voteFor)};
-        const auto id = h.add(from, sent);
-        h.add(n, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election}, id);
+        sent.content = trace::SentVote{{}, Epoch{epoch}, round, state, nodeId(voteFor)};
+        const auto id = add(from, sent);
+        add(n, trace::MessageReceived{id, nodeId(from), MessageKind::Notification, trace::Channel::Election}, id);
     }
-    void command(const char* line) { h.add(0, trace::CommandIssued{trace::CommandSource::Scenario, h.text(line)}); }
-    void tick() { h.add(1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
-    void startAll() {
-        for (const int n : {1, 2, 3})
-            h.add(n, trace::NodeStarted{1});
-    }
+    /// Adds a record at `moment`, because a checker notices that time has passed only at a record.
+    void tickAt(Time moment) { at(moment).add(1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
     void serve(int n, int leader) {
         role(n, n == leader ? Role::Leading : Role::Following, Phase::Broadcast, leader);
-        h.serving(n);
+        serving(n);
+    }
+    /// Starts all nodes, which then serve with node 3 as their leader.
+    void startServing() {
+        startNodes();
+        for (const int n : {1, 2, 3})
+            serve(n, 3);
     }
 
     std::size_t electionViolations() const {
-        return h.evaluate(makeElectionsChecker(Membership::ofSize(3, 0), {})).violations.size();
+        return violationCount(makeElectionsChecker(Membership::ofSize(3, 0), {}));
     }
-    trace::Batch checkLiveness() const { return h.evaluate(makeLivenessChecker(Membership::ofSize(3, 0), {})); }
+    trace::Batch checkLiveness() const { return evaluate(makeLivenessChecker(Membership::ofSize(3, 0), {})); }
 };
 
-const VirtualTime Bound = TimeLimits().maxElectionTime();
+const std::chrono::microseconds Bound(TimeLimits().maxElectionTime().us);
 
 }  // namespace
 
@@ -64,251 +62,225 @@ private slots:
     // --- Z-20: elections -------------------------------------------------------------------------------------------
 
     void acceptsLeaderWithQuorum() {
-        TraceBuilder s;
-        s.startLooking(3);
-        s.votes(3, 3, 1);
-        s.receiveVote(3, 1, 3, 1);
-        s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.electionViolations(), std::size_t{0});
+        ElectionTrace trace;
+        trace.startLooking(3);
+        trace.votes(3, 3, 1);
+        trace.receiveVote(3, 1, 3, 1);
+        trace.role(3, Role::Leading, Phase::Discovery, 3);
+        QCOMPARE(trace.electionViolations(), 0U);
     }
     void flagsLeaderWithOnlyItsOwnVote() {
-        TraceBuilder s;
-        s.startLooking(3);
-        s.votes(3, 3, 1);
-        s.receiveVote(3, 1, 1, 1);
-        s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.electionViolations(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startLooking(3);
+        trace.votes(3, 3, 1);
+        trace.receiveVote(3, 1, 1, 1);
+        trace.role(3, Role::Leading, Phase::Discovery, 3);
+        QCOMPARE(trace.electionViolations(), 1U);
     }
     void votesFromDifferentEpochsDoNotFormQuorum() {
-        TraceBuilder s;
-        s.startLooking(3);
-        s.votes(3, 3, 1);
-        s.receiveVote(3, 1, 3, 1, Role::Looking, 5);
-        s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.electionViolations(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startLooking(3);
+        trace.votes(3, 3, 1);
+        trace.receiveVote(3, 1, 3, 1, Role::Looking, 5);
+        trace.role(3, Role::Leading, Phase::Discovery, 3);
+        QCOMPARE(trace.electionViolations(), 1U);
     }
     void votesFromPreviousElectionDoNotCount() {
-        TraceBuilder s;
-        s.startLooking(3);
-        s.votes(3, 3, 1);
-        s.receiveVote(3, 1, 3, 1);
-        s.startLooking(3);
-        s.votes(3, 3, 2);
-        s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.electionViolations(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startLooking(3);
+        trace.votes(3, 3, 1);
+        trace.receiveVote(3, 1, 3, 1);
+        trace.startLooking(3);
+        trace.votes(3, 3, 2);
+        trace.role(3, Role::Leading, Phase::Discovery, 3);
+        QCOMPARE(trace.electionViolations(), 1U);
     }
     void roundsMustIncrease() {
-        TraceBuilder s;
-        s.startLooking(1);
-        s.votes(1, 1, 1);
-        s.votes(1, 3, 4);
-        s.startLooking(1);
-        s.votes(1, 1, 5);
-        QCOMPARE(s.electionViolations(), std::size_t{0});
-        s.startLooking(1);
-        s.votes(1, 1, 5);
-        QCOMPARE(s.electionViolations(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startLooking(1);
+        trace.votes(1, 1, 1);
+        trace.votes(1, 3, 4);
+        trace.startLooking(1);
+        trace.votes(1, 1, 5);
+        QCOMPARE(trace.electionViolations(), 0U);
+
+        trace.startLooking(1);
+        trace.votes(1, 1, 5);
+        QCOMPARE(trace.electionViolations(), 1U);
     }
     void joiningNodeAdoptsRoundOfEnsemble() {
-        TraceBuilder s;
-        s.startLooking(1);
-        s.votes(1, 1, 9);
-        s.receiveVote(1, 3, 3, 2, Role::Leading);
-        s.role(1, Role::Following, Phase::Discovery, 3);
-        s.startLooking(1);
-        s.votes(1, 1, 3);
-        QCOMPARE(s.electionViolations(), std::size_t{0});
+        ElectionTrace trace;
+        trace.startLooking(1);
+        trace.votes(1, 1, 9);
+        trace.receiveVote(1, 3, 3, 2, Role::Leading);
+        trace.role(1, Role::Following, Phase::Discovery, 3);
+        trace.startLooking(1);
+        trace.votes(1, 1, 3);
+        QCOMPARE(trace.electionViolations(), 0U);
     }
     void allowsDiscoveryUpToInitLimit() {
-        TraceBuilder s;
-        s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.at(seconds(5));
-        s.startLooking(1);
-        QCOMPARE(s.electionViolations(), std::size_t{0});
+        ElectionTrace trace;
+        trace.role(1, Role::Following, Phase::Discovery, 3);
+        trace.at(5s);
+        trace.startLooking(1);
+        QCOMPARE(trace.electionViolations(), 0U);
     }
     void flagsDiscoveryBeyondInitLimit() {
-        TraceBuilder s;
-        s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.at(seconds(6));
-        s.tick();
-        QCOMPARE(s.electionViolations(), std::size_t{1});
+        ElectionTrace trace;
+        trace.role(1, Role::Following, Phase::Discovery, 3);
+        trace.tickAt(6s);
+        QCOMPARE(trace.electionViolations(), 1U);
     }
     void exemptsFrozenNodeFromTimeLimit() {
-        TraceBuilder s;
-        s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.add(1, trace::FaultChanged{FaultKind::Frozen, true, NodeId{1}});
-        s.h.at(seconds(6));
-        s.tick();
-        QCOMPARE(s.electionViolations(), std::size_t{0});
+        ElectionTrace trace;
+        trace.role(1, Role::Following, Phase::Discovery, 3);
+        trace.add(1, trace::FaultChanged{FaultKind::Frozen, true, NodeId{1}});
+        trace.tickAt(6s);
+        QCOMPARE(trace.electionViolations(), 0U);
     }
 
     void exemptsNodeWithHeldTimersFromTimeLimit() {
-        TraceBuilder s;
-        s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.add(1, trace::FaultChanged{FaultKind::Timers, true, NodeId{1}});
-        s.h.at(seconds(6));
-        s.tick();
-        s.h.add(1, trace::NodeKilled{});
-        s.role(1, Role::Following, Phase::Discovery, 3);  // the hold also applies to the next process of node 1
-        s.h.at(seconds(12));
-        s.tick();
-        QCOMPARE(s.electionViolations(), std::size_t{0});
-        s.h.add(1, trace::FaultChanged{FaultKind::Timers, false, NodeId{1}});
-        s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.at(seconds(18));
-        s.tick();
-        QCOMPARE(s.electionViolations(), std::size_t{1});
+        ElectionTrace trace;
+        trace.role(1, Role::Following, Phase::Discovery, 3);
+        trace.add(1, trace::FaultChanged{FaultKind::Timers, true, NodeId{1}});
+        trace.tickAt(6s);
+        trace.add(1, trace::NodeKilled{});
+        trace.role(1, Role::Following, Phase::Discovery, 3);  // the hold also applies to the next process of node 1
+        trace.tickAt(12s);
+        QCOMPARE(trace.electionViolations(), 0U);
+
+        trace.add(1, trace::FaultChanged{FaultKind::Timers, false, NodeId{1}});
+        trace.role(1, Role::Following, Phase::Discovery, 3);
+        trace.tickAt(18s);
+        QCOMPARE(trace.electionViolations(), 1U);
     }
 
     // --- Z-23: liveness --------------------------------------------------------------------------------------------
 
     void livenessHoldsWhenCoreServes() {
-        TraceBuilder s;
-        s.startAll();
-        for (const int n : {1, 2, 3})
-            s.serve(n, 3);
-        s.h.at(Bound + seconds(20));
-        s.tick();
-        const auto result = s.checkLiveness();
+        ElectionTrace trace;
+        trace.startServing();
+        trace.tickAt(Bound + 20s);
+        const auto result = trace.checkLiveness();
         QVERIFY(result.violations.empty());
         QVERIFY(result.checkerStatuses[0].exercisedCount > 0);
     }
     void suspendsLivenessWhileTimersAreHeld() {
-        TraceBuilder s;
-        s.startAll();
+        ElectionTrace trace;
+        trace.startNodes();
         for (const int n : {1, 2})
-            s.h.add(n, trace::FaultChanged{FaultKind::Timers, true, NodeId::fromByte(std::uint8_t(n))});
-        s.h.at(Bound + seconds(1));
-        s.tick();
-        QVERIFY(s.checkLiveness().violations.empty());
+            trace.add(n, trace::FaultChanged{FaultKind::Timers, true, nodeId(n)});
+        trace.tickAt(Bound + 1s);
+        QVERIFY(trace.checkLiveness().violations.empty());
+
         for (const int n : {1, 2})
-            s.h.add(n, trace::FaultChanged{FaultKind::Timers, false, NodeId::fromByte(std::uint8_t(n))});
-        s.h.at(Bound + Bound + seconds(2));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+            trace.add(n, trace::FaultChanged{FaultKind::Timers, false, nodeId(n)});
+        trace.tickAt(Bound + Bound + 2s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
     void flagsNoLeaderAfterDeadline() {
-        TraceBuilder s;
-        s.startAll();
-        s.h.at(Bound + seconds(1));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startNodes();
+        trace.tickAt(Bound + 1s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
     void allowsNoLeaderUntilDeadline() {
-        TraceBuilder s;
-        s.startAll();
-        s.h.at(Bound);
-        s.tick();
-        QVERIFY(s.checkLiveness().violations.empty());
+        ElectionTrace trace;
+        trace.startNodes();
+        trace.tickAt(Bound);
+        QVERIFY(trace.checkLiveness().violations.empty());
     }
     void everyFaultResetsDeadline() {
-        TraceBuilder s;
-        s.startAll();
-        s.h.at(seconds(50));
-        s.command("reset 1<->2");
-        s.h.at(Bound + seconds(1));
-        s.tick();
-        QVERIFY(s.checkLiveness().violations.empty());
-        s.command("client c1: create /x 1");  // a client request is not a fault
-        s.h.at(Bound + seconds(51));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startNodes();
+        trace.at(50s);
+        trace.issue("reset 1<->2");
+        trace.tickAt(Bound + 1s);
+        QVERIFY(trace.checkLiveness().violations.empty());
+
+        trace.issue("client c1: create /x 1");  // a client request is not a fault
+        trace.tickAt(Bound + 51s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
     void flagsCoreNodeThatDoesNotServe() {
-        TraceBuilder s;
-        s.startAll();
-        s.serve(3, 3);
-        s.serve(2, 3);
-        s.h.at(Bound + seconds(1));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startNodes();
+        trace.serve(3, 3);
+        trace.serve(2, 3);
+        trace.tickAt(Bound + 1s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
     void excludesCrashedNodesFromCore() {
-        TraceBuilder s;
-        s.startAll();
-        s.serve(3, 3);
-        s.serve(2, 3);
-        s.h.add(1, trace::NodeKilled{1});
-        s.h.at(Bound + seconds(1));
-        s.h.add(2, trace::TimerFired{trace::TimerKind::LeaderTick});
-        QVERIFY(s.checkLiveness().violations.empty());
+        ElectionTrace trace;
+        trace.startNodes();
+        trace.serve(3, 3);
+        trace.serve(2, 3);
+        trace.add(1, trace::NodeKilled{1});
+        trace.at(Bound + 1s);
+        trace.add(2, trace::TimerFired{trace::TimerKind::LeaderTick});
+        QVERIFY(trace.checkLiveness().violations.empty());
     }
     void asymmetricPartitionSuspendsLiveness() {
-        TraceBuilder s;
-        s.startAll();
+        ElectionTrace trace;
+        trace.startNodes();
         for (const int n : {2, 3})
-            s.h.add(0, trace::FaultChanged{FaultKind::Cut, true, node(n), node(1)});
-        s.h.at(Bound + seconds(1));
-        s.tick();
-        const auto result = s.checkLiveness();
+            trace.add(0, trace::FaultChanged{FaultKind::Cut, true, nodeId(n), nodeId(1)});
+        trace.tickAt(Bound + 1s);
+        const auto result = trace.checkLiveness();
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkerStatuses[0].exercisedCount, 0U);
     }
     void isolatedMinorityDoesNotSuspendLiveness() {
-        TraceBuilder s;
-        s.startAll();
+        ElectionTrace trace;
+        trace.startNodes();
         for (const int n : {2, 3}) {
-            s.h.add(0, trace::FaultChanged{FaultKind::Cut, true, node(n), node(1)});
-            s.h.add(0, trace::FaultChanged{FaultKind::Cut, true, node(1), node(n)});
+            trace.add(0, trace::FaultChanged{FaultKind::Cut, true, nodeId(n), nodeId(1)});
+            trace.add(0, trace::FaultChanged{FaultKind::Cut, true, nodeId(1), nodeId(n)});
         }
-        s.h.at(Bound + seconds(1));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+        trace.tickAt(Bound + 1s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
     /// Liveness is not guaranteed if the timeouts are too short for the message latency. A delayed vote is not evidence
     /// of high latency.
     void slowQuorumMessagesSuspendLiveness() {
         for (const trace::Channel channel : {trace::Channel::Quorum, trace::Channel::Election}) {
-            TraceBuilder s;
-            s.startAll();
+            ElectionTrace trace;
+            trace.startNodes();
             trace::MessageSent sent{};
-            sent.to = node(2);
+            sent.to = nodeId(2);
             sent.channel = channel;
-            const auto id = s.h.add(1, sent);
-            s.h.at(VirtualTime::ofMs(1500));
-            s.h.add(2, trace::MessageReceived{id, node(1), {}, channel}, id);
-            s.h.at(Bound + seconds(1));
-            s.tick();
-            QCOMPARE(s.checkLiveness().violations.size(), std::size_t{channel == trace::Channel::Election});
+            const auto id = trace.add(1, sent);
+            trace.at(1500ms);
+            trace.add(2, trace::MessageReceived{id, nodeId(1), {}, channel}, id);
+            trace.tickAt(Bound + 1s);
+            QCOMPARE(trace.checkLiveness().violations.size(), std::size_t{channel == trace::Channel::Election});
         }
     }
     void flagsNodeThatStopsServing() {
-        TraceBuilder s;
-        s.startAll();
-        for (const int n : {1, 2, 3})
-            s.serve(n, 3);
-        s.h.at(Bound + VirtualTime::ofMs(500));
-        s.tick();
-        s.h.add(2, trace::ServingStopped{});
-        s.h.at(Bound + seconds(3));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startServing();
+        trace.tickAt(Bound + 500ms);
+        trace.add(2, trace::ServingStopped{});
+        trace.tickAt(Bound + 3s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
     void flagsNodeThatDoesNotCatchUp() {
-        TraceBuilder s;
-        s.startAll();
-        for (const int n : {1, 2, 3})
-            s.serve(n, 3);
-        const auto a = s.h.txn(1, 1, {});
-        s.h.applied(3, a);
-        s.h.applied(2, a);
-        s.h.at(Bound + VirtualTime::ofMs(500));
-        s.tick();
-        s.h.at(Bound + seconds(3));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startServing();
+        const auto a = trace.txn(1, 1, {});
+        trace.applied(3, a);
+        trace.applied(2, a);
+        trace.tickAt(Bound + 500ms);
+        trace.tickAt(Bound + 3s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
     void flagsRequestWithoutResponse() {
-        TraceBuilder s;
-        s.startAll();
-        for (const int n : {1, 2, 3})
-            s.serve(n, 3);
-        s.h.add(2, trace::ClientCall{ConnectionId{8}, SessionId{1}, 1, 1, {}});
-        s.h.at(Bound + VirtualTime::ofMs(500));
-        s.tick();
-        s.h.at(Bound + seconds(3));
-        s.tick();
-        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
+        ElectionTrace trace;
+        trace.startServing();
+        trace.add(2, trace::ClientCall{ConnectionId{8}, SessionId{1}, 1, 1, {}});
+        trace.tickAt(Bound + 500ms);
+        trace.tickAt(Bound + 3s);
+        QCOMPARE(trace.checkLiveness().violations.size(), 1U);
     }
 };
 

@@ -3,32 +3,23 @@
 #include <QTest>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_history_checks {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 
 class TestHistoryChecks : public QObject {
     Q_OBJECT
-    static void proposed(History& h, int n, trace::TxnRef t) { h.add(n, trace::Proposed{t, h.zxid(t)}); }
-    static trace::TxnRef withDigest(History& h, std::uint32_t counter, trace::TxnRef previous, std::uint64_t digest) {
-        tree::Txn t;
-        t.zxid = Zxid::of(Epoch{1}, counter);
-        t.body = tree::CreateSessionTxn{1000};
-        t.treeDigest = digest;
-        return h.intern(t, previous);
-    }
-    static void serves(History& h, int n, trace::TxnRef t, std::uint64_t digest) {
-        h.add(n, trace::ServingStarted{Epoch{1}, t, h.zxid(t), digest});
-    }
-    static void acksNewLeader(History& h, int n, int leader, std::uint32_t epoch) {
-        trace::MessageSent sent{};
-        sent.to = node(leader);
-        sent.kind = trace::MessageKind::Ack;
-        sent.content = trace::SentPacket{Zxid::of(Epoch{epoch}, 0), {}, 0, {}};
-        h.add(n, sent);
+    static trace::TxnRef withDigest(CheckedTrace& trace, std::uint32_t counter, trace::TxnRef previous,
+                                    std::uint64_t digest) {
+        tree::Txn txn;
+        txn.zxid = Zxid::of(Epoch{1}, counter);
+        txn.body = tree::CreateSessionTxn{1000};
+        txn.treeDigest = digest;
+        return trace.txn(txn, previous);
     }
     static std::unique_ptr<Checker> consistency() { return makeHistoryConsistencyChecker(Membership::ofSize(3, 1)); }
 
@@ -36,137 +27,136 @@ private slots:
     // --- Z-07: primary integrity -----------------------------------------------------------------------------------
 
     void acceptsPrimaryWithAllDeliveredTxns() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(2, 1, a);
-        h.serving(1);
-        h.applied(1, a);
-        proposed(h, 2, b);
-        const auto result = h.evaluate(makePrimaryIntegrityChecker());
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(2, 1, a);
+        trace.serving(1);
+        trace.applied(1, a);
+        trace.proposed(2, b);
+        const auto result = trace.evaluate(makePrimaryIntegrityChecker());
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkerStatuses[0].exercisedCount, 1U);
     }
     void flagsPrimaryMissingDeliveredTxn() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        h.serving(1);
-        h.applied(1, a);
-        proposed(h, 2, h.txn(2, 1, {}));
-        const auto result = h.evaluate(makePrimaryIntegrityChecker());
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        trace.serving(1);
+        trace.applied(1, a);
+        trace.proposed(2, trace.txn(2, 1, {}));
+        const auto result = trace.evaluate(makePrimaryIntegrityChecker());
         QCOMPARE(result.violations.size(), 1U);
         QVERIFY(result.violations[0].text.english.find(
                     "node 2 started broadcasting in epoch 2 without previously delivered transaction 1:1") == 0);
     }
     void flagsPrimaryMissingTxnDeliveredLater() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        proposed(h, 2, h.txn(2, 1, {}));
-        h.serving(1, a);
-        QCOMPARE(h.evaluate(makePrimaryIntegrityChecker()).violations.size(), 1U);
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        trace.proposed(2, trace.txn(2, 1, {}));
+        trace.serving(1, a);
+        QCOMPARE(trace.violationCount(makePrimaryIntegrityChecker()), 1U);
     }
     void txnAppliedWithoutServingIsNotDelivered() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        h.applied(1, a);
-        proposed(h, 2, h.txn(2, 1, {}));
-        QVERIFY(h.evaluate(makePrimaryIntegrityChecker()).violations.empty());
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        trace.applied(1, a);
+        trace.proposed(2, trace.txn(2, 1, {}));
+        QVERIFY(trace.evaluate(makePrimaryIntegrityChecker()).violations.empty());
     }
 
     // --- Z-10: history consistency ---------------------------------------------------------------------------------
 
     void acceptsLaggingFollower() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
-        h.durable(1, a);
-        h.durable(2, a);
-        acksNewLeader(h, 1, 3, 2);
-        acksNewLeader(h, 2, 3, 2);
-        h.durable(2, b);
-        const auto result = h.evaluate(consistency());
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
+        trace.durable(1, a);
+        trace.durable(2, a);
+        trace.ackedNewLeader(1, 2, 3);
+        trace.ackedNewLeader(2, 2, 3);
+        trace.durable(2, b);
+        const auto result = trace.evaluate(consistency());
         QVERIFY(result.violations.empty());
         QVERIFY(result.checkerStatuses[0].exercisedCount > 0);
     }
     void flagsDivergentTails() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        h.durable(1, a);
-        h.durable(1, h.txn(1, 2, a, "/left"));
-        h.durable(2, a);
-        h.durable(2, h.txn(1, 2, a, "/right"));
-        acksNewLeader(h, 1, 3, 2);
-        acksNewLeader(h, 2, 3, 2);
-        QCOMPARE(h.evaluate(consistency()).violations.size(), 1U);
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        trace.durable(1, a);
+        trace.durable(1, trace.txn(1, 2, a, "/left"));
+        trace.durable(2, a);
+        trace.durable(2, trace.txn(1, 2, a, "/right"));
+        trace.ackedNewLeader(1, 2, 3);
+        trace.ackedNewLeader(2, 2, 3);
+        QCOMPARE(trace.violationCount(consistency()), 1U);
     }
     void flagsExtraTxnInsideHistory() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto extra = h.txn(1, 2, a, "/extra");
-        const auto next = h.txn(2, 1, a, "/next");
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto extra = trace.txn(1, 2, a, "/extra");
+        const auto next = trace.txn(2, 1, a, "/next");
         for (const int n : {1, 2})
-            h.durable(n, a);
-        acksNewLeader(h, 1, 3, 2);
-        acksNewLeader(h, 2, 3, 2);
-        h.durable(1, extra);  // durable only after the ack
-        h.durable(1, next);
-        h.durable(2, next);
-        QVERIFY(!h.evaluate(consistency()).violations.empty());
+            trace.durable(n, a);
+        trace.ackedNewLeader(1, 2, 3);
+        trace.ackedNewLeader(2, 2, 3);
+        trace.durable(1, extra);  // durable only after the ack
+        trace.durable(1, next);
+        trace.durable(2, next);
+        QVERIFY(!trace.evaluate(consistency()).violations.empty());
     }
     void ignoresLookingNodesAndFollowersOfOtherLeader() {
-        History h;
-        h.durable(1, h.txn(1, 1, {}, "/left"));
-        h.durable(2, h.txn(1, 1, {}, "/right"));
-        acksNewLeader(h, 1, 3, 2);
-        acksNewLeader(h, 2, 1, 2);
-        h.add(2, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{2}, {}});
-        QVERIFY(h.evaluate(consistency()).violations.empty());
+        CheckedTrace trace;
+        trace.durable(1, trace.txn(1, 1, {}, "/left"));
+        trace.durable(2, trace.txn(1, 1, {}, "/right"));
+        trace.ackedNewLeader(1, 2, 3);
+        trace.ackedNewLeader(2, 2, 1);
+        trace.add(2, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{2}, {}});
+        QVERIFY(trace.evaluate(consistency()).violations.empty());
     }
 
-    // --- Z-18: memory matches the disk
-    // ---------------------------------------------------------------------------------
+    // --- Z-18: memory matches the disk -----------------------------------------------------------------------------
 
     void acceptsMemoryThatMatchesLog() {
-        History h;
-        const auto a = withDigest(h, 1, {}, 17);
-        h.durable(1, a);
-        serves(h, 1, a, 17);
-        const auto result = h.evaluate(makeMemoryMatchesLogChecker());
+        CheckedTrace trace;
+        const auto a = withDigest(trace, 1, {}, 17);
+        trace.durable(1, a);
+        trace.serving(1, a, 17);
+        const auto result = trace.evaluate(makeMemoryMatchesLogChecker());
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkerStatuses[0].exercisedCount, 1U);
     }
     void countsTxnsAwaitingFsync() {
-        History h;
-        const auto a = withDigest(h, 1, {}, 17);
-        const auto b = withDigest(h, 2, a, 18);
-        h.durable(1, a);
-        h.add(1, trace::TxnLogged{b, h.zxid(b)});
-        serves(h, 1, b, 18);
-        QVERIFY(h.evaluate(makeMemoryMatchesLogChecker()).violations.empty());
+        CheckedTrace trace;
+        const auto a = withDigest(trace, 1, {}, 17);
+        const auto b = withDigest(trace, 2, a, 18);
+        trace.durable(1, a);
+        trace.logged(1, b);
+        trace.serving(1, b, 18);
+        QVERIFY(trace.evaluate(makeMemoryMatchesLogChecker()).violations.empty());
     }
     void flagsDigestMismatch() {
-        History h;
-        const auto a = withDigest(h, 1, {}, 17);
-        h.durable(1, a);
-        serves(h, 1, a, 16);
-        QCOMPARE(h.evaluate(makeMemoryMatchesLogChecker()).violations.size(), 1U);
+        CheckedTrace trace;
+        const auto a = withDigest(trace, 1, {}, 17);
+        trace.durable(1, a);
+        trace.serving(1, a, 16);
+        QCOMPARE(trace.violationCount(makeMemoryMatchesLogChecker()), 1U);
     }
     void flagsMemoryAheadOfLog() {
-        History h;
-        const auto a = withDigest(h, 1, {}, 17);
-        const auto b = withDigest(h, 2, a, 18);
-        const auto c = withDigest(h, 3, b, 19);
-        h.durable(1, a);
-        h.add(1, trace::TxnLogged{c, h.zxid(c)});
-        serves(h, 1, c, 19);
-        QCOMPARE(h.evaluate(makeMemoryMatchesLogChecker()).violations.size(), 1U);
+        CheckedTrace trace;
+        const auto a = withDigest(trace, 1, {}, 17);
+        const auto b = withDigest(trace, 2, a, 18);
+        const auto c = withDigest(trace, 3, b, 19);
+        trace.durable(1, a);
+        trace.logged(1, c);
+        trace.serving(1, c, 19);
+        QCOMPARE(trace.violationCount(makeMemoryMatchesLogChecker()), 1U);
     }
     void crashDiscardsUnsyncedTxns() {
-        History h;
-        const auto a = withDigest(h, 1, {}, 17);
-        h.add(1, trace::TxnLogged{a, h.zxid(a)});
-        h.add(1, trace::NodeKilled{1});
-        serves(h, 1, a, 17);
-        QCOMPARE(h.evaluate(makeMemoryMatchesLogChecker()).violations.size(), 1U);
+        CheckedTrace trace;
+        const auto a = withDigest(trace, 1, {}, 17);
+        trace.logged(1, a);
+        trace.add(1, trace::NodeKilled{1});
+        trace.serving(1, a, 17);
+        QCOMPARE(trace.violationCount(makeMemoryMatchesLogChecker()), 1U);
     }
 };
 

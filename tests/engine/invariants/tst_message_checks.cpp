@@ -3,12 +3,13 @@
 #include <QTest>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_message_checks {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 using trace::MessageKind;
 using trace::RejectReason;
 using trace::Role;
@@ -16,38 +17,36 @@ using trace::Role;
 namespace {
 
 /// Builds a trace of votes, and of messages on one connection between a learner and its leader. Node 3 is the leader.
-struct TraceBuilder {
-    History h;
-
+struct MessageTrace : CheckedTrace {
     std::uint64_t send(int from, int to, MessageKind kind, Zxid zxid = {}) {
         trace::MessageSent sent{};
-        sent.to = node(to);
+        sent.to = nodeId(to);
         sent.channel = trace::Channel::Quorum;
         sent.kind = kind;
         sent.connection = 7;
         sent.content = trace::SentPacket{zxid, {}, 0, {}};
-        return h.add(from, sent);
+        return add(from, sent);
     }
     std::uint64_t receive(int from, int to, MessageKind kind, std::uint64_t sent) {
-        return h.add(to, trace::MessageReceived{sent, node(from), kind, trace::Channel::Quorum}, sent);
+        return add(to, trace::MessageReceived{sent, nodeId(from), kind, trace::Channel::Quorum}, sent);
     }
     std::uint64_t deliver(int from, int to, MessageKind kind, Zxid zxid = {}) {
         return receive(from, to, kind, send(from, to, kind, zxid));
     }
     std::uint64_t vote(int from, int to, Role state, int voteFor) {
         trace::MessageSent sent{};
-        sent.to = node(to);
+        sent.to = nodeId(to);
         sent.channel = trace::Channel::Election;
         sent.kind = MessageKind::Notification;
-        sent.content = trace::SentVote{{}, {}, 0, state, voteFor == 0 ? NodeId{} : node(voteFor)};
-        const auto id = h.add(from, sent);
-        return h.add(to, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election},
-                     id);
+        sent.content = trace::SentVote{{}, {}, 0, state, nodeId(voteFor)};
+        const auto id = add(from, sent);
+        return add(to, trace::MessageReceived{id, nodeId(from), MessageKind::Notification, trace::Channel::Election},
+                   id);
     }
     void refuse(int n, int from, MessageKind kind, RejectReason reason, std::uint64_t received) {
-        h.add(n, trace::PacketRejected{node(from), kind, reason}, received);
+        add(n, trace::PacketRejected{nodeId(from), kind, reason}, received);
     }
-    void follows(int n) { h.add(n, trace::RoleChanged{Role::Following, trace::Phase::Discovery, node(3), {}, {}}); }
+    void follows(int n) { add(n, trace::RoleChanged{Role::Following, trace::Phase::Discovery, nodeId(3), {}, {}}); }
     /// Synchronizes the learner, node 1, up to and including the packet `last`.
     void upTo(MessageKind last) {
         const std::pair<bool, MessageKind> steps[] = {
@@ -63,13 +62,13 @@ struct TraceBuilder {
     /// Adds one more event on each node. The checker evaluates a received message only at the node's next event.
     void end() {
         for (const int n : {1, 2, 3})
-            h.add(n, trace::TimerFired{trace::TimerKind::LeaderTick});
+            add(n, trace::TimerFired{trace::TimerKind::LeaderTick});
     }
     std::size_t legalityViolations() {
         end();
-        return h.evaluate(makeMessageLegalityChecker(Membership::ofSize(3, 1))).violations.size();
+        return violationCount(makeMessageLegalityChecker(Membership::ofSize(3, 1)));
     }
-    std::size_t fifoViolations() const { return h.evaluate(makeFifoChecker()).violations.size(); }
+    std::size_t fifoViolations() const { return violationCount(makeFifoChecker()); }
 };
 
 }  // namespace
@@ -80,15 +79,14 @@ private slots:
     // --- Z-21: message legality ------------------------------------------------------------------------------------
 
     void acceptsCompleteSync() {
-        TraceBuilder t;
-        t.upTo(MessageKind::UpToDate);
-        t.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 0));
-        t.deliver(3, 1, MessageKind::Proposal, Zxid::of(Epoch{1}, 1));
-        t.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
-        t.deliver(3, 1, MessageKind::Ping);
-        QCOMPARE(t.legalityViolations(), std::size_t{0});
-        QVERIFY(t.h.evaluate(makeMessageLegalityChecker(Membership::ofSize(3, 1))).checkerStatuses[0].exercisedCount >=
-                11);
+        MessageTrace trace;
+        trace.upTo(MessageKind::UpToDate);
+        trace.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 0));
+        trace.deliver(3, 1, MessageKind::Proposal, Zxid::of(Epoch{1}, 1));
+        trace.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
+        trace.deliver(3, 1, MessageKind::Ping);
+        QCOMPARE(trace.legalityViolations(), 0U);
+        QVERIFY(trace.exercisedCount(makeMessageLegalityChecker(Membership::ofSize(3, 1))) >= 11);
     }
     void flagsSenderOfOutOfOrderPacket_data() {
         QTest::addColumn<MessageKind>("last");
@@ -110,123 +108,125 @@ private slots:
         QFETCH(bool, up);
         QFETCH(MessageKind, kind);
         for (const bool isRefused : {false, true}) {
-            TraceBuilder t;
-            t.upTo(last);
-            const auto received = t.deliver(up ? 1 : 3, up ? 3 : 1, kind);
-            if (isRefused) t.refuse(up ? 3 : 1, up ? 1 : 3, kind, RejectReason::OutOfOrder, received);
-            QCOMPARE(t.legalityViolations(), std::size_t{1});
+            MessageTrace trace;
+            trace.upTo(last);
+            const auto received = trace.deliver(up ? 1 : 3, up ? 3 : 1, kind);
+            if (isRefused) trace.refuse(up ? 3 : 1, up ? 1 : 3, kind, RejectReason::OutOfOrder, received);
+            QCOMPARE(trace.legalityViolations(), 1U);
         }
     }
     void flagsProposalAckBeforeNewLeaderAck() {
-        TraceBuilder t;
-        t.upTo(MessageKind::NewLeader);
-        t.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
-        QCOMPARE(t.legalityViolations(), std::size_t{1});
+        MessageTrace trace;
+        trace.upTo(MessageKind::NewLeader);
+        trace.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
+        QCOMPARE(trace.legalityViolations(), 1U);
     }
     void flagsRejectionOfLegalPacket() {
-        TraceBuilder t;
-        t.upTo(MessageKind::Ack);
-        const auto received = t.deliver(3, 1, MessageKind::Commit, Zxid::of(Epoch{1}, 1));
-        t.refuse(1, 3, MessageKind::Commit, RejectReason::Inconsistent, received);
-        QCOMPARE(t.legalityViolations(), std::size_t{1});
+        MessageTrace trace;
+        trace.upTo(MessageKind::Ack);
+        const auto received = trace.deliver(3, 1, MessageKind::Commit, Zxid::of(Epoch{1}, 1));
+        trace.refuse(1, 3, MessageKind::Commit, RejectReason::Inconsistent, received);
+        QCOMPARE(trace.legalityViolations(), 1U);
     }
     void allowsRejectionOfLowEpoch() {
-        TraceBuilder t;
-        t.upTo(MessageKind::FollowerInfo);
-        t.refuse(1, 3, MessageKind::LeaderInfo, RejectReason::LowEpoch, t.deliver(3, 1, MessageKind::LeaderInfo));
-        QCOMPARE(t.legalityViolations(), std::size_t{0});
+        MessageTrace trace;
+        trace.upTo(MessageKind::FollowerInfo);
+        trace.refuse(1, 3, MessageKind::LeaderInfo, RejectReason::LowEpoch,
+                     trace.deliver(3, 1, MessageKind::LeaderInfo));
+        QCOMPARE(trace.legalityViolations(), 0U);
     }
     void lookingNodeMustReceiveReply() {
-        TraceBuilder silent;
+        MessageTrace silent;
         silent.follows(1);
         silent.vote(2, 1, Role::Looking, 2);
-        QCOMPARE(silent.legalityViolations(), std::size_t{1});
-        TraceBuilder answered;
+        QCOMPARE(silent.legalityViolations(), 1U);
+
+        MessageTrace answered;
         answered.follows(1);
         const auto received = answered.vote(2, 1, Role::Looking, 2);
         trace::MessageSent sent{};
-        sent.to = node(2);
+        sent.to = nodeId(2);
         sent.channel = trace::Channel::Election;
         sent.kind = MessageKind::Notification;
-        answered.h.add(1, sent, received);
-        QCOMPARE(answered.legalityViolations(), std::size_t{0});
+        answered.add(1, sent, received);
+        QCOMPARE(answered.legalityViolations(), 0U);
     }
     void irrelevantVotesMustBeRejected() {
-        TraceBuilder t;
-        t.vote(4, 1, Role::Looking, 0);  // node 4 is an observer
-        QCOMPARE(t.legalityViolations(), std::size_t{1});
-        TraceBuilder settled;
+        MessageTrace trace;
+        trace.vote(4, 1, Role::Looking, 0);  // node 4 is an observer
+        QCOMPARE(trace.legalityViolations(), 1U);
+        MessageTrace settled;
         settled.follows(1);
         settled.vote(2, 1, Role::Following, 3);
-        QCOMPARE(settled.legalityViolations(), std::size_t{1});
+        QCOMPARE(settled.legalityViolations(), 1U);
     }
     void stopsCheckingConnectionAfterMessageLoss() {
-        TraceBuilder t;
-        t.upTo(MessageKind::FollowerInfo);
-        t.h.add(3, trace::MessageDropped{t.send(3, 1, MessageKind::LeaderInfo), trace::DropReason::DroppedByCommand});
-        t.deliver(3, 1, MessageKind::Diff);
-        QCOMPARE(t.legalityViolations(), std::size_t{0});
+        MessageTrace trace;
+        trace.upTo(MessageKind::FollowerInfo);
+        trace.add(
+            3, trace::MessageDropped{trace.send(3, 1, MessageKind::LeaderInfo), trace::DropReason::DroppedByCommand});
+        trace.deliver(3, 1, MessageKind::Diff);
+        QCOMPARE(trace.legalityViolations(), 0U);
     }
 
     // --- Z-22: first in, first out ---------------------------------------------------------------------------------
 
     void acceptsInOrderDelivery() {
-        TraceBuilder t;
-        const auto a = t.send(3, 1, MessageKind::Proposal);
-        const auto b = t.send(3, 1, MessageKind::Commit);
-        t.receive(3, 1, MessageKind::Proposal, a);
-        t.receive(3, 1, MessageKind::Commit, b);
-        QCOMPARE(t.fifoViolations(), std::size_t{0});
-        QCOMPARE(t.h.evaluate(makeFifoChecker()).checkerStatuses[0].exercisedCount, 2U);
+        MessageTrace trace;
+        const auto a = trace.send(3, 1, MessageKind::Proposal);
+        const auto b = trace.send(3, 1, MessageKind::Commit);
+        trace.receive(3, 1, MessageKind::Proposal, a);
+        trace.receive(3, 1, MessageKind::Commit, b);
+        QCOMPARE(trace.fifoViolations(), 0U);
+        QCOMPARE(trace.exercisedCount(makeFifoChecker()), 2U);
     }
     void flagsReordering() {
-        TraceBuilder t;
-        const auto a = t.send(3, 1, MessageKind::Proposal);
-        const auto b = t.send(3, 1, MessageKind::Commit);
-        t.receive(3, 1, MessageKind::Commit, b);
-        t.receive(3, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.fifoViolations(), std::size_t{1});
+        MessageTrace trace;
+        const auto a = trace.send(3, 1, MessageKind::Proposal);
+        const auto b = trace.send(3, 1, MessageKind::Commit);
+        trace.receive(3, 1, MessageKind::Commit, b);
+        trace.receive(3, 1, MessageKind::Proposal, a);
+        QCOMPARE(trace.fifoViolations(), 1U);
     }
     void flagsDuplicateDelivery() {
-        TraceBuilder t;
-        const auto a = t.send(3, 1, MessageKind::Proposal);
-        t.receive(3, 1, MessageKind::Proposal, a);
-        t.receive(3, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.fifoViolations(), std::size_t{1});
+        MessageTrace trace;
+        const auto a = trace.send(3, 1, MessageKind::Proposal);
+        trace.receive(3, 1, MessageKind::Proposal, a);
+        trace.receive(3, 1, MessageKind::Proposal, a);
+        QCOMPARE(trace.fifoViolations(), 1U);
     }
     /// The trace names a sender that did not send the message. This happens only in a corrupt trace file.
     void flagsWrongSender() {
-        TraceBuilder t;
-        const auto a = t.send(3, 1, MessageKind::Proposal);
-        t.receive(2, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.fifoViolations(), std::size_t{1});
+        MessageTrace trace;
+        const auto a = trace.send(3, 1, MessageKind::Proposal);
+        trace.receive(2, 1, MessageKind::Proposal, a);
+        QCOMPARE(trace.fifoViolations(), 1U);
     }
     void flagsDeliveryAfterClose() {
-        TraceBuilder t;
-        const auto a = t.send(3, 1, MessageKind::Proposal);
-        t.h.add(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
-        t.receive(3, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.fifoViolations(), std::size_t{1});
+        MessageTrace trace;
+        const auto a = trace.send(3, 1, MessageKind::Proposal);
+        trace.add(1, trace::ConnectionClosed{nodeId(3), trace::Channel::Quorum, 7});
+        trace.receive(3, 1, MessageKind::Proposal, a);
+        QCOMPARE(trace.fifoViolations(), 1U);
     }
     void allowsDeliveryAfterSenderCloses() {
-        TraceBuilder t;
-        const auto a = t.send(3, 1, MessageKind::Proposal);
-        const auto b = t.send(3, 1, MessageKind::Commit);
-        t.h.add(3, trace::ConnectionClosed{node(1), trace::Channel::Quorum, 7});
-        t.receive(3, 1, MessageKind::Proposal, a);
-        t.h.add(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
-        t.h.add(1, trace::MessageDropped{b, trace::DropReason::ConnectionBroken});
-        QCOMPARE(t.fifoViolations(), std::size_t{0});
+        MessageTrace trace;
+        const auto a = trace.send(3, 1, MessageKind::Proposal);
+        const auto b = trace.send(3, 1, MessageKind::Commit);
+        trace.add(3, trace::ConnectionClosed{nodeId(1), trace::Channel::Quorum, 7});
+        trace.receive(3, 1, MessageKind::Proposal, a);
+        trace.add(1, trace::ConnectionClosed{nodeId(3), trace::Channel::Quorum, 7});
+        trace.add(1, trace::MessageDropped{b, trace::DropReason::ConnectionBroken});
+        QCOMPARE(trace.fifoViolations(), 0U);
     }
     void lossOnLiveConnectionIsOutOfModel() {
-        TraceBuilder t;
-        const auto a = t.send(3, 1, MessageKind::Proposal);
-        const auto b = t.send(3, 1, MessageKind::Commit);
-        t.h.add(3, trace::MessageDropped{a, trace::DropReason::DroppedByCommand});
-        t.receive(3, 1, MessageKind::Commit, b);
-        trace::Batch batch;
-        batch.records = t.h.records();
-        CheckerSuite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).observe(batch, t.h.tables());
+        MessageTrace trace;
+        const auto a = trace.send(3, 1, MessageKind::Proposal);
+        const auto b = trace.send(3, 1, MessageKind::Commit);
+        trace.add(3, trace::MessageDropped{a, trace::DropReason::DroppedByCommand});
+        trace.receive(3, 1, MessageKind::Commit, b);
+        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        const trace::Batch batch = trace.feed(suite);
         const auto found = std::ranges::find(batch.violations, "Z-22", &trace::Violation::checkerId);
         QVERIFY(found != batch.violations.end());
         const auto text = QString::fromStdString(found->text.english);

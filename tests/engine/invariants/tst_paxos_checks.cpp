@@ -2,28 +2,29 @@
 #include <QTest>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_paxos_checks {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 
 namespace {
 
 const PaxosRules Rules = PaxosRules::withSeparateRoles(2, 3, 1);
 
 Ballot ballot(std::uint32_t round, int proposer) {
-    return Ballot::of(round, node(proposer));
+    return Ballot::of(round, nodeId(proposer));
 }
 
-class Votes : public History {
-public:
+/// The trace of acceptor A1.
+struct AcceptorTrace : CheckedTrace {
     void promised(Ballot b) { add(3, trace::BallotPromised{b}); }
     void accepted(Ballot b, const char* value) { add(3, trace::ValueAccepted{b, text(value)}); }
     void sends(MessageKind kind, Ballot b, Ballot other = {}, const char* value = nullptr) {
         trace::MessageSent sent{};
-        sent.to = node(1);
+        sent.to = nodeId(1);
         sent.channel = trace::Channel::Datagram;
         sent.kind = kind;
         sent.content = trace::SentBallot{b, other, value ? text(value) : trace::TextRef(), false, false};
@@ -32,8 +33,8 @@ public:
     /// Returns the checker's violation messages, one per line.
     std::string violations(std::unique_ptr<Checker> check) const {
         std::string out;
-        for (const trace::Violation& f : evaluate(std::move(check)).violations)
-            out += f.text.english + "\n";
+        for (const trace::Violation& violation : evaluate(std::move(check)).violations)
+            out += violation.text.english + "\n";
         return out;
     }
 };
@@ -44,78 +45,81 @@ class TestPaxosChecks : public QObject {
     Q_OBJECT
 private slots:
     void flagsPromiseBelowAcceptedBallot() {
-        Votes v;
-        v.accepted(ballot(2, 1), "tea");
-        v.promised(ballot(1, 2));
-        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)),
-                 std::string("A1 promised ballot 1.2 after promising ballot 2.1\n"));
+        AcceptorTrace trace;
+        trace.accepted(ballot(2, 1), "tea");
+        trace.promised(ballot(1, 2));
+        QCOMPARE(trace.violations(makePromisesHonoredChecker(Rules)),
+                 "A1 promised ballot 1.2 after promising ballot 2.1\n");
     }
     void flagsAcceptBelowPromisedBallot() {
-        Votes v;
-        v.promised(ballot(2, 1));
-        v.accepted(ballot(1, 2), "tea");
-        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)),
-                 std::string("A1 accepted ballot 1.2 after promising or accepting ballot 2.1\n"));
+        AcceptorTrace trace;
+        trace.promised(ballot(2, 1));
+        trace.accepted(ballot(1, 2), "tea");
+        QCOMPARE(trace.violations(makePromisesHonoredChecker(Rules)),
+                 "A1 accepted ballot 1.2 after promising or accepting ballot 2.1\n");
     }
     void flagsMessageSentBeforePersisting() {
-        Votes v;
-        v.promised(ballot(2, 1));
-        v.sends(MessageKind::Promise, ballot(2, 1));
-        v.accepted(ballot(2, 1), "tea");
-        v.sends(MessageKind::Accepted, ballot(2, 1), {}, "tea");
-        QCOMPARE(v.violations(makeMonotonicPromisesChecker(Rules)), std::string());
-        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)), std::string());
-        v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
-        v.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
-        QCOMPARE(v.violations(makeMonotonicPromisesChecker(Rules)),
-                 std::string("A1 sent a message for ballot 3.1 before persisting that ballot\n"));
-        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)),
-                 std::string("A1 sent a message for ballot 3.2 before persisting that ballot\n"));
+        AcceptorTrace trace;
+        trace.promised(ballot(2, 1));
+        trace.sends(MessageKind::Promise, ballot(2, 1));
+        trace.accepted(ballot(2, 1), "tea");
+        trace.sends(MessageKind::Accepted, ballot(2, 1), {}, "tea");
+        QCOMPARE(trace.violations(makeMonotonicPromisesChecker(Rules)), "");
+        QCOMPARE(trace.violations(makePromisesHonoredChecker(Rules)), "");
+
+        trace.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
+        trace.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
+        QCOMPARE(trace.violations(makeMonotonicPromisesChecker(Rules)),
+                 "A1 sent a message for ballot 3.1 before persisting that ballot\n");
+        QCOMPARE(trace.violations(makePromisesHonoredChecker(Rules)),
+                 "A1 sent a message for ballot 3.2 before persisting that ballot\n");
     }
     void flagsPromiseWithInventedVote() {
-        Votes v;
-        v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
-        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
-                 std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted that value\n"));
+        AcceptorTrace trace;
+        trace.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
+        QCOMPARE(trace.violations(makeAccuratePromisesChecker(Rules)),
+                 "A1 reported value coffee for ballot 1.2 in a promise, but never accepted that value\n");
     }
     void flagsPromiseThatOmitsVote() {
-        Votes v;
-        v.accepted(ballot(1, 1), "tea");
-        v.sends(MessageKind::Promise, ballot(1, 2));
-        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
-                 std::string("A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n"));
+        AcceptorTrace trace;
+        trace.accepted(ballot(1, 1), "tea");
+        trace.sends(MessageKind::Promise, ballot(1, 2));
+        QCOMPARE(trace.violations(makeAccuratePromisesChecker(Rules)),
+                 "A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n");
     }
     /// A1 has accepted tea. A1 and A2 then promise a ballot in which P2 proposes coffee.
     void flagsProposalThatContradictsVote() {
         trace::EnsembleSettings setting;
         setting.paxosRules = Rules;
         setting.membership.voters = Rules.acceptors;
-        Votes v;
-        v.accepted(ballot(1, 1), "tea");
-        v.promised(ballot(1, 2));
+        AcceptorTrace trace;
+        trace.accepted(ballot(1, 1), "tea");
+        trace.promised(ballot(1, 2));
         trace::ValueProposed coffee{};
         coffee.ballot = ballot(1, 2);
-        coffee.value = v.text("coffee");
-        v.add(2, coffee);
-        QCOMPARE(v.violations(makeProposalSafetyChecker(setting)),
-                 std::string("P2 proposed coffee in ballot 1.2, but no quorum of promises allows that value\n"));
-        v.add(4, trace::BallotPromised{ballot(1, 2)});
-        v.add(2, coffee);
-        QVERIFY(v.violations(makeProposalSafetyChecker(setting))
+        coffee.value = trace.text("coffee");
+        trace.add(2, coffee);
+        QCOMPARE(trace.violations(makeProposalSafetyChecker(setting)),
+                 "P2 proposed coffee in ballot 1.2, but no quorum of promises allows that value\n");
+
+        trace.add(4, trace::BallotPromised{ballot(1, 2)});
+        trace.add(2, coffee);
+        QVERIFY(trace.violations(makeProposalSafetyChecker(setting))
                     .ends_with("\nP2 proposed coffee in ballot 1.2, but A1 promised that ballot and had already "
                                "accepted tea\n"));
     }
     void promiseMustReportLatestVote() {
-        Votes v;
-        v.accepted(ballot(1, 1), "tea");
-        v.accepted(ballot(2, 2), "coffee");
-        v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "coffee");
-        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)), std::string());
-        v.sends(MessageKind::Promise, ballot(3, 1), ballot(1, 1), "tea");
-        v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
-        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
-                 std::string("A1 reported ballot 1.1 in a promise, but had accepted ballot 2.2\n"
-                             "A1 reported value milk for ballot 2.2 in a promise, but never accepted that value\n"));
+        AcceptorTrace trace;
+        trace.accepted(ballot(1, 1), "tea");
+        trace.accepted(ballot(2, 2), "coffee");
+        trace.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "coffee");
+        QCOMPARE(trace.violations(makeAccuratePromisesChecker(Rules)), "");
+
+        trace.sends(MessageKind::Promise, ballot(3, 1), ballot(1, 1), "tea");
+        trace.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
+        QCOMPARE(trace.violations(makeAccuratePromisesChecker(Rules)),
+                 "A1 reported ballot 1.1 in a promise, but had accepted ballot 2.2\n"
+                 "A1 reported value milk for ballot 2.2 in a promise, but never accepted that value\n");
     }
 };
 

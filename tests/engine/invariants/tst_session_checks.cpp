@@ -3,12 +3,13 @@
 #include <QTest>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_session_checks {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 
 namespace {
 
@@ -16,26 +17,14 @@ constexpr SessionId A{0x1};
 constexpr SessionId B{0x2};
 
 /// Builds a trace in which node 1 commits session transactions in sequence.
-class Commits {
-public:
-    Commits& txn(SessionId session, tree::TxnBody body) {
-        tree::Txn t;
-        t.session = session;
-        t.zxid = Zxid::of(Epoch{1}, ++m_counter);
-        t.body = std::move(body);
-        m_last = m_history.intern(t, m_last);
-        m_history.committed(1, m_last);
+struct Commits : CheckedTrace {
+    Commits& commit(SessionId session, tree::TxnBody body) {
+        committed(1, nextTxn(std::move(body), session));
         return *this;
     }
     Commits& ephemeral(SessionId session, const std::string& path) {
-        return txn(session, tree::CreateTxn{path, nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1});
+        return commit(session, tree::CreateTxn{path, nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1});
     }
-    trace::Batch evaluate(std::unique_ptr<Checker> check) const { return m_history.evaluate(std::move(check)); }
-
-private:
-    History m_history;
-    trace::TxnRef m_last;
-    std::uint32_t m_counter = 0;
 };
 
 /// What happens between a request to follower 2 and the expiry of its session, which has a timeout of 8 ticks.
@@ -44,31 +33,29 @@ struct Expiry {
     bool sendsReport = false;
     bool receivesReport = false;
     int tickCount = 4;
-    VirtualTime at = VirtualTime::ofMs(2000);
+    Time at = 2s;
     bool isCommanded = false;
 };
 
 bool violatesActiveSessions(const Expiry& expiry) {
-    History h;
-    h.add(2, trace::RoleChanged{trace::Role::Following, trace::Phase::Broadcast, node(1), Epoch{1}, {}});
-    h.add(2, trace::SessionOpened{ConnectionId{1}, A, 4000, false});
-    h.add(2, trace::ClientCall{ConnectionId{1}, A, 1, 3, {}});
+    CheckedTrace trace;
+    trace.add(2, trace::RoleChanged{trace::Role::Following, trace::Phase::Broadcast, nodeId(1), Epoch{1}, {}});
+    trace.add(2, trace::SessionOpened{ConnectionId{1}, A, 4000, false});
+    trace.add(2, trace::ClientCall{ConnectionId{1}, A, 1, 3, {}});
     if (expiry.reachesHeartbeat)
-        h.add(2, trace::MessageReceived{0, node(1), MessageKind::Ping, trace::Channel::Quorum});
+        trace.add(2, trace::MessageReceived{0, nodeId(1), MessageKind::Ping, trace::Channel::Quorum});
 
-    trace::MessageSent report{};
-    report.to = node(1);
-    report.kind = MessageKind::Ping;
-    const std::uint64_t sent = expiry.sendsReport ? h.add(2, report) : 0;
-    if (expiry.receivesReport) h.add(1, trace::MessageReceived{sent, node(2), report.kind, report.channel});
+    const trace::MessageSent report = trace.message(1, MessageKind::Ping, {}, {});
+    const std::uint64_t sent = expiry.sendsReport ? trace.add(2, report) : 0;
+    if (expiry.receivesReport) trace.add(1, trace::MessageReceived{sent, nodeId(2), report.kind, report.channel});
 
-    h.at(expiry.at);
+    trace.at(expiry.at);
     std::uint64_t cause = 0;
     for (int i = 0; i < expiry.tickCount; ++i)
-        cause = h.add(1, trace::TimerFired{TimerKind::SessionTick});
-    if (expiry.isCommanded) cause = h.add(0, trace::CommandIssued{trace::CommandSource::User, h.text("expire")});
-    h.add(1, trace::SessionExpired{A}, cause);
-    return !h.evaluate(makeActiveSessionsChecker({})).violations.empty();
+        cause = trace.add(1, trace::TimerFired{TimerKind::SessionTick});
+    if (expiry.isCommanded) cause = trace.issue("expire client a");
+    trace.add(1, trace::SessionExpired{A}, cause);
+    return !trace.evaluate(makeActiveSessionsChecker({})).violations.empty();
 }
 
 /// One response on a new connection.
@@ -79,19 +66,19 @@ struct Reply {
 };
 
 trace::Batch checkResponses(const std::vector<Reply>& all) {
-    History h;
+    CheckedTrace trace;
     ConnectionId connection;
     for (const Reply& each : all) {
         ++connection.value;
-        h.add(1, trace::SessionOpened{connection, each.session, 4000, true, each.seen});
-        h.add(1, trace::ClientReturn{connection, each.session, 1, 3, tree::ErrorCode::Ok, each.zxid});
+        trace.add(1, trace::SessionOpened{connection, each.session, 4000, true, each.seen});
+        trace.add(1, trace::ClientReturn{connection, each.session, 1, 3, tree::ErrorCode::Ok, each.zxid});
         // The client does not read responses on its earlier connections.
-        h.add(1, trace::ClientReturn{ConnectionId{77}, each.session, 2, 3, tree::ErrorCode::Ok, Zxid{1}});
+        trace.add(1, trace::ClientReturn{ConnectionId{77}, each.session, 2, 3, tree::ErrorCode::Ok, Zxid{1}});
     }
-    return h.evaluate(makeSingleSystemImageChecker());
+    return trace.evaluate(makeSingleSystemImageChecker());
 }
 
-Zxid at(std::uint32_t epoch, std::uint32_t counter) {
+Zxid zxidOf(std::uint32_t epoch, std::uint32_t counter) {
     return Zxid::of(Epoch{epoch}, counter);
 }
 
@@ -102,37 +89,39 @@ class TestSessionChecks : public QObject {
 private slots:
     void responseZxidsMustNotDecrease() {
         QVERIFY(
-            checkResponses({{A, {}, at(1, 5)}, {A, at(1, 5), at(1, 5)}, {A, at(1, 5), at(2, 0)}}).violations.empty());
-        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {B, {}, at(1, 4)}}).violations.empty());
+            checkResponses({{A, {}, zxidOf(1, 5)}, {A, zxidOf(1, 5), zxidOf(1, 5)}, {A, zxidOf(1, 5), zxidOf(2, 0)}})
+                .violations.empty());
+        QVERIFY(checkResponses({{A, {}, zxidOf(1, 5)}, {B, {}, zxidOf(1, 4)}}).violations.empty());
+
         // The first response was lost in transit.
-        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).violations.empty());
-        const auto back = checkResponses({{A, {}, at(2, 0)}, {A, at(2, 0), at(1, 5)}});
-        QCOMPARE(back.violations.size(), std::size_t{1});
-        QCOMPARE(back.checkerStatuses.front().exercisedCount, std::uint64_t{1});
-        QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checkerStatuses.front().exercisedCount, std::uint64_t{0});
+        QVERIFY(checkResponses({{A, {}, zxidOf(1, 5)}, {A, {}, zxidOf(1, 4)}}).violations.empty());
+        const auto back = checkResponses({{A, {}, zxidOf(2, 0)}, {A, zxidOf(2, 0), zxidOf(1, 5)}});
+        QCOMPARE(back.violations.size(), 1U);
+        QCOMPARE(back.checkerStatuses.front().exercisedCount, 1U);
+        QCOMPARE(checkResponses({{A, {}, zxidOf(1, 5)}}).checkerStatuses.front().exercisedCount, 0U);
     }
 
     void flagsCommitAfterSessionClose() {
         const auto valid = Commits()
-                               .txn(A, tree::CreateSessionTxn{4000})
+                               .commit(A, tree::CreateSessionTxn{4000})
                                .ephemeral(A, "/a")
-                               .txn(A, tree::CloseSessionTxn{{"/a"}})
-                               .txn(A, tree::ErrorTxn{tree::ErrorCode::SessionExpired})
-                               .txn(B, tree::CreateSessionTxn{4000})
+                               .commit(A, tree::CloseSessionTxn{{"/a"}})
+                               .commit(A, tree::ErrorTxn{tree::ErrorCode::SessionExpired})
+                               .commit(B, tree::CreateSessionTxn{4000})
                                .evaluate(makeSessionLifetimeChecker());
         QVERIFY(valid.violations.empty());
-        QCOMPARE(valid.checkerStatuses.front().exercisedCount, std::uint64_t{1});
+        QCOMPARE(valid.checkerStatuses.front().exercisedCount, 1U);
         const auto late =
-            Commits().txn(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").evaluate(makeSessionLifetimeChecker());
-        QCOMPARE(late.violations.size(), std::size_t{1});
+            Commits().commit(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").evaluate(makeSessionLifetimeChecker());
+        QCOMPARE(late.violations.size(), 1U);
     }
 
     void flagsDuplicateSessionCreation() {
         const auto twice = Commits()
-                               .txn(A, tree::CreateSessionTxn{4000})
-                               .txn(A, tree::CreateSessionTxn{4000})
+                               .commit(A, tree::CreateSessionTxn{4000})
+                               .commit(A, tree::CreateSessionTxn{4000})
                                .evaluate(makeSessionLifetimeChecker());
-        QCOMPARE(twice.violations.size(), std::size_t{1});
+        QCOMPARE(twice.violations.size(), 1U);
     }
 
     void closeDeletesExactlyItsOwnEphemerals() {
@@ -140,17 +129,19 @@ private slots:
                                .ephemeral(A, "/a")
                                .ephemeral(A, "/gone")
                                .ephemeral(B, "/b")
-                               .txn(B, tree::DeleteTxn{"/gone"})
-                               .txn(A, tree::CloseSessionTxn{{"/a"}})
+                               .commit(B, tree::DeleteTxn{"/gone"})
+                               .commit(A, tree::CloseSessionTxn{{"/a"}})
                                .evaluate(makeEphemeralCleanupChecker());
         QVERIFY(valid.violations.empty());
-        QCOMPARE(valid.checkerStatuses.front().exercisedCount, std::uint64_t{1});
+        QCOMPARE(valid.checkerStatuses.front().exercisedCount, 1U);
         const auto left =
-            Commits().ephemeral(A, "/a").txn(A, tree::CloseSessionTxn{}).evaluate(makeEphemeralCleanupChecker());
-        QCOMPARE(left.violations.size(), std::size_t{1});
-        const auto other =
-            Commits().ephemeral(B, "/b").txn(A, tree::CloseSessionTxn{{"/b"}}).evaluate(makeEphemeralCleanupChecker());
-        QCOMPARE(other.violations.size(), std::size_t{1});
+            Commits().ephemeral(A, "/a").commit(A, tree::CloseSessionTxn{}).evaluate(makeEphemeralCleanupChecker());
+        QCOMPARE(left.violations.size(), 1U);
+        const auto other = Commits()
+                               .ephemeral(B, "/b")
+                               .commit(A, tree::CloseSessionTxn{{"/b"}})
+                               .evaluate(makeEphemeralCleanupChecker());
+        QCOMPARE(other.violations.size(), 1U);
     }
 
     void activeSessionMustNotExpire() {
@@ -162,20 +153,20 @@ private slots:
         QVERIFY(!violatesActiveSessions({.reachesHeartbeat = false}));
         QVERIFY(!violatesActiveSessions({.sendsReport = true}));
         QVERIFY(!violatesActiveSessions({.tickCount = 9}));
-        QVERIFY(!violatesActiveSessions({.at = VirtualTime::ofMs(4500)}));
+        QVERIFY(!violatesActiveSessions({.at = 4500ms}));
         QVERIFY(!violatesActiveSessions({.isCommanded = true}));
     }
 
     void countsEphemeralsOfSuccessfulMultiOnly() {
         const tree::TxnPart create = tree::CreateTxn{"/m", nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1};
         const auto whole = Commits()
-                               .txn(A, tree::MultiTxn{{create}})
-                               .txn(A, tree::CloseSessionTxn{})
+                               .commit(A, tree::MultiTxn{{create}})
+                               .commit(A, tree::CloseSessionTxn{})
                                .evaluate(makeEphemeralCleanupChecker());
-        QCOMPARE(whole.violations.size(), std::size_t{1});
+        QCOMPARE(whole.violations.size(), 1U);
         const auto failed = Commits()
-                                .txn(A, tree::MultiTxn{{create, tree::ErrorTxn{tree::ErrorCode::NoNode}}})
-                                .txn(A, tree::CloseSessionTxn{})
+                                .commit(A, tree::MultiTxn{{create, tree::ErrorTxn{tree::ErrorCode::NoNode}}})
+                                .commit(A, tree::CloseSessionTxn{})
                                 .evaluate(makeEphemeralCleanupChecker());
         QVERIFY(failed.violations.empty());
     }

@@ -4,12 +4,13 @@
 
 #include "engine/base/rng.h"
 #include "engine/invariants/txn_list.h"
-#include "tests/engine/invariants/history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_txn_list {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 
 class TestTxnList : public QObject {
     Q_OBJECT
@@ -56,16 +57,16 @@ private slots:
     }
 
     void historyExcludesAbandonedProposals() {
-        History h;
-        const trace::TxnRef a = h.txn(1, 1, {});
-        const trace::TxnRef b = h.txn(1, 2, a);
-        h.txn(1, 3, b);
-        const trace::TxnRef c = h.txn(2, 1, b);
-        const trace::TxnRef d = h.txn(2, 2, c);
-        const TxnList list = TxnList::historyOf(d, h.tables());
-        QCOMPARE(list.size(), std::size_t{4});
+        CheckedTrace trace;
+        const trace::TxnRef a = trace.txn(1, 1, {});
+        const trace::TxnRef b = trace.txn(1, 2, a);
+        trace.txn(1, 3, b);
+        const trace::TxnRef c = trace.txn(2, 1, b);
+        const trace::TxnRef d = trace.txn(2, 2, c);
+        const TxnList list = TxnList::historyOf(d, trace.tables());
+        QCOMPARE(list.size(), 4U);
         QVERIFY(list[0] == a && list[1] == b && list[2] == c && list[3] == d);
-        QVERIFY(TxnList::historyOf({}, h.tables()).empty());
+        QVERIFY(TxnList::historyOf({}, trace.tables()).empty());
     }
 };
 

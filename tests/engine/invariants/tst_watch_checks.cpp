@@ -3,12 +3,13 @@
 #include <ctime>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_watch_checks {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 using tree::WatchEventType;
 using tree::WatchKind;
 
@@ -17,53 +18,41 @@ namespace {
 constexpr ConnectionId Client{7};
 constexpr SessionId Session{0x1};
 
-class Server {
-public:
-    Server& watch(WatchKind kind, const std::string& path) {
-        m_history.add(1, trace::WatchSet{Client, Session, kind, m_history.text(path)});
+/// The trace of one connection to node 1.
+struct WatchTrace : CheckedTrace {
+    WatchTrace& watch(WatchKind kind, const std::string& path) {
+        add(1, trace::WatchSet{Client, Session, kind, text(path)});
         return *this;
     }
-    Server& remove(tree::WatcherType type, const std::string& path) {
-        m_history.add(1, trace::WatchRemoved{Client, Session, type, m_history.text(path)});
+    WatchTrace& remove(tree::WatcherType type, const std::string& path) {
+        add(1, trace::WatchRemoved{Client, Session, type, text(path)});
         return *this;
     }
-    Server& apply(tree::TxnBody body) {
-        tree::Txn t;
-        t.zxid = Zxid::of(Epoch{1}, ++m_counter);
-        t.body = std::move(body);
-        m_last = m_history.intern(t, m_last);
-        m_history.applied(1, m_last);
+    WatchTrace& apply(tree::TxnBody body) {
+        applied(1, nextTxn(std::move(body)));
         return *this;
     }
-    Server& create(const std::string& path) {
+    WatchTrace& create(const std::string& path) {
         return apply(tree::CreateTxn{path, nullptr, tree::openAcl(), tree::ZnodeKind::Persistent, 1});
     }
-    Server& set(const std::string& path) { return apply(tree::SetDataTxn{path, nullptr, 1}); }
-    Server& fire(WatchEventType type, const std::string& path) {
-        m_history.add(1, trace::WatchFired{Client, Session, type, m_history.text(path)});
+    WatchTrace& set(const std::string& path) { return apply(tree::SetDataTxn{path, nullptr, 1}); }
+    WatchTrace& fire(WatchEventType type, const std::string& path) {
+        add(1, trace::WatchFired{Client, Session, type, text(path)});
         return *this;
     }
-    Server& respond(std::int32_t opcode = 4) {
-        m_history.add(1, trace::ClientReturn{Client, Session, 1, opcode, tree::ErrorCode::Ok, {}});
+    WatchTrace& respond(std::int32_t opcode = 4) {
+        add(1, trace::ClientReturn{Client, Session, 1, opcode, tree::ErrorCode::Ok, {}});
         return *this;
     }
-    Server& call(std::int32_t opcode) {
-        m_history.add(1, trace::ClientCall{Client, Session, 1, opcode, {}});
+    WatchTrace& call(std::int32_t opcode) {
+        add(1, trace::ClientCall{Client, Session, 1, opcode, {}});
         return *this;
-    }
-    std::size_t violations(std::unique_ptr<Checker> check) const {
-        return m_history.evaluate(std::move(check)).violations.size();
     }
     /// Returns the violation counts of S-10, S-11 and S-13, in that order.
-    std::vector<std::size_t> all() const {
-        return {violations(makeWatchesFireOnceChecker()), violations(makeEventsBeforeResponsesChecker()),
-                violations(makeSpuriousEventChecker())};
+    std::vector<std::size_t> violationCounts() const {
+        return {violationCount(makeWatchesFireOnceChecker()), violationCount(makeEventsBeforeResponsesChecker()),
+                violationCount(makeSpuriousEventChecker())};
     }
-
-private:
-    History m_history;
-    trace::TxnRef m_last;
-    std::uint32_t m_counter = 0;
 };
 
 using Counts = std::vector<std::size_t>;
@@ -74,114 +63,115 @@ class TestWatchChecks : public QObject {
     Q_OBJECT
 private slots:
     void acceptsCorrectTrace() {
-        Server s;
-        s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
-        s.watch(WatchKind::ChildWatch, "/").create("/y").fire(WatchEventType::NodeChildrenChanged, "/").respond();
-        s.set("/x").respond();
-        QCOMPARE(s.all(), (Counts{0, 0, 0}));
+        WatchTrace trace;
+        trace.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
+        trace.watch(WatchKind::ChildWatch, "/").create("/y").fire(WatchEventType::NodeChildrenChanged, "/").respond();
+        trace.set("/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 0}));
     }
 
     void flagsWatchThatFiresTwice() {
-        Server s;
-        s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x");
-        s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
-        QCOMPARE(s.all(), (Counts{1, 0, 0}));
+        WatchTrace trace;
+        trace.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x");
+        trace.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{1, 0, 0}));
     }
 
     void reregisteredWatchMayFireAgain() {
-        Server s;
+        WatchTrace trace;
         for (int i = 0; i < 2; ++i)
-            s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
-        QCOMPARE(s.all(), (Counts{0, 0, 0}));
+            trace.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 0}));
     }
 
     void flagsResponseBeforeEvent() {
-        Server s;
-        s.watch(WatchKind::DataWatch, "/x").set("/x").respond().fire(WatchEventType::NodeDataChanged, "/x");
-        QCOMPARE(s.all(), (Counts{0, 1, 0}));
+        WatchTrace trace;
+        trace.watch(WatchKind::DataWatch, "/x").set("/x").respond().fire(WatchEventType::NodeDataChanged, "/x");
+        QCOMPARE(trace.violationCounts(), (Counts{0, 1, 0}));
     }
 
     void flagsSpuriousEvent() {
-        Server s;
-        s.watch(WatchKind::DataWatch, "/x").fire(WatchEventType::NodeDataChanged, "/x");
-        QCOMPARE(s.all(), (Counts{0, 0, 1}));
+        WatchTrace trace;
+        trace.watch(WatchKind::DataWatch, "/x").fire(WatchEventType::NodeDataChanged, "/x");
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 1}));
     }
 
     void allowsEventsDuringSetWatches() {
-        Server s;
-        s.call(101).fire(WatchEventType::NodeDeleted, "/x").respond(101).fire(WatchEventType::NodeDeleted, "/x");
-        QCOMPARE(s.all(), (Counts{0, 0, 1}));  // the second event follows the SetWatches response
+        WatchTrace trace;
+        trace.call(101).fire(WatchEventType::NodeDeleted, "/x").respond(101).fire(WatchEventType::NodeDeleted, "/x");
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 1}));  // the second event follows the SetWatches response
     }
 
     void eventsMustFollowTransactionOrder() {
-        Server s;
-        s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/y").set("/x").set("/y");
-        Server valid = s;
+        WatchTrace trace;
+        trace.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/y").set("/x").set("/y");
+        WatchTrace valid = trace;
         valid.fire(WatchEventType::NodeDataChanged, "/x").fire(WatchEventType::NodeDataChanged, "/y").respond();
-        QCOMPARE(valid.violations(makeEventOrderChecker()), std::size_t{0});
-        s.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").respond();
-        QCOMPARE(s.violations(makeEventOrderChecker()), std::size_t{1});
-        QCOMPARE(s.all(), (Counts{0, 0, 0}));
+        QCOMPARE(valid.violationCount(makeEventOrderChecker()), 0U);
+
+        trace.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").respond();
+        QCOMPARE(trace.violationCount(makeEventOrderChecker()), 1U);
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 0}));
     }
 
     /// A linear scan of the pending events would make the ratio several hundred.
     void costPerEventDoesNotGrowWithPendingEvents() {
         const auto cpuTime = [](int pending) {
-            Server s;
-            s.watch(WatchKind::Persistent, "/x");
+            WatchTrace trace;
+            trace.watch(WatchKind::Persistent, "/x");
             for (int done = 0; done < 20'000; done += pending) {
                 for (int i = 0; i < pending; ++i)
-                    s.set("/x");
+                    trace.set("/x");
                 for (int i = 0; i < pending; ++i)
-                    s.fire(WatchEventType::NodeDataChanged, "/x");
+                    trace.fire(WatchEventType::NodeDataChanged, "/x");
             }
             const std::clock_t start = std::clock();
-            s.violations(makeEventOrderChecker());
+            trace.violationCount(makeEventOrderChecker());
             return std::clock() - start;
         };
         QVERIFY(cpuTime(20'000) < 20 * cpuTime(1));
     }
 
     void recursiveWatchCoversEveryDescendant() {
-        Server s;
-        s.watch(WatchKind::PersistentRecursive, "/p").create("/p/a/b").respond();
-        QCOMPARE(s.all(), (Counts{0, 1, 0}));
-        Server t;
-        t.watch(WatchKind::PersistentRecursive, "/p").create("/pq").respond();
-        QCOMPARE(t.all(), (Counts{0, 0, 0}));
+        WatchTrace trace;
+        trace.watch(WatchKind::PersistentRecursive, "/p").create("/p/a/b").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 1, 0}));
+        WatchTrace sibling;
+        sibling.watch(WatchKind::PersistentRecursive, "/p").create("/pq").respond();
+        QCOMPARE(sibling.violationCounts(), (Counts{0, 0, 0}));
     }
 
     void persistentWatchOutlivesStandardWatch() {  // as in ZooKeeper 3.9 (ZOOKEEPER-4466)
-        Server s;
-        s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/x");
-        s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
-        QCOMPARE(s.all(), (Counts{0, 0, 0}));
-        s.set("/x").respond();
-        QCOMPARE(s.all(), (Counts{0, 1, 0}));
+        WatchTrace trace;
+        trace.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/x");
+        trace.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 0}));
+        trace.set("/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 1, 0}));
     }
 
     void removedWatchExpectsNoEvent() {
-        Server s;
-        s.watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
-        s.remove(tree::WatcherType::DataWatches, "/x").set("/x").respond();
-        QCOMPARE(s.all(), (Counts{0, 0, 0}));
-        s.create("/x/child").respond();
-        QCOMPARE(s.all(), (Counts{0, 1, 0}));
+        WatchTrace trace;
+        trace.watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
+        trace.remove(tree::WatcherType::DataWatches, "/x").set("/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 0}));
+        trace.create("/x/child").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 1, 0}));
     }
 
     void deleteFiresOneEventForBothWatches() {
-        Server s;
-        s.create("/x").watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
-        s.apply(tree::DeleteTxn{"/x"}).fire(WatchEventType::NodeDeleted, "/x").respond();
-        QCOMPARE(s.all(), (Counts{0, 0, 0}));
+        WatchTrace trace;
+        trace.create("/x").watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
+        trace.apply(tree::DeleteTxn{"/x"}).fire(WatchEventType::NodeDeleted, "/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 0}));
     }
 
     void unreadableZnodeExpectsNoEvent() {
-        Server s;
+        WatchTrace trace;
         const auto mine = tree::makeAcl({{31, "digest", "a:b"}});
-        s.apply(tree::CreateTxn{"/x", nullptr, mine, tree::ZnodeKind::Persistent, 1});
-        s.watch(WatchKind::DataWatch, "/x").set("/x").respond();
-        QCOMPARE(s.all(), (Counts{0, 0, 0}));
+        trace.apply(tree::CreateTxn{"/x", nullptr, mine, tree::ZnodeKind::Persistent, 1});
+        trace.watch(WatchKind::DataWatch, "/x").set("/x").respond();
+        QCOMPARE(trace.violationCounts(), (Counts{0, 0, 0}));
     }
 };
 

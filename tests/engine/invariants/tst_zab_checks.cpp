@@ -3,31 +3,21 @@
 #include <QTest>
 
 #include "engine/invariants/properties.h"
-#include "history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_zab_checks {
 
 using namespace qs;
 using namespace qs::invariants;
+using namespace qs::test;
 
 namespace {
 
-void proposed(History& h, int n, trace::TxnRef t) {
-    h.add(n, trace::Proposed{t, h.zxid(t)});
+void savedEpochs(CheckedTrace& trace, int node, std::uint32_t accepted, std::uint32_t current) {
+    trace.savedAcceptedEpoch(node, accepted);
+    trace.savedCurrentEpoch(node, current);
 }
-void ack(History& h, int n, Zxid zxid) {
-    trace::MessageSent sent{};
-    sent.kind = trace::MessageKind::Ack;
-    sent.content = trace::SentPacket{zxid, {}, 0, {}};
-    h.add(n, sent);
-}
-void epochs(History& h, int n, std::uint32_t accepted, std::uint32_t current) {
-    h.add(n, trace::Persisted{trace::PersistedKind::AcceptedEpoch, Epoch{accepted}, {}, {}});
-    h.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, Epoch{current}, {}, {}});
-}
-std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
-    return h.evaluate(std::move(check)).violations.size();
-}
+
 const Membership Three = Membership::ofSize(3, 0);
 
 }  // namespace
@@ -36,182 +26,197 @@ class TestZabChecks : public QObject {
     Q_OBJECT
 private slots:
     void flagsAppliedTxnThatWasNeverProposed() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        proposed(h, 1, a);
-        h.applied(2, a);
-        QCOMPARE(violations(h, makeIntegrityChecker()), std::size_t{0});
-        h.applied(3, h.txn(1, 1, {}, "/other"));  // same zxid, different content
-        QCOMPARE(violations(h, makeIntegrityChecker()), std::size_t{1});
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        trace.proposed(1, a);
+        trace.applied(2, a);
+        QCOMPARE(trace.violationCount(makeIntegrityChecker()), 0U);
+        trace.applied(3, trace.txn(1, 1, {}, "/other"));  // same zxid, different content
+        QCOMPARE(trace.violationCount(makeIntegrityChecker()), 1U);
     }
 
     void flagsSkippedProposal() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
-        const auto c = h.txn(1, 3, b);
-        h.applied(1, a);
-        h.applied(1, b);
-        h.add(2, trace::TreeReset{b, h.zxid(b)});
-        h.applied(2, c);
-        QCOMPARE(violations(h, makeLocalPrimaryOrderChecker()), std::size_t{0});
-        h.applied(3, a);
-        h.applied(3, c);
-        QCOMPARE(violations(h, makeLocalPrimaryOrderChecker()), std::size_t{1});
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
+        const auto c = trace.txn(1, 3, b);
+        trace.applied(1, a);
+        trace.applied(1, b);
+        trace.add(2, trace::TreeReset{b, trace.zxid(b)});
+        trace.applied(2, c);
+        QCOMPARE(trace.violationCount(makeLocalPrimaryOrderChecker()), 0U);
+
+        trace.applied(3, a);
+        trace.applied(3, c);
+        QCOMPARE(trace.violationCount(makeLocalPrimaryOrderChecker()), 1U);
     }
 
     void flagsOlderEpochAfterNewer() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(2, 1, a);
-        h.applied(1, a);
-        h.applied(1, b);
-        h.add(1, trace::TreeReset{});
-        h.applied(1, a);
-        QCOMPARE(violations(h, makeGlobalPrimaryOrderChecker()), std::size_t{0});
-        h.applied(2, b);
-        h.applied(2, a);
-        QCOMPARE(violations(h, makeGlobalPrimaryOrderChecker()), std::size_t{1});
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(2, 1, a);
+        trace.applied(1, a);
+        trace.applied(1, b);
+        trace.add(1, trace::TreeReset{});
+        trace.applied(1, a);
+        QCOMPARE(trace.violationCount(makeGlobalPrimaryOrderChecker()), 0U);
+
+        trace.applied(2, b);
+        trace.applied(2, a);
+        QCOMPARE(trace.violationCount(makeGlobalPrimaryOrderChecker()), 1U);
     }
 
     void ackRequiresDurability() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        epochs(h, 2, 1, 1);
-        ack(h, 2, Zxid::of(Epoch{1}, 0));
-        h.durable(2, a);
-        ack(h, 2, h.zxid(a));
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{0});
-        ack(h, 3, h.zxid(a));
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{1});
-        ack(h, 3, Zxid::of(Epoch{1}, 0));
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{2});
-        h.add(1, trace::ProposalAcked{node(1), h.zxid(a)});
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{3});
-        ack(h, 4, h.zxid(a));  // The ACK of an observer is not checked, but that of a future voter is.
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Membership::ofSize(3, 1))), std::size_t{3});
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{4});
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        savedEpochs(trace, 2, 1, 1);
+        trace.ackedNewLeader(2, 1);
+        trace.durable(2, a);
+        trace.acked(2, trace.zxid(a));
+        QCOMPARE(trace.violationCount(makeAckImpliesDurableChecker(Three)), 0U);
+
+        trace.acked(3, trace.zxid(a));
+        QCOMPARE(trace.violationCount(makeAckImpliesDurableChecker(Three)), 1U);
+
+        trace.ackedNewLeader(3, 1);
+        QCOMPARE(trace.violationCount(makeAckImpliesDurableChecker(Three)), 2U);
+
+        trace.add(1, trace::ProposalAcked{nodeId(1), trace.zxid(a)});
+        QCOMPARE(trace.violationCount(makeAckImpliesDurableChecker(Three)), 3U);
+
+        trace.acked(4, trace.zxid(a));  // The ACK of an observer is not checked, but that of a future voter is.
+        QCOMPARE(trace.violationCount(makeAckImpliesDurableChecker(Membership::ofSize(3, 1))), 3U);
+        QCOMPARE(trace.violationCount(makeAckImpliesDurableChecker(Three)), 4U);
     }
 
     void historyMustBeDurableBeforeEpoch() {  // ZOOKEEPER-4643
-        History h;
-        const auto a = h.txn(1, 1, {});
-        epochs(h, 2, 2, 2);
-        h.durable(2, a);
-        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{1});
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        savedEpochs(trace, 2, 2, 2);
+        trace.durable(2, a);
+        QCOMPARE(trace.violationCount(makeAckImpliesDurableChecker(Three)), 1U);
+
         // This order is legal: node 2 joins the leader of epoch 4, which has a transaction that the leader of epoch 2
         // lacked. Epoch 2 was never established.
-        History later;
+        CheckedTrace later;
         const auto b = later.txn(1, 1, {});
-        epochs(later, 2, 2, 2);
-        epochs(later, 2, 4, 2);
+        savedEpochs(later, 2, 2, 2);
+        savedEpochs(later, 2, 4, 2);
         later.durable(2, b);
-        QCOMPARE(violations(later, makeAckImpliesDurableChecker(Three)), std::size_t{0});
+        QCOMPARE(later.violationCount(makeAckImpliesDurableChecker(Three)), 0U);
     }
 
     /// Losing a log is outside the fault model (verification.md 3). After this fault, the trace reports the remaining
     /// disk contents again from the start. These records are neither a gap nor a removal.
     void logLossResetsDurableState() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
         for (const auto t : {a, b}) {
-            h.durable(1, t);
-            h.committed(2, t);
+            trace.durable(1, t);
+            trace.committed(2, t);
         }
-        h.add(1, trace::DiskLost{});
-        h.durable(1, a);
-        h.truncated(1, a);
-        QCOMPARE(violations(h, makeNoLogGapsChecker()), std::size_t{0});
-        QCOMPARE(violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{0});
+        trace.add(1, trace::DiskLost{});
+        trace.durable(1, a);
+        trace.truncated(1, a);
+        QCOMPARE(trace.violationCount(makeNoLogGapsChecker()), 0U);
+        QCOMPARE(trace.violationCount(makeCommitDurabilityChecker(Three)), 0U);
     }
 
     void durableEpochsMustBeMonotonic() {
-        History h;
-        epochs(h, 1, 1, 1);
-        epochs(h, 1, 2, 2);
-        h.durable(1, h.txn(2, 1, {}));
-        QCOMPARE(violations(h, makeDurableEpochsChecker()), std::size_t{0});
-        History back;
-        epochs(back, 1, 2, 1);
-        back.add(1, trace::Persisted{trace::PersistedKind::AcceptedEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(violations(back, makeDurableEpochsChecker()), std::size_t{1});
-        History current;
-        epochs(current, 1, 2, 2);
-        current.add(1, trace::Persisted{trace::PersistedKind::CurrentEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(violations(current, makeDurableEpochsChecker()), std::size_t{1});
-        History ahead;
-        epochs(ahead, 1, 1, 2);
-        QCOMPARE(violations(ahead, makeDurableEpochsChecker()), std::size_t{1});
-        History logged;
-        epochs(logged, 1, 1, 1);
+        CheckedTrace trace;
+        savedEpochs(trace, 1, 1, 1);
+        savedEpochs(trace, 1, 2, 2);
+        trace.durable(1, trace.txn(2, 1, {}));
+        QCOMPARE(trace.violationCount(makeDurableEpochsChecker()), 0U);
+
+        CheckedTrace back;
+        savedEpochs(back, 1, 2, 1);
+        back.savedAcceptedEpoch(1, 1);
+        QCOMPARE(back.violationCount(makeDurableEpochsChecker()), 1U);
+
+        CheckedTrace current;
+        savedEpochs(current, 1, 2, 2);
+        current.savedCurrentEpoch(1, 1);
+        QCOMPARE(current.violationCount(makeDurableEpochsChecker()), 1U);
+
+        CheckedTrace ahead;
+        savedEpochs(ahead, 1, 1, 2);
+        QCOMPARE(ahead.violationCount(makeDurableEpochsChecker()), 1U);
+
+        CheckedTrace logged;
+        savedEpochs(logged, 1, 1, 1);
         logged.durable(1, logged.txn(2, 1, {}));
-        QCOMPARE(violations(logged, makeDurableEpochsChecker()), std::size_t{1});
+        QCOMPARE(logged.violationCount(makeDurableEpochsChecker()), 1U);
     }
 
     void allowsTruncationOrderedBeforeCommit() {
         const auto cut = [](bool orderedBefore, int holders) {
-            History h;
-            const auto a = h.txn(1, 1, {});
-            const auto b = h.txn(1, 2, a);
+            CheckedTrace trace;
+            const auto a = trace.txn(1, 1, {});
+            const auto b = trace.txn(1, 2, a);
             for (int n = 1; n <= holders; ++n) {
-                h.durable(n, a);
-                h.durable(n, b);
+                trace.durable(n, a);
+                trace.durable(n, b);
             }
-            h.durable(3, a);
-            h.durable(3, b);
+            trace.durable(3, a);
+            trace.durable(3, b);
             const trace::SyncChosen trunc{NodeId{3}, trace::SyncMode::Trunc, Zxid::of(Epoch{1}, 1), 0};
-            if (orderedBefore) h.add(1, trunc);
-            h.committed(1, b);
-            if (!orderedBefore) h.add(1, trunc);
-            h.truncated(3, a);
-            return violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0)));
+            if (orderedBefore) trace.add(1, trunc);
+            trace.committed(1, b);
+            if (!orderedBefore) trace.add(1, trunc);
+            trace.truncated(3, a);
+            return trace.violationCount(makeCommitDurabilityChecker(Three));
         };
-        QCOMPARE(cut(true, 2), std::size_t{0});
-        QCOMPARE(cut(true, 1), std::size_t{1});  // without the copy on node 3, no quorum holds `b`
-        QCOMPARE(cut(false, 2), std::size_t{1});
+        QCOMPARE(cut(true, 2), 0U);
+        QCOMPARE(cut(true, 1), 1U);  // without the copy on node 3, no quorum holds `b`
+        QCOMPARE(cut(false, 2), 1U);
     }
     void flagsTruncationOfCommittedTxn() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        const auto b = h.txn(1, 2, a);
-        h.durable(1, a);
-        h.durable(1, b);
-        h.committed(1, a);
-        h.truncated(1, a);
-        QCOMPARE(violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{0});
-        h.truncated(1, {});
-        QCOMPARE(violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{1});
-        History snap;
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        const auto b = trace.txn(1, 2, a);
+        trace.durable(1, a);
+        trace.durable(1, b);
+        trace.committed(1, a);
+        trace.truncated(1, a);
+        QCOMPARE(trace.violationCount(makeCommitDurabilityChecker(Three)), 0U);
+
+        trace.truncated(1, {});
+        QCOMPARE(trace.violationCount(makeCommitDurabilityChecker(Three)), 1U);
+
+        CheckedTrace snap;
         const auto c = snap.txn(1, 1, {});
         snap.durable(2, c);
         snap.committed(1, c);
         snap.snapshot(2, snap.txn(2, 1, {}));
-        QCOMPARE(violations(snap, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{1});
+        QCOMPARE(snap.violationCount(makeCommitDurabilityChecker(Three)), 1U);
     }
 
     void flagsZxidGapsAndDuplicates() {
-        History h;
-        const auto a = h.txn(1, 1, {});
-        proposed(h, 1, a);
-        proposed(h, 1, h.txn(1, 2, a));
-        proposed(h, 2, h.txn(2, 1, a));
-        QCOMPARE(violations(h, makeZxidDisciplineChecker()), std::size_t{0});
-        proposed(h, 3, h.txn(2, 1, a, "/other"));
-        QCOMPARE(violations(h, makeZxidDisciplineChecker()), std::size_t{1});
-        History gap;
-        proposed(gap, 1, gap.txn(1, 2, {}));
-        QCOMPARE(violations(gap, makeZxidDisciplineChecker()), std::size_t{1});
+        CheckedTrace trace;
+        const auto a = trace.txn(1, 1, {});
+        trace.proposed(1, a);
+        trace.proposed(1, trace.txn(1, 2, a));
+        trace.proposed(2, trace.txn(2, 1, a));
+        QCOMPARE(trace.violationCount(makeZxidDisciplineChecker()), 0U);
+
+        trace.proposed(3, trace.txn(2, 1, a, "/other"));
+        QCOMPARE(trace.violationCount(makeZxidDisciplineChecker()), 1U);
+
+        CheckedTrace gap;
+        gap.proposed(1, gap.txn(1, 2, {}));
+        QCOMPARE(gap.violationCount(makeZxidDisciplineChecker()), 1U);
     }
 
     void checksZxidCounterBounds() {
-        History h;
-        const auto first = h.txn(1, UINT32_MAX - 1, {});
-        proposed(h, 1, first);
-        QCOMPARE(violations(h, makeZxidDisciplineChecker(UINT32_MAX - 2)), std::size_t{0});
-        QCOMPARE(violations(h, makeZxidDisciplineChecker()), std::size_t{1});
-        proposed(h, 1, h.txn(1, UINT32_MAX, first));
-        QCOMPARE(violations(h, makeZxidDisciplineChecker(UINT32_MAX - 2)), std::size_t{1});
+        CheckedTrace trace;
+        const auto first = trace.txn(1, UINT32_MAX - 1, {});
+        trace.proposed(1, first);
+        QCOMPARE(trace.violationCount(makeZxidDisciplineChecker(UINT32_MAX - 2)), 0U);
+        QCOMPARE(trace.violationCount(makeZxidDisciplineChecker()), 1U);
+        trace.proposed(1, trace.txn(1, UINT32_MAX, first));
+        QCOMPARE(trace.violationCount(makeZxidDisciplineChecker(UINT32_MAX - 2)), 1U);
     }
 };
 

@@ -6,14 +6,13 @@
 
 #include "engine/simulation/fuzz/disk_corruption_injector.h"
 #include "engine/simulation/fuzz/malformed_requests.h"
-#include "tests/engine/invariants/history.h"
+#include "tests/engine/invariants/checked_trace.h"
 
 namespace tst_out_of_model_faults {
 
 using namespace qs;
 using namespace qs::fuzz;
-using invariants::History;
-using invariants::node;
+using namespace qs::test;
 
 namespace {
 
@@ -21,32 +20,32 @@ constexpr int Draws = 2000;
 
 /// Returns a trace in which nodes 1 and 2 have four durable transactions, and node 3 has the first `onThree` of them.
 /// Nodes 1 and 2 are in epoch 1, and node 3 is in `epochOfThree`.
-History ensemble(int onThree, std::uint32_t epochOfThree = 1) {
-    History h;
+CheckedTrace traceWith(int onThree, std::uint32_t epochOfThree = 1) {
+    CheckedTrace trace;
     trace::TxnRef last;
     for (std::uint32_t i = 1; i <= 4; ++i) {
-        last = h.txn(1, i, last);
+        last = trace.txn(1, i, last);
         for (int n = 1; n <= 3; ++n)
-            if (n < 3 || static_cast<int>(i) <= onThree) h.durable(n, last);
-        if (i <= 3) h.committed(1, last);
+            if (n < 3 || static_cast<int>(i) <= onThree) trace.durable(n, last);
+        if (i <= 3) trace.committed(1, last);
     }
     for (int n = 1; n <= 3; ++n) {
         const Epoch epoch{n == 3 ? epochOfThree : 1};
-        h.add(n, trace::Persisted{trace::PersistedKind::AcceptedEpoch, epoch, last, h.zxid(last)});
-        h.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, epoch, last, h.zxid(last)});
+        trace.add(n, trace::Persisted{trace::PersistedKind::AcceptedEpoch, epoch, last, trace.zxid(last)});
+        trace.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, epoch, last, trace.zxid(last)});
     }
-    return h;
+    return trace;
 }
 
-/// Returns all commands that DiskCorruptionInjector generates after the trace `h`, for the seeds 0 to `draws` - 1.
-std::vector<std::string> drawn(const History& h, int draws) {
+/// Returns all commands that DiskCorruptionInjector generates after the trace, for the seeds 0 to `draws` - 1.
+std::vector<std::string> drawn(const CheckedTrace& trace, int draws) {
     std::vector<std::string> out;
     for (int seed = 0; seed < draws; ++seed) {
         DiskCorruptionInjector faults(Membership::ofSize(3, 0));
-        for (const trace::Record& r : h.records())
-            faults.observe(r, h.tables());
+        for (const trace::Record& r : trace.records())
+            faults.observe(r, trace.tables());
         Rng rng(static_cast<std::uint64_t>(seed));
-        for (const std::string& command : faults.drawCommands(h.tables(), rng))
+        for (const std::string& command : faults.drawCommands(trace.tables(), rng))
             out.push_back(command);
     }
     return out;
@@ -64,35 +63,35 @@ class TestOutOfModelFaults : public QObject {
 private slots:
     void anyReplicaMayLoseFullyReplicatedData() {
         std::set<std::string> hit;
-        for (const std::string& command : drawn(ensemble(4), Draws))
+        for (const std::string& command : drawn(traceWith(4), Draws))
             if (isOutOfModel(command)) hit.insert(command.substr(0, 6));
-        QCOMPARE(hit.size(), std::size_t{3});
+        QCOMPARE(hit.size(), 3U);
     }
 
     /// If node 3 lacks the last transaction, only node 3 may lose its disk, because the others have all of its data.
     void neverLosesDataThatAnotherReplicaLacks() {
-        for (const std::string& command : drawn(ensemble(3), Draws))
+        for (const std::string& command : drawn(traceWith(3), Draws))
             QVERIFY2(!isOutOfModel(command) || command.starts_with("disk 3"), command.c_str());
-        for (const std::string& command : drawn(ensemble(2), Draws))
+        for (const std::string& command : drawn(traceWith(2), Draws))
             QVERIFY2(!isOutOfModel(command) || command.starts_with("disk 3"), command.c_str());
     }
 
     void protectsEpochsLikeTransactions() {
-        for (const std::string& command : drawn(ensemble(4, 2), Draws))
+        for (const std::string& command : drawn(traceWith(4, 2), Draws))
             QVERIFY2(!isOutOfModel(command) || !command.starts_with("disk 3"), command.c_str());
     }
 
     void targetsAtMostOneReplicaPerRun() {
-        const History h = ensemble(4);
+        const CheckedTrace trace = traceWith(4);
         for (std::uint64_t seed = 0; seed < 200; ++seed) {
             DiskCorruptionInjector faults(Membership::ofSize(3, 0));
-            for (const trace::Record& r : h.records())
-                faults.observe(r, h.tables());
+            for (const trace::Record& r : trace.records())
+                faults.observe(r, trace.tables());
             Rng rng(seed);
             std::set<char> nodes;
             int refusedToStart = 0;
             for (int i = 0; i < 200; ++i) {
-                for (const std::string& command : faults.drawCommands(h.tables(), rng)) {
+                for (const std::string& command : faults.drawCommands(trace.tables(), rng)) {
                     if (isOutOfModel(command)) nodes.insert(command[5]);
                     if (command.find(" rot zxid=") != std::string::npos) ++refusedToStart;
                 }
@@ -104,7 +103,7 @@ private slots:
     }
 
     void neverCorruptsLastRecordToBlockRestart() {
-        for (const std::string& command : drawn(ensemble(4), Draws))
+        for (const std::string& command : drawn(traceWith(4), Draws))
             QVERIFY2(!command.ends_with("zxid=1:4"), command.c_str());
     }
 
