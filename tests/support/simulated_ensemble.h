@@ -76,18 +76,21 @@ public:
     NodeId node(std::string_view selector) const {
         return simulator.selectNodes(command::parseNodeSelection(selector).value()).at(0);
     }
+    const tree::Tree& leaderTree() const { return *simulator.treeOf(leader()); }
     /// Returns the children of `path` in the leader's tree.
     QStringList children(const char* path) const {
         QStringList out;
-        for (const std::string& name : simulator.treeOf(leader())->children(path))
+        for (const std::string& name : leaderTree().children(path))
             out << QString::fromStdString(name);
         return out;
     }
+    /// Returns the records that the simulator has written since they were last taken.
+    std::vector<trace::Record> takeRecords() { return simulator.takeBatch().records; }
     /// Takes the simulator's records, and returns the events of type E among them.
     template <class E>
     std::vector<E> takeEvents() {
         std::vector<E> out;
-        for (const trace::Record& record : simulator.takeBatch().records)
+        for (const trace::Record& record : takeRecords())
             if (const auto* event = trace::as<E>(record)) out.push_back(*event);
         return out;
     }

@@ -2,52 +2,28 @@
 // that break between two messages.
 #include <QTest>
 
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_disk_damage {
 
 using namespace qs;
-using namespace qs::simulator;
+using test::SimulatedEnsemble;
 
 namespace {
 
-constexpr auto ms = &VirtualTime::ofMs;
-
-Result<Text> attempt(Simulator& simulator, const std::string& text) {
-    return simulator.execute(*command::parse(text), trace::CommandSource::Campaign);
-}
-
-/// Executes a command, which must be valid in the current state.
-void run(Simulator& simulator, const std::string& text) {
-    const auto response = attempt(simulator, text);
-    if (!response) qFatal("refused: %s: %s", text.c_str(), response.error().message().c_str());
-}
-
-void advance(Simulator& simulator, std::int64_t millis) {
-    simulator.runUntil(simulator.now() + ms(millis));
-}
-
-/// Returns a simulator with three replicas that hold ten znodes.
-Simulator populated(std::uint64_t seed, std::size_t snapCount = 1000) {
-    SimulatorConfig c;
-    c.seed = seed;
-    c.snapCount = snapCount;
-    Simulator simulator(c);
-    advance(simulator, 3000);
-    run(simulator, "client x at all");
-    for (int i = 0; i < 10; ++i)
-        run(simulator, "client x: create -s /n- 0123456789");
-    advance(simulator, 1000);
-    return simulator;
-}
-
-template <class E>
-int count(Simulator& simulator) {
-    int out = 0;
-    for (const trace::Record& r : simulator.takeBatch().records)
-        out += trace::as<E>(r) != nullptr;
-    return out;
-}
+/// Three replicas that hold ten znodes, and the client `x`.
+struct PopulatedEnsemble : SimulatedEnsemble {
+    explicit PopulatedEnsemble(std::uint64_t seed, std::size_t snapCount = 1000)
+        : SimulatedEnsemble({.seed = seed, .snapCount = snapCount}) {
+        execute("client x at all");
+        createZnodes(10);
+        pass(1s);
+    }
+    void createZnodes(int count) {
+        for (int i = 0; i < count; ++i)
+            execute("client x: create -s /n- 0123456789");
+    }
+};
 
 }  // namespace
 
@@ -69,152 +45,157 @@ private slots:
         QFETCH(bool, everRefused);
         int refused = 0;
         for (std::uint64_t seed = 1; seed <= 12; ++seed) {
-            Simulator simulator = populated(seed);
-            QVERIFY(!attempt(simulator, "disk 2 " + damage.toStdString()).ok());  // node 2 is running
-            run(simulator, "kill 2");
-            simulator.takeBatch();
-            run(simulator, "disk 2 " + damage.toStdString());
-            QCOMPARE(count<trace::DiskDamaged>(simulator), 1);
-            const bool started = attempt(simulator, "restart 2").ok();
-            QCOMPARE(started, simulator.isAlive(NodeId{2}));
-            advance(simulator, 8000);
-            if (!simulator.isAlive(NodeId{2})) {
+            PopulatedEnsemble ensemble(seed);
+            QVERIFY(!ensemble.tryExecute("disk 2 " + damage.toStdString()));  // node 2 is running
+
+            ensemble.execute("kill 2");
+            ensemble.takeRecords();
+            ensemble.execute("disk 2 " + damage.toStdString());
+            QCOMPARE(ensemble.takeEvents<trace::DiskDamaged>().size(), 1U);
+            const bool started = ensemble.tryExecute("restart 2").ok();
+            QCOMPARE(started, ensemble.simulator.isAlive(NodeId{2}));
+
+            ensemble.pass(8s);
+            if (!ensemble.simulator.isAlive(NodeId{2})) {
                 ++refused;
-                QVERIFY(!simulator.canStart(NodeId{2}));
+                QVERIFY(!ensemble.simulator.canStart(NodeId{2}));
                 continue;
             }
-            QVERIFY(simulator.isServing(NodeId{2}));
-            QVERIFY(simulator.treeOf(NodeId{2})->digest() == simulator.treeOf(simulator.leader())->digest());
+            QVERIFY(ensemble.simulator.isServing(NodeId{2}));
+            QVERIFY(ensemble.simulator.treeOf(NodeId{2})->digest() == ensemble.leaderTree().digest());
         }
         QCOMPARE(refused > 0, everRefused);
     }
 
     void corruptTailIsReportedAsDataLoss() {
-        Simulator simulator = populated(1);
-        run(simulator, "kill 2");
-        run(simulator, "disk 2 tail");
-        simulator.takeBatch();
-        run(simulator, "restart 2");
-        QCOMPARE(count<trace::DiskLost>(simulator), 1);
+        PopulatedEnsemble ensemble(1);
+        ensemble.execute("kill 2");
+        ensemble.execute("disk 2 tail");
+        ensemble.takeRecords();
+        ensemble.execute("restart 2");
+        QCOMPARE(ensemble.takeEvents<trace::DiskLost>().size(), 1U);
     }
 
     void groupCorruptionSkipsIneligibleDisks() {
-        Simulator simulator = populated(9);
-        run(simulator, "kill 2");
-        run(simulator, "client x: create /last");
-        advance(simulator, 1000);
-        const std::string rot = "rot zxid=" + toString(simulator.treeOf(simulator.leader())->lastZxid());
-        const auto alive = attempt(simulator, "disk all " + rot);
+        PopulatedEnsemble ensemble(9);
+        ensemble.execute("kill 2");
+        ensemble.execute("client x: create /last");
+        ensemble.pass(1s);
+        const std::string rot = "rot zxid=" + toString(ensemble.leaderTree().lastZxid());
+        const auto alive = ensemble.tryExecute("disk all " + rot);
         QCOMPARE(alive.error().text.english,
                  std::string("no eligible node: each selected node is running or has no data to corrupt"));
-        run(simulator, "kill all");
-        QVERIFY(!attempt(simulator, "disk 2 " + rot).ok());
-        QVERIFY(!attempt(simulator, "disk 2,3 " + rot).ok());
-        QCOMPARE(attempt(simulator, "disk all " + rot)->english, std::string("corrupted the disk on 1,3"));
-        QCOMPARE(attempt(simulator, "disk any all not 1 tail")->english, std::string("corrupted the disk on 2"));
+
+        ensemble.execute("kill all");
+        QVERIFY(!ensemble.tryExecute("disk 2 " + rot));
+        QVERIFY(!ensemble.tryExecute("disk 2,3 " + rot));
+        QCOMPARE(ensemble.tryExecute("disk all " + rot)->english, std::string("corrupted the disk on 1,3"));
+        QCOMPARE(ensemble.tryExecute("disk any all not 1 tail")->english, std::string("corrupted the disk on 2"));
     }
 
     void recoversFromSwappedDisks() {
-        Simulator simulator = populated(3);
-        run(simulator, "kill 1,2");
-        QVERIFY(!attempt(simulator, "disk 1 swap 3").ok());  // node 3 is running
-        QVERIFY(!attempt(simulator, "disk 1 swap 1").ok());
-        run(simulator, "disk 1 swap 2");
-        run(simulator, "restart 1,2");
-        advance(simulator, 8000);
-        QVERIFY(simulator.isServing(NodeId{1}) && simulator.isServing(NodeId{2}));
+        PopulatedEnsemble ensemble(3);
+        ensemble.execute("kill 1,2");
+        QVERIFY(!ensemble.tryExecute("disk 1 swap 3"));  // node 3 is running
+        QVERIFY(!ensemble.tryExecute("disk 1 swap 1"));
+
+        ensemble.execute("disk 1 swap 2");
+        ensemble.execute("restart 1,2");
+        ensemble.pass(8s);
+        QVERIFY(ensemble.simulator.isServing(NodeId{1}) && ensemble.simulator.isServing(NodeId{2}));
     }
 
     void logRollFailsWithoutFileDescriptors() {
-        Simulator simulator = populated(4, 5);
-        run(simulator, "disk 2 nofiles");
-        for (int i = 0; i < 20; ++i)
-            run(simulator, "client x: create -s /n- 0123456789");
-        advance(simulator, 2000);
-        QVERIFY(!simulator.isAlive(NodeId{2}));
-        run(simulator, "disk 2 ok");
-        run(simulator, "restart 2");
-        advance(simulator, 8000);
-        QVERIFY(simulator.isServing(NodeId{2}));
+        PopulatedEnsemble ensemble(4, 5);
+        ensemble.execute("disk 2 nofiles");
+        ensemble.createZnodes(20);
+        ensemble.pass(2s);
+        QVERIFY(!ensemble.simulator.isAlive(NodeId{2}));
+
+        ensemble.execute("disk 2 ok");
+        ensemble.execute("restart 2");
+        ensemble.pass(8s);
+        QVERIFY(ensemble.simulator.isServing(NodeId{2}));
     }
 
     void shortWriteTakesTwoOperations() {
-        Simulator simulator = populated(5);
-        run(simulator, "disk 2 short");
-        run(simulator, "disk 2 crash 3");  // two operations for the write, one for the sync
-        run(simulator, "client x: create /a 0123456789");
-        advance(simulator, 1000);
-        QVERIFY(simulator.isAlive(NodeId{2}));
-        run(simulator, "client x: create /b 0123456789");
-        advance(simulator, 1000);
-        QVERIFY(!simulator.isAlive(NodeId{2}));
+        PopulatedEnsemble ensemble(5);
+        ensemble.execute("disk 2 short");
+        ensemble.execute("disk 2 crash 3");  // two operations for the write, one for the sync
+        ensemble.execute("client x: create /a 0123456789");
+        ensemble.pass(1s);
+        QVERIFY(ensemble.simulator.isAlive(NodeId{2}));
+
+        ensemble.execute("client x: create /b 0123456789");
+        ensemble.pass(1s);
+        QVERIFY(!ensemble.simulator.isAlive(NodeId{2}));
     }
 
     /// The disk splits each write. A crash between the parts leaves a torn record.
     void crashDuringShortWriteTearsRecord() {
         int torn = 0;
         for (int operations = 0; operations < 8; ++operations) {
-            Simulator simulator = populated(5);
-            run(simulator, "disk 2 short");
-            run(simulator, "disk 2 crash " + std::to_string(operations));
+            PopulatedEnsemble ensemble(5);
+            ensemble.execute("disk 2 short");
+            ensemble.execute("disk 2 crash " + std::to_string(operations));
             for (int i = 0; i < 5; ++i) {
-                run(simulator, "client x: create -s /n- 0123456789");
-                advance(simulator, 100);  // makes each znode a separate write
+                ensemble.createZnodes(1);
+                ensemble.pass(100ms);  // makes each znode a separate write
             }
-            advance(simulator, 1500);
-            QVERIFY(!simulator.isAlive(NodeId{2}));
-            run(simulator, "disk 2 ok");
-            simulator.takeBatch();
-            run(simulator, "restart 2");
-            for (const trace::Record& r : simulator.takeBatch().records) {
-                const auto* read = trace::as<trace::DiskRead>(r);
-                if (read && read->torn) ++torn;
-            }
-            advance(simulator, 8000);
-            QVERIFY(simulator.isServing(NodeId{2}));
+            ensemble.pass(1500ms);
+            QVERIFY(!ensemble.simulator.isAlive(NodeId{2}));
+
+            ensemble.execute("disk 2 ok");
+            ensemble.takeRecords();
+            ensemble.execute("restart 2");
+            for (const auto& read : ensemble.takeEvents<trace::DiskRead>())
+                if (read.torn) ++torn;
+            ensemble.pass(8s);
+            QVERIFY(ensemble.simulator.isServing(NodeId{2}));
         }
         QVERIFY(torn > 0);
     }
 
     void resetsConnectionAfterMessageCount() {
         for (const int messages : {1, 2, 5}) {
-            Simulator simulator = populated(6);
-            const std::string leader = toString(simulator.leader());
-            const NodeId follower{static_cast<std::uint8_t>(simulator.leader() == NodeId{1} ? 2 : 1)};
-            run(simulator, "reset " + leader + "->" + toString(follower) + " after " + std::to_string(messages));
-            simulator.takeBatch();
-            for (int i = 0; i < 10; ++i)
-                run(simulator, "client x: create -s /n- 0123456789");
+            PopulatedEnsemble ensemble(6);
+            const std::string leader = toString(ensemble.leader());
+            const NodeId follower = ensemble.node("follower");
+            ensemble.execute("reset " + leader + "->" + toString(follower) + " after " + std::to_string(messages));
+            ensemble.takeRecords();
+            ensemble.createZnodes(10);
+
             int arrived = 0;
             bool closed = false;
-            while (!closed && simulator.step()) {
-                for (const trace::Record& r : simulator.takeBatch().records) {
-                    const auto* received = trace::as<trace::MessageReceived>(r);
-                    arrived += received && r.node == follower && received->from == simulator.leader();
-                    closed = closed || (trace::as<trace::ConnectionClosed>(r) && r.node == follower);
+            while (!closed && ensemble.simulator.step()) {
+                for (const trace::Record& record : ensemble.takeRecords()) {
+                    const auto* received = trace::as<trace::MessageReceived>(record);
+                    arrived += received && record.node == follower && received->from == ensemble.leader();
+                    closed = closed || (trace::as<trace::ConnectionClosed>(record) && record.node == follower);
                 }
             }
             QCOMPARE(arrived, messages);
-            advance(simulator, 8000);
-            QVERIFY(simulator.isServing(follower));
+
+            ensemble.pass(8s);
+            QVERIFY(ensemble.simulator.isServing(follower));
         }
     }
 
     /// The first direction to reach the count resets the connection.
     void resetCountsEachDirectionSeparately() {
         for (const char* link : {"2<->3", "3<->2"}) {
-            Simulator simulator = populated(6);
-            run(simulator, std::string("reset ") + link + " after 4");
-            simulator.takeBatch();
-            for (int i = 0; i < 10; ++i)
-                run(simulator, "client x: create -s /n- 0123456789");
+            PopulatedEnsemble ensemble(6);
+            ensemble.execute(std::string("reset ") + link + " after 4");
+            ensemble.takeRecords();
+            ensemble.createZnodes(10);
+
             std::map<NodeId, int> arrived;
             bool closed = false;
-            while (!closed && simulator.step()) {
-                for (const trace::Record& r : simulator.takeBatch().records) {
-                    const auto* received = trace::as<trace::MessageReceived>(r);
-                    if (received && r.node != NodeId{1} && received->from != NodeId{1}) ++arrived[r.node];
-                    closed = closed || (trace::as<trace::ConnectionClosed>(r) && r.node != NodeId{1});
+            while (!closed && ensemble.simulator.step()) {
+                for (const trace::Record& record : ensemble.takeRecords()) {
+                    const auto* received = trace::as<trace::MessageReceived>(record);
+                    if (received && record.node != NodeId{1} && received->from != NodeId{1}) ++arrived[record.node];
+                    closed = closed || (trace::as<trace::ConnectionClosed>(record) && record.node != NodeId{1});
                 }
             }
             QCOMPARE(std::max(arrived[NodeId{2}], arrived[NodeId{3}]), 4);
@@ -222,11 +203,11 @@ private slots:
     }
 
     void forgetsClosedExternalConnection() {
-        Simulator simulator = populated(7);
-        run(simulator, "conn 7 open 1");
-        QVERIFY(!attempt(simulator, "conn 7 open 1").ok());
-        run(simulator, "conn 7 close");
-        run(simulator, "conn 7 open 1");
+        PopulatedEnsemble ensemble(7);
+        ensemble.execute("conn 7 open 1");
+        QVERIFY(!ensemble.tryExecute("conn 7 open 1"));
+        ensemble.execute("conn 7 close");
+        ensemble.execute("conn 7 open 1");
     }
 
     /// A simulated client closes its connection when its session ends or the replica is silent for too long. The
@@ -234,15 +215,15 @@ private slots:
     void forgetsConnectionClosedByClient() {
         for (const auto& [cause, then] : {std::pair{"client x: close", "kill 2"}, std::pair{"freeze all", "thaw all"},
                                           std::pair{"freeze all", "kill all"}}) {
-            Simulator simulator = populated(8);
-            QVERIFY(!attempt(simulator, "conn 2 open 3").ok());  // the connection of client x
-            run(simulator, cause);
-            advance(simulator, 10000);
-            run(simulator, then);
-            advance(simulator, 1000);
-            [[maybe_unused]] const auto response =
-                attempt(simulator, "restart all");  // rejected if no node has crashed
-            QVERIFY2(attempt(simulator, "conn 2 open 3").ok(), then);
+            PopulatedEnsemble ensemble(8);
+            QVERIFY(!ensemble.tryExecute("conn 2 open 3"));  // the connection of client x
+
+            ensemble.execute(cause);
+            ensemble.pass(10s);
+            ensemble.execute(then);
+            ensemble.pass(1s);
+            (void)ensemble.tryExecute("restart all");  // rejected if no node has crashed
+            QVERIFY2(ensemble.tryExecute("conn 2 open 3"), then);
         }
     }
 };

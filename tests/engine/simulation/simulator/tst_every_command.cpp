@@ -4,28 +4,23 @@
 #include <set>
 
 #include "engine/simulation/fuzz/fault_plan.h"
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_every_command {
 
 using namespace qs;
-using namespace qs::simulator;
+using test::SimulatedEnsemble;
 
 namespace {
 
-Result<Text> execute(Simulator& simulator, const std::string& line) {
-    const auto command = command::parse(line);
-    if (!command) qFatal("%s: %s", line.c_str(), command.error().message().c_str());
-    return simulator.execute(*command, trace::CommandSource::User);
-}
+/// Lets time pass, and returns all events so far, excluding the commands themselves.
+QStringList eventsAfter(test::Time span, SimulatedEnsemble& ensemble) {
+    ensemble.pass(span);
 
-/// Returns all events until `end`, excluding the commands themselves.
-QStringList eventsOf(Simulator& simulator, VirtualTime end) {
-    simulator.runUntil(end);
     QStringList out;
-    for (const trace::Record& r : simulator.takeBatch().records) {
-        if (trace::as<trace::CommandIssued>(r)) continue;
-        out << QStringLiteral("%1 %2 %3").arg(r.at.us).arg(r.node.value).arg(r.event.index());
+    for (const trace::Record& record : ensemble.takeRecords()) {
+        if (trace::as<trace::CommandIssued>(record)) continue;
+        out << QStringLiteral("%1 %2 %3").arg(record.at.us).arg(record.node.value).arg(record.event.index());
     }
     return out;
 }
@@ -132,25 +127,22 @@ private slots:
     void everyCommandHasEffect() {
         QFETCH(QString, before);
         QFETCH(QString, words);
-        SimulatorConfig config;
-        config.observerCount = 1;
-        Simulator simulator(config);
-        simulator.runUntil(VirtualTime::ofMs(2000));
-        QVERIFY(simulator.leader() == NodeId{3} && execute(simulator, "client a at 2").ok());
-        simulator.runUntil(VirtualTime::ofMs(3000));
+        SimulatedEnsemble ensemble({.observerCount = 1});
+        QVERIFY(ensemble.leader() == NodeId{3});
+        ensemble.execute("client a at 2");
+        ensemble.pass(1s);
         for (const QString& line : before.split(u'\n', Qt::SkipEmptyParts)) {
-            const auto response = execute(simulator, line.toStdString());
-            QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
-            simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
+            ensemble.execute(line.toStdString());
+            ensemble.pass(100ms);
         }
+
+        SimulatedEnsemble without = ensemble;
+        ensemble.execute(words.toStdString());
+
         // A write reveals any effect on later messages and disk operations.
-        Simulator without(simulator);
-        const auto response = execute(simulator, words.toStdString());
-        QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
-        for (Simulator* each : {&simulator, &without})
-            QVERIFY(execute(*each, "client a: create /a").ok());
-        const VirtualTime end = simulator.now() + VirtualTime::ofMs(5000);
-        QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
+        ensemble.execute("client a: create /a");
+        without.execute("client a: create /a");
+        QVERIFY(eventsAfter(5s, ensemble) != eventsAfter(5s, without));
     }
 
     void rejectsCommandWithoutEffect_data() {
@@ -184,40 +176,34 @@ private slots:
     }
     void rejectsCommandWithoutEffect() {
         QFETCH(QString, words);
-        Simulator simulator{SimulatorConfig{}};
-        simulator.runUntil(VirtualTime::ofMs(2000));
-        QVERIFY(!execute(simulator, words.toStdString()).ok());
+        SimulatedEnsemble ensemble;
+        QVERIFY(!ensemble.tryExecute(words.toStdString()));
     }
 
     /// A client rejects requests as soon as it starts closing its session, even before the response arrives.
     void closingClientRejectsRequests() {
-        Simulator simulator{SimulatorConfig{}};
-        simulator.runUntil(VirtualTime::ofMs(2000));
+        SimulatedEnsemble ensemble;
         for (const char* words : {"client a at 2", "client a: create /a", "client a: close"})
-            QVERIFY(execute(simulator, words).ok());
-        QVERIFY(!execute(simulator, "client a at 2").ok());
-        QVERIFY(!execute(simulator, "client a: create /b").ok());
+            ensemble.execute(words);
+        QVERIFY(!ensemble.tryExecute("client a at 2"));
+        QVERIFY(!ensemble.tryExecute("client a: create /b"));
     }
 
     void diskFaultsAccumulate() {
         for (const char* second : {"disk 1 slow 10ms", "disk 1 short", "disk 1 lying"}) {
-            Simulator simulator{SimulatorConfig{}};
-            simulator.runUntil(VirtualTime::ofMs(2000));
+            SimulatedEnsemble ensemble;
             for (const char* words : {"disk 1 full", second, "client a at 2", "client a: create /a"})
-                QVERIFY(execute(simulator, words).ok());
-            simulator.runUntil(VirtualTime::ofMs(4000));
-            QVERIFY2(!simulator.isAlive(NodeId{1}), second);
+                ensemble.execute(words);
+            ensemble.pass(2s);
+            QVERIFY2(!ensemble.simulator.isAlive(NodeId{1}), second);
         }
     }
 
     void proposeHasEffectInPaxos() {
-        SimulatorConfig config;
-        config.protocol = Protocol::Paxos;
-        Simulator simulator(config);
-        Simulator without(simulator);
-        QVERIFY(execute(simulator, "propose P1 tea").ok());
-        const VirtualTime end = VirtualTime::ofMs(1000);
-        QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
+        SimulatedEnsemble ensemble({.protocol = Protocol::Paxos}, 0s);
+        SimulatedEnsemble without = ensemble;
+        ensemble.execute("propose P1 tea");
+        QVERIFY(eventsAfter(1s, ensemble) != eventsAfter(1s, without));
     }
 
     /// Naming a client has no effect beyond the command record. Proposing is tested separately.
@@ -236,6 +222,7 @@ private slots:
         for (const FaultKind kind : {FaultKind::Delay, FaultKind::Drift, FaultKind::Timers, FaultKind::DiskFull}) {
             FaultType type = typeOf(kind);
             QVERIFY(!fuzz::drawTableFault(members, rng, {&type, 1}));
+
             type.fuzzing.percent = 100;
             std::set<bool> states;
             for (int i = 0; i < 50; ++i) {
@@ -245,7 +232,7 @@ private slots:
                 QVERIFY(fault.type().group() == type.group());
                 states.insert(fault.on);
             }
-            QCOMPARE(states.size(), std::size_t{2});
+            QCOMPARE(states.size(), 2U);
         }
     }
 };

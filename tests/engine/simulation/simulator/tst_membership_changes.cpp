@@ -7,31 +7,33 @@
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/trace/record/membership_tracker.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_membership_changes {
 
 using namespace qs;
+using test::SimulatedEnsemble;
 
 namespace {
 
-struct Fixture {
-    explicit Fixture(const std::string& settings = {})
-        : simulator(scenario::parseEnsembleLine("ensemble zab " + settings).value()) {
-        advance(2000);
-    }
+/// An ensemble whose trace goes to the checkers and to a MembershipTracker.
+struct CheckedEnsemble : SimulatedEnsemble {
+    explicit CheckedEnsemble(const std::string& settings = {})
+        : SimulatedEnsemble(scenario::parseEnsembleLine("ensemble zab " + settings).value()) {}
 
-    QString execute(const std::string& text, trace::CommandSource source = trace::CommandSource::User) {
-        const auto result = simulator.execute(command::parse(text).value(), source);
+    /// Returns the simulator's confirmation or error. Adds the command to `script` if the simulator executes it.
+    QString responseTo(const std::string& text) {
+        const Result<Text> result = tryExecute(text);
         if (result) script += "at " + std::to_string(simulator.now().us) + "us " + text + '\n';
         return QString::fromStdString(result ? result->english : "error: " + result.error().text.english);
     }
-    void advance(std::int64_t ms) {
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms));
+    void flush() override {
         trace::Batch batch = simulator.takeBatch();
         if (tamper) std::ranges::for_each(batch.records, tamper);
         suite.observe(batch, simulator.tables());
         for (const trace::Violation& each : batch.violations)
             violations << QString::fromStdString(each.checkerId + ": " + each.text.english);
+
         for (const trace::Record& record : batch.records) {
             tracker.apply(record);
             if (trace::as<trace::ServingStarted>(record)) serving.insert(record.node);
@@ -55,7 +57,6 @@ struct Fixture {
         return out.join(u'|');
     }
 
-    simulator::Simulator simulator;
     invariants::CheckerSuite suite{simulator.ensembleSettings()};
     trace::MembershipTracker tracker{simulator.ensembleSettings().membership};
     std::function<void(trace::Record&)> tamper;  ///< changes a record before the checkers see it
@@ -70,78 +71,84 @@ class TestMembership : public QObject {
     Q_OBJECT
 private slots:
     void growsAndShrinksWithoutReusingAnId() {
-        Fixture f;
-        QCOMPARE(f.execute("add-server"), "adding server 4");
-        QCOMPARE(f.execute("add-server observer"), "adding server 5");
-        f.advance(0);
-        QCOMPARE(f.members(), "123||45");
-        f.advance(3000);
-        QCOMPARE(f.members(), "1234|5|");
-        QVERIFY(f.simulator.role(NodeId{5}) == trace::Role::Observing);
-        QCOMPARE(f.execute("remove-server leader"), "removing server 3");
-        QCOMPARE(f.execute("remove-server 5"), "removing server 5");
-        f.advance(5000);
-        QCOMPARE(f.members(), "124||");
-        QVERIFY(f.simulator.hasConverged());
-        QCOMPARE(f.execute("restart 3"), "error: node 3 does not exist");
-        QCOMPARE(f.execute("add-server"), "adding server 6");
-        QCOMPARE(f.violations, QStringList());
+        CheckedEnsemble ensemble;
+        QCOMPARE(ensemble.responseTo("add-server"), "adding server 4");
+        QCOMPARE(ensemble.responseTo("add-server observer"), "adding server 5");
+        QCOMPARE(ensemble.members(), "123||45");
+
+        ensemble.pass(3s);
+        QCOMPARE(ensemble.members(), "1234|5|");
+        QVERIFY(ensemble.simulator.role(NodeId{5}) == trace::Role::Observing);
+        QCOMPARE(ensemble.responseTo("remove-server leader"), "removing server 3");
+        QCOMPARE(ensemble.responseTo("remove-server 5"), "removing server 5");
+
+        ensemble.pass(5s);
+        QCOMPARE(ensemble.members(), "124||");
+        QVERIFY(ensemble.simulator.hasConverged());
+        QCOMPARE(ensemble.responseTo("restart 3"), "error: node 3 does not exist");
+        QCOMPARE(ensemble.responseTo("add-server"), "adding server 6");
+        QCOMPARE(ensemble.violations, QStringList());
     }
 
     void newServerDoesNotCountUntilItHasSynchronized() {
-        Fixture f;
-        f.execute("add-server");
-        f.execute("cut 4<->all");
-        f.execute("kill 1");
-        f.execute("client c at 2");
-        f.execute("client c: create /a");
-        f.advance(5000);
-        QCOMPARE(f.members(), "123||4");
-        QVERIFY(f.simulator.takeClientResponses().at(0).error == tree::ErrorCode::Ok);
-        QCOMPARE(f.execute("remove-server 4"), "removing server 4");
-        f.advance(1000);
-        QCOMPARE(f.members(), "123||");
+        CheckedEnsemble ensemble;
+        ensemble.execute("add-server");
+        ensemble.execute("cut 4<->all");
+        ensemble.execute("kill 1");
+        ensemble.execute("client c at 2");
+        ensemble.execute("client c: create /a");
+        ensemble.pass(5s);
+        QCOMPARE(ensemble.members(), "123||4");
+        QVERIFY(ensemble.simulator.takeClientResponses().at(0).error == tree::ErrorCode::Ok);
+        QCOMPARE(ensemble.responseTo("remove-server 4"), "removing server 4");
+
+        ensemble.pass(1s);
+        QCOMPARE(ensemble.members(), "123||");
     }
 
     void serverThatMissedChangesRejoins() {
-        Fixture f;
+        CheckedEnsemble ensemble;
         for (const char* text : {"kill 1", "add-server", "add-server", "remove-server 3", "restart 1"}) {
-            QVERIFY(!f.execute(text).startsWith("error"));
-            f.advance(5000);
+            ensemble.execute(text);
+            ensemble.pass(5s);
         }
-        QCOMPARE(f.members(), "1245||");
-        QVERIFY(f.simulator.isServing(NodeId{1}));
-        QCOMPARE(f.violations, QStringList());
+        QCOMPARE(ensemble.members(), "1245||");
+        QVERIFY(ensemble.simulator.isServing(NodeId{1}));
+        QCOMPARE(ensemble.violations, QStringList());
     }
 
     void refusesUnsafeChanges() {
-        Fixture f;
-        QCOMPARE(f.execute("remove-server followers"), "error: remove one server at a time");
-        f.execute("kill 1");
-        QCOMPARE(f.execute("remove-server 2"),
+        CheckedEnsemble ensemble;
+        QCOMPARE(ensemble.responseTo("remove-server followers"), "error: remove one server at a time");
+
+        ensemble.execute("kill 1");
+        QCOMPARE(ensemble.responseTo("remove-server 2"),
                  "error: without server 2, too few voters would be running to form a quorum");
-        QCOMPARE(f.execute("remove-server 1"), "removing server 1");
-        QCOMPARE(f.execute("remove-server 2"), "error: at least 2 voters must remain");
-        f.execute("kill all");
-        QCOMPARE(f.execute("add-server"), "error: a membership change needs a leader, and there is none");
-        QCOMPARE(Fixture("replicas=9").execute("add-server"), "error: an ensemble can have at most 9 voters");
-        QVERIFY(Fixture("weights=1:2").execute("add-server").contains("weights"));
+        QCOMPARE(ensemble.responseTo("remove-server 1"), "removing server 1");
+        QCOMPARE(ensemble.responseTo("remove-server 2"), "error: at least 2 voters must remain");
+
+        ensemble.execute("kill all");
+        QCOMPARE(ensemble.responseTo("add-server"), "error: a membership change needs a leader, and there is none");
+        QCOMPARE(CheckedEnsemble("replicas=9").responseTo("add-server"),
+                 "error: an ensemble can have at most 9 voters");
+        QVERIFY(CheckedEnsemble("weights=1:2").responseTo("add-server").contains("weights"));
     }
 
     /// Three of five voters are a quorum, but the two that would have been a quorum before the change are not.
     void checkerUsesTheNewQuorum() {
-        Fixture f;
+        CheckedEnsemble ensemble;
         for (const char* text : {"add-server", "add-server", "kill 4,5", "client c at 3"}) {
-            f.execute(text);
-            f.advance(3000);
+            ensemble.execute(text);
+            ensemble.pass(3s);
         }
-        QCOMPARE(f.violations, QStringList());
-        f.tamper = [](trace::Record& record) {
+        QCOMPARE(ensemble.violations, QStringList());
+
+        ensemble.tamper = [](trace::Record& record) {
             if (record.node == NodeId{1} && trace::as<trace::Persisted>(record)) record.event = trace::Notice{};
         };
-        f.execute("client c: create /a");
-        f.advance(1000);
-        QVERIFY(!f.violations.filter("Z-11").isEmpty());
+        ensemble.execute("client c: create /a");
+        ensemble.pass(1s);
+        QVERIFY(!ensemble.violations.filter("Z-11").isEmpty());
     }
 
     void randomChangesAndFaultsViolateNoInvariant() {
@@ -155,10 +162,10 @@ private slots:
                                          " replicas=" + std::to_string(rng.uniformBetween(1, 4)) +
                                          " snapCount=" + std::to_string(rng.uniformBetween(2, 40)) +
                                          " commitLogCount=" + std::to_string(rng.uniformBetween(2, 40));
-            Fixture f(settings);
-            f.execute("client c at all");
+            CheckedEnsemble ensemble(settings);
+            ensemble.responseTo("client c at all");
             for (int step = 0; step < 150; ++step) {
-                const Membership now = f.simulator.membership();
+                const Membership now = ensemble.simulator.membership();
                 const std::vector<NodeId> nodes = now.allMembers().nodes();
                 const std::string commands[] = {"add-server",
                                                 "add-server observer",
@@ -171,18 +178,19 @@ private slots:
                                                 "heal all",
                                                 "thaw all"};
                 const std::uint64_t roll = rng.uniformBelow(3 * std::size(commands));
-                f.execute(roll < std::size(commands) ? commands[roll] : "client c: create -s /n",
-                          trace::CommandSource::Campaign);
-                f.advance(rng.withProbability(1, 5) ? rng.uniformBetween(0, 1500) : rng.uniformBetween(0, 40));
+                ensemble.responseTo(roll < std::size(commands) ? commands[roll] : "client c: create -s /n");
+                ensemble.pass(rng.uniformBetween(0, rng.withProbability(1, 5) ? 1500 : 40) * 1ms);
             }
+
             for (const char* text : {"heal all", "thaw all", "restart all"})
-                f.execute(text);
-            f.advance(f.simulator.timeLimits().maxElectionTime().ms() + 5000);
-            const std::string scenario = "ensemble zab " + settings + '\n' + f.script;
-            if (!f.violations.isEmpty() || !f.simulator.leader()) std::fputs(scenario.c_str(), stderr);
-            QCOMPARE(f.violations, QStringList());
-            QVERIFY2(f.simulator.leader(), f.simulator.status().c_str());
-            changes += f.tracker.allServers().size() - f.tracker.servers().allMembers().size();
+                ensemble.responseTo(text);
+            ensemble.pass(ensemble.simulator.timeLimits().maxElectionTime() + test::Time(5s));
+
+            const std::string scenario = "ensemble zab " + settings + '\n' + ensemble.script;
+            if (!ensemble.violations.isEmpty() || !ensemble.leader()) std::fputs(scenario.c_str(), stderr);
+            QCOMPARE(ensemble.violations, QStringList());
+            QVERIFY2(ensemble.leader(), ensemble.simulator.status().c_str());
+            changes += ensemble.tracker.allServers().size() - ensemble.tracker.servers().allMembers().size();
         }
         QVERIFY2(changes > seeds, "too few servers were removed for the runs to be meaningful");
     }

@@ -2,51 +2,33 @@
 // client that is pinned to one node on the minority side.
 #include <QTest>
 
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_refused_writes {
 
 using namespace qs;
-using namespace qs::simulator;
+using test::SimulatedEnsemble;
 
 namespace {
-
-void run(Simulator& simulator, const std::string& text) {
-    const auto command = command::parse(text);
-    if (!command || !simulator.execute(*command, trace::CommandSource::Campaign).ok())
-        qFatal("refused: %s", text.c_str());
-}
-
-void advance(Simulator& simulator, std::int64_t millis) {
-    simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
-}
 
 /// The state of the node that the client writes to.
 enum class Target { MinorityFollower, MinorityLeader, CrashedNode, FrozenNode };
 
-struct PartitionFixture {
-    Simulator simulator;
-    NodeId node;  ///< the node that the client connects to
+/// Five replicas, of which two are about to be cut off.
+struct PartitionedEnsemble : SimulatedEnsemble {
+    NodeId target;  ///< the node that the client connects to
 
-    PartitionFixture(std::uint64_t seed, Target at) : simulator(makeConfig(seed)) {
-        advance(simulator, 3000);
-        const std::vector<NodeId> minority = simulator.selectNodes(command::parseNodeSelection("minority").value());
-        const bool leads = minority.front() == simulator.leader();
-        node = at == Target::MinorityLeader ? simulator.leader() : minority.at(leads ? 1 : 0);
-    }
-    static SimulatorConfig makeConfig(std::uint64_t seed) {
-        SimulatorConfig out;
-        out.voterCount = 5;
-        out.seed = seed;
-        return out;
-    }
+    PartitionedEnsemble(std::uint64_t seed, Target at)
+        : SimulatedEnsemble({.voterCount = 5, .seed = seed}),
+          target(node(at == Target::MinorityLeader ? "leader" : "minority not leader")) {}
+
     /// Returns why the client abandoned its only request, or nullopt if the request completed normally or is still
     /// pending.
-    std::optional<trace::AbandonReason> outcome() {
+    std::optional<trace::AbandonReason> takeOutcome() {
         std::optional<trace::AbandonReason> out;
-        for (const trace::Record& r : simulator.takeBatch().records) {
-            const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
-            if (gaveUp && r.node == node) out = gaveUp->outcome;
+        for (const trace::Record& record : takeRecords()) {
+            const auto* gaveUp = trace::as<trace::RequestAbandoned>(record);
+            if (gaveUp && record.node == target) out = gaveUp->outcome;
         }
         return out;
     }
@@ -59,10 +41,10 @@ struct PartitionFixture {
     }
     /// Clears all faults and lets the ensemble settle.
     void heal(Target at) {
-        run(simulator, "heal all");
-        if (at == Target::CrashedNode) run(simulator, "restart " + toString(node));
-        if (at == Target::FrozenNode) run(simulator, "thaw " + toString(node));
-        advance(simulator, 15000);
+        execute("heal all");
+        if (at == Target::CrashedNode) execute("restart " + toString(target));
+        if (at == Target::FrozenNode) execute("thaw " + toString(target));
+        pass(15s);
     }
 };
 
@@ -93,24 +75,27 @@ private slots:
         int unknown = 0;
         int done = 0;
         for (std::uint64_t seed = 1; seed <= 120; ++seed) {
-            PartitionFixture s(seed, where);
-            const std::string start = "client ada at " + toString(s.node) + " send-timeout 1s";
+            PartitionedEnsemble ensemble(seed, where);
+            const std::string start = "client ada at " + toString(ensemble.target) + " send-timeout 1s";
             const bool early = seed % 2 == 0;
-            if (early) run(s.simulator, start);
-            advance(s.simulator, 500);
-            run(s.simulator, "cut minority<->majority");
-            if (where == Target::CrashedNode) run(s.simulator, "kill " + toString(s.node));
-            if (where == Target::FrozenNode) run(s.simulator, "freeze " + toString(s.node));
-            advance(s.simulator, static_cast<std::int64_t>(seed * 33));
-            if (!early) run(s.simulator, start);
-            run(s.simulator, "client ada: create /refused x");
-            s.outcome();
+            if (early) ensemble.execute(start);
+            ensemble.pass(500ms);
+
+            ensemble.execute("cut minority<->majority");
+            if (where == Target::CrashedNode) ensemble.execute("kill " + toString(ensemble.target));
+            if (where == Target::FrozenNode) ensemble.execute("freeze " + toString(ensemble.target));
+            ensemble.pass(seed * 33ms);
+            if (!early) ensemble.execute(start);
+            ensemble.execute("client ada: create /refused x");
+            ensemble.takeRecords();
+
             // The heal can happen at any time, including before the response.
-            advance(s.simulator, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
-            std::optional<trace::AbandonReason> outcome = s.outcome();
-            s.heal(where);
-            if (!outcome) outcome = s.outcome();
-            const int holders = s.holders("/refused");
+            ensemble.pass((seed % 3 == 0 ? 900 + seed : 6000) * 1ms);
+            std::optional<trace::AbandonReason> outcome = ensemble.takeOutcome();
+            ensemble.heal(where);
+            if (!outcome) outcome = ensemble.takeOutcome();
+
+            const int holders = ensemble.holders("/refused");
             if (!outcome) {
                 QCOMPARE(holders, 5);
                 ++done;
@@ -121,10 +106,11 @@ private slots:
                 QVERIFY2(holders == 0, qPrintable(QStringLiteral("seed %1").arg(seed)));
                 refused += static_cast<int>(*outcome) == refusal ? 1 : 0;
             }
+
             // The client is still on the same node, which is serving again.
-            run(s.simulator, "client ada: create /later x");
-            advance(s.simulator, 2000);
-            QCOMPARE(s.holders("/later"), 5);
+            ensemble.execute("client ada: create /later x");
+            ensemble.pass(2s);
+            QCOMPARE(ensemble.holders("/later"), 5);
         }
         qInfo("%d refused, %d unknown, %d done", refused, unknown, done);
         QVERIFY(refused >= 30);

@@ -1,47 +1,56 @@
+// Tests the simulator: determinism, checkpoints, and the effects of faults on nodes, links, disks and clients.
 #include <QTest>
 
 #include <set>
 
-#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_simulator {
 
 using namespace qs;
-using namespace qs::simulator;
+using test::SimulatedEnsemble;
 
 namespace {
 
-constexpr auto ms = &VirtualTime::ofMs;
-
-bool attempt(Simulator& simulator, const std::string& text) {
-    const auto command = command::parse(text);
-    return command && simulator.execute(*command, trace::CommandSource::Campaign).ok();
-}
-
-/// Executes a command, which must be valid in the current state.
-void run(Simulator& simulator, const std::string& text) {
-    if (!attempt(simulator, text)) qFatal("refused: %s", text.c_str());
-}
-
-void advance(Simulator& simulator, std::int64_t millis) {
-    simulator.runUntil(simulator.now() + ms(millis));
-}
-
-std::string bytes(Simulator& simulator) {
+/// Takes the records, and returns them in the format of a trace file.
+std::string takeStream(SimulatedEnsemble& ensemble) {
     std::string out;
-    trace::StreamWriter(out, simulator.ensembleSettings()).write(simulator.takeBatch());
+    trace::StreamWriter(out, ensemble.simulator.ensembleSettings()).write(ensemble.simulator.takeBatch());
     return out;
 }
 
-Simulator settled(int voters = 3, int observers = 0) {
-    SimulatorConfig c;
-    c.voterCount = voters;
-    c.observerCount = observers;
-    Simulator simulator(c);
-    advance(simulator, 3000);
-    return simulator;
+/// Connects an external client to the node. `request` opens or resumes its session.
+void connectClient(SimulatedEnsemble& ensemble, ConnectionId connection, NodeId node,
+                   const codec::ConnectRequest& request) {
+    constexpr auto Source = trace::CommandSource::ExternalClient;
+    ensemble.execute(command::OpenClientConnection{connection, node}, Source);
+    ensemble.execute(command::SendClientBytes{connection, codec::encodeConnectRequest(request)}, Source);
+    ensemble.pass(500ms);
+}
+
+/// Opens a session for the external client `billing` on connection 51. Returns the request that resumes the session.
+codec::ConnectRequest connectBilling(SimulatedEnsemble& ensemble) {
+    codec::ConnectRequest request;
+    request.timeoutMs = 4000;
+    connectClient(ensemble, ConnectionId{51}, NodeId{1}, request);
+
+    const auto response = codec::decodeConnectResponse(ensemble.simulator.takeClientOutput().at(0).bytes.substr(4));
+    request.session = response->session;
+    request.password = response->password;
+    ensemble.execute("name conn 51 billing");
+    return request;
+}
+
+/// Takes the records, and returns the messages from the leader that `node` has received in them.
+std::vector<trace::MessageReceived> takeReceivedFromLeader(SimulatedEnsemble& ensemble, NodeId node) {
+    std::vector<trace::MessageReceived> out;
+    for (const trace::Record& record : ensemble.takeRecords()) {
+        const auto* received = trace::as<trace::MessageReceived>(record);
+        if (received && record.node == node && received->from == ensemble.leader()) out.push_back(*received);
+    }
+    return out;
 }
 
 }  // namespace
@@ -51,59 +60,38 @@ class TestSimulator : public QObject {
 private slots:
     /// A name belongs to the session, so the client keeps it on its next connection.
     void externalClientKeepsNameAcrossConnections() {
-        Simulator simulator = settled();
-        codec::ConnectRequest request;
-        request.timeoutMs = 4000;
-        const auto connect = [&](ConnectionId connection) {
-            QVERIFY(simulator.execute(command::OpenClientConnection{connection, NodeId{1}},
-                                      trace::CommandSource::ExternalClient));
-            const command::SendClientBytes hello{connection, codec::encodeConnectRequest(request)};
-            QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
-            advance(simulator, 500);
-        };
-        connect(ConnectionId{51});
-        const auto response = codec::decodeConnectResponse(simulator.takeClientOutput().at(0).bytes.substr(4));
-        request.session = response->session;
-        request.password = response->password;
-        run(simulator, "name conn 51 billing");
-        QVERIFY(!attempt(simulator, "client billing at 1"));
-        QVERIFY(!attempt(simulator, "name conn 52 other"));
-        run(simulator, "reset client billing");
-        QVERIFY(simulator.takeClientOutput().at(0).isConnectionClosed);
-        QVERIFY(!attempt(simulator, "reset client billing"));
-        connect(ConnectionId{53});
-        run(simulator, "reset client billing");
+        SimulatedEnsemble ensemble;
+        const codec::ConnectRequest resume = connectBilling(ensemble);
+        QVERIFY(!ensemble.tryExecute("client billing at 1"));
+        QVERIFY(!ensemble.tryExecute("name conn 52 other"));
+
+        ensemble.execute("reset client billing");
+        QVERIFY(ensemble.simulator.takeClientOutput().at(0).isConnectionClosed);
+        QVERIFY(!ensemble.tryExecute("reset client billing"));
+
+        connectClient(ensemble, ConnectionId{53}, NodeId{1}, resume);
+        ensemble.execute("reset client billing");
     }
 
     /// A client that is cut off stays cut off on its next connection, even after its session expires. The bytes that it
     /// sent arrive after the heal.
     void externalClientStaysCutOffAcrossConnections() {
-        Simulator simulator = settled();
-        codec::ConnectRequest request;
-        request.timeoutMs = 4000;
-        const auto connect = [&](ConnectionId connection, NodeId node) {
-            QVERIFY(simulator.execute(command::OpenClientConnection{connection, node},
-                                      trace::CommandSource::ExternalClient));
-            const command::SendClientBytes hello{connection, codec::encodeConnectRequest(request)};
-            QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
-            advance(simulator, 500);
-        };
-        connect(ConnectionId{51}, NodeId{1});
-        const auto response = codec::decodeConnectResponse(simulator.takeClientOutput().at(0).bytes.substr(4));
-        request.session = response->session;
-        request.password = response->password;
-        run(simulator, "name conn 51 billing");
-        run(simulator, "cut client billing");
-        QVERIFY(simulator.isClientPartitioned(ConnectionId{51}));
-        connect(ConnectionId{53}, NodeId{2});
-        QVERIFY(simulator.isClientPartitioned(ConnectionId{53}));
-        advance(simulator, 8000);
-        connect(ConnectionId{55}, NodeId{3});
-        QVERIFY(simulator.takeClientOutput().empty());
-        run(simulator, "heal client billing");
-        advance(simulator, 500);
-        const auto output = simulator.takeClientOutput();
-        const auto last = std::ranges::find(output, ConnectionId{55}, &ExternalClientOutput::connection);
+        SimulatedEnsemble ensemble;
+        const codec::ConnectRequest resume = connectBilling(ensemble);
+        ensemble.execute("cut client billing");
+        QVERIFY(ensemble.simulator.isClientPartitioned(ConnectionId{51}));
+
+        connectClient(ensemble, ConnectionId{53}, NodeId{2}, resume);
+        QVERIFY(ensemble.simulator.isClientPartitioned(ConnectionId{53}));
+
+        ensemble.pass(8s);
+        connectClient(ensemble, ConnectionId{55}, NodeId{3}, resume);
+        QVERIFY(ensemble.simulator.takeClientOutput().empty());
+
+        ensemble.execute("heal client billing");
+        ensemble.pass(500ms);
+        const auto output = ensemble.simulator.takeClientOutput();
+        const auto last = std::ranges::find(output, ConnectionId{55}, &simulator::ExternalClientOutput::connection);
         QVERIFY(last != output.end());
         QCOMPARE(codec::decodeConnectResponse(last->bytes.substr(4))->timeoutMs, 0);  // the session has expired
     }
@@ -111,42 +99,47 @@ private slots:
     /// A path that is invalid without a chroot is also invalid with one. A sequential child of "/" is created under the
     /// chroot.
     void clientCannotEscapeChroot() {
-        Simulator simulator = settled();
-        run(simulator, "client b at 1");
-        run(simulator, "client b: create /app");
-        advance(simulator, 500);
-        run(simulator, "client a at 1 chroot /app");
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client b at 1");
+        ensemble.execute("client b: create /app");
+        ensemble.pass(500ms);
+
+        ensemble.execute("client a at 1 chroot /app");
         for (const char* request : {"create x evil", "create x/y", "create \"\" evil", "create -s / child",
                                     "multi create -s / other; create x"})
-            run(simulator, std::string("client a: ") + request);
-        advance(simulator, 500);
+            ensemble.execute(std::string("client a: ") + request);
+        ensemble.pass(500ms);
+
         QStringList created;
         int refused = 0;
-        for (const client::ResponseWithClientName& each : simulator.takeClientResponses()) {
+        for (const client::ResponseWithClientName& each : ensemble.simulator.takeClientResponses()) {
             if (each.client != "a") continue;
             if (each.error == tree::ErrorCode::Ok) created << QString::fromStdString(each.path);
             refused += each.error != tree::ErrorCode::Ok ? 1 : 0;
         }
         QCOMPARE(created, QStringList("/0000000000"));
         QCOMPARE(refused, 4);
-        QVERIFY(simulator.treeOf(NodeId{1})->find("/app/0000000000") && !simulator.treeOf(NodeId{1})->find("/appx"));
+        QVERIFY(ensemble.simulator.treeOf(NodeId{1})->find("/app/0000000000") &&
+                !ensemble.simulator.treeOf(NodeId{1})->find("/appx"));
     }
 
     void clientDelayAppliesInBothDirections() {
-        Simulator simulator = settled();
-        run(simulator, "client x at 1");
-        advance(simulator, 500);
-        const auto latency = [&simulator] {
-            run(simulator, "client x: exists /");
-            const VirtualTime begin = simulator.now();
-            while (simulator.takeClientResponses().empty())
-                simulator.step();
-            return simulator.now() - begin;
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at 1");
+        ensemble.pass(500ms);
+        const auto latency = [&] {
+            ensemble.execute("client x: exists /");
+            const VirtualTime begin = ensemble.simulator.now();
+            while (ensemble.simulator.takeClientResponses().empty())
+                ensemble.simulator.step();
+            return ensemble.simulator.now() - begin;
         };
+
         const VirtualTime usual = latency();
-        run(simulator, "delay client x 200ms");
+        ensemble.execute("delay client x 200ms");
         QCOMPARE((latency() - usual).us, VirtualTime::ofMs(400).us);
-        run(simulator, "delay client x ok");
+
+        ensemble.execute("delay client x ok");
         QCOMPARE(latency().us, usual.us);
     }
 
@@ -157,24 +150,25 @@ private slots:
     }
     void electsLeaderAtEverySize() {
         QFETCH(int, voters);
-        Simulator simulator = settled(voters, voters == 3 ? 2 : 0);
-        QVERIFY(simulator.leader());
-        for (const NodeId n : simulator.membership().allMembers().nodes())
-            QVERIFY(simulator.isServing(n));
+        SimulatedEnsemble ensemble({.voterCount = voters, .observerCount = voters == 3 ? 2 : 0});
+        QVERIFY(ensemble.leader());
+        for (const NodeId n : ensemble.simulator.membership().allMembers().nodes())
+            QVERIFY(ensemble.simulator.isServing(n));
     }
 
     void isDeterministic() {
         const auto runOnce = [] {
-            Simulator simulator = settled();
-            run(simulator, "client x at all");
-            run(simulator, "client x: create /a hello");
-            advance(simulator, 300);
-            run(simulator, "kill leader");
-            advance(simulator, 2000);
-            run(simulator, "restart all");
-            advance(simulator, 2000);
-            return bytes(simulator);
+            SimulatedEnsemble ensemble;
+            ensemble.execute("client x at all");
+            ensemble.execute("client x: create /a hello");
+            ensemble.pass(300ms);
+            ensemble.execute("kill leader");
+            ensemble.pass(2s);
+            ensemble.execute("restart all");
+            ensemble.pass(2s);
+            return takeStream(ensemble);
         };
+
         const std::string first = runOnce();
         QVERIFY(first.starts_with(trace::StreamMagic));
         QVERIFY(first.size() > 10000);
@@ -182,60 +176,61 @@ private slots:
     }
 
     void copyIsIndependentCheckpoint() {
-        Simulator simulator = settled();
-        run(simulator, "client x at all");
-        run(simulator, "client x: create /a 1");
-        advance(simulator, 5);
-        bytes(simulator);
-        Simulator copy = simulator;
-        run(copy, "kill leader");
-        advance(copy, 2000);
-        Simulator other = simulator;
-        advance(simulator, 2000);
-        advance(other, 2000);
-        QVERIFY(bytes(simulator) == bytes(other));
-        QVERIFY(simulator.treeOf(simulator.leader())->find("/a"));
-        QVERIFY(copy.leader() != simulator.leader());
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at all");
+        ensemble.execute("client x: create /a 1");
+        ensemble.pass(5ms);
+        ensemble.takeRecords();
+
+        SimulatedEnsemble copy = ensemble;
+        copy.execute("kill leader");
+        copy.pass(2s);
+
+        SimulatedEnsemble other = ensemble;
+        ensemble.pass(2s);
+        other.pass(2s);
+        QVERIFY(takeStream(ensemble) == takeStream(other));
+        QVERIFY(ensemble.leaderTree().find("/a"));
+        QVERIFY(copy.leader() != ensemble.leader());
     }
 
     void crashKeepsOnlyLoggedWrites() {
-        Simulator simulator = settled();
-        run(simulator, "client x at all");
-        advance(simulator, 300);
-        run(simulator, "client x: create /kept 1");
-        advance(simulator, 300);
-        run(simulator, "client x: create /lost 1");
-        advance(simulator, 2);  // the proposal is in flight and not on any disk
-        run(simulator, "kill all");
-        advance(simulator, 100);
-        run(simulator, "restart all");
-        advance(simulator, 4000);
-        const tree::Tree* tree = simulator.treeOf(simulator.leader());
-        QVERIFY(tree->find("/kept"));
-        QVERIFY(!tree->find("/lost"));
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at all");
+        ensemble.pass(300ms);
+        ensemble.execute("client x: create /kept 1");
+        ensemble.pass(300ms);
+
+        ensemble.execute("client x: create /lost 1");
+        ensemble.pass(2ms);  // the proposal is in flight and not on any disk
+        ensemble.execute("kill all");
+        ensemble.pass(100ms);
+
+        ensemble.execute("restart all");
+        ensemble.pass(4s);
+        QVERIFY(ensemble.leaderTree().find("/kept"));
+        QVERIFY(!ensemble.leaderTree().find("/lost"));
     }
 
     /// After a process crash, its writes survive in the page cache. A power failure may lose them.
     void powerLossDropsOnlyUnsyncedWrites() {
         int forgotten = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-            SimulatorConfig c;
-            c.seed = seed;
-            Simulator simulator(c);
-            advance(simulator, 3000);
-            run(simulator, "client x at all");
-            run(simulator, "client x: create /kept 1");
-            advance(simulator, 500);
-            run(simulator, "disk all poweroff 1");
-            run(simulator, "client x: create /torn 1");
-            advance(simulator, 500);
-            QVERIFY(!simulator.isAlive(NodeId{1}) && !simulator.isAlive(NodeId{2}) && !simulator.isAlive(NodeId{3}));
-            run(simulator, "restart all");
-            advance(simulator, 8000);
-            QVERIFY(simulator.leader());
-            const tree::Tree* tree = simulator.treeOf(simulator.leader());
-            QVERIFY(tree->find("/kept"));
-            if (!tree->find("/torn")) ++forgotten;
+            SimulatedEnsemble ensemble({.seed = seed});
+            ensemble.execute("client x at all");
+            ensemble.execute("client x: create /kept 1");
+            ensemble.pass(500ms);
+            ensemble.execute("disk all poweroff 1");
+            ensemble.execute("client x: create /torn 1");
+            ensemble.pass(500ms);
+            QVERIFY(!ensemble.simulator.isAlive(NodeId{1}) && !ensemble.simulator.isAlive(NodeId{2}) &&
+                    !ensemble.simulator.isAlive(NodeId{3}));
+
+            ensemble.execute("restart all");
+            ensemble.pass(8s);
+            QVERIFY(ensemble.leader());
+            QVERIFY(ensemble.leaderTree().find("/kept"));
+            if (!ensemble.leaderTree().find("/torn")) ++forgotten;
         }
         QVERIFY(forgotten > 0 && forgotten < 20);
     }
@@ -243,361 +238,383 @@ private slots:
     void bitRotPreventsStartAndNamesFile() {
         int refused = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-            SimulatorConfig c;
-            c.seed = seed;
-            Simulator simulator(c);
-            advance(simulator, 3000);
-            run(simulator, "client x at all");
+            SimulatedEnsemble ensemble({.seed = seed});
+            ensemble.execute("client x at all");
             for (int i = 0; i < 10; ++i)
-                run(simulator, "client x: create -s /n- 0123456789");
-            advance(simulator, 500);
-            run(simulator, "kill 2");
-            run(simulator, "disk 2 rot");
-            const auto response = simulator.execute(*command::parse("restart 2"), trace::CommandSource::Campaign);
+                ensemble.execute("client x: create -s /n- 0123456789");
+            ensemble.pass(500ms);
+
+            ensemble.execute("kill 2");
+            ensemble.execute("disk 2 rot");
+            const auto response = ensemble.tryExecute("restart 2");
             if (response.ok()) continue;  // bit rot in the last record looks like a torn write
             ++refused;
-            QVERIFY(
-                QString::fromStdString(response.error().message()).startsWith("2 cannot start from its disk: log.1"));
-            run(simulator, "kill 1");
-            run(simulator, "restart all");
-            QVERIFY(simulator.isAlive(NodeId{1}) && !simulator.isAlive(NodeId{2}));
-            run(simulator, "disk 2 wipe");
-            run(simulator, "restart 2");
-            advance(simulator, 5000);
-            QVERIFY(simulator.isServing(NodeId{2}));
-            QVERIFY(simulator.treeOf(NodeId{2})->find("/n-0000000009"));
+            QVERIFY(response.error().message().starts_with("2 cannot start from its disk: log.1"));
+
+            ensemble.execute("kill 1");
+            ensemble.execute("restart all");
+            QVERIFY(ensemble.simulator.isAlive(NodeId{1}) && !ensemble.simulator.isAlive(NodeId{2}));
+
+            ensemble.execute("disk 2 wipe");
+            ensemble.execute("restart 2");
+            ensemble.pass(5s);
+            QVERIFY(ensemble.simulator.isServing(NodeId{2}));
+            QVERIFY(ensemble.simulator.treeOf(NodeId{2})->find("/n-0000000009"));
         }
         QVERIFY(refused > 10);
     }
 
     void fullDiskCrashesNodeUntilCleared() {
-        Simulator simulator = settled();
-        run(simulator, "disk leader full");
-        const NodeId old = simulator.leader();
-        run(simulator, "client x at all");
-        advance(simulator, 3000);
-        QVERIFY(!simulator.isAlive(old));
-        QVERIFY(simulator.leader() && simulator.leader() != old);
-        run(simulator, "restart " + toString(old));
-        advance(simulator, 3000);
-        QVERIFY(!simulator.isAlive(old));
-        run(simulator, "disk all ok");
-        run(simulator, "restart " + toString(old));
-        advance(simulator, 3000);
-        QVERIFY(simulator.isServing(old));
+        SimulatedEnsemble ensemble;
+        ensemble.execute("disk leader full");
+        const NodeId old = ensemble.leader();
+        ensemble.execute("client x at all");
+        ensemble.pass(3s);
+        QVERIFY(!ensemble.simulator.isAlive(old));
+        QVERIFY(ensemble.leader() && ensemble.leader() != old);
+
+        ensemble.execute("restart " + toString(old));
+        ensemble.pass(3s);
+        QVERIFY(!ensemble.simulator.isAlive(old));
+
+        ensemble.execute("disk all ok");
+        ensemble.execute("restart " + toString(old));
+        ensemble.pass(3s);
+        QVERIFY(ensemble.simulator.isServing(old));
     }
 
     void invalidCommandsChangeNothing() {
-        Simulator simulator = settled();
-        bytes(simulator);
+        SimulatedEnsemble ensemble;
+        ensemble.takeRecords();
         for (const char* text :
              {"restart 1", "thaw 2", "heal 1->2", "kill 7", "client y: get /", "hold ACK 2->1 path=/a"}) {
-            QVERIFY2(!attempt(simulator, text), text);
+            QVERIFY2(!ensemble.tryExecute(text), text);
         }
-        QCOMPARE(simulator.takeBatch().records.size(), std::size_t{0});
-        QVERIFY(attempt(simulator, "kill 1"));
-        QVERIFY(!attempt(simulator, "kill 1"));
+        QCOMPARE(ensemble.takeRecords().size(), 0U);
+        QVERIFY(ensemble.tryExecute("kill 1"));
+        QVERIFY(!ensemble.tryExecute("kill 1"));
     }
 
     void cutHoldsAndHealReleases() {
-        Simulator simulator = settled();
-        const NodeId leader = simulator.leader();
-        const std::string l = toString(leader);
-        run(simulator, "cut " + l + "->all");
-        advance(simulator, 300);
-        run(simulator, "heal all");
-        advance(simulator, 1000);
-        QVERIFY(simulator.leader() == leader);  // the cut was shorter than syncLimit
-        run(simulator, "cut " + l + "<->all");
-        advance(simulator, 6000);
-        QVERIFY(simulator.leader() && simulator.leader() != leader);
-        QVERIFY(!simulator.isServing(leader));
-        run(simulator, "heal all");
-        advance(simulator, 3000);
-        QVERIFY(simulator.isServing(leader));
+        SimulatedEnsemble ensemble;
+        const NodeId leader = ensemble.leader();
+        ensemble.execute("cut leader->all");
+        ensemble.pass(300ms);
+        ensemble.execute("heal all");
+        ensemble.pass(1s);
+        QVERIFY(ensemble.leader() == leader);  // the cut was shorter than syncLimit
+
+        ensemble.execute("cut leader<->all");
+        ensemble.pass(6s);
+        QVERIFY(ensemble.leader() && ensemble.leader() != leader);
+        QVERIFY(!ensemble.simulator.isServing(leader));
+
+        ensemble.execute("heal all");
+        ensemble.pass(3s);
+        QVERIFY(ensemble.simulator.isServing(leader));
     }
 
     void frozenLeaderRejoinsAfterThaw() {
-        Simulator simulator = settled();
-        const NodeId leader = simulator.leader();
-        run(simulator, "freeze leader");
-        advance(simulator, 6000);
-        QVERIFY(simulator.leader() && simulator.leader() != leader);
-        run(simulator, "thaw all");
-        advance(simulator, 3000);
-        QVERIFY(simulator.role(leader) == trace::Role::Following);
+        SimulatedEnsemble ensemble;
+        const NodeId leader = ensemble.leader();
+        ensemble.execute("freeze leader");
+        ensemble.pass(6s);
+        QVERIFY(ensemble.leader() && ensemble.leader() != leader);
+
+        ensemble.execute("thaw all");
+        ensemble.pass(3s);
+        QVERIFY(ensemble.simulator.role(leader) == trace::Role::Following);
     }
 
     void sessionsExpireInVirtualTime() {
-        Simulator simulator = settled();
-        run(simulator, "client x at 1");
-        advance(simulator, 300);
-        run(simulator, "client x: create -e /e 1");
-        advance(simulator, 300);
-        QVERIFY(simulator.treeOf(NodeId{2})->find("/e"));
-        run(simulator, "kill 1");
-        advance(simulator, 8000);
-        QVERIFY(!simulator.treeOf(NodeId{2})->find("/e"));
-        QCOMPARE(simulator.treeOf(NodeId{2})->sessions().size(), std::size_t{0});
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at 1");
+        ensemble.pass(300ms);
+        ensemble.execute("client x: create -e /e 1");
+        ensemble.pass(300ms);
+        QVERIFY(ensemble.simulator.treeOf(NodeId{2})->find("/e"));
+
+        ensemble.execute("kill 1");
+        ensemble.pass(8s);
+        QVERIFY(!ensemble.simulator.treeOf(NodeId{2})->find("/e"));
+        QCOMPARE(ensemble.simulator.treeOf(NodeId{2})->sessions().size(), 0U);
     }
 
     // --- Messages, links, machines -------------------------------------------------------------------------------
 
     /// Messages queued behind a held message on the same connection also wait, and arrive in the order sent.
     void holdPreservesOrder() {
-        Simulator simulator = settled();
-        const NodeId follower{simulator.leader() == NodeId{1} ? std::uint8_t{2} : std::uint8_t{1}};
-        const std::string link = toString(simulator.leader()) + "->" + toString(follower);
-        run(simulator, "client x at leader");
-        advance(simulator, 100);
-        simulator.takeBatch();
-        run(simulator, "hold PROPOSAL " + link);
-        run(simulator, "client x: create /a");
-        advance(simulator, 1500);
+        SimulatedEnsemble ensemble;
+        const NodeId follower = ensemble.node("follower");
+        const std::string link = toString(ensemble.leader()) + "->" + toString(follower);
+        ensemble.execute("client x at leader");
+        ensemble.pass(100ms);
+        ensemble.takeRecords();
+        ensemble.execute("hold PROPOSAL " + link);
+        ensemble.execute("client x: create /a");
+        ensemble.pass(1500ms);
+
         const auto kinds = [&] {
             std::vector<trace::MessageKind> out;
-            for (const trace::Record& r : simulator.takeBatch().records) {
-                const auto* e = trace::as<trace::MessageReceived>(r);
-                if (e && r.node == follower && e->from == simulator.leader()) out.push_back(e->kind);
-            }
+            for (const auto& message : takeReceivedFromLeader(ensemble, follower))
+                out.push_back(message.kind);
             return out;
         };
         QVERIFY(kinds().empty());  // not even a ping
-        QVERIFY(!attempt(simulator, "deliver COMMIT " + link));
-        run(simulator, "deliver " + link);
-        advance(simulator, 1);
+        QVERIFY(!ensemble.tryExecute("deliver COMMIT " + link));
+
+        ensemble.execute("deliver " + link);
+        ensemble.pass(1ms);
         QVERIFY(kinds() == std::vector{trace::MessageKind::Proposal});
-        advance(simulator, 100);
+
+        ensemble.pass(100ms);
         auto rest = kinds();
         QVERIFY(rest.size() > 1);
         std::erase(rest, trace::MessageKind::Ping);
         QVERIFY(rest == std::vector{trace::MessageKind::Commit});
-        QVERIFY(simulator.treeOf(follower)->find("/a"));
+        QVERIFY(ensemble.simulator.treeOf(follower)->find("/a"));
     }
 
     /// Time is paused. After each manual delivery, disks and clients finish their pending work.
     void writeCompletesWithManualDelivery() {
-        Simulator simulator = settled();
-        const VirtualTime then = simulator.now();
-        (void)simulator.takeBatch();
-        run(simulator, "client x at leader");
-        run(simulator, "client x: create /a");
+        SimulatedEnsemble ensemble;
+        const VirtualTime then = ensemble.simulator.now();
+        ensemble.takeRecords();
+        ensemble.execute("client x at leader");
+        ensemble.execute("client x: create /a");
+
         std::map<std::uint64_t, std::string> inFlight;
         const auto settle = [&] {
-            simulator.runUntil(then);
-            simulator.settle();
-            for (const trace::Record& r : simulator.takeBatch().records) {
-                if (const auto* sent = trace::as<trace::MessageSent>(r); sent && !trace::isHeartbeat(sent->kind))
-                    inFlight[r.seq] = "deliver " + toString(r.node) + "->" + toString(sent->to);
-                if (const auto* received = trace::as<trace::MessageReceived>(r)) inFlight.erase(received->sent);
+            ensemble.simulator.runUntil(then);
+            ensemble.simulator.settle();
+            for (const trace::Record& record : ensemble.takeRecords()) {
+                if (const auto* sent = trace::as<trace::MessageSent>(record); sent && !trace::isHeartbeat(sent->kind))
+                    inFlight[record.seq] = "deliver " + toString(record.node) + "->" + toString(sent->to);
+                if (const auto* received = trace::as<trace::MessageReceived>(record)) inFlight.erase(received->sent);
             }
         };
+
         int delivered = 0;
         for (settle(); !inFlight.empty() && delivered < 100; ++delivered) {
             const auto [seq, command] = *inFlight.begin();
-            QVERIFY(!attempt(simulator, command));  // without sent=, only held messages match
-            run(simulator, command + " sent=" + std::to_string(seq));
+            QVERIFY(!ensemble.tryExecute(command));  // without sent=, only held messages match
+
+            ensemble.execute(command + " sent=" + std::to_string(seq));
             settle();
         }
         QCOMPARE(delivered, 6);  // two proposals, acks and commits; the session opens automatically
-        QCOMPARE(simulator.pendingClientRequestCount(), 0);
-        QCOMPARE(simulator.now().us, then.us);
-        QVERIFY(!simulator.settle());
-        advance(simulator, 20'000);
-        QVERIFY(simulator.leader());
+        QCOMPARE(ensemble.simulator.pendingClientRequestCount(), 0);
+        QCOMPARE(ensemble.simulator.now().us, then.us);
+        QVERIFY(!ensemble.simulator.settle());
+
+        ensemble.pass(20s);
+        QVERIFY(ensemble.leader());
     }
 
     void heldDiskSyncsOnCommand() {
-        Simulator simulator = settled();
-        run(simulator, "client x at leader");
-        advance(simulator, 100);
-        QVERIFY(!attempt(simulator, "disk leader sync"));
-        run(simulator, "disk all hold");
-        run(simulator, "client x: create /a");
-        advance(simulator, 300);
-        QCOMPARE(simulator.pendingClientRequestCount(), 1);
-        run(simulator, "disk leader sync");  // only the leader's log is durable
-        advance(simulator, 300);
-        QVERIFY(!attempt(simulator, "disk leader sync"));
-        QCOMPARE(simulator.pendingClientRequestCount(), 1);
-        run(simulator, "disk any followers sync");
-        advance(simulator, 100);
-        QCOMPARE(simulator.pendingClientRequestCount(), 0);
-        run(simulator, "disk all ok");  // pending syncs complete automatically
-        advance(simulator, 100);
-        QVERIFY(!attempt(simulator, "disk any all sync"));
-        for (const NodeId n : simulator.membership().voters.nodes())
-            QVERIFY(simulator.treeOf(n)->find("/a"));
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at leader");
+        ensemble.pass(100ms);
+        QVERIFY(!ensemble.tryExecute("disk leader sync"));
+
+        ensemble.execute("disk all hold");
+        ensemble.execute("client x: create /a");
+        ensemble.pass(300ms);
+        QCOMPARE(ensemble.simulator.pendingClientRequestCount(), 1);
+
+        ensemble.execute("disk leader sync");  // only the leader's log is durable
+        ensemble.pass(300ms);
+        QVERIFY(!ensemble.tryExecute("disk leader sync"));
+        QCOMPARE(ensemble.simulator.pendingClientRequestCount(), 1);
+
+        ensemble.execute("disk any followers sync");
+        ensemble.pass(100ms);
+        QCOMPARE(ensemble.simulator.pendingClientRequestCount(), 0);
+
+        ensemble.execute("disk all ok");  // pending syncs complete automatically
+        ensemble.pass(100ms);
+        QVERIFY(!ensemble.tryExecute("disk any all sync"));
+        for (const NodeId n : ensemble.simulator.membership().voters.nodes())
+            QVERIFY(ensemble.simulator.treeOf(n)->find("/a"));
     }
 
     void timerFiresOnCommand() {
-        Simulator simulator = settled();
-        const NodeId follower =
-            simulator.selectNodes({command::NodeSelector{command::NodeSelector::Kind::Follower, {}}}).front();
+        SimulatedEnsemble ensemble;
+        const NodeId follower = ensemble.node("follower");
         const std::string node = toString(follower);
-        QVERIFY(!attempt(simulator, "fire finalizeWait " + node));  // the follower is not in an election
-        QVERIFY(!attempt(simulator, "fire leaderTick " + node));
-        run(simulator, "fire syncLimit " + node);
-        QVERIFY(simulator.role(follower) == trace::Role::Looking);
-        QVERIFY(!attempt(simulator, "fire syncLimit " + node));
-        advance(simulator, 2000);
-        QVERIFY(simulator.isServing(follower));
-        run(simulator, "freeze " + node);
-        QVERIFY(!attempt(simulator, "fire syncLimit " + node));
+        QVERIFY(!ensemble.tryExecute("fire finalizeWait " + node));  // the follower is not in an election
+        QVERIFY(!ensemble.tryExecute("fire leaderTick " + node));
+
+        ensemble.execute("fire syncLimit " + node);
+        QVERIFY(ensemble.simulator.role(follower) == trace::Role::Looking);
+        QVERIFY(!ensemble.tryExecute("fire syncLimit " + node));
+
+        ensemble.pass(2s);
+        QVERIFY(ensemble.simulator.isServing(follower));
+
+        ensemble.execute("freeze " + node);
+        QVERIFY(!ensemble.tryExecute("fire syncLimit " + node));
     }
 
     void connectionCloseCanBeHeld() {
-        Simulator simulator = settled();
-        const NodeId leader = simulator.leader();
+        SimulatedEnsemble ensemble;
+        const NodeId leader = ensemble.leader();
         const std::string link = toString(leader) + "->followers";
-        run(simulator, "hold END " + link);
-        run(simulator, "kill leader");
-        advance(simulator, 500);
-        for (const NodeId n :
-             simulator.selectNodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}))
-            QVERIFY(simulator.role(n) == trace::Role::Following);
-        QVERIFY(!attempt(simulator, "deliver PROPOSAL " + toString(leader) + "->all"));
-        run(simulator, "deliver END " + toString(leader) + "->all");
-        advance(simulator, 1);
-        QVERIFY(simulator.selectNodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}).empty());
+        const command::NodeSelection followers = *command::parseNodeSelection("followers");
+        ensemble.execute("hold END " + link);
+        ensemble.execute("kill leader");
+        ensemble.pass(500ms);
+        for (const NodeId n : ensemble.simulator.selectNodes(followers))
+            QVERIFY(ensemble.simulator.role(n) == trace::Role::Following);
+        QVERIFY(!ensemble.tryExecute("deliver PROPOSAL " + toString(leader) + "->all"));
+
+        ensemble.execute("deliver END " + toString(leader) + "->all");
+        ensemble.pass(1ms);
+        QVERIFY(ensemble.simulator.selectNodes(followers).empty());
     }
 
     void heldTimersWaitUntilTheyAreFired() {
-        Simulator simulator = settled();
-        run(simulator, "hold timers all");
-        QVERIFY(!attempt(simulator, "hold timers 1"));
-        run(simulator, "hold all<->all");
-        advance(simulator, 60000);
-        (void)simulator.takeBatch();
-        advance(simulator, 60000);
-        QVERIFY(simulator.takeBatch().records.empty());
-        QVERIFY(simulator.leader());  // no timeout has ended the epoch
-        run(simulator, "fire leaderTick leader");
-        const auto fired = simulator.takeBatch();
-        QVERIFY(std::any_of(fired.records.begin(), fired.records.end(),
-                            [](const trace::Record& r) { return trace::as<trace::TimerFired>(r) != nullptr; }));
-        run(simulator, "release all");
-        QVERIFY(!attempt(simulator, "release timers 1"));
-        advance(simulator, 0);
-        QVERIFY(!simulator.takeBatch().records.empty());  // overdue timers fire immediately
-        advance(simulator, 20000);
-        QVERIFY(simulator.leader());
+        SimulatedEnsemble ensemble;
+        ensemble.execute("hold timers all");
+        QVERIFY(!ensemble.tryExecute("hold timers 1"));
+
+        ensemble.execute("hold all<->all");
+        ensemble.pass(60s);
+        ensemble.takeRecords();
+        ensemble.pass(60s);
+        QVERIFY(ensemble.takeRecords().empty());
+        QVERIFY(ensemble.leader());  // no timeout has ended the epoch
+
+        ensemble.execute("fire leaderTick leader");
+        QVERIFY(!ensemble.takeEvents<trace::TimerFired>().empty());
+
+        ensemble.execute("release all");
+        QVERIFY(!ensemble.tryExecute("release timers 1"));
+
+        ensemble.pass(0ms);
+        QVERIFY(!ensemble.takeRecords().empty());  // overdue timers fire immediately
+
+        ensemble.pass(20s);
+        QVERIFY(ensemble.leader());
     }
 
     void duplicateArrivesAfterOriginal() {
-        Simulator simulator = settled();
-        run(simulator, "hold PING all->all");
-        advance(simulator, 1000);
-        const NodeId leader = simulator.leader();
-        const NodeId other{static_cast<std::uint8_t>(leader.value == 1 ? 2 : 1)};
+        SimulatedEnsemble ensemble;
+        ensemble.execute("hold PING all->all");
+        ensemble.pass(1s);
+        const NodeId leader = ensemble.leader();
+        const NodeId other = ensemble.node("follower");
         const std::string link = toString(leader) + "->" + toString(other);
-        (void)simulator.takeBatch();
-        run(simulator, "duplicate PING " + link);
-        QVERIFY(!attempt(simulator, "duplicate PROPOSAL " + link));
-        std::vector<std::uint64_t> copies;
-        const auto batch = simulator.takeBatch();
-        for (const trace::Record& r : batch.records) {
-            if (const auto* repeated = trace::as<trace::MessageDuplicated>(r)) copies.push_back(repeated->copy);
-        }
-        QVERIFY(!copies.empty());
-        run(simulator, "release all");
-        advance(simulator, 1000);
+
+        ensemble.takeRecords();
+        ensemble.execute("duplicate PING " + link);
+        QVERIFY(!ensemble.tryExecute("duplicate PROPOSAL " + link));
+        const auto duplicates = ensemble.takeEvents<trace::MessageDuplicated>();
+        QVERIFY(!duplicates.empty());
+
+        ensemble.execute("release all");
+        ensemble.pass(1s);
         std::vector<std::uint64_t> received;
-        for (const trace::Record& r : simulator.takeBatch().records) {
-            const auto* e = trace::as<trace::MessageReceived>(r);
-            if (e && e->from == leader && r.node == other) received.push_back(e->sent);
-        }
-        QVERIFY(std::is_sorted(received.begin(), received.end()));
-        for (const std::uint64_t copy : copies)
-            QCOMPARE(std::count(received.begin(), received.end(), copy), std::ptrdiff_t{1});
+        for (const auto& message : takeReceivedFromLeader(ensemble, other))
+            received.push_back(message.sent);
+        QVERIFY(std::ranges::is_sorted(received));
+        for (const auto& duplicate : duplicates)
+            QCOMPARE(std::ranges::count(received, duplicate.copy), 1);
     }
 
     void selectsMessageByRecordNumber() {
-        Simulator simulator = settled();
-        const NodeId leader = simulator.leader();
-        const NodeId other{static_cast<std::uint8_t>(leader.value == 1 ? 2 : 1)};
+        SimulatedEnsemble ensemble;
+        const NodeId leader = ensemble.leader();
+        const NodeId other = ensemble.node("follower");
         const std::string link = "PING " + toString(leader) + "->" + toString(other);
-        run(simulator, "hold PING all->all");
-        (void)simulator.takeBatch();
-        advance(simulator, 1200);  // shorter than syncLimit
+        ensemble.execute("hold PING all->all");
+        ensemble.takeRecords();
+        ensemble.pass(1200ms);  // shorter than syncLimit
+
         std::vector<std::uint64_t> sent;
-        for (const trace::Record& r : simulator.takeBatch().records) {
-            const auto* e = trace::as<trace::MessageSent>(r);
-            if (e && e->kind == trace::MessageKind::Ping && r.node == leader && e->to == other) sent.push_back(r.seq);
+        for (const trace::Record& record : ensemble.takeRecords()) {
+            const auto* event = trace::as<trace::MessageSent>(record);
+            if (event && event->kind == trace::MessageKind::Ping && record.node == leader && event->to == other)
+                sent.push_back(record.seq);
         }
         QVERIFY(sent.size() >= 3);
+
         const auto named = [](std::uint64_t seq) { return " sent=" + std::to_string(seq); };
         // Only the first message of a connection can be delivered.
-        QVERIFY(!attempt(simulator, "deliver " + link + named(sent[1])));
-        run(simulator, "drop " + link + named(sent[1]));
-        run(simulator, "deliver " + link + named(sent[0]));
-        advance(simulator, 0);
-        run(simulator, "deliver " + link + named(sent[2]));
-        advance(simulator, 0);
+        QVERIFY(!ensemble.tryExecute("deliver " + link + named(sent[1])));
+        ensemble.execute("drop " + link + named(sent[1]));
+        ensemble.execute("deliver " + link + named(sent[0]));
+        ensemble.pass(0ms);
+        ensemble.execute("deliver " + link + named(sent[2]));
+        ensemble.pass(0ms);
+
         std::vector<std::uint64_t> received;
-        for (const trace::Record& r : simulator.takeBatch().records) {
-            const auto* e = trace::as<trace::MessageReceived>(r);
-            if (e && e->from == leader && r.node == other) received.push_back(e->sent);
-        }
+        for (const auto& message : takeReceivedFromLeader(ensemble, other))
+            received.push_back(message.sent);
         QCOMPARE(received, (std::vector{sent[0], sent[2]}));
     }
 
     void eventCountIdentifiesPositionInRun() {
-        Simulator a = settled();
-        Simulator b(SimulatorConfig{});
-        while (b.handledEventCount() < a.handledEventCount())
-            QVERIFY(b.step());
-        b.runUntil(a.now());
-        QCOMPARE(b.handledEventCount(), a.handledEventCount());
-        QVERIFY(bytes(a) == bytes(b));
+        SimulatedEnsemble original;
+        SimulatedEnsemble stepped({}, 0s);
+        const std::uint64_t eventCount = original.simulator.handledEventCount();
+
+        QVERIFY(stepped.passUntil([&] { return stepped.simulator.handledEventCount() >= eventCount; }));
+        stepped.simulator.runUntil(original.simulator.now());
+
+        QCOMPARE(stepped.simulator.handledEventCount(), eventCount);
+        QVERIFY(takeStream(original) == takeStream(stepped));
     }
 
     void healAllClearsHoldsDelaysAndClogs() {
-        Simulator simulator = settled();
-        run(simulator, "hold all->all");
-        run(simulator, "delay all->all 300ms pareto");
-        run(simulator, "clog all->all 60s");
-        advance(simulator, 5000);
-        QVERIFY(!simulator.leader());
-        run(simulator, "heal all");
-        advance(simulator, 5000);
-        QVERIFY(simulator.leader());
-        QVERIFY(!attempt(simulator, "release all"));
+        SimulatedEnsemble ensemble;
+        ensemble.execute("hold all->all");
+        ensemble.execute("delay all->all 300ms pareto");
+        ensemble.execute("clog all->all 60s");
+        ensemble.pass(5s);
+        QVERIFY(!ensemble.leader());
+
+        ensemble.execute("heal all");
+        ensemble.pass(5s);
+        QVERIFY(ensemble.leader());
+        QVERIFY(!ensemble.tryExecute("release all"));
     }
 
     void delayAddsLatencyWithDistribution() {
-        const auto slowest = [](const std::string& spread) {
-            Simulator simulator = settled();
-            simulator.takeBatch();
-            run(simulator, "delay all->all 50ms" + spread);
-            advance(simulator, 3000);
+        const auto latenciesMs = [](const std::string& spread) {
+            SimulatedEnsemble ensemble;
+            ensemble.takeRecords();
+            ensemble.execute("delay all->all 50ms" + spread);
+            ensemble.pass(3s);
             std::set<std::int64_t> took;
-            for (const trace::Record& r : simulator.takeBatch().records) {
-                if (const auto* e = trace::as<trace::MessageSent>(r)) took.insert((e->expectedAt - r.at).ms());
+            for (const trace::Record& record : ensemble.takeRecords()) {
+                if (const auto* event = trace::as<trace::MessageSent>(record))
+                    took.insert((event->expectedAt - record.at).ms());
             }
             return took;
         };
-        const auto exactly = slowest("");
+
+        const auto exactly = latenciesMs("");
         QVERIFY(*exactly.begin() >= 58);
         QVERIFY(*exactly.rbegin() <= 62);
-        const auto spread = slowest(" exp");
+        const auto spread = latenciesMs(" exp");
         QVERIFY(*spread.begin() < 40);
         QVERIFY(*spread.rbegin() > 100);
     }
 
     void clogExpires() {
-        Simulator simulator = settled();
-        run(simulator, "clog leader->all 1s");
-        advance(simulator, 990);
-        QVERIFY(simulator.leader());
-        simulator.takeBatch();
-        advance(simulator, 9);
-        for (const trace::Record& r : simulator.takeBatch().records) {
-            const auto* e = trace::as<trace::MessageReceived>(r);
-            QVERIFY(!e || e->from != simulator.leader());
-        }
-        advance(simulator, 1000);
-        QVERIFY(simulator.leader());
+        SimulatedEnsemble ensemble;
+        ensemble.execute("clog leader->all 1s");
+        ensemble.pass(990ms);
+        QVERIFY(ensemble.leader());
+
+        ensemble.takeRecords();
+        ensemble.pass(9ms);
+        for (const auto& message : ensemble.takeEvents<trace::MessageReceived>())
+            QVERIFY(message.from != ensemble.leader());
+
+        ensemble.pass(1s);
+        QVERIFY(ensemble.leader());
     }
 
     /// Messages sent earlier wait no longer than messages sent afterward.
@@ -614,128 +631,129 @@ private slots:
     void shorteningClogOrDelayReleasesMessages() {
         QFETCH(QString, longer);
         QFETCH(QString, shorter);
-        Simulator simulator = settled();
-        run(simulator, "client x at leader");
-        advance(simulator, 100);
-        run(simulator, longer.toStdString());
-        run(simulator, "client x: create /a");
-        advance(simulator, 10);
-        run(simulator, shorter.toStdString());
-        simulator.takeClientResponses();
-        advance(simulator, 200);
-        QCOMPARE(simulator.takeClientResponses().size(), std::size_t{1});
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at leader");
+        ensemble.pass(100ms);
+        ensemble.execute(longer.toStdString());
+        ensemble.execute("client x: create /a");
+        ensemble.pass(10ms);
+
+        ensemble.execute(shorter.toStdString());
+        ensemble.simulator.takeClientResponses();
+        ensemble.pass(200ms);
+        QCOMPARE(ensemble.simulator.takeClientResponses().size(), 1U);
     }
 
     void slowestSyncDoesNotOverflow() {
-        SimulatorConfig config;
-        config.voterCount = 1;
-        config.fsyncTime = ms(86'400'000'000);
-        Simulator simulator(config);
-        run(simulator, "disk 1 slow 1h");
+        SimulatedEnsemble ensemble({.voterCount = 1, .fsyncTime = test::Time(1000 * 24h)}, 0s);
+        ensemble.execute("disk 1 slow 1h");
         for (int i = 0; i < 12; ++i) {
-            run(simulator, "kill 1");
-            run(simulator, "restart 1");
-            advance(simulator, 1000);
+            ensemble.execute("kill 1");
+            ensemble.execute("restart 1");
+            ensemble.pass(1s);
         }
-        for (const trace::Record& r : simulator.takeBatch().records)
-            QVERIFY(!trace::as<trace::Persisted>(r));
+        QVERIFY(ensemble.takeEvents<trace::Persisted>().empty());
     }
 
     void killedClientCannotRestart() {
-        Simulator simulator = settled();
-        run(simulator, "client x at 1");
-        run(simulator, "kill client x");
-        QVERIFY(!attempt(simulator, "client x at 1"));
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at 1");
+        ensemble.execute("kill client x");
+        QVERIFY(!ensemble.tryExecute("client x at 1"));
     }
 
     void droppedProposalIsLost() {
-        Simulator simulator = settled();
-        run(simulator, "client x at leader");
-        advance(simulator, 100);
-        run(simulator, "hold PROPOSAL leader->followers");
-        run(simulator, "client x: create /a");
-        advance(simulator, 100);
-        run(simulator, "drop PROPOSAL leader->followers");
-        QVERIFY(!attempt(simulator, "drop PROPOSAL leader->followers"));
-        run(simulator, "release all");
-        advance(simulator, 500);
-        for (const client::ResponseWithClientName& a : simulator.takeClientResponses())
-            QVERIFY(a.path != "/a");
+        SimulatedEnsemble ensemble;
+        ensemble.execute("client x at leader");
+        ensemble.pass(100ms);
+        ensemble.execute("hold PROPOSAL leader->followers");
+        ensemble.execute("client x: create /a");
+        ensemble.pass(100ms);
+        ensemble.execute("drop PROPOSAL leader->followers");
+        QVERIFY(!ensemble.tryExecute("drop PROPOSAL leader->followers"));
+
+        ensemble.execute("release all");
+        ensemble.pass(500ms);
+        for (const client::ResponseWithClientName& response : ensemble.simulator.takeClientResponses())
+            QVERIFY(response.path != "/a");
     }
 
     void resetAffectsOnlyOneConnection() {
-        Simulator simulator = settled();
-        const NodeId leader = simulator.leader();
-        const NodeId follower{leader == NodeId{1} ? std::uint8_t{2} : std::uint8_t{1}};
-        run(simulator, "reset " + toString(leader) + "<->" + toString(follower));
-        QVERIFY(simulator.role(follower) == trace::Role::Looking);
-        QVERIFY(simulator.isServing(leader));
-        advance(simulator, 3000);
-        QVERIFY(simulator.isServing(follower));
-        QVERIFY(simulator.leader() == leader);
+        SimulatedEnsemble ensemble;
+        const NodeId leader = ensemble.leader();
+        const NodeId follower = ensemble.node("follower");
+        ensemble.execute("reset " + toString(leader) + "<->" + toString(follower));
+        QVERIFY(ensemble.simulator.role(follower) == trace::Role::Looking);
+        QVERIFY(ensemble.simulator.isServing(leader));
+
+        ensemble.pass(3s);
+        QVERIFY(ensemble.simulator.isServing(follower));
+        QVERIFY(ensemble.leader() == leader);
     }
 
     void powerOffDoesNotCloseConnections() {
-        Simulator simulator = settled();
-        const NodeId leader = simulator.leader();
-        run(simulator, "poweroff leader");
-        advance(simulator, 1000);
-        for (const NodeId n : simulator.membership().voters.nodes())
-            QVERIFY(n == leader || simulator.role(n) == trace::Role::Following);
-        run(simulator, "restart all");
-        advance(simulator, 12000);  // the restarted node may believe it is the leader for up to initLimit
-        QVERIFY(simulator.leader());
-        for (const NodeId n : simulator.membership().voters.nodes())
-            QVERIFY(simulator.isServing(n));
+        SimulatedEnsemble ensemble;
+        const NodeId leader = ensemble.leader();
+        ensemble.execute("poweroff leader");
+        ensemble.pass(1s);
+        for (const NodeId n : ensemble.simulator.membership().voters.nodes())
+            QVERIFY(n == leader || ensemble.simulator.role(n) == trace::Role::Following);
+
+        ensemble.execute("restart all");
+        ensemble.pass(12s);  // the restarted node may believe it is the leader for up to initLimit
+        QVERIFY(ensemble.leader());
+        for (const NodeId n : ensemble.simulator.membership().voters.nodes())
+            QVERIFY(ensemble.simulator.isServing(n));
     }
 
     void slowNodeHandlesOneEventAtATime() {
-        Simulator simulator = settled();
-        const NodeId leader = simulator.leader();
-        simulator.takeBatch();
-        run(simulator, "slow leader 20ms");
-        run(simulator, "client x at leader");
+        SimulatedEnsemble ensemble;
+        const NodeId leader = ensemble.leader();
+        ensemble.takeRecords();
+        ensemble.execute("slow leader 20ms");
+        ensemble.execute("client x at leader");
         for (int i = 0; i < 5; ++i)
-            run(simulator, "client x: create -s /n-");
-        advance(simulator, 3000);
-        VirtualTime last = ms(-1000);
-        for (const trace::Record& r : simulator.takeBatch().records) {
-            if (r.node != leader || !trace::as<trace::MessageReceived>(r)) continue;
-            QVERIFY((r.at - last).ms() >= 20);
-            last = r.at;
+            ensemble.execute("client x: create -s /n-");
+        ensemble.pass(3s);
+
+        VirtualTime last = test::Time(-1s);
+        for (const trace::Record& record : ensemble.takeRecords()) {
+            if (record.node != leader || !trace::as<trace::MessageReceived>(record)) continue;
+            QVERIFY((record.at - last).ms() >= 20);
+            last = record.at;
         }
         QVERIFY(last.us > 0);
-        run(simulator, "slow all ok");
-        advance(simulator, 1000);
-        QVERIFY(simulator.treeOf(leader)->find("/n-0000000004"));
+
+        ensemble.execute("slow all ok");
+        ensemble.pass(1s);
+        QVERIFY(ensemble.simulator.treeOf(leader)->find("/n-0000000004"));
     }
 
     void clockSkewAffectsOnlyMtime() {
-        Simulator simulator = settled();
-        run(simulator, "skew leader 3600s");
-        run(simulator, "client x at leader");
-        run(simulator, "client x: create /a");
-        advance(simulator, 500);
-        const tree::Znode* znode = simulator.treeOf(simulator.leader())->find("/a");
+        SimulatedEnsemble ensemble;
+        ensemble.execute("skew leader 3600s");
+        ensemble.execute("client x at leader");
+        ensemble.execute("client x: create /a");
+        ensemble.pass(500ms);
+        const tree::Znode* znode = ensemble.leaderTree().find("/a");
         QVERIFY(znode);
-        const std::int64_t expected = simulator.config().clockOriginMs + 3600 * 1000 + simulator.now().ms();
+        const std::int64_t expected =
+            ensemble.simulator.config().clockOriginMs + 3600 * 1000 + ensemble.simulator.now().ms();
         QVERIFY(std::abs(znode->mtimeMs - expected) < 600);
     }
 
     void clockDriftScalesTimers() {
         const auto pings = [](const std::string& drift) {
-            Simulator simulator = settled();
-            run(simulator, "drift leader " + drift);
-            simulator.takeBatch();
-            advance(simulator, 10000);
-            int n = 0;
-            for (const trace::Record& r : simulator.takeBatch().records) {
-                const auto* e = trace::as<trace::TimerFired>(r);
-                n += e && e->timer == trace::TimerKind::LeaderTick ? 1 : 0;
-            }
-            return n;
+            SimulatedEnsemble ensemble;
+            // Only a fuzzer may set the drift that a clock already has.
+            ensemble.execute("drift leader " + drift, trace::CommandSource::Campaign);
+            ensemble.takeRecords();
+            ensemble.pass(10s);
+            const auto fired = ensemble.takeEvents<trace::TimerFired>();
+            return std::ranges::count(fired, trace::TimerKind::LeaderTick, &trace::TimerFired::timer);
         };
-        const int usual = pings("1000");
+
+        const auto usual = pings("1000");
         QVERIFY(std::abs(pings("2000") - 2 * usual) <= 2);
         QVERIFY(std::abs(2 * pings("500") - usual) <= 2);
     }
@@ -743,43 +761,45 @@ private slots:
     /// After a reset at any byte, a pending request fails with connection loss and the session continues.
     void sessionSurvivesResetAtAnyByte() {
         for (int after = 0; after < 90; after += 3) {
-            Simulator simulator = settled();
-            run(simulator, "client x at leader");
-            advance(simulator, 100);
-            run(simulator, "reset client x after " + std::to_string(after));
-            run(simulator, "client x: create /a");
-            run(simulator, "client x: create /b");
-            advance(simulator, 8000);
-            const auto responses = simulator.takeClientResponses();
-            QCOMPARE(responses.size(), std::size_t{2});
-            QVERIFY(responses[0].connectionLoss || simulator.treeOf(simulator.leader())->find("/a"));
-            run(simulator, "client x: create /last");
-            advance(simulator, 1000);
-            QVERIFY(simulator.treeOf(simulator.leader())->find("/last"));
+            SimulatedEnsemble ensemble;
+            ensemble.execute("client x at leader");
+            ensemble.pass(100ms);
+            ensemble.execute("reset client x after " + std::to_string(after));
+            ensemble.execute("client x: create /a");
+            ensemble.execute("client x: create /b");
+            ensemble.pass(8s);
+            const auto responses = ensemble.simulator.takeClientResponses();
+            QCOMPARE(responses.size(), 2U);
+            QVERIFY(responses[0].connectionLoss || ensemble.leaderTree().find("/a"));
+
+            ensemble.execute("client x: create /last");
+            ensemble.pass(1s);
+            QVERIFY(ensemble.leaderTree().find("/last"));
         }
     }
 
     void resolvesNodeSelectors() {
-        Simulator simulator = settled(5, 1);
+        SimulatedEnsemble ensemble({.voterCount = 5, .observerCount = 1});
         const auto resolve = [&](const std::string& selector) {
             std::string out;
-            for (const NodeId n : simulator.selectNodes(*command::parseNodeSelection(selector)))
+            for (const NodeId n : ensemble.simulator.selectNodes(*command::parseNodeSelection(selector)))
                 out += toString(n);
             return out;
         };
-        const std::string leader = toString(simulator.leader());
+        const std::string leader = toString(ensemble.leader());
         QCOMPARE(resolve("all"), std::string("123456"));
         QCOMPARE(resolve("observers"), std::string("6"));
-        QCOMPARE(resolve("minority").size(), std::size_t{2});
+        QCOMPARE(resolve("minority").size(), 2U);
         QVERIFY(resolve("minority").find(leader) != std::string::npos);
-        QCOMPARE(resolve("majority").size(), std::size_t{3});
-        QCOMPARE(resolve("followers").size(), std::size_t{4});
-        QCOMPARE(resolve("follower").size(), std::size_t{1});
+        QCOMPARE(resolve("majority").size(), 3U);
+        QCOMPARE(resolve("followers").size(), 4U);
+        QCOMPARE(resolve("follower").size(), 1U);
         QCOMPARE(resolve("all not 1,3"), std::string("2456"));
         QCOMPARE(resolve("leader not leader"), std::string());
-        run(simulator, "kill any not leader");
-        QCOMPARE(resolve("followers").size(), std::size_t{3});
-        run(simulator, "kill any");
+
+        ensemble.execute("kill any not leader");
+        QCOMPARE(resolve("followers").size(), 3U);
+        ensemble.execute("kill any");
     }
 };
 

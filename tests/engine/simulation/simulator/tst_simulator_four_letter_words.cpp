@@ -3,54 +3,39 @@
 
 #include <regex>
 
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_simulator_four_letter_words {
 
 using namespace qs;
-using namespace qs::simulator;
+using test::SimulatedEnsemble;
 
 namespace {
 
-void advance(Simulator& simulator, std::int64_t millis) {
-    simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
-}
-
-void run(Simulator& simulator, const std::string& text) {
-    const auto command = command::parse(text);
-    if (!command || !simulator.execute(*command, trace::CommandSource::Campaign).ok())
-        qFatal("refused: %s", text.c_str());
-}
-
-/// Sends a four-letter word to replica 1 and returns the response.
-std::string sendWord(Simulator& simulator, const std::string& text) {
-    static const std::string Hex = "0123456789abcdef";
-    std::string bytes;
-    for (const char c : text) {
-        bytes += Hex[static_cast<unsigned char>(c) >> 4U];
-        bytes += Hex[static_cast<unsigned char>(c) & 15U];
+/// An ensemble whose client `x` owns an ephemeral znode.
+struct MonitoredEnsemble : SimulatedEnsemble {
+    MonitoredEnsemble() {
+        execute("client x at 1");
+        execute("client x: create -e /e 1");
+        pass(500ms);
     }
-    run(simulator, "conn 900 open 1");
-    run(simulator, "conn 900 send " + bytes);
-    advance(simulator, 100);
-    run(simulator, "conn 900 close");
-    std::string out;
-    bool closed = false;
-    for (const ExternalClientOutput& each : simulator.takeClientOutput()) {
-        out += each.bytes;
-        closed = closed || each.isConnectionClosed;
-    }
-    return closed ? out : "still open";
-}
 
-Simulator withAnEphemeral() {
-    Simulator simulator(SimulatorConfig{});
-    advance(simulator, 3000);
-    run(simulator, "client x at 1");
-    run(simulator, "client x: create -e /e 1");
-    advance(simulator, 500);
-    return simulator;
-}
+    /// Sends a four-letter word to replica 1 and returns the response.
+    std::string sendWord(const std::string& word) {
+        execute("conn 900 open 1");
+        execute(command::SendClientBytes{ConnectionId{900}, word});
+        pass(100ms);
+        execute("conn 900 close");
+
+        std::string out;
+        bool closed = false;
+        for (const simulator::ExternalClientOutput& each : simulator.takeClientOutput()) {
+            out += each.bytes;
+            closed = closed || each.isConnectionClosed;
+        }
+        return closed ? out : "still open";
+    }
+};
 
 }  // namespace
 
@@ -59,54 +44,55 @@ class TestSimulatorFourLetterWords : public QObject {
 
 private slots:
     void confAndEnviDescribeProcess() {
-        Simulator simulator = withAnEphemeral();
-        const std::string conf = sendWord(simulator, "conf");
+        MonitoredEnsemble ensemble;
+        const std::string conf = ensemble.sendWord("conf");
         const std::regex shape(
             "secureClientPort=-1\ndataDirSize=\\d+\ndataLogSize=\\d+\ntickTime=500\nminSessionTimeout=1000\n"
             "maxSessionTimeout=10000\nclientPortListenBacklog=-1\nserverId=1\ninitLimit=10\nsyncLimit=4\nelectionAlg="
             "3\n"
             "peerType=0\nmembership: \nserver.1=participant\nserver.2=participant\nserver.3=participant\nversion=0");
         QVERIFY2(std::regex_match(conf, shape), conf.c_str());
-        const std::string envi = sendWord(simulator, "envi");
+        const std::string envi = ensemble.sendWord("envi");
         QVERIFY2(std::regex_match(envi, std::regex("Environment:\nzookeeper\\.version=3\\.8\\.6-quorumscope-.*\n")),
                  envi.c_str());
     }
 
     void dirsReportsSimulatedDisk() {
-        Simulator simulator = withAnEphemeral();
+        MonitoredEnsemble ensemble;
         const std::regex shape("datadir_size: (\\d+)\nlogdir_size: (\\d+)\n");
         const auto size = [&] {
-            const std::string dirs = sendWord(simulator, "dirs");
+            const std::string dirs = ensemble.sendWord("dirs");
             std::smatch found;
             return std::regex_match(dirs, found, shape) && found[1] == found[2] ? std::stoi(found[1].str()) : -1;
         };
         const int before = size();
         QVERIFY(before > 0);
-        run(simulator, "client x: create /more 0123456789");
-        advance(simulator, 500);
+
+        ensemble.execute("client x: create /more 0123456789");
+        ensemble.pass(500ms);
         QVERIFY(size() > before + 10);
     }
 
     void mntrOmitsUnavailableMetrics() {
-        Simulator simulator = withAnEphemeral();
-        const std::string mntr = sendWord(simulator, "mntr");
+        MonitoredEnsemble ensemble;
+        const std::string mntr = ensemble.sendWord("mntr");
         QVERIFY(mntr.find("zk_ephemerals_count\t1\n") != std::string::npos);
         QVERIFY(mntr.find("descriptor") == std::string::npos);
     }
 
     void outputIsDeterministic() {
-        Simulator one = withAnEphemeral();
-        Simulator other = withAnEphemeral();
+        MonitoredEnsemble one;
+        MonitoredEnsemble other;
         for (const char* each : {"conf", "dirs", "envi", "dump", "cons", "mntr", "crst", "cons", "srst", "mntr"})
-            QCOMPARE(sendWord(one, each), sendWord(other, each));
+            QCOMPARE(one.sendWord(each), other.sendWord(each));
     }
 
     void statsResetDoesNotAffectCheckpoint() {
-        Simulator simulator = withAnEphemeral();
-        Simulator copy = simulator;
-        QCOMPARE(sendWord(simulator, "crst"), std::string("Connection stats reset.\n"));
-        QVERIFY(sendWord(simulator, "cons").find("lop=NA") != std::string::npos);
-        QVERIFY(sendWord(copy, "cons").find("lop=NA") == std::string::npos);
+        MonitoredEnsemble ensemble;
+        MonitoredEnsemble copy = ensemble;
+        QCOMPARE(ensemble.sendWord("crst"), std::string("Connection stats reset.\n"));
+        QVERIFY(ensemble.sendWord("cons").find("lop=NA") != std::string::npos);
+        QVERIFY(copy.sendWord("cons").find("lop=NA") == std::string::npos);
     }
 };
 

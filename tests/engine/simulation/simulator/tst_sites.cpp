@@ -1,31 +1,31 @@
 // Tests the command `sites`, and the selection of a site, in the simulator.
 #include <QTest>
 
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_sites {
 
 using namespace qs;
-using namespace qs::simulator;
+using test::SimulatedEnsemble;
 
 constexpr const char* TwoSites = "sites East=2,3 West=1 North=none East<->West=200ms";
 
 /// Returns the error of the command, or an empty string.
-std::string errorOf(Simulator& simulator, const std::string& text) {
+std::string errorOf(SimulatedEnsemble& ensemble, const std::string& text) {
     const auto command = command::parse(text);
     if (!command) return command.error().message();
 
-    const Result<Text> response = simulator.execute(*command, trace::CommandSource::User);
+    const Result<Text> response = ensemble.tryExecute(*command);
     return response ? std::string() : response.error().message();
 }
 
 /// Runs for two seconds, and returns the longest time that a message from one node to another has taken.
-VirtualTime longestFlight(Simulator& simulator, NodeId from, NodeId to) {
-    simulator.takeBatch();
-    simulator.runUntil(simulator.now() + VirtualTime::ofMs(2000));
+VirtualTime longestFlight(SimulatedEnsemble& ensemble, NodeId from, NodeId to) {
+    ensemble.takeRecords();
+    ensemble.pass(2s);
 
     VirtualTime out;
-    for (const trace::Record& record : simulator.takeBatch().records) {
+    for (const trace::Record& record : ensemble.takeRecords()) {
         const auto* sent = trace::as<trace::MessageSent>(record);
         if (sent && record.node == from && sent->to == to) out = std::max(out, sent->expectedAt - record.at);
     }
@@ -37,59 +37,58 @@ class TestSites : public QObject {
 
 private slots:
     void distanceAddsToDelayAndSurvivesHealing() {
-        SimulatorConfig config;
-        config.latency = VirtualTime{1};
-        Simulator simulator(config);
-        QCOMPARE(errorOf(simulator, TwoSites), "");
-        QVERIFY(simulator.faults().empty());
-        const auto takesMs = [&](NodeId to) { return (longestFlight(simulator, NodeId{3}, to) + VirtualTime{1}).ms(); };
+        SimulatedEnsemble ensemble({.latency = VirtualTime{1}}, 0s);
+        ensemble.execute(TwoSites);
+        QVERIFY(ensemble.simulator.faults().empty());
+        const auto takesMs = [&](NodeId to) { return (longestFlight(ensemble, NodeId{3}, to) + VirtualTime{1}).ms(); };
         QCOMPARE(takesMs(NodeId{1}), 100);
         QCOMPARE(takesMs(NodeId{2}), 0);
 
-        QCOMPARE(errorOf(simulator, "delay 3->1 30ms"), "");
+        ensemble.execute("delay 3->1 30ms");
         QCOMPARE(takesMs(NodeId{1}), 130);
-        QCOMPARE(errorOf(simulator, "heal all"), "");
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(1000));
+        ensemble.execute("heal all");
+        ensemble.pass(1s);
         QCOMPARE(takesMs(NodeId{1}), 100);
 
-        QCOMPARE(errorOf(simulator, "sites none"), "");
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(1000));
+        ensemble.execute("sites none");
+        ensemble.pass(1s);
         QCOMPARE(takesMs(NodeId{1}), 0);
     }
 
     void cuttingOffSiteKeepsItsInnerLinks() {
         for (const char* text : {"cut site:East<->all", "cut all<->site:East", "cut site:East<->site:West"}) {
-            Simulator simulator{SimulatorConfig()};
-            QCOMPARE(errorOf(simulator, TwoSites), "");
-            QCOMPARE(errorOf(simulator, text), "");
-            QCOMPARE(simulator.faults().size(), 4U);
-            QVERIFY(!simulator.isLinkCut(NodeId{2}, NodeId{3}) && !simulator.isLinkCut(NodeId{3}, NodeId{2}));
+            SimulatedEnsemble ensemble;
+            ensemble.execute(TwoSites);
+            ensemble.execute(text);
+            QCOMPARE(ensemble.simulator.faults().size(), 4U);
+            QVERIFY(!ensemble.simulator.isLinkCut(NodeId{2}, NodeId{3}) &&
+                    !ensemble.simulator.isLinkCut(NodeId{3}, NodeId{2}));
         }
     }
 
     void linksInsideSiteCanBeNamed() {
         for (const char* text : {"cut 2<->site:East", "cut site:East<->site:East"}) {
-            Simulator simulator{SimulatorConfig()};
-            QCOMPARE(errorOf(simulator, TwoSites), "");
-            QCOMPARE(errorOf(simulator, text), "");
-            QVERIFY(simulator.isLinkCut(NodeId{2}, NodeId{3}));
+            SimulatedEnsemble ensemble;
+            ensemble.execute(TwoSites);
+            ensemble.execute(text);
+            QVERIFY(ensemble.simulator.isLinkCut(NodeId{2}, NodeId{3}));
         }
     }
 
     void failingSiteSkipsNodesThatAreDown() {
-        Simulator simulator{SimulatorConfig()};
+        SimulatedEnsemble ensemble;
         for (const char* text : {TwoSites, "kill 2", "kill site:East"})
-            QCOMPARE(errorOf(simulator, text), "");
-        QVERIFY(simulator.isAlive(NodeId{1}) && !simulator.isAlive(NodeId{3}));
+            ensemble.execute(text);
+        QVERIFY(ensemble.simulator.isAlive(NodeId{1}) && !ensemble.simulator.isAlive(NodeId{3}));
     }
 
     void addedServerJoinsFirstSite() {
-        Simulator simulator{SimulatorConfig()};
-        QCOMPARE(errorOf(simulator, TwoSites), "");
-        simulator.runUntil(VirtualTime::ofMs(3000));
-        QCOMPARE(errorOf(simulator, "add-server"), "");
+        SimulatedEnsemble ensemble;
+        ensemble.execute(TwoSites);
+        ensemble.pass(3s);
+        ensemble.execute("add-server");
         const std::vector<NodeId> east{NodeId{2}, NodeId{3}, NodeId{4}};
-        QVERIFY(simulator.selectNodes({command::NodeSelector::ofSite("East")}) == east);
+        QVERIFY(ensemble.simulator.selectNodes({command::NodeSelector::ofSite("East")}) == east);
     }
 
     void formatsWhatItParses() {
@@ -115,12 +114,12 @@ private slots:
             {"kill site:South", "site South does not exist"},
             {"kill site:North", "site North has no nodes"}};
 
-        Simulator simulator{SimulatorConfig()};
-        QCOMPARE(errorOf(simulator, TwoSites), "");
-        const Sites before = simulator.sites();
+        SimulatedEnsemble ensemble;
+        ensemble.execute(TwoSites);
+        const Sites before = ensemble.simulator.sites();
         for (const auto& [text, error] : cases)
-            QVERIFY2(errorOf(simulator, text).starts_with(error), errorOf(simulator, text).c_str());
-        QVERIFY(simulator.sites() == before);
+            QVERIFY2(errorOf(ensemble, text).starts_with(error), errorOf(ensemble, text).c_str());
+        QVERIFY(ensemble.simulator.sites() == before);
     }
 };
 

@@ -1,24 +1,19 @@
 // Tests that a client detects the crash of a server that never accepted its connection because the server was frozen.
 #include <QTest>
 
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_unaccepted_connections {
 
 using namespace qs;
-using namespace qs::simulator;
+using test::SimulatedEnsemble;
 
 namespace {
 
-void execute(Simulator& simulator, const char* line) {
-    const auto response = simulator.execute(command::parse(line).value(), trace::CommandSource::Scenario);
-    if (!response) qFatal("%s: %s", line, response.error().message().c_str());
-}
-
-bool isClosed(Simulator& simulator) {
-    const auto outputs = simulator.takeClientOutput();
-    return std::ranges::any_of(
-        outputs, [](const ExternalClientOutput& o) { return o.connection.value == 1 && o.isConnectionClosed; });
+bool isClosed(SimulatedEnsemble& ensemble) {
+    const auto outputs = ensemble.simulator.takeClientOutput();
+    return std::ranges::any_of(outputs,
+                               [](const auto& each) { return each.connection.value == 1 && each.isConnectionClosed; });
 }
 
 }  // namespace
@@ -27,41 +22,40 @@ class TestUnacceptedConnections : public QObject {
     Q_OBJECT
 private slots:
     void crashResetsConnectionImmediately() {
-        Simulator simulator{SimulatorConfig{}};
-        simulator.runUntil(VirtualTime::ofMs(2000));
-        execute(simulator, "freeze 1");
-        execute(simulator, "conn 1 open 1");
-        execute(simulator, "conn 1 send 72756f6b");
-        simulator.runUntil(VirtualTime::ofMs(3000));
-        QVERIFY(!isClosed(simulator));
-        execute(simulator, "kill 1");
-        execute(simulator, "restart 1");
-        QVERIFY(isClosed(simulator));
+        SimulatedEnsemble ensemble;
+        ensemble.execute("freeze 1");
+        ensemble.execute("conn 1 open 1");
+        ensemble.execute("conn 1 send 72756f6b");
+        ensemble.pass(1s);
+        QVERIFY(!isClosed(ensemble));
+
+        ensemble.execute("kill 1");
+        ensemble.execute("restart 1");
+        QVERIFY(isClosed(ensemble));
     }
 
     /// A power failure is silent. After the reboot, the machine resets connections that it does not know.
     void powerFailureIsDetectedOnNextSend() {
-        Simulator simulator{SimulatorConfig{}};
-        simulator.runUntil(VirtualTime::ofMs(2000));
-        execute(simulator, "freeze 1");
-        execute(simulator, "conn 1 open 1");
-        execute(simulator, "poweroff 1");
-        execute(simulator, "restart 1");
-        QVERIFY(!isClosed(simulator));
-        execute(simulator, "conn 1 send 72756f6b");
-        QVERIFY(isClosed(simulator));
+        SimulatedEnsemble ensemble;
+        ensemble.execute("freeze 1");
+        ensemble.execute("conn 1 open 1");
+        ensemble.execute("poweroff 1");
+        ensemble.execute("restart 1");
+        QVERIFY(!isClosed(ensemble));
+
+        ensemble.execute("conn 1 send 72756f6b");
+        QVERIFY(isClosed(ensemble));
     }
 
     void simulatedClientFailsOver() {
-        Simulator simulator{SimulatorConfig{}};
-        simulator.runUntil(VirtualTime::ofMs(2000));
-        execute(simulator, "freeze 1");
-        execute(simulator, "client a at 1,2");
-        simulator.runUntil(VirtualTime::ofMs(2100));
-        execute(simulator, "kill 1");
-        execute(simulator, "client a: create /a");
-        simulator.runUntil(VirtualTime::ofMs(2600));
-        QCOMPARE(simulator.takeClientResponses().size(), std::size_t{1});
+        SimulatedEnsemble ensemble;
+        ensemble.execute("freeze 1");
+        ensemble.execute("client a at 1,2");
+        ensemble.pass(100ms);
+        ensemble.execute("kill 1");
+        ensemble.execute("client a: create /a");
+        ensemble.pass(500ms);
+        QCOMPARE(ensemble.simulator.takeClientResponses().size(), 1U);
     }
 };
 
