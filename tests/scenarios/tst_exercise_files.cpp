@@ -8,10 +8,13 @@
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/text/describe.h"
+#include "tests/support/durations.h"
+#include "tests/support/simulated_ensemble.h"
 
 using namespace qs;
 using scenario::Scenario;
 using scenario::ScenarioRunner;
+using test::Time;
 using Attempt = LessonPosition::Attempt;
 using Stage = LessonPosition::Stage;
 
@@ -158,7 +161,7 @@ private slots:
     void isNotSolvedByWaiting_data() { rows(); }
     void isNotSolvedByWaiting() {
         ScenarioRunner student = startExercise(bothSolutions()[0]);
-        const VirtualTime end = student.simulator().now() + VirtualTime::ofMs(300'000);
+        const VirtualTime end = student.simulator().now() + Time(300s);
         student.runUntil(end);
         QVERIFY(student.simulator().now() == end);
         QVERIFY(student.lessonPosition().attempt == Attempt::Open);
@@ -186,7 +189,7 @@ private slots:
                 exercise.config = scenario::withProtocol(exercise.config, {exercise.config.protocol, variant});
                 ScenarioRunner restored = startExercise(exercise);
                 restored.restoreMoves(moves);
-                restored.runUntil(restored.simulator().now() + VirtualTime::ofMs(30'000));
+                restored.runUntil(restored.simulator().now() + Time(30s));
                 QVERIFY(restored.lessonPosition().stage == Stage::Task);
                 QVERIFY2(violatedChecks(restored).empty(),
                          fmt::format("{}", fmt::join(violatedChecks(restored), " ")).c_str());
@@ -254,7 +257,7 @@ private slots:
 
     /// A student may go on for as long as they like after an invariant has been violated.
     void nothingAbortsWhileRulesAreOff_data() {
-        QTest::addColumn<QString>("ensemble");
+        QTest::addColumn<QString>("ensembleLine");
         for (const Protocol protocol : AllProtocols) {
             const std::vector<Rule> rules = optionalRules(protocol);
             const std::string size = traitsOf(protocol).hasRoles ? " acceptors=4" : " tick=100ms";
@@ -272,12 +275,13 @@ private slots:
         }
     }
     void nothingAbortsWhileRulesAreOff() {
-        QFETCH(const QString, ensemble);
+        QFETCH(const QString, ensembleLine);
         constexpr int CommandsPerRun = 150;
         const int seeds = std::max(10, qEnvironmentVariableIntValue("QS_SEEDS"));
         for (int seed = 1; seed <= seeds; ++seed) {
-            const std::string line = fmt::format("{} seed={}", ensemble.toStdString(), seed);
-            simulator::Simulator simulator(scenario::parseEnsembleLine(line).value());
+            const std::string line = fmt::format("{} seed={}", ensembleLine.toStdString(), seed);
+            test::SimulatedEnsemble ensemble(scenario::parseEnsembleLine(line).value(), 0s);
+            simulator::Simulator& simulator = ensemble.simulator;
             invariants::CheckerSuite checkers(simulator.ensembleSettings());
             const std::vector<NodeId> nodes = simulator.membership().allMembers().nodes();
             Rng rng(static_cast<std::uint64_t>(seed));
@@ -286,9 +290,9 @@ private slots:
                 for (int i = 0; i < CommandsPerRun; ++i) {
                     const std::string text = randomCommand(simulator.config().protocol, nodes, rng);
                     const auto command = command::parse(text);
-                    if (command && simulator.execute(*command, trace::CommandSource::User)) ++executedCount;
+                    if (command && ensemble.tryExecute(*command)) ++executedCount;
 
-                    simulator.runUntil(simulator.now() + VirtualTime::ofMs(rng.uniformBetween(0, 400)));
+                    ensemble.pass(rng.uniformBetween(0, 400) * 1ms);
                     trace::Batch batch = simulator.takeBatch();
                     checkers.observe(batch, simulator.tables());
                 }
@@ -357,7 +361,7 @@ private slots:
         ScenarioRunner student =
             startExercise(parsed(readText(Source + "/resources/scenarios/exercise_paxos_late_winner.scenario")));
         const VirtualTime now = student.simulator().now();
-        student.restoreMoves({{.time = now, .command = "release all"}, {.time = now + VirtualTime::ofMs(1000)}});
+        student.restoreMoves({{.time = now, .command = "release all"}, {.time = now + Time(1s)}});
         QVERIFY(student.lessonPosition().attempt == Attempt::Impossible);
     }
 };

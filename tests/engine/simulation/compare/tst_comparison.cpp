@@ -7,14 +7,16 @@
 #include "engine/simulation/compare/comparison.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
+#include "tests/support/durations.h"
 
 namespace tst_comparison {
 
 using namespace qs;
 using namespace qs::compare;
+using test::Time;
 
-constexpr VirtualTime CutAt = VirtualTime::ofMs(8000);
-constexpr VirtualTime HealedAt = VirtualTime::ofMs(20000);
+constexpr VirtualTime CutAt = Time(8s);
+constexpr VirtualTime HealedAt = Time(20s);
 
 ComparisonPlan loadPlan(const char* name) {
     QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/comparisons/%1.comparison").arg(name));
@@ -59,6 +61,7 @@ private slots:
         const ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         QVERIFY(plan.systems[0].config.protocol == Protocol::Zab &&
                 plan.systems[1].config.protocol == Protocol::Eventual);
+
         m_comparison.emplace(plan);
         m_comparison->runUntil(plan.endTime);
         for (const ComparedSystem& system : m_comparison->systems()) {
@@ -128,15 +131,16 @@ private slots:
                 }
             }
         };
-        const VirtualTime before = VirtualTime::ofMs(19000);
-        const VirtualTime after = VirtualTime::ofMs(30000);
+        const VirtualTime before = Time(19s);
+        const VirtualTime after = Time(30s);
         readAll(before);
         plan.script.push_back({HealedAt, "heal all"});
         readAll(after);
         Comparison comparison(plan);
-        comparison.runUntil(VirtualTime::ofMs(31000));
+        comparison.runUntil(Time(31s));
         const ComparedSystem& system = comparison.systems().front();
         QVERIFY(system.rejections().empty());
+
         WriteSet seen;
         for (const Operation& op : system.history())
             if (op.invokedAt == before) seen.emplace(op.key, op.value);
@@ -243,7 +247,7 @@ private slots:
 
     /// The result is the same as if the comparison had stopped at that time.
     void standaloneScenarioCanEndEarly() {
-        const VirtualTime end = VirtualTime::ofMs(9990);
+        const VirtualTime end = Time(9990ms);
         Comparison half(m_comparison->plan());
         half.runUntil(end);
         for (std::size_t i = 0; i < half.systems().size(); ++i)
@@ -254,15 +258,16 @@ private slots:
     /// The plan contains all commands that were added to it.
     void planReproducesRun() {
         Comparison comparison(loadPlan("interactive"));
-        comparison.runUntil(VirtualTime::ofMs(5000));
-        comparison.addCommand({VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"});
-        comparison.addCommand({VirtualTime::ofMs(7000), "heal all"});
-        comparison.addCommand({VirtualTime::ofMs(9000), "kill 1"});
-        comparison.runUntil(VirtualTime::ofMs(8000));
+        comparison.runUntil(Time(5s));
+        comparison.addCommand({Time(5s), "cut 1,2<->3,4,5"});
+        comparison.addCommand({Time(7s), "heal all"});
+        comparison.addCommand({Time(9s), "kill 1"});
+        comparison.runUntil(Time(8s));
         comparison.dropFutureCommands();
-        comparison.runUntil(VirtualTime::ofMs(9990));  // between two requests
+        comparison.runUntil(Time(9990ms));  // between two requests
         ComparisonPlan plan = comparison.plan();
         QCOMPARE(plan.script.size(), std::size_t{2});
+
         plan.endTime = comparison.now();
         Comparison again(plan);
         again.runUntil(plan.endTime);
@@ -286,6 +291,7 @@ private slots:
         plan.systems[1].syncsBeforeReads = true;
         plan.systems = readBack(plan.systems);
         QVERIFY(!plan.systems[0].syncsBeforeReads && plan.systems[1].syncsBeforeReads);
+
         Comparison comparison(plan);
         comparison.runUntil(plan.endTime);
         const ComparedSystem& plain = comparison.systems()[0];
@@ -294,18 +300,18 @@ private slots:
         QVERIFY(countStaleReads(plain.history()).count > 0);
         QCOMPARE(countStaleReads(synced.history()).count, 0U);
         QVERIFY(classifyConsistency(synced.history(), synced.lineage()) == ConsistencyLevel::Linearizable);
-        QVERIFY(latencyOf(synced.history(), false).median >=
-                latencyOf(plain.history(), false).median + VirtualTime::ofMs(10));
+        QVERIFY(latencyOf(synced.history(), false).median >= latencyOf(plain.history(), false).median + Time(10ms));
+
         int lateReads = 0;
         for (std::size_t i = 0; i < plain.history().size(); ++i) {
             const Operation& op = synced.history()[i];
-            if (op.isWrite || !isMinority(op.node) || op.invokedAt < CutAt ||
-                op.invokedAt >= HealedAt - VirtualTime::ofMs(3000))
+            if (op.isWrite || !isMinority(op.node) || op.invokedAt < CutAt || op.invokedAt >= HealedAt - Time(3s))
                 continue;
             QVERIFY(op.outcome != OperationOutcome::Ok || op.completedAt >= HealedAt);
             if (plain.history()[i].outcome == OperationOutcome::Ok) ++lateReads;
         }
         QVERIFY(lateReads > 0);
+
         std::string together;
         trace::StreamWriter(together, synced.simulator().ensembleSettings()).write(synced.takeBatch());
         QVERIFY(scenario::run(synced.toScenario()).trace == together);
@@ -323,19 +329,20 @@ private slots:
         QVERIFY2(!system.firstViolation(),
                  system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
         QVERIFY(system.rejections().empty());
-        const VirtualTime isReadOnly = CutAt + VirtualTime::ofMs(5000);
+        const VirtualTime isReadOnly = CutAt + Time(5s);
         int reads = 0;
         for (const Operation& op : system.history()) {
             const bool isCut = op.invokedAt >= isReadOnly && op.invokedAt < HealedAt - plan.workload.deadline;
             if (isCut) QCOMPARE(op.outcome == OperationOutcome::Ok, !op.isWrite || !isMinority(op.node));
             if (isCut && isMinority(op.node) && !op.isWrite) ++reads;
-            const bool isHealed = op.invokedAt >= HealedAt + VirtualTime::ofMs(3000);
+            const bool isHealed = op.invokedAt >= HealedAt + Time(3s);
             if (isHealed && op.invokedAt < plan.endTime - plan.workload.deadline)
                 QVERIFY(op.outcome == OperationOutcome::Ok);
         }
         QVERIFY(reads > 100);
         QVERIFY(countStaleReads(system.history()).count > countStaleReads(comparison.systems()[0].history()).count);
         QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).totalCount(), 0U);
+
         std::string together;
         trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
         QVERIFY(scenario::run(system.toScenario()).trace == together);
@@ -390,7 +397,7 @@ private slots:
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.isReadOnlyModeEnabled = true;
         plan.workload.stopTime = VirtualTime::never();
-        plan.script = {{CutAt, "kill leader"}, {CutAt + VirtualTime::ofMs(3000), "restart all"}};
+        plan.script = {{CutAt, "kill leader"}, {CutAt + Time(3s), "restart all"}};
         Comparison comparison(plan);
         comparison.runUntil(HealedAt);
         const auto sessionsOf = [&comparison](std::size_t system) {
@@ -409,20 +416,22 @@ private slots:
     void quorumOfTwoServesBothSidesButNotIsolatedNode() {
         ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1].config.eventualSettings.rules = {2, 2};
-        plan.script = {{VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(9000), "cut 1<->2"}};
+        plan.script = {{Time(5s), "cut 1,2<->3,4,5"}, {Time(9s), "cut 1<->2"}};
         plan.systems = readBack(plan.systems);
         Comparison comparison(plan);
-        comparison.runUntil(VirtualTime::ofMs(8900));
+        comparison.runUntil(Time(8900ms));
         const ComparedSystem& system = comparison.systems()[1];
         QVERIFY(system.atRiskWriteCount() > 0);
-        comparison.runUntil(VirtualTime::ofMs(14000));
+
+        comparison.runUntil(Time(14s));
         QVERIFY(!system.firstViolation());
+
         int refused = 0;
         for (const Operation& op : system.history()) {
             // Some are still pending.
-            if (op.invokedAt >= VirtualTime::ofMs(8000) && op.invokedAt < VirtualTime::ofMs(9000)) continue;
-            if (op.invokedAt >= VirtualTime::ofMs(12000)) continue;
-            const bool isIsolated = isMinority(op.node) && op.invokedAt >= VirtualTime::ofMs(9000);
+            if (op.invokedAt >= Time(8s) && op.invokedAt < Time(9s)) continue;
+            if (op.invokedAt >= Time(12s)) continue;
+            const bool isIsolated = isMinority(op.node) && op.invokedAt >= Time(9s);
             QCOMPARE(op.outcome == OperationOutcome::Ok, !isIsolated);
             refused += isIsolated ? 1 : 0;
         }
@@ -448,6 +457,7 @@ private slots:
         QVERIFY(system.lineage().mergeCount() > 0);
         QVERIFY(std::ranges::any_of(system.history(), [](const Operation& op) { return !op.siblings.empty(); }));
         QVERIFY(system.simulator().hasConverged());
+
         std::string together;
         trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
         QVERIFY(scenario::run(system.toScenario()).trace == together);

@@ -6,6 +6,7 @@
 #include "engine/base/rng.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/record/raft_disk.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_basic_raft {
 
@@ -211,19 +212,13 @@ private slots:
     }
 
     void refusesWhatNeedsASession() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Raft;
-        config.variant = ProtocolVariant::basic();
-        simulator::Simulator simulator(config);
-        const auto execute = [&](const char* text) {
-            return simulator.execute(command::parse(text).value(), trace::CommandSource::User);
-        };
+        test::SimulatedEnsemble ensemble({.protocol = Protocol::Raft, .variant = ProtocolVariant::basic()}, 0s);
+        ensemble.execute("client a at 1");
 
-        QVERIFY(execute("client a at 1").ok());
         for (const char* text : {"client a: get -w /", "client a: addwatch /", "client a: create -e /x",
                                  "client a: create -c /x", "client a: multi create -e /x", "client a: close",
                                  "expire client a", "recipe lock /l", "conn 1 open 1"}) {
-            const Result<Text> result = execute(text);
+            const Result<Text> result = ensemble.tryExecute(text);
             QVERIFY2(!result.ok() && result.error().message().find("basic Raft") != std::string::npos, text);
         }
     }
@@ -231,32 +226,33 @@ private slots:
     /// The last write needs a working ensemble, and the long wait reaches the deadlines of the liveness checker.
     void randomFaultsViolateNothing() {
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-            simulator::SimulatorConfig config;
-            config.protocol = Protocol::Raft;
-            config.variant = ProtocolVariant::basic();
-            config.voterCount = 5;
-            config.seed = seed;
-            config.snapCount = config.commitLogCount = seed % 2 == 0 ? 3 : 1000;
-            simulator::Simulator simulator(config);
+            const std::size_t snapCount = seed % 2 == 0 ? 3 : 1000;
+            test::SimulatedEnsemble ensemble({.protocol = Protocol::Raft,
+                                              .variant = ProtocolVariant::basic(),
+                                              .voterCount = 5,
+                                              .seed = seed,
+                                              .snapCount = snapCount,
+                                              .commitLogCount = snapCount},
+                                             0s);
+            simulator::Simulator& simulator = ensemble.simulator;
             invariants::CheckerSuite suite(simulator.ensembleSettings());
-
-            std::size_t requestCount = 0;
-            const auto execute = [&](const std::string& text, std::int64_t thenWaitMs) {
-                const command::Command parsed = command::parse(text).value();
-                const bool isDone = simulator.execute(parsed, trace::CommandSource::User).ok();
-                if (isDone && isOneOf<command::ClientRequest>(parsed)) ++requestCount;
-                simulator.runUntil(simulator.now() + VirtualTime::ofMs(thenWaitMs));
-            };
             for (const char* text : {"client a at all", "client b at 2", "client c at 4,5"})
-                execute(text, 0);
+                ensemble.execute(text);
+
+            std::size_t requestCount = 1;  // the last write
             Rng rng(seed);
             for (int i = 0; i < 200; ++i) {
-                const std::string text = randomCommand(rng);
-                execute(text, rng.uniformBetween(0, i % 3 == 0 ? 1500 : 20));
+                const command::Command drawn = command::parse(randomCommand(rng)).value();
+                if (ensemble.tryExecute(drawn) && isOneOf<command::ClientRequest>(drawn)) ++requestCount;
+                ensemble.pass(rng.uniformBetween(0, i % 3 == 0 ? 1500 : 20) * 1ms);
             }
-            for (const char* text : {"heal all", "thaw all", "restart all"})
-                execute(text, 5000);
-            execute("client a: create /last", 90'000);
+
+            for (const char* text : {"heal all", "thaw all", "restart all"}) {
+                (void)ensemble.tryExecute(text);
+                ensemble.pass(5s);
+            }
+            ensemble.execute("client a: create /last");
+            ensemble.pass(90s);
 
             trace::Batch batch = simulator.takeBatch();
             suite.observe(batch, simulator.tables());

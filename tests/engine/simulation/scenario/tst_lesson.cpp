@@ -2,11 +2,13 @@
 #include <QTest>
 
 #include "engine/simulation/scenario/scenario_runner.h"
+#include "tests/support/durations.h"
 
 namespace tst_lesson {
 
 using namespace qs;
 using namespace qs::scenario;
+using test::Time;
 using Stage = LessonPosition::Stage;
 
 namespace {
@@ -93,10 +95,10 @@ private slots:
 
     void plainRunAnswersAndPerformsTask() {
         const auto parsed = parse(taskOf("  kill 3\n"), "f");
-        const ScenarioOutcome o = run(*parsed);
-        QVERIFY2(o.exitCode == 0, o.transcript.c_str());
+        const ScenarioOutcome outcome = run(*parsed);
+        QVERIFY2(outcome.exitCode == 0, outcome.transcript.c_str());
         for (const char* line : {"question: Q", "answer: R", "task: T", "explanation: E"})
-            QVERIFY2(o.transcript.find(line) != std::string::npos, line);
+            QVERIFY2(outcome.transcript.find(line) != std::string::npos, line);
     }
 
     void recapSurvivesFormatting() {
@@ -110,37 +112,43 @@ private slots:
 
     /// A write at the wrong node would make the task's own write fail.
     void writeThatIsNotPartOfTheTaskIsOffTask() {
-        ScenarioRunner r = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
-        r.continueLesson();
-        r.step();
-        execute(r, "client eve at 2");
-        execute(r, "client ben at 1");
-        const auto isOffTask = [&r](const char* text) { return r.isOffTask(command::parse(text).value()); };
+        ScenarioRunner runner = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
+        runner.continueLesson();
+        runner.step();
+        execute(runner, "client eve at 2");
+        execute(runner, "client ben at 1");
+        const auto isOffTask = [&runner](const char* text) { return runner.isOffTask(command::parse(text).value()); };
         QVERIFY(isOffTask("client eve: create /hello \"z\""));
         QVERIFY(!isOffTask("client eve: get /hello"));
         QVERIFY(!isOffTask("client ben: create /hello \"z\""));
     }
 
     void waitsForStudent() {
-        ScenarioRunner r = startLesson(taskOf("  kill L\n"));
-        const VirtualTime askedAt = r.simulator().now();
-        QVERIFY(r.lessonPosition().stage == Stage::Question);
-        r.runUntil(askedAt + VirtualTime::ofMs(5000));
-        QVERIFY(r.simulator().now() == askedAt);
-        r.continueLesson();
-        r.runUntil(askedAt + VirtualTime::ofMs(5000));
-        QVERIFY(r.lessonPosition().stage == Stage::Task);
-        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill 3"});
-        r.continueLesson();  // a second click on Next does nothing here
-        QVERIFY(r.lessonPosition().stage == Stage::Task);
-        QVERIFY(r.simulator().now() == askedAt);
-        r.completeTaskForStudent();
-        QVERIFY(!r.simulator().isAlive(NodeId{3}));
-        r.runUntil(askedAt + VirtualTime::ofMs(5000));
-        QVERIFY(r.lessonPosition().stage == Stage::Explanation);
-        r.continueLesson();
-        QVERIFY(r.lessonPosition().stage == Stage::Finished);
-        QVERIFY(r.finished());
+        ScenarioRunner runner = startLesson(taskOf("  kill L\n"));
+        const VirtualTime askedAt = runner.simulator().now();
+        QVERIFY(runner.lessonPosition().stage == Stage::Question);
+
+        runner.runUntil(askedAt + Time(5s));
+        QVERIFY(runner.simulator().now() == askedAt);
+
+        runner.continueLesson();
+        runner.runUntil(askedAt + Time(5s));
+        QVERIFY(runner.lessonPosition().stage == Stage::Task);
+        QVERIFY(runner.lessonPosition().taskCommands == std::vector<std::string>{"kill 3"});
+
+        runner.continueLesson();  // a second click on Next does nothing here
+        QVERIFY(runner.lessonPosition().stage == Stage::Task);
+        QVERIFY(runner.simulator().now() == askedAt);
+
+        runner.completeTaskForStudent();
+        QVERIFY(!runner.simulator().isAlive(NodeId{3}));
+
+        runner.runUntil(askedAt + Time(5s));
+        QVERIFY(runner.lessonPosition().stage == Stage::Explanation);
+
+        runner.continueLesson();
+        QVERIFY(runner.lessonPosition().stage == Stage::Finished);
+        QVERIFY(runner.finished());
     }
 
     void detectsEquivalentCommandsAsTaskCompletion_data() {
@@ -174,48 +182,53 @@ private slots:
         QFETCH(QString, task);
         QFETCH(QString, given);
         QFETCH(bool, done);
-        ScenarioRunner r = startLesson(taskOf(task.toStdString()));
-        r.continueLesson();
-        r.step();
-        QVERIFY(r.lessonPosition().stage == Stage::Task);
+        ScenarioRunner runner = startLesson(taskOf(task.toStdString()));
+        runner.continueLesson();
+        runner.step();
+        QVERIFY(runner.lessonPosition().stage == Stage::Task);
+
         for (const QString& command : given.split('|'))
-            execute(r, command.toStdString());
-        QCOMPARE(r.lessonPosition().stage == Stage::Playing, done);
+            execute(runner, command.toStdString());
+        QCOMPARE(runner.lessonPosition().stage == Stage::Playing, done);
     }
 
     void countsTaskDoneBeforeAnswering() {
-        ScenarioRunner r = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
-        execute(r, "client eve at 1");
-        execute(r, "client eve: create /hello \"b\"");
-        QVERIFY(r.lessonPosition().stage == Stage::Question);
-        r.continueLesson();
-        r.step();
-        QVERIFY(r.lessonPosition().stage == Stage::Explanation);  // demonstrating the answer takes no virtual time
+        ScenarioRunner runner = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
+        execute(runner, "client eve at 1");
+        execute(runner, "client eve: create /hello \"b\"");
+        QVERIFY(runner.lessonPosition().stage == Stage::Question);
+        runner.continueLesson();
+        runner.step();
+        QVERIFY(runner.lessonPosition().stage == Stage::Explanation);  // demonstrating the answer takes no virtual time
     }
 
     void resolvesLockHolderToClientName() {
-        ScenarioRunner r = startLesson("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
-                                       "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
-        const std::string holder = r.simulator().lockHolder();
+        ScenarioRunner runner = startLesson("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
+                                            "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
+        const std::string holder = runner.simulator().lockHolder();
         QVERIFY(!holder.empty());
-        r.continueLesson();
-        r.step();
-        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill client " + holder});
-        execute(r, "kill client " + holder);
-        QVERIFY(r.lessonPosition().stage == Stage::Playing);
+
+        runner.continueLesson();
+        runner.step();
+        QVERIFY(runner.lessonPosition().taskCommands == std::vector<std::string>{"kill client " + holder});
+
+        execute(runner, "kill client " + holder);
+        QVERIFY(runner.lessonPosition().stage == Stage::Playing);
     }
 
     void doTaskPerformsOnlyRemainingCommands() {
-        ScenarioRunner r = startLesson("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
-        r.continueLesson();
-        r.step();
-        execute(r, "kill 1");
-        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill 2,3"});
-        execute(r, "kill 3");
-        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill 2"});
-        r.completeTaskForStudent();
-        QVERIFY(r.lessonPosition().stage == Stage::Playing);
-        QVERIFY(!r.simulator().isAlive(NodeId{2}));
+        ScenarioRunner runner = startLesson("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
+        runner.continueLesson();
+        runner.step();
+        execute(runner, "kill 1");
+        QVERIFY(runner.lessonPosition().taskCommands == std::vector<std::string>{"kill 2,3"});
+
+        execute(runner, "kill 3");
+        QVERIFY(runner.lessonPosition().taskCommands == std::vector<std::string>{"kill 2"});
+
+        runner.completeTaskForStudent();
+        QVERIFY(runner.lessonPosition().stage == Stage::Playing);
+        QVERIFY(!runner.simulator().isAlive(NodeId{2}));
     }
 
     /// Each row is named after the stage in which the fault is injected.
@@ -227,39 +240,41 @@ private slots:
     }
     void unrelatedFaultFailsLessonImmediately() {
         QFETCH(int, steps);
-        ScenarioRunner r = startLesson(taskOf("  kill 3\n"));
+        ScenarioRunner runner = startLesson(taskOf("  kill 3\n"));
         if (steps > 0) {
-            r.continueLesson();
-            r.step();
+            runner.continueLesson();
+            runner.step();
         }
-        if (steps > 1) execute(r, "kill 3");
-        execute(r, "kill 1");
-        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Failed}));
-        r.runUntil(VirtualTime::ofMs(60000));
-        QVERIFY(r.lessonPosition().stage == Stage::Failed);
+        if (steps > 1) execute(runner, "kill 3");
+        execute(runner, "kill 1");
+        QVERIFY(runner.lessonPosition() == (LessonPosition{1, Stage::Failed}));
+
+        runner.runUntil(Time(60s));
+        QVERIFY(runner.lessonPosition().stage == Stage::Failed);
     }
 
     /// The next page would describe a state that the ensemble is not in. The student can replay that page.
     void faultAfterExplanationFailsNextPage() {
         const std::string next = Question + "expect leader\nexplain \"F\"\nrestart 1\n";
-        ScenarioRunner r = startLesson(Preamble + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
-        r.continueLesson();
-        r.step();
-        execute(r, "kill 2");
-        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Explanation}));
-        r.continueLesson();
-        QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Failed}));
+        ScenarioRunner runner = startLesson(Preamble + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
+        runner.continueLesson();
+        runner.step();
+        execute(runner, "kill 2");
+        QVERIFY(runner.lessonPosition() == (LessonPosition{1, Stage::Explanation}));
+
+        runner.continueLesson();
+        QVERIFY(runner.lessonPosition() == (LessonPosition{2, Stage::Failed}));
     }
 
     void ignoresFaultAfterLastExplanation() {
-        ScenarioRunner r = startLesson(taskOf("  kill 1\n") + "restart 1\n");
-        r.continueLesson();
-        r.step();
-        r.completeTaskForStudent();
-        r.runUntil(VirtualTime::ofMs(60000));
-        execute(r, "restart 1");
-        r.continueLesson();
-        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Finished}));
+        ScenarioRunner runner = startLesson(taskOf("  kill 1\n") + "restart 1\n");
+        runner.continueLesson();
+        runner.step();
+        runner.completeTaskForStudent();
+        runner.runUntil(Time(60s));
+        execute(runner, "restart 1");
+        runner.continueLesson();
+        QVERIFY(runner.lessonPosition() == (LessonPosition{1, Stage::Finished}));
     }
 
     void limitsTheStepsBeforeAQuestion() {
@@ -268,30 +283,31 @@ private slots:
         const ScenarioRunner first = startLesson("wait 36000s\n" + page);
         QVERIFY(first.lessonPosition().stage == Stage::Failed);
         QCOMPARE(first.failure()->message(), "f:1: " + limit);
+
         ScenarioRunner second = startLesson(page + "wait 36000s\n" + page);
         second.continueLesson();
-        second.runUntil(VirtualTime::ofMs(10000));
+        second.runUntil(Time(10s));
         second.continueLesson();
         QVERIFY(second.lessonPosition().stage == Stage::Failed);
         QCOMPARE(second.failure()->message(), "f:6: " + limit);
     }
 
     void limitAtLastExplanationOfGoalStaysOnItsPage() {
-        ScenarioRunner r = startLesson(Preamble + "task \"T\"\n  kill 1\ngoal role 1 down\nexplain \"E\"\n");
-        execute(r, "kill 1");
-        QVERIFY(r.lessonPosition().stage == Stage::Explanation);
+        ScenarioRunner runner = startLesson(Preamble + "task \"T\"\n  kill 1\ngoal role 1 down\nexplain \"E\"\n");
+        execute(runner, "kill 1");
+        QVERIFY(runner.lessonPosition().stage == Stage::Explanation);
 
-        r.setTraceLimit(0, "for a lesson");
-        execute(r, "kill 2");
-        QVERIFY(r.lessonPosition().stage == Stage::Failed);
-        QCOMPARE(r.lessonPosition().pageNumber, std::size_t{1});
+        runner.setTraceLimit(0, "for a lesson");
+        execute(runner, "kill 2");
+        QVERIFY(runner.lessonPosition().stage == Stage::Failed);
+        QCOMPARE(runner.lessonPosition().pageNumber, std::size_t{1});
     }
 
     void startsAtAnyPage() {
         const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
-        const ScenarioRunner r = startLesson(two, 2);
-        QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Question}));
-        QVERIFY(r.simulator().isAlive(NodeId{1}));
+        const ScenarioRunner runner = startLesson(two, 2);
+        QVERIFY(runner.lessonPosition() == (LessonPosition{2, Stage::Question}));
+        QVERIFY(runner.simulator().isAlive(NodeId{1}));
     }
 };
 

@@ -20,8 +20,8 @@ const std::string Preamble = "expect leader as L\nclient a at followers\nclient 
 QString failureOf(const std::string& steps) {
     const auto parsed = parse(Preamble + steps, "f");
     if (!parsed) return QString::fromStdString(parsed.error().message());
-    const ScenarioOutcome o = run(*parsed);
-    return o.failure ? QString::fromStdString(o.failure->message()) : QString();
+    const ScenarioOutcome outcome = run(*parsed);
+    return outcome.failure ? QString::fromStdString(outcome.failure->message()) : QString();
 }
 
 }  // namespace
@@ -87,9 +87,9 @@ private slots:
             waits += "wait 86400000s\n";
         const auto parsed = parse(waits, "f");
         QVERIFY(parsed.ok());
-        const ScenarioOutcome o = run(*parsed);
-        QVERIFY(o.failure);
-        QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run cannot be longer than 864000000s"_s);
+        const ScenarioOutcome outcome = run(*parsed);
+        QVERIFY(outcome.failure);
+        QCOMPARE(QString::fromStdString(outcome.failure->message()), u"f:12: a run cannot be longer than 864000000s"_s);
     }
 
     /// Sessions work with both the longest and the shortest tick that a scenario allows.
@@ -103,17 +103,17 @@ private slots:
         const auto parsed =
             parse("ensemble zab latency=100us fsync=100us tick=" + tick.toStdString() + "\n" + Preamble, "f");
         QVERIFY(parsed.ok());
-        const ScenarioOutcome o = run(*parsed);
-        QCOMPARE(o.failure ? QString::fromStdString(o.failure->message()) : QString(), QString());
-        QVERIFY(trace::StreamReader::open(o.trace).ok());
+        const ScenarioOutcome outcome = run(*parsed);
+        QCOMPARE(outcome.failure ? QString::fromStdString(outcome.failure->message()) : QString(), QString());
+        QVERIFY(trace::StreamReader::open(outcome.trace).ok());
     }
 
     /// No leader can survive if a message takes longer than half of syncLimit. That is a configuration problem, not a
     /// protocol bug. With a long enough tick, liveness is checked.
     void livenessIsNotCheckedIfTickIsTooShort() {
         const auto liveness = [](const char* setting) {
-            const ScenarioOutcome o = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));
-            for (const auto& check : o.checkerStatuses)
+            const ScenarioOutcome outcome = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));
+            for (const auto& check : outcome.checkerStatuses)
                 if (check.id == "Z-23") return std::pair(check.violationCount, check.exercisedCount);
             return std::pair(std::uint64_t{99}, std::uint64_t{0});
         };

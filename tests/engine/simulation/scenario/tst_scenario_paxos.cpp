@@ -36,9 +36,9 @@ private slots:
     void reportsFailingStep() {
         QFETCH(const QString, steps);
         QFETCH(const QString, reason);
-        const ScenarioOutcome o = run(read("ensemble paxos\n" + steps.toStdString()));
-        QVERIFY(o.failure);
-        const QString text = QString::fromStdString(o.failure->text.english);
+        const ScenarioOutcome outcome = run(read("ensemble paxos\n" + steps.toStdString()));
+        QVERIFY(outcome.failure);
+        const QString text = QString::fromStdString(outcome.failure->text.english);
         QVERIFY2(text.startsWith(reason), qPrintable(text));
     }
 

@@ -5,12 +5,14 @@
 #include "engine/simulation/scenario/report.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
+#include "tests/support/durations.h"
 
 namespace tst_scenario_runner {
 
 using namespace Qt::StringLiterals;
 using namespace qs;
 using namespace qs::scenario;
+using test::Time;
 
 namespace {
 
@@ -48,27 +50,28 @@ class TestScenarioRunner : public QObject {
     Q_OBJECT
 private slots:
     void runsToTheEnd() {
-        const ScenarioOutcome o = run(read(Writes));
-        QCOMPARE(QString::fromStdString(o.failure ? o.failure->message() : ""), QString());
-        QCOMPARE(o.exitCode, 0);
-        QVERIFY(o.trace.starts_with(trace::StreamMagic));
-        QVERIFY(o.transcript.find("established epoch 2") != std::string::npos);
+        const ScenarioOutcome outcome = run(read(Writes));
+        QCOMPARE(QString::fromStdString(outcome.failure ? outcome.failure->message() : ""), QString());
+        QCOMPARE(outcome.exitCode, 0);
+        QVERIFY(outcome.trace.starts_with(trace::StreamMagic));
+        QVERIFY(outcome.transcript.find("established epoch 2") != std::string::npos);
+
         // The scenario has no watches and ends no session, so some S checks are not exercised. Neither is Z-15, because
         // no disk loses a transaction.
-        for (const auto& c : o.checkerStatuses) {
+        for (const auto& c : outcome.checkerStatuses) {
             const bool removes = c.id == "Z-15";
             if (c.id.starts_with("Z-") && !removes) QVERIFY2(c.exercisedCount > 0, std::string(c.id).c_str());
         }
     }
 
     void isDeterministic() {
-        const ScenarioOutcome a = run(read(Writes));
-        const ScenarioOutcome b = run(read(Writes));
-        QVERIFY(a.trace == b.trace);
-        QCOMPARE(a.transcript, b.transcript);
+        const ScenarioOutcome first = run(read(Writes));
+        const ScenarioOutcome second = run(read(Writes));
+        QVERIFY(first.trace == second.trace);
+        QCOMPARE(first.transcript, second.transcript);
         Scenario other = read(Writes);
         other.config.seed = 2;
-        QVERIFY(run(other).trace != a.trace);
+        QVERIFY(run(other).trace != first.trace);
     }
 
     void timeSlicedRunMatchesSingleRun() {
@@ -113,9 +116,10 @@ private slots:
                 continue;
             if (!pausing.isPaused()) continue;
             const VirtualTime pausedAt = pausing.simulator().now();
-            pausing.runUntil(pausedAt + VirtualTime::ofMs(5000));
+            pausing.runUntil(pausedAt + Time(5s));
             QCOMPARE(pausing.simulator().now().us, pausedAt.us);
             QVERIFY(!pausing.nextStepTime());
+
             texts << QString::fromStdString(pausing.unreadNarration()->text);
             pausing.markNarrationRead();
         }
@@ -134,26 +138,28 @@ private slots:
     }
     void slowDisksAndMessagesViolateNoInvariant() {
         QFETCH(const QString, settings);
-        ScenarioRunner r(read("ensemble zab " + settings.toStdString() +
-                              "\nwait 1s\nclient a at all\nrepeat 9 client a: create -s /a\nwait 1000s\n"
-                              "client a: create /b\nwait 100s\nkill 1\nwait 1000s\n"));
-        r.run();
-        QVERIFY2(r.report().unexpectedViolationCount == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
+        ScenarioRunner runner(read("ensemble zab " + settings.toStdString() +
+                                   "\nwait 1s\nclient a at all\nrepeat 9 client a: create -s /a\nwait 1000s\n"
+                                   "client a: create /b\nwait 100s\nkill 1\nwait 1000s\n"));
+        runner.run();
+        QVERIFY2(runner.report().unexpectedViolationCount == 0,
+                 runner.transcript().substr(runner.transcript().size() / 2).c_str());
     }
 
     /// Otherwise, an expectation about an unknown client would pass vacuously.
     void failsOnUnknownClient() {
-        const ScenarioOutcome o = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
-        QVERIFY(o.failure);
-        QCOMPARE(o.failure->message(), std::string("f.scenario:2: client ghost has not sent any requests"));
+        const ScenarioOutcome outcome = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
+        QVERIFY(outcome.failure);
+        QCOMPARE(outcome.failure->message(), std::string("f.scenario:2: client ghost has not sent any requests"));
     }
 
     void settleDoesNotDeliverThroughClog() {
-        ScenarioRunner r(read("expect leader as A\nwait 2s\nclog all<->all 5s\non A sent PING\n  settle\n"));
-        r.run();
-        QVERIFY(!r.failure());
+        ScenarioRunner runner(read("expect leader as A\nwait 2s\nclog all<->all 5s\non A sent PING\n  settle\n"));
+        runner.run();
+        QVERIFY(!runner.failure());
+
         int arrived = 0;
-        for (const trace::Record& record : r.takeBatch().records) {
+        for (const trace::Record& record : runner.takeBatch().records) {
             if (trace::asFault(record, FaultKind::Clog)) arrived = 0;
             if (trace::as<trace::MessageReceived>(record)) ++arrived;
         }
@@ -161,10 +167,10 @@ private slots:
     }
 
     void recordsEventCountAndSourceOfCommands() {
-        ScenarioRunner r(read("step 100\nby user\nkill 1\nstep\nby scenario\nrestart 1\n"));
-        r.run();
-        QVERIFY(!r.failure());
-        const auto commands = r.takeCommands();
+        ScenarioRunner runner(read("step 100\nby user\nkill 1\nstep\nby scenario\nrestart 1\n"));
+        runner.run();
+        QVERIFY(!runner.failure());
+        const auto commands = runner.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
         QCOMPARE(commands[0].handledEventCount, std::uint64_t{100});
         QCOMPARE(commands[1].handledEventCount, std::uint64_t{101});
@@ -175,7 +181,7 @@ private slots:
     void simulatorContinuesWithoutScenario() {
         ScenarioRunner whole(read(Writes));
         whole.run();
-        const VirtualTime end = whole.simulator().now() + VirtualTime::ofMs(5000);
+        const VirtualTime end = whole.simulator().now() + Time(5s);
         ScenarioRunner ended(read(Writes));
         ended.run();
         (void)ended.takeBatch();
@@ -192,20 +198,20 @@ private slots:
     }
 
     void timeAdvancesAfterLastStep() {
-        ScenarioRunner r(read("expect leader\n"));
-        r.runUntil(VirtualTime::ofMs(4000));
-        QVERIFY(r.finished());
-        QCOMPARE(r.simulator().now().ms(), 4000);
-        QVERIFY(r.takeBatch().records.back().at.ms() > 3000);
+        ScenarioRunner runner(read("expect leader\n"));
+        runner.runUntil(Time(4s));
+        QVERIFY(runner.finished());
+        QCOMPARE(runner.simulator().now().ms(), 4000);
+        QVERIFY(runner.takeBatch().records.back().at.ms() > 3000);
     }
 
     void runUntilStopsAtGivenTime() {
-        ScenarioRunner r(read("at 3s kill leader\nexpect no leader within 10ms\n"));
-        r.runUntil(VirtualTime::ofMs(2999));
-        QVERIFY(!r.finished());
-        QVERIFY(r.simulator().leader());
-        r.runUntil(VirtualTime::ofMs(3000));
-        QVERIFY(!r.simulator().leader());
+        ScenarioRunner runner(read("at 3s kill leader\nexpect no leader within 10ms\n"));
+        runner.runUntil(Time(2999ms));
+        QVERIFY(!runner.finished());
+        QVERIFY(runner.simulator().leader());
+        runner.runUntil(Time(3s));
+        QVERIFY(!runner.simulator().leader());
     }
 
     void eventsPrecedeStepAtSameInstant() {
@@ -217,8 +223,8 @@ private slots:
         ScenarioRunner anchored(read("at " + formatDuration(event->at) + " kill 1\n"));
         anchored.run();
         const auto more = anchored.takeBatch().records;
-        const auto command =
-            std::find_if(more.begin(), more.end(), [](const auto& r) { return trace::as<trace::CommandIssued>(r); });
+        const auto command = std::find_if(more.begin(), more.end(),
+                                          [](const auto& record) { return trace::as<trace::CommandIssued>(record); });
         QVERIFY(command != more.end());
         const auto sameInstant =
             std::count_if(records.begin(), records.end(), [&](const auto& r) { return r.at <= event->at; });
@@ -285,21 +291,22 @@ private slots:
         QFETCH(QString, text);
         QFETCH(int, line);
         QFETCH(QString, words);
-        const ScenarioOutcome o = run(read(text.toStdString()));
-        QCOMPARE(o.exitCode, 1);
-        QVERIFY(o.failure.has_value());
-        QCOMPARE(QString::fromStdString(o.failure->location.english), "f.scenario:" + QString::number(line));
-        QVERIFY2(QString::fromStdString(o.failure->text.english).contains(words), o.failure->text.english.c_str());
-        QVERIFY(o.transcript.find("FAILED: ") != std::string::npos);
+        const ScenarioOutcome outcome = run(read(text.toStdString()));
+        QCOMPARE(outcome.exitCode, 1);
+        QVERIFY(outcome.failure.has_value());
+        QCOMPARE(QString::fromStdString(outcome.failure->location.english), "f.scenario:" + QString::number(line));
+        QVERIFY2(QString::fromStdString(outcome.failure->text.english).contains(words),
+                 outcome.failure->text.english.c_str());
+        QVERIFY(outcome.transcript.find("FAILED: ") != std::string::npos);
     }
 
     /// Test runners show only the first line of a failure.
     void reportStartsWithFailure() {
         const auto lines = [](const char* text) {
             const Scenario scenario = read(text);
-            ScenarioRunner r(scenario);
-            r.run();
-            return QString::fromStdString(toText(scenario, r.report())).split('\n', Qt::SkipEmptyParts);
+            ScenarioRunner runner(scenario);
+            runner.run();
+            return QString::fromStdString(toText(scenario, runner.report())).split('\n', Qt::SkipEmptyParts);
         };
         const QStringList failed = lines("expect leader\nexpect present path=/x on 1 within 1s\n");
         QCOMPARE(failed.size(), 2);
@@ -312,9 +319,9 @@ private slots:
 
     void junitReportSkipsUncheckedInvariants() {
         const Scenario scenario = read("expect leader\n");
-        ScenarioRunner r(scenario);
-        r.run();
-        ScenarioReport report = r.report();
+        ScenarioRunner runner(scenario);
+        runner.run();
+        ScenarioReport report = runner.report();
         QVERIFY(toJunitXml({{scenario, report}}).find("<skipped") == std::string::npos);
 
         for (trace::CheckerStatus& check : report.checkerStatuses)
@@ -324,35 +331,37 @@ private slots:
 
     void reportOmitsPassword() {
         const Scenario scenario = read("client nobody: auth digest u:secret\n");
-        ScenarioRunner r(scenario);
-        r.run();
-        for (const std::string& text : {toText(scenario, r.report()), toJunitXml({{scenario, r.report()}})})
+        ScenarioRunner runner(scenario);
+        runner.run();
+        for (const std::string& text : {toText(scenario, runner.report()), toJunitXml({{scenario, runner.report()}})})
             QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
     }
 
     void traceLimitAlsoAppliesAfterTheLastStep() {
-        ScenarioRunner r(read("expect leader\n"));
-        r.setTraceLimit(1000, "for a test");
-        r.runUntil(VirtualTime::ofMs(3'600'000));
-        QCOMPARE(r.exceededLimit().value(), std::string("the run exceeds the limit of 1000 trace records for a test"));
-        QVERIFY(r.takeBatch().records.size() < 1100);
+        ScenarioRunner runner(read("expect leader\n"));
+        runner.setTraceLimit(1000, "for a test");
+        runner.runUntil(Time(1h));
+        QCOMPARE(runner.exceededLimit().value(),
+                 std::string("the run exceeds the limit of 1000 trace records for a test"));
+        QVERIFY(runner.takeBatch().records.size() < 1100);
     }
 
     void limitsDuplicatesOfDuplicates() {
-        ScenarioRunner r(read("ensemble paxos\nhold all<->all\npropose 1 x\nwait 50ms\nrepeat 15 duplicate 1->all\n"));
-        r.run();
-        QVERIFY(r.failure());
-        QVERIFY(r.failure()->message().ends_with("cannot duplicate while more than 10000 messages are in flight"));
+        ScenarioRunner runner(
+            read("ensemble paxos\nhold all<->all\npropose 1 x\nwait 50ms\nrepeat 15 duplicate 1->all\n"));
+        runner.run();
+        QVERIFY(runner.failure());
+        QVERIFY(runner.failure()->message().ends_with("cannot duplicate while more than 10000 messages are in flight"));
     }
 
     void limitsPendingRequests() {
         std::string text = "client x at 1\n";
         for (int i = 0; i < 12; ++i)
             text += "repeat 10000 client x: get /\n";
-        ScenarioRunner r(read(text), ScenarioRunner::TranscriptMode::Narration);
-        r.run();
-        QVERIFY(r.failure());
-        QCOMPARE(r.failure()->text.english, std::string("the run exceeds the limit of 100000 pending requests"));
+        ScenarioRunner runner(read(text), ScenarioRunner::TranscriptMode::Narration);
+        runner.run();
+        QVERIFY(runner.failure());
+        QCOMPARE(runner.failure()->text.english, std::string("the run exceeds the limit of 100000 pending requests"));
     }
 
     void requestsOfKilledClientsAreNotPending() {
@@ -360,42 +369,42 @@ private slots:
         for (char name = 'a'; name < 'm'; ++name)
             text += std::string("client ") + name + " at 1\nrepeat 10000 client " + name + ": get /\nkill client " +
                     name + "\n";
-        ScenarioRunner r(read(text), ScenarioRunner::TranscriptMode::Narration);
-        r.run();
-        QVERIFY(!r.failure());
+        ScenarioRunner runner(read(text), ScenarioRunner::TranscriptMode::Narration);
+        runner.run();
+        QVERIFY(!runner.failure());
     }
 
     void limitsUncheckedResponses() {
-        ScenarioRunner r(read("expect leader\nclient x at 1\nclient x: create /x " + std::string(1'000'000, 'x') +
-                              "\nwait 1s\nrepeat 400 client x: get /x\nwait 20s\n"),
-                         ScenarioRunner::TranscriptMode::Narration);
-        r.run();
-        QVERIFY(r.failure());
-        QVERIFY(r.failure()->message().ends_with("256 MiB in responses that no step has checked"));
+        ScenarioRunner runner(read("expect leader\nclient x at 1\nclient x: create /x " + std::string(1'000'000, 'x') +
+                                   "\nwait 1s\nrepeat 400 client x: get /x\nwait 20s\n"),
+                              ScenarioRunner::TranscriptMode::Narration);
+        runner.run();
+        QVERIFY(runner.failure());
+        QVERIFY(runner.failure()->message().ends_with("256 MiB in responses that no step has checked"));
     }
 
     void cancelsInTheMiddleOfARepeat() {
-        ScenarioRunner r(read("client x at 1\nrepeat 10000 client x: get /\n"));
+        ScenarioRunner runner(read("client x at 1\nrepeat 10000 client x: get /\n"));
         int calls = 0;
-        r.setCancelPredicate([&calls] { return ++calls == 10; });
-        r.run();
-        QCOMPARE(r.failure()->text.english, std::string("canceled"));
-        QCOMPARE(r.takeCommands().size(), std::size_t{10});
+        runner.setCancelPredicate([&calls] { return ++calls == 10; });
+        runner.run();
+        QCOMPARE(runner.failure()->text.english, std::string("canceled"));
+        QCOMPARE(runner.takeCommands().size(), std::size_t{10});
     }
 
     void onStopsAtTheEvent() {
-        ScenarioRunner r(
+        ScenarioRunner runner(
             read("expect leader as A\nclient x at A\nclient x: create /x 1\non 1 logged path=/x\n  kill 1\n"));
-        r.run();
-        QVERIFY(!r.failure());
-        const auto records = r.takeBatch().records;
+        runner.run();
+        QVERIFY(!runner.failure());
+        const auto records = runner.takeBatch().records;
         const auto killed =
             std::find_if(records.begin(), records.end(), [](const auto& x) { return trace::as<trace::NodeKilled>(x); });
         QVERIFY(killed != records.end());
         const bool durable = std::any_of(records.begin(), killed, [&](const trace::Record& x) {
             const auto* p = trace::as<trace::Persisted>(x);
             return x.node == NodeId{1} && p && p->what == trace::PersistedKind::Txn &&
-                   tree::pathOf(r.simulator().tables().txn(p->txn)->body) == "/x";
+                   tree::pathOf(runner.simulator().tables().txn(p->txn)->body) == "/x";
         });
         QVERIFY(!durable);
     }
@@ -423,22 +432,23 @@ private slots:
     }
 
     void boundNamesStayWithTheirNode() {
-        const ScenarioOutcome o =
+        const ScenarioOutcome outcome =
             run(read("expect leader as A\nkill A\nexpect leader not A as B\nrestart A\nexpect role A following\n"
                      "expect role B leading\nkill A,B\nexpect no leader within 5s\n"));
-        QCOMPARE(QString::fromStdString(o.failure ? o.failure->message() : ""), QString());
+        QCOMPARE(QString::fromStdString(outcome.failure ? outcome.failure->message() : ""), QString());
     }
 
     void transcriptOmitsRepetitiveLines() {
-        const ScenarioOutcome o =
+        const ScenarioOutcome outcome =
             run(read("expect leader as A\n"
                      "client x at A\n"
                      "repeat 300 client x: create -s /n- 1\n"
                      "expect responses x ok\n"));
-        QCOMPARE(o.exitCode, 0);
-        QVERIFY(o.transcript.find("similar records omitted") != std::string::npos);
-        QVERIFY(std::count(o.transcript.begin(), o.transcript.end(), '\n') < 150);
-        QVERIFY2(o.transcript.find("committed") < o.transcript.rfind("/n-0000000299"), "the last write is missing");
+        QCOMPARE(outcome.exitCode, 0);
+        QVERIFY(outcome.transcript.find("similar records omitted") != std::string::npos);
+        QVERIFY(std::count(outcome.transcript.begin(), outcome.transcript.end(), '\n') < 150);
+        QVERIFY2(outcome.transcript.find("committed") < outcome.transcript.rfind("/n-0000000299"),
+                 "the last write is missing");
     }
 
     void transcriptKeepsElectionsAndErrors() {

@@ -5,7 +5,6 @@
 
 #include "engine/base/format.h"
 #include "engine/invariants/checker.h"
-#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/recording/compaction.h"
 #include "engine/trace/recording/trace_window.h"
@@ -13,6 +12,7 @@
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "tests/support/recordings.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_recording {
 
@@ -28,25 +28,26 @@ struct Trace {
 
 /// Returns a run in which node 1 is down during `writes` writes, and then catches up.
 Trace traceOf(int writes) {
-    simulator::Simulator simulator(simulator::SimulatorConfig{});
-    Trace out{simulator.ensembleSettings(), {}};
+    test::SimulatedEnsemble ensemble({}, 0s);
+    Trace out{ensemble.simulator.ensembleSettings(), {}};
     invariants::CheckerSuite suite(out.settings);
     Tables tables;
-    const auto run = [&](const std::string& text, int ms) {
-        QS_CHECK(simulator.execute(command::parse(text).value(), CommandSource::User).ok());
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms));
-        Batch& batch = out.batches.emplace_back(simulator.takeBatch());
+    const auto addBatch = [&](const std::string& command, test::Time span) {
+        ensemble.execute(command);
+        ensemble.pass(span);
+        Batch& batch = out.batches.emplace_back(ensemble.simulator.takeBatch());
         tables.append(batch.texts, batch.txns);
         suite.observe(batch, tables);
     };
-    run("heal all", 500);
-    run("client c at 3", 100);
-    run("client c: create /a 0", 50);
-    run("client c: get -w /a", 50);
-    run("kill 1", 50);
+
+    addBatch("heal all", 500ms);
+    addBatch("client c at 3", 100ms);
+    addBatch("client c: create /a 0", 50ms);
+    addBatch("client c: get -w /a", 50ms);
+    addBatch("kill 1", 50ms);
     for (int i = 0; i < writes; ++i)
-        run(fmt::format("client c: set /a {}", i), 30);
-    run("restart 1", 500);
+        addBatch(fmt::format("client c: set /a {}", i), 30ms);
+    addBatch("restart 1", 500ms);
     return out;
 }
 
@@ -163,6 +164,7 @@ private slots:
         for (const std::size_t segmentRecords : {1U, 40U, 100'000U}) {
             auto opened = openBytes(recordingOf(trace, segmentRecords));
             QVERIFY2(opened.ok(), opened.ok() ? "" : opened.error().message().c_str());
+
             Recording recording = std::move(opened).value();
             QVERIFY(!recording.problem());
             const SegmentSummary& first = recording.summary(0);
@@ -184,6 +186,7 @@ private slots:
         QVERIFY(!opened->problem());
         QCOMPARE(opened->verdict()->faults.at(0).command, "kill 1");
         QCOMPARE(opened->trailer(), bytes.substr(start));
+
         for (std::size_t at = start; at < bytes.size() - RecordingEndMarker.size(); ++at) {
             std::string damaged = bytes;
             damaged[at] ^= 1;
@@ -246,15 +249,18 @@ private slots:
         for (std::size_t i = 0; i + 1 < trace.batches.size(); ++i)
             memory.recorder.append(trace.batches[i]);
         QVERIFY(memory.recording.firstSegment() > 0);
+
         // The header, the current segment and the end marker are in memory.
         const std::vector<FileRange> contents = memory.recording.contents().value();
         std::uint64_t onDisk = 0;
         for (std::size_t i = 1; i + 2 < contents.size(); ++i)
             onDisk += contents[i].size;
         QVERIFY2(onDisk > Quota / 2 && onDisk <= Quota, QByteArray::number(qulonglong{onDisk}));
+
         Recording saved = openBytes(memory.bytes()).value();
         const WindowPart part = TraceWindow(saved, 0).read(SIZE_MAX);
         QVERIFY(part.checkpoint->lastSeq > 0);
+
         // The path was defined in a segment that has been dropped.
         QVERIFY(dump({part.batch}).find("path=/a") != std::string::npos);
         QCOMPARE(part.batch.records.back().seq, trace.batches[trace.batches.size() - 2].records.back().seq);
@@ -275,6 +281,7 @@ private slots:
         for (const RecordingFilePtr& file : files)
             QCOMPARE(openBytes(contentsOf(file)).value().isUnfinished(), file == files.back());
         QVERIFY(dump(openRecording(files).value()) == dump(trace.batches));
+
         files.erase(files.end() - 2);
         QVERIFY(dump(openRecording(files).value()) == dump(openRecording({files.back()}).value()));
     }
@@ -325,33 +332,29 @@ private slots:
     }
 
     void checkpointKeepsProcessOfRenamedAndResumedSession() {
-        simulator::Simulator simulator(simulator::SimulatorConfig{});
-        const auto run = [&](const std::string& text) {
-            QS_CHECK(simulator.execute(command::parse(text).value(), CommandSource::User).ok());
-            simulator.runUntil(simulator.now() + VirtualTime::ofMs(500));
-        };
+        test::SimulatedEnsemble ensemble;
         const auto connect = [&](std::uint32_t connection, SessionId session) {
             codec::ConnectRequest request;
             request.timeoutMs = 30'000;
             request.session = session;
             request.password = codec::sessionPassword(session, {});
-            run(fmt::format("conn {} open {}", connection, connection));
-            run(command::format(command::SendClientBytes{{connection}, codec::encodeConnectRequest(request)}));
+            ensemble.execute(fmt::format("conn {} open {}", connection, connection));
+            ensemble.execute(command::SendClientBytes{{connection}, codec::encodeConnectRequest(request)});
+            ensemble.pass(500ms);
         };
-        test::MemoryRecorder memory(simulator.ensembleSettings(), 100'000, UINT64_MAX);
+        test::MemoryRecorder memory(ensemble.simulator.ensembleSettings(), 100'000, UINT64_MAX);
 
-        run("heal all");
         connect(1, {});
-        run("name conn 1 python3 process 8812 worker.py");
-        run("name conn 1 billing");
-        const Batch first = simulator.takeBatch();
+        ensemble.execute("name conn 1 python3 process 8812 worker.py");
+        ensemble.execute("name conn 1 billing");
+        const Batch first = ensemble.simulator.takeBatch();
         const auto opened = std::ranges::find_if(first.records, [](const Record& r) { return as<SessionOpened>(r); });
         memory.recorder.append(first);
 
-        run("conn 1 close");
+        ensemble.execute("conn 1 close");
         connect(2, as<SessionOpened>(*opened)->session);
-        run("name conn 2 orders");
-        memory.recorder.append(simulator.takeBatch());
+        ensemble.execute("name conn 2 orders");
+        memory.recorder.append(ensemble.simulator.takeBatch());
 
         const Segment& segment = memory.recording.currentSegment();
         std::string commands;
