@@ -11,12 +11,13 @@ using namespace qs::recipes;
 namespace {
 
 /// A publisher whose requests are completed in order.
-struct Fixture {
+struct PublishingClient {
     ConfigPublisher publisher{"ada", "/config"};
     Actions actions;
     std::uint64_t completed = 0;
 
-    Fixture() { publisher.step(client::SessionEstablished{SessionId{1}, false, {}}, actions); }
+    PublishingClient() { publisher.step(client::SessionEstablished{SessionId{1}, false, {}}, actions); }
+    void publish(const std::string& value) { publisher.publish(value, actions); }
     client::Request last() const { return std::get<SendRequest>(actions.back()).request; }
     void respond(const std::string& data = {}, std::int32_t version = 0) {
         client::Response out;
@@ -41,32 +42,33 @@ class TestPublisher : public QObject {
 private slots:
     /// The write succeeded but its response was lost.
     void doesNotRepeatAppliedWriteAfterConnectionLoss() {
-        Fixture b;
-        b.respond("v0", 1);
-        b.publisher.publish("v1", b.actions);
-        b.loseResponse();
-        b.respond();  // response to the sync
-        const std::size_t sent = b.actions.size();
-        b.respond("v1", 2);
-        QCOMPARE(b.actions.size(), sent);
+        PublishingClient client;
+        client.respond("v0", 1);
+        client.publish("v1");
+        client.loseResponse();
+        client.respond();  // response to the sync
+        const std::size_t sent = client.actions.size();
+        client.respond("v1", 2);
+        QCOMPARE(client.actions.size(), sent);
     }
 
     /// The client reads the version from a deposed leader, and later finds its own earlier value in the znode.
     void overwritesItsOwnEarlierValue() {
-        Fixture b;
-        b.respond("v0", 1);
-        b.publisher.publish("v1", b.actions);
-        b.loseResponse();
-        b.respond();
-        b.publisher.publish("v2", b.actions);
-        b.respond("v0", 1);  // from the lagging server
-        QCOMPARE(b.last().data, std::string("v2"));
-        b.loseResponse();
-        b.respond();
-        b.respond("v1", 2);
-        QCOMPARE(b.last().verb, client::Verb::Set);
-        QCOMPARE(b.last().data, std::string("v2"));
-        QCOMPARE(b.last().version, 2);
+        PublishingClient client;
+        client.respond("v0", 1);
+        client.publish("v1");
+        client.loseResponse();
+        client.respond();
+        client.publish("v2");
+        client.respond("v0", 1);  // from the lagging server
+        QCOMPARE(client.last().data, std::string("v2"));
+
+        client.loseResponse();
+        client.respond();
+        client.respond("v1", 2);
+        QCOMPARE(client.last().verb, client::Verb::Set);
+        QCOMPARE(client.last().data, std::string("v2"));
+        QCOMPARE(client.last().version, 2);
     }
 };
 

@@ -7,6 +7,7 @@
 #include "engine/base/overload.h"
 #include "engine/client/session/client.h"
 #include "engine/zookeeper/tree/acl_text.h"
+#include "tests/support/durations.h"
 
 /// Compares the effects of one input with the expected line.
 #define STEP(call, want) QCOMPARE(QString::fromStdString(call), QString(want))
@@ -99,12 +100,12 @@ public:
     std::string disconnected() { return step(client::Disconnected{}); }
     std::string received(const std::string& bytes) { return step(client::BytesReceived{bytes}); }
     std::string submit(const client::Request& request) { return step(client::Submit{request}); }
-    /// Sets the time to `ms` and fires the client's timer.
-    std::string timerAt(std::int64_t ms) {
-        m_now = VirtualTime::ofMs(ms);
+    /// Sets the time and fires the client's timer.
+    std::string timerAt(test::Time moment) {
+        m_now = moment;
         return step(client::TimerFired{});
     }
-    void at(std::int64_t ms) { m_now = VirtualTime::ofMs(ms); }
+    void at(test::Time moment) { m_now = moment; }
 
     // --- Messages from the server
     std::string granted(SessionId session = Session, std::int32_t timeoutMs = TimeoutMs) {

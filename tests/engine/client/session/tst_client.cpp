@@ -33,247 +33,250 @@ private slots:
     // --- Connecting
 
     void connectsAndEstablishesSession() {
-        Script s;
-        STEP(s.start(), "dial 1; timer 2000");  // a third of the timeout, because there are three servers
-        s.at(1);
-        STEP(s.connected(), "send connect 0x0 seen 0:0 timeout 6000");
-        s.at(2);
-        STEP(s.granted(Session, 4500), "session 0x1234 new at 1 timeout 4500; timer 1501");
-        QVERIFY(s.machine().session() == Session);
+        Script script;
+        STEP(script.start(), "dial 1; timer 2000");  // a third of the timeout, because there are three servers
+        script.at(1ms);
+        STEP(script.connected(), "send connect 0x0 seen 0:0 timeout 6000");
+        script.at(2ms);
+        STEP(script.granted(Session, 4500), "session 0x1234 new at 1 timeout 4500; timer 1501");
+        QVERIFY(script.machine().session() == Session);
     }
 
     void triesNextServerAfterBackoff() {
-        Script s;
-        s.start();
-        s.at(5);
-        STEP(s.disconnected(), "timer 105");
-        STEP(s.timerAt(105), "dial 2; timer 2105");
-        STEP(s.disconnected(), "timer 205");
-        STEP(s.timerAt(205), "dial 3; timer 2205");
-        STEP(s.disconnected(), "timer 305");
-        STEP(s.timerAt(305), "dial 1; timer 2305");
+        Script script;
+        script.start();
+        script.at(5ms);
+        STEP(script.disconnected(), "timer 105");
+        STEP(script.timerAt(105ms), "dial 2; timer 2105");
+        STEP(script.disconnected(), "timer 205");
+        STEP(script.timerAt(205ms), "dial 3; timer 2205");
+        STEP(script.disconnected(), "timer 305");
+        STEP(script.timerAt(305ms), "dial 1; timer 2305");
     }
 
     void timesOutHangingConnect() {
-        Script s;
-        s.start();
-        STEP(s.timerAt(2000), "close; timer 2100");
-        STEP(s.timerAt(2100), "dial 2; timer 4100");
+        Script script;
+        script.start();
+        STEP(script.timerAt(2000ms), "close; timer 2100");
+        STEP(script.timerAt(2100ms), "dial 2; timer 4100");
     }
 
     void timesOutHangingHandshake() {
-        Script s;
-        s.start();
-        s.at(500);
-        STEP(s.connected(), "send connect 0x0 seen 0:0 timeout 6000");
-        STEP(s.timerAt(2000), "close; timer 2100");
+        Script script;
+        script.start();
+        script.at(500ms);
+        STEP(script.connected(), "send connect 0x0 seen 0:0 timeout 6000");
+        STEP(script.timerAt(2000ms), "close; timer 2100");
     }
 
     void triesNextServerIfClosedDuringHandshake() {
-        Script s;
-        s.start();
-        s.connected();
-        STEP(s.disconnected(), "timer 100");
-        STEP(s.timerAt(100), "dial 2; timer 2100");
+        Script script;
+        script.start();
+        script.connected();
+        STEP(script.disconnected(), "timer 100");
+        STEP(script.timerAt(100ms), "dial 2; timer 2100");
     }
 
     void redialsSingleServer() {
-        Script s(1);
-        STEP(s.start(), "dial 1; timer 6000");
-        s.disconnected();
-        STEP(s.timerAt(100), "dial 1; timer 6100");
+        Script script(1);
+        STEP(script.start(), "dial 1; timer 6000");
+        script.disconnected();
+        STEP(script.timerAt(100ms), "dial 1; timer 6100");
     }
 
     // --- Time
 
     void pingsAfterOneThirdOfTimeout() {
-        Script s;
-        s.bringUp();
-        STEP(s.timerAt(2000), "send #-2 ping; timer 4000");
-        s.at(2001);
-        STEP(s.replied(-2, 7, Opcode::Ping), "");
-        STEP(s.timerAt(4000), "send #-2 ping; timer 6000");
+        Script script;
+        script.bringUp();
+        STEP(script.timerAt(2000ms), "send #-2 ping; timer 4000");
+        script.at(2001ms);
+        STEP(script.replied(-2, 7, Opcode::Ping), "");
+        STEP(script.timerAt(4000ms), "send #-2 ping; timer 6000");
     }
 
     void requestPostponesPing() {
-        Script s;
-        s.bringUp();
-        s.at(1500);
-        STEP(s.submit(get("/a")), "send #1 get /a; timer 3500");
+        Script script;
+        script.bringUp();
+        script.at(1500ms);
+        STEP(script.submit(get("/a")), "send #1 get /a; timer 3500");
     }
 
     void earlyTimerIsRearmed() {
-        Script s;
-        s.bringUp();
-        STEP(s.timerAt(10), "timer 2000");
+        Script script;
+        script.bringUp();
+        STEP(script.timerAt(10ms), "timer 2000");
     }
 
     void disconnectsAfterTwoThirdsOfTimeout() {
-        Script s;
-        s.bringUp();
-        s.timerAt(2000);  // sends a ping that gets no reply
-        STEP(s.timerAt(4000), "close; timer 4100");
-        STEP(s.timerAt(4100), "dial 2; timer 6100");
+        Script script;
+        script.bringUp();
+        script.timerAt(2000ms);  // sends a ping that gets no reply
+        STEP(script.timerAt(4000ms), "close; timer 4100");
+        STEP(script.timerAt(4100ms), "dial 2; timer 6100");
     }
 
     void sendingDoesNotResetReadTimeout() {
-        Script s;
-        s.bringUp();
-        s.at(1900);
-        s.submit(get("/a"));
-        s.at(3800);
-        STEP(s.submit(get("/b")), "send #2 get /b; timer 4000");
-        STEP(s.timerAt(4000), "close; response 1 connection loss; response 2 connection loss; timer 4100");
+        Script script;
+        script.bringUp();
+        script.at(1900ms);
+        script.submit(get("/a"));
+        script.at(3800ms);
+        STEP(script.submit(get("/b")), "send #2 get /b; timer 4000");
+        STEP(script.timerAt(4000ms), "close; response 1 connection loss; response 2 connection loss; timer 4100");
     }
 
     void tinyTimeoutDoesNotSpin() {
-        Script s;
-        s.start();
-        s.connected();
-        STEP(s.granted(Session, 1), "session 0x1234 new at 1 timeout 1; timer 1");
-        STEP(s.timerAt(1), "close; timer 101");
+        Script script;
+        script.start();
+        script.connected();
+        STEP(script.granted(Session, 1), "session 0x1234 new at 1 timeout 1; timer 1");
+        STEP(script.timerAt(1ms), "close; timer 101");
     }
 
     // --- Requests
 
     void sendsEveryVerbAndParsesItsResponse() {
-        Script s;
-        s.bringUp();
+        Script script;
+        script.bringUp();
         client::Request create = request(Verb::Create, "/a-", "x");
         create.ephemeral = create.sequential = true;
-        STEP(s.submit(create), "send #1 create /a- flags 3 x");
+        STEP(script.submit(create), "send #1 create /a- flags 3 x");
         client::Request set = request(Verb::Set, "/b", "y");
         set.version = 4;
-        STEP(s.submit(set), "send #2 set /b y version 4");
-        STEP(s.submit(request(Verb::Delete, "/b")), "send #3 delete /b version -1");
-        STEP(s.submit(get("/b")), "send #4 get /b");
-        STEP(s.submit(request(Verb::Exists, "/b")), "send #5 exists /b");
-        STEP(s.submit(request(Verb::List, "/b")), "send #6 ls /b");
-        STEP(s.submit(request(Verb::Sync, "/b")), "send #7 sync /b");
-        QCOMPARE(s.machine().pendingCount(), 7);
-        STEP(s.replied(1, 11, Opcode::Create, withPath("/a-0000000003")), "response 1 ok 0:11 path /a-0000000003");
-        STEP(s.replied(2, 12, Opcode::SetData), "response 2 ok 0:12");
-        STEP(s.replied(3, 13, Opcode::Delete), "response 3 ok 0:13");
-        STEP(s.replied(4, 13, Opcode::GetData, {}, ErrorCode::NoNode), "response 4 NoNode 0:13");
-        STEP(s.replied(5, 13, Opcode::Exists), "response 5 ok 0:13");
+        STEP(script.submit(set), "send #2 set /b y version 4");
+        STEP(script.submit(request(Verb::Delete, "/b")), "send #3 delete /b version -1");
+        STEP(script.submit(get("/b")), "send #4 get /b");
+        STEP(script.submit(request(Verb::Exists, "/b")), "send #5 exists /b");
+        STEP(script.submit(request(Verb::List, "/b")), "send #6 ls /b");
+        STEP(script.submit(request(Verb::Sync, "/b")), "send #7 sync /b");
+        QCOMPARE(script.machine().pendingCount(), 7);
+
+        STEP(script.replied(1, 11, Opcode::Create, withPath("/a-0000000003")), "response 1 ok 0:11 path /a-0000000003");
+        STEP(script.replied(2, 12, Opcode::SetData), "response 2 ok 0:12");
+        STEP(script.replied(3, 13, Opcode::Delete), "response 3 ok 0:13");
+        STEP(script.replied(4, 13, Opcode::GetData, {}, ErrorCode::NoNode), "response 4 NoNode 0:13");
+        STEP(script.replied(5, 13, Opcode::Exists), "response 5 ok 0:13");
         codec::ReplyBody list;
         list.children = {"p", "q"};
-        STEP(s.replied(6, 13, Opcode::GetChildren, list), "response 6 ok 0:13 children p,q");
-        STEP(s.replied(7, 13, Opcode::Sync, withPath("/b")), "response 7 ok 0:13 path /b");
-        QCOMPARE(s.machine().pendingCount(), 0);
+        STEP(script.replied(6, 13, Opcode::GetChildren, list), "response 6 ok 0:13 children p,q");
+        STEP(script.replied(7, 13, Opcode::Sync, withPath("/b")), "response 7 ok 0:13 path /b");
+        QCOMPARE(script.machine().pendingCount(), 0);
     }
 
     void plainCreateHasNoFlags() {
-        Script s;
-        s.bringUp();
-        STEP(s.submit(request(Verb::Create, "/a")), "send #1 create /a flags 0 ");
+        Script script;
+        script.bringUp();
+        STEP(script.submit(request(Verb::Create, "/a")), "send #1 create /a flags 0 ");
         client::Request ephemeral = request(Verb::Create, "/e");
         ephemeral.ephemeral = true;
-        STEP(s.submit(ephemeral), "send #2 create /e flags 1 ");
+        STEP(script.submit(ephemeral), "send #2 create /e flags 1 ");
     }
 
     void queuesRequestsUntilSessionIsEstablished() {
-        Script s;
-        STEP(s.submit(get("/early")), "");
-        s.start();
-        STEP(s.submit(get("/a")), "");
-        s.connected();
-        STEP(s.submit(get("/b")), "");
-        STEP(s.granted(), "session 0x1234 new at 1 timeout 6000; send #1 get /early; send #2 get /a; send #3 get /b");
+        Script script;
+        STEP(script.submit(get("/early")), "");
+        script.start();
+        STEP(script.submit(get("/a")), "");
+        script.connected();
+        STEP(script.submit(get("/b")), "");
+        STEP(script.granted(),
+             "session 0x1234 new at 1 timeout 6000; send #1 get /early; send #2 get /a; send #3 get /b");
     }
 
     void keepsUnsentRequestsAcrossFailedConnects() {
-        Script s;
-        s.start();
-        s.submit(get("/a"));
-        STEP(s.disconnected(), "timer 100");
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(), "session 0x1234 new at 2 timeout 6000; send #1 get /a");
+        Script script;
+        script.start();
+        script.submit(get("/a"));
+        STEP(script.disconnected(), "timer 100");
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(), "session 0x1234 new at 2 timeout 6000; send #1 get /a");
     }
 
     void reassemblesFragmentedReply() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
         const std::string frame = codec::encodeReply({1, Zxid{5}, ErrorCode::Ok}, 4, withData("d"));
         for (std::size_t i = 0; i + 1 < frame.size(); ++i)
-            STEP(s.received(frame.substr(i, 1)), "");
-        STEP(s.received(frame.substr(frame.size() - 1)), "response 1 ok 0:5 data d");
+            STEP(script.received(frame.substr(i, 1)), "");
+        STEP(script.received(frame.substr(frame.size() - 1)), "response 1 ok 0:5 data d");
     }
 
     void acceptsResponsesLargerThanRequestLimit() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
         const std::string data(codec::MaxRequestFrameBytes, 'x');
-        QCOMPARE(s.replied(1, 5, Opcode::GetData, withData(data)), "response 1 ok 0:5 data " + data);
-        s.submit(request(Verb::List, "/"));
+        QCOMPARE(script.replied(1, 5, Opcode::GetData, withData(data)), "response 1 ok 0:5 data " + data);
+
+        script.submit(request(Verb::List, "/"));
         codec::ReplyBody many;
         for (int i = 0; i < 70000; ++i)
             many.children.push_back("a znode with the number " + std::to_string(i));
-        QCOMPARE(s.replied(2, 5, Opcode::GetChildren, many),
+        QCOMPARE(script.replied(2, 5, Opcode::GetChildren, many),
                  "response 2 ok 0:5 children " + script::joined(many.children));
     }
 
     // --- Invalid messages from the server
 
     void disconnectsOnXidMismatch() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
-        STEP(s.replied(2, 5, Opcode::GetData, withData("d")), "close; response 1 connection loss; timer 100");
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
+        STEP(script.replied(2, 5, Opcode::GetData, withData("d")), "close; response 1 connection loss; timer 100");
     }
 
     void disconnectsOnUnsolicitedReply() {
-        Script s;
-        s.bringUp();
-        STEP(s.replied(1, 5, Opcode::Delete), "close; timer 100");
+        Script script;
+        script.bringUp();
+        STEP(script.replied(1, 5, Opcode::Delete), "close; timer 100");
     }
 
     void disconnectsOnMalformedReply() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
         const std::string frame = codec::encodeReply({1, Zxid{5}, ErrorCode::Ok}, 4, withData("d"));
-        STEP(s.received(std::string("\0\0\0\x14", 4) + frame.substr(4, 20)),
+        STEP(script.received(std::string("\0\0\0\x14", 4) + frame.substr(4, 20)),
              "close; response 1 connection loss; timer 100");
     }
 
     void malformedHandshakeDoesNotExpireSession() {
-        Script s;
-        s.bringUp();
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
-        STEP(s.received(std::string("\0\0\0\x02hi", 6)), "close; timer 200");
-        QVERIFY(s.machine().session() == Session);
+        Script script;
+        script.bringUp();
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.received(std::string("\0\0\0\x02hi", 6)), "close; timer 200");
+        QVERIFY(script.machine().session() == Session);
     }
 
     void disconnectsOnOversizedFrame() {
-        Script s;
-        s.bringUp();
-        STEP(s.received(std::string("\x04\0\0\x01", 4)), "close; timer 100");
+        Script script;
+        script.bringUp();
+        STEP(script.received(std::string("\x04\0\0\x01", 4)), "close; timer 100");
     }
 
     void disconnectsOnInvalidFrameLength() {
-        Script s;
-        s.bringUp();
-        STEP(s.received("\xff\xff\xff\xff"), "close; timer 100");
+        Script script;
+        script.bringUp();
+        STEP(script.received("\xff\xff\xff\xff"), "close; timer 100");
     }
 
     void ignoresInputsInWrongState() {
-        Script s;
-        STEP(s.disconnected(), "");
-        STEP(s.received("xxxx"), "");
-        STEP(s.timerAt(0), "");
-        s.start();
-        STEP(s.received("xxxx"), "");
-        s.connected();
-        STEP(s.connected(), "");
-        s.disconnected();
-        STEP(s.disconnected(), "");
-        STEP(s.received("xxxx"), "");
+        Script script;
+        STEP(script.disconnected(), "");
+        STEP(script.received("xxxx"), "");
+        STEP(script.timerAt(0ms), "");
+        script.start();
+        STEP(script.received("xxxx"), "");
+        script.connected();
+        STEP(script.connected(), "");
+        script.disconnected();
+        STEP(script.disconnected(), "");
+        STEP(script.received("xxxx"), "");
     }
 
     void survivesRandomBytes() {
@@ -283,19 +286,19 @@ private slots:
             return (state >> 33) % below;
         };
         for (int round = 0; round < 500; ++round) {
-            Script s;
-            s.bringUp();
-            s.submit(get("/a", true));
+            Script script;
+            script.bringUp();
+            script.submit(get("/a", true));
             for (int i = 0; i < 20; ++i) {
                 std::string payload(draw(40), '\0');
                 for (char& c : payload)
                     c = static_cast<char>(draw(3) == 0 ? draw(256) : 0);
                 payload.insert(0, {'\0', '\0', '\0', static_cast<char>(payload.size())});
-                s.received(payload);
-                s.timerAt(static_cast<std::int64_t>(i) * 120);
-                s.connected();
+                script.received(payload);
+                script.timerAt(i * 120ms);
+                script.connected();
             }
-            QVERIFY(s.machine().pendingCount() <= 1);
+            QVERIFY(script.machine().pendingCount() <= 1);
         }
     }
 };

@@ -39,212 +39,216 @@ private slots:
     // --- Lost connections
 
     void resumesSessionOnNextServer() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
-        STEP(s.replied(1, 0x200000007, Opcode::GetData, withData("d")), "response 1 ok 2:7 data d");
-        s.at(1000);
-        STEP(s.disconnected(), "timer 1100");
-        STEP(s.timerAt(1100), "dial 2; timer 3100");
-        STEP(s.connected(), "send connect 0x1234 seen 2:7 timeout 6000");
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
+        STEP(script.replied(1, 0x200000007, Opcode::GetData, withData("d")), "response 1 ok 2:7 data d");
+        script.at(1000ms);
+        STEP(script.disconnected(), "timer 1100");
+        STEP(script.timerAt(1100ms), "dial 2; timer 3100");
+        STEP(script.connected(), "send connect 0x1234 seen 2:7 timeout 6000");
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
     void sentRequestsFailWithConnectionLoss() {
-        Script s;
-        s.bringUp();
-        s.submit(request(Verb::Create, "/a"));
-        s.submit(get("/a"));
-        STEP(s.disconnected(), "response 1 connection loss; response 2 connection loss; timer 100");
-        QCOMPARE(s.machine().pendingCount(), 0);
-        STEP(s.submit(get("/b")), "");
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000; send #3 get /b");
+        Script script;
+        script.bringUp();
+        script.submit(request(Verb::Create, "/a"));
+        script.submit(get("/a"));
+        STEP(script.disconnected(), "response 1 connection loss; response 2 connection loss; timer 100");
+        QCOMPARE(script.machine().pendingCount(), 0);
+
+        STEP(script.submit(get("/b")), "");
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000; send #3 get /b");
     }
 
     void discardsPartialFrameOnDisconnect() {
-        Script s;
-        s.bringUp();
-        s.received(std::string("\0\0\0\x10\xff\xff", 6));
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
+        Script script;
+        script.bringUp();
+        script.received(std::string("\0\0\0\x10\xff\xff", 6));
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
     // --- Send timeout
 
     void cancelsUnsentRequestsAfterSendTimeout() {
-        Script s(withSendTimeout());
-        s.start();
-        s.submit(get("/a"));
-        s.at(10);
-        STEP(s.disconnected(), "timer 510");
-        STEP(s.submit(get("/b")), "");
-        STEP(s.timerAt(510), "dial 1; timer 1000");
-        STEP(s.disconnected(), "");
-        STEP(s.timerAt(1000), "response 1 withdrawn at 1; timer 1010");
-        STEP(s.timerAt(1010), "response 2 withdrawn at 1; dial 1; timer 7010");
-        s.connected();
-        STEP(s.granted(), "session 0x1234 new at 1 timeout 6000; timer 3010");
+        Script script(withSendTimeout());
+        script.start();
+        script.submit(get("/a"));
+        script.at(10ms);
+        STEP(script.disconnected(), "timer 510");
+        STEP(script.submit(get("/b")), "");
+        STEP(script.timerAt(510ms), "dial 1; timer 1000");
+        STEP(script.disconnected(), "");
+        STEP(script.timerAt(1000ms), "response 1 withdrawn at 1; timer 1010");
+        STEP(script.timerAt(1010ms), "response 2 withdrawn at 1; dial 1; timer 7010");
+        script.connected();
+        STEP(script.granted(), "session 0x1234 new at 1 timeout 6000; timer 3010");
     }
 
     void neverCancelsSentRequest() {
-        Script s(withSendTimeout());
-        s.bringUp();
-        s.submit(get("/a"));
-        STEP(s.timerAt(2000), "send #-2 ping; timer 4000");
-        STEP(s.disconnected(), "response 1 connection loss; timer 2500");
+        Script script(withSendTimeout());
+        script.bringUp();
+        script.submit(get("/a"));
+        STEP(script.timerAt(2000ms), "send #-2 ping; timer 4000");
+        STEP(script.disconnected(), "response 1 connection loss; timer 2500");
     }
 
     void unsentRequestSurvivesSessionExpiry() {
-        Script s(withSendTimeout());
-        s.bringUp();
-        s.disconnected();
-        s.at(200);
-        s.submit(get("/a"));
-        s.timerAt(500);
-        s.connected();
-        STEP(s.expired(), "expired; close; timer 500");
-        STEP(s.timerAt(500), "dial 1; timer 1200");
-        s.connected();
-        STEP(s.granted(), "session 0x1234 new at 1 timeout 6000; send #1 get /a; timer 2500");
+        Script script(withSendTimeout());
+        script.bringUp();
+        script.disconnected();
+        script.at(200ms);
+        script.submit(get("/a"));
+        script.timerAt(500ms);
+        script.connected();
+        STEP(script.expired(), "expired; close; timer 500");
+        STEP(script.timerAt(500ms), "dial 1; timer 1200");
+        script.connected();
+        STEP(script.granted(), "session 0x1234 new at 1 timeout 6000; send #1 get /a; timer 2500");
     }
 
     void flagsConnectionLoss() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
-        client::Client machine = s.machine();  // stepping the copy does not affect the original
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
+        client::Client machine = script.machine();  // stepping the copy does not affect the original
         client::Effects out;
         machine.step(client::Disconnected{}, {}, out);
         const auto& response = std::get<client::Response>(out.at(0));
         QVERIFY(response.connectionLoss);
         QVERIFY(response.error == client::ConnectionLoss);
-        QCOMPARE(s.machine().pendingCount(), 1);
+        QCOMPARE(script.machine().pendingCount(), 1);
     }
 
     void ignoresInvalidAndOlderZxids() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
-        s.submit(get("/b"));
-        s.submit(get("/c"));
-        s.replied(1, 9, Opcode::GetData, {}, ErrorCode::NoNode);
-        s.replied(2, UINT64_MAX, Opcode::GetData, {}, ErrorCode::Unimplemented);
-        s.notified(WatchEventType::NodeCreated, "/x");
-        s.replied(3, 4, Opcode::GetData, {}, ErrorCode::NoNode);
-        s.disconnected();
-        s.timerAt(100);
-        STEP(s.connected(), "send connect 0x1234 seen 0:9 timeout 6000");
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
+        script.submit(get("/b"));
+        script.submit(get("/c"));
+        script.replied(1, 9, Opcode::GetData, {}, ErrorCode::NoNode);
+        script.replied(2, UINT64_MAX, Opcode::GetData, {}, ErrorCode::Unimplemented);
+        script.notified(WatchEventType::NodeCreated, "/x");
+        script.replied(3, 4, Opcode::GetData, {}, ErrorCode::NoNode);
+        script.disconnected();
+        script.timerAt(100ms);
+        STEP(script.connected(), "send connect 0x1234 seen 0:9 timeout 6000");
     }
 
     // --- Expiry
 
     void opensNewSessionAfterExpiry() {
-        Script s;
-        s.bringUp();
-        s.submit(watching(Verb::Exists, "/w"));
-        s.replied(1, 9, Opcode::Exists, {}, ErrorCode::NoNode);
-        s.disconnected();
-        s.submit(get("/a"));
-        s.timerAt(100);
-        s.connected();
-        STEP(s.expired(), "expired; response 2 SessionExpired 0:0; close; timer 200");
-        QVERIFY(!s.machine().session());
-        STEP(s.submit(get("/b")), "");
-        STEP(s.timerAt(200), "dial 3; timer 2200");
-        STEP(s.connected(), "send connect 0x0 seen 0:0 timeout 6000");
+        Script script;
+        script.bringUp();
+        script.submit(watching(Verb::Exists, "/w"));
+        script.replied(1, 9, Opcode::Exists, {}, ErrorCode::NoNode);
+        script.disconnected();
+        script.submit(get("/a"));
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.expired(), "expired; response 2 SessionExpired 0:0; close; timer 200");
+        QVERIFY(!script.machine().session());
+
+        STEP(script.submit(get("/b")), "");
+        STEP(script.timerAt(200ms), "dial 3; timer 2200");
+        STEP(script.connected(), "send connect 0x0 seen 0:0 timeout 6000");
         // The new session inherits no watches or requests from the old one.
-        STEP(s.granted(SessionId{0x77}), "session 0x77 new at 3 timeout 6000; send #2 get /b");
+        STEP(script.granted(SessionId{0x77}), "session 0x77 new at 3 timeout 6000; send #2 get /b");
     }
 
     void staysClosedAfterExpiryWithoutRenewal() {
-        Script s(3, false);
-        s.bringUp();
-        s.disconnected();
-        s.submit(get("/a"));
-        s.timerAt(100);
-        s.connected();
-        STEP(s.expired(), "expired; response 1 SessionExpired 0:0; close");
-        QVERIFY(s.machine().isClosed());
-        STEP(s.submit(get("/b")), "response 2 SessionExpired 0:0");
-        STEP(s.timerAt(5000), "");
-        STEP(s.disconnected(), "");
+        Script script(3, false);
+        script.bringUp();
+        script.disconnected();
+        script.submit(get("/a"));
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.expired(), "expired; response 1 SessionExpired 0:0; close");
+        QVERIFY(script.machine().isClosed());
+
+        STEP(script.submit(get("/b")), "response 2 SessionExpired 0:0");
+        STEP(script.timerAt(5000ms), "");
+        STEP(script.disconnected(), "");
     }
 
     // --- Closing
 
     void rejectsRequestsAfterClose() {
-        Script s;
-        s.bringUp();
-        STEP(s.submit(CloseRequest), "send #1 closeSession");
-        STEP(s.submit(get("/late")), "response 2 SessionExpired 0:0");
-        STEP(s.replied(1, 9, Opcode::CloseSession), "response 1 ok 0:9; close");
-        QVERIFY(s.machine().isClosed());
-        QCOMPARE(s.machine().pendingCount(), 0);
-        STEP(s.disconnected(), "");
-        STEP(s.submit(get("/later")), "response 3 SessionExpired 0:0");
+        Script script;
+        script.bringUp();
+        STEP(script.submit(CloseRequest), "send #1 closeSession");
+        STEP(script.submit(get("/late")), "response 2 SessionExpired 0:0");
+        STEP(script.replied(1, 9, Opcode::CloseSession), "response 1 ok 0:9; close");
+        QVERIFY(script.machine().isClosed());
+        QCOMPARE(script.machine().pendingCount(), 0);
+
+        STEP(script.disconnected(), "");
+        STEP(script.submit(get("/later")), "response 3 SessionExpired 0:0");
     }
 
     void doesNotRetryCloseAfterConnectionLoss() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a"));
-        s.submit(CloseRequest);
-        STEP(s.disconnected(), "response 1 connection loss; response 2 connection loss");
-        QVERIFY(s.machine().isClosed());
+        Script script;
+        script.bringUp();
+        script.submit(get("/a"));
+        script.submit(CloseRequest);
+        STEP(script.disconnected(), "response 1 connection loss; response 2 connection loss");
+        QVERIFY(script.machine().isClosed());
     }
 
     void sendsQueuedCloseAfterReconnect() {
-        Script s;
-        s.bringUp();
-        s.disconnected();
-        STEP(s.submit(CloseRequest), "");
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000; send #1 closeSession");
+        Script script;
+        script.bringUp();
+        script.disconnected();
+        STEP(script.submit(CloseRequest), "");
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000; send #1 closeSession");
     }
 
     void closingExpiredSessionDoesNotRenewIt() {
-        Script s;
-        s.bringUp();
-        s.disconnected();
-        s.submit(CloseRequest);
-        s.timerAt(100);
-        s.connected();
-        STEP(s.expired(), "expired; response 1 SessionExpired 0:0; close");
-        QVERIFY(s.machine().isClosed());
+        Script script;
+        script.bringUp();
+        script.disconnected();
+        script.submit(CloseRequest);
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.expired(), "expired; response 1 SessionExpired 0:0; close");
+        QVERIFY(script.machine().isClosed());
     }
 
     // --- Watches
 
     void restoresWatchesAfterReconnect() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/data", true));
-        s.submit(watching(Verb::Exists, "/there"));
-        s.submit(watching(Verb::Exists, "/missing"));
-        s.submit(watching(Verb::List, "/dir"));
-        s.submit(get("/failed", true));
-        s.submit(get("/unwatched"));
-        s.replied(1, 5, Opcode::GetData, withData("d"));
-        s.replied(2, 5, Opcode::Exists);
-        s.replied(3, 5, Opcode::Exists, {}, ErrorCode::NoNode);
-        s.replied(4, 5, Opcode::GetChildren);
-        s.replied(5, 6, Opcode::GetData, {}, ErrorCode::NoNode);
-        s.replied(6, 6, Opcode::GetData, withData("d"));
-        s.disconnected();
-        s.submit(get("/next"));
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(),
+        Script script;
+        script.bringUp();
+        script.submit(get("/data", true));
+        script.submit(watching(Verb::Exists, "/there"));
+        script.submit(watching(Verb::Exists, "/missing"));
+        script.submit(watching(Verb::List, "/dir"));
+        script.submit(get("/failed", true));
+        script.submit(get("/unwatched"));
+        script.replied(1, 5, Opcode::GetData, withData("d"));
+        script.replied(2, 5, Opcode::Exists);
+        script.replied(3, 5, Opcode::Exists, {}, ErrorCode::NoNode);
+        script.replied(4, 5, Opcode::GetChildren);
+        script.replied(5, 6, Opcode::GetData, {}, ErrorCode::NoNode);
+        script.replied(6, 6, Opcode::GetData, withData("d"));
+        script.disconnected();
+        script.submit(get("/next"));
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(),
              "session 0x1234 resumed at 2 timeout 6000; "
              "send #-8 setWatches since 0:6 data /data,/there exist /missing child /dir; send #7 get /next");
-        STEP(s.replied(codec::XidSetWatches, 6, Opcode::SetWatches), "");
-        STEP(s.notified(WatchEventType::NodeCreated, "/missing"), "event NodeCreated /missing");
-        STEP(s.replied(7, 6, Opcode::GetData, withData("n")), "response 7 ok 0:6 data n");
+        STEP(script.replied(codec::XidSetWatches, 6, Opcode::SetWatches), "");
+        STEP(script.notified(WatchEventType::NodeCreated, "/missing"), "event NodeCreated /missing");
+        STEP(script.replied(7, 6, Opcode::GetData, withData("n")), "response 7 ok 0:6 data n");
     }
 
     void doesNotRestoreFiredWatch_data() {
@@ -258,40 +262,40 @@ private slots:
     void doesNotRestoreFiredWatch() {
         QFETCH(int, event);
         QFETCH(QString, left);
-        Script s;
-        s.bringUp();
-        s.submit(get("/a", true));
-        s.submit(watching(Verb::List, "/a"));
-        s.replied(1, 5, Opcode::GetData, withData("d"));
-        s.replied(2, 5, Opcode::GetChildren);
-        s.notified(static_cast<WatchEventType>(event), "/a");
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
+        Script script;
+        script.bringUp();
+        script.submit(get("/a", true));
+        script.submit(watching(Verb::List, "/a"));
+        script.replied(1, 5, Opcode::GetData, withData("d"));
+        script.replied(2, 5, Opcode::GetChildren);
+        script.notified(static_cast<WatchEventType>(event), "/a");
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
         const QString again = left.isEmpty() ? QString() : "; send #-8 setWatches since 0:5 " + left;
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000" + again);
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000" + again);
     }
 
     void creationConsumesExistsWatch() {
-        Script s;
-        s.bringUp();
-        s.submit(watching(Verb::Exists, "/missing"));
-        s.replied(1, 5, Opcode::Exists, {}, ErrorCode::NoNode);
-        STEP(s.notified(WatchEventType::NodeCreated, "/missing"), "event NodeCreated /missing");
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
+        Script script;
+        script.bringUp();
+        script.submit(watching(Verb::Exists, "/missing"));
+        script.replied(1, 5, Opcode::Exists, {}, ErrorCode::NoNode);
+        STEP(script.notified(WatchEventType::NodeCreated, "/missing"), "event NodeCreated /missing");
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
     void doesNotRestoreWatchOfLostRequest() {
-        Script s;
-        s.bringUp();
-        s.submit(get("/a", true));
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
+        Script script;
+        script.bringUp();
+        script.submit(get("/a", true));
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
     void splitsManyWatchesAcrossFrames() {

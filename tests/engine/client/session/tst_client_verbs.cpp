@@ -40,108 +40,108 @@ class TestClientVerbs : public QObject {
     Q_OBJECT
 private slots:
     void multiSucceeds() {
-        Script s;
-        s.bringUp();
-        STEP(s.submit(multi()), "send #1 multi of 2");
+        Script script;
+        script.bringUp();
+        STEP(script.submit(multi()), "send #1 multi of 2");
         codec::ReplyBody body;
         body.parts = {part(1, ErrorCode::Ok, false, "/a"), part(13, ErrorCode::Ok, false)};
-        STEP(s.replied(1, 5, Opcode::Multi, body), "response 1 ok 0:5 children /a");
+        STEP(script.replied(1, 5, Opcode::Multi, body), "response 1 ok 0:5 children /a");
     }
 
     void multiFailsWithErrorOfFailingOperation() {
-        Script s;
-        s.bringUp();
-        s.submit(multi());
+        Script script;
+        script.bringUp();
+        script.submit(multi());
         codec::ReplyBody body;
         body.parts = {part(-1, ErrorCode::Ok, true), part(-1, ErrorCode::BadVersion, true),
                       part(-1, ErrorCode::RuntimeInconsistency, true)};
-        STEP(s.replied(1, 5, Opcode::Multi, body), "response 1 BadVersion 0:5");
+        STEP(script.replied(1, 5, Opcode::Multi, body), "response 1 BadVersion 0:5");
     }
 
     void setAclAndGetAcl() {
-        Script s;
-        s.bringUp();
+        Script script;
+        script.bringUp();
         client::Request set = request(Verb::SetAcl, "/a");
         set.acl = {{1, "world", "anyone"}};
-        STEP(s.submit(set), "send #1 setACL /a world:anyone:r version -1");
-        STEP(s.submit(request(Verb::GetAcl, "/a")), "send #2 getACL /a");
-        STEP(s.replied(1, 5, Opcode::SetAcl), "response 1 ok 0:5");
+        STEP(script.submit(set), "send #1 setACL /a world:anyone:r version -1");
+        STEP(script.submit(request(Verb::GetAcl, "/a")), "send #2 getACL /a");
+        STEP(script.replied(1, 5, Opcode::SetAcl), "response 1 ok 0:5");
         codec::ReplyBody body;
         body.acl = {{31, "digest", "u:x"}};
-        STEP(s.replied(2, 5, Opcode::GetAcl, body), "response 2 ok 0:5 data digest:u:x:cdrwa");
+        STEP(script.replied(2, 5, Opcode::GetAcl, body), "response 2 ok 0:5 data digest:u:x:cdrwa");
     }
 
     void encodesContainerAndTtlCreates() {
-        Script s;
-        s.bringUp();
+        Script script;
+        script.bringUp();
         client::Request container = request(Verb::Create, "/c");
         container.container = true;
-        STEP(s.submit(container), "send #1 create /c flags 4 ");
+        STEP(script.submit(container), "send #1 create /c flags 4 ");
         client::Request ttl = request(Verb::Create, "/t");
         ttl.ttlMs = 500;
-        STEP(s.submit(ttl), "send #2 create /t flags 5 ");
+        STEP(script.submit(ttl), "send #2 create /t flags 5 ");
         ttl.sequential = true;
-        STEP(s.submit(ttl), "send #3 create /t flags 6 ");
+        STEP(script.submit(ttl), "send #3 create /t flags 6 ");
     }
 
     void reauthenticatesOnEachConnection() {
-        Script s;
-        s.bringUp();
-        STEP(s.submit(request(Verb::Auth, "", "u:p")), "send #-4 auth digest u:p");
-        STEP(s.replied(codec::XidAuth, 0, Opcode::Auth), "response 1 ok 0:0");
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000; send #-4 auth digest u:p");
-        STEP(s.submit(get("/a")), "send #1 get /a");
-        STEP(s.replied(codec::XidAuth, 0, Opcode::Auth), "");  // reply to the automatically resent auth request
-        STEP(s.replied(1, 7, Opcode::GetData), "response 2 ok 0:7");
+        Script script;
+        script.bringUp();
+        STEP(script.submit(request(Verb::Auth, "", "u:p")), "send #-4 auth digest u:p");
+        STEP(script.replied(codec::XidAuth, 0, Opcode::Auth), "response 1 ok 0:0");
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(), "session 0x1234 resumed at 2 timeout 6000; send #-4 auth digest u:p");
+        STEP(script.submit(get("/a")), "send #1 get /a");
+        STEP(script.replied(codec::XidAuth, 0, Opcode::Auth), "");  // reply to the automatically resent auth request
+        STEP(script.replied(1, 7, Opcode::GetData), "response 2 ok 0:7");
     }
 
     void restoresPersistentWatches() {
-        Script s;
-        s.bringUp();
+        Script script;
+        script.bringUp();
         client::Request recursive = request(Verb::AddWatch, "/r");
         recursive.recursive = true;
-        STEP(s.submit(request(Verb::AddWatch, "/p")), "send #1 addWatch /p mode 0");
-        STEP(s.submit(recursive), "send #2 addWatch /r mode 1");
-        s.replied(1, 5, Opcode::AddWatch);
-        s.replied(2, 5, Opcode::AddWatch);
-        s.notified(tree::WatchEventType::NodeDataChanged, "/p");  // does not consume the watch
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
+        STEP(script.submit(request(Verb::AddWatch, "/p")), "send #1 addWatch /p mode 0");
+        STEP(script.submit(recursive), "send #2 addWatch /r mode 1");
+        script.replied(1, 5, Opcode::AddWatch);
+        script.replied(2, 5, Opcode::AddWatch);
+        script.notified(tree::WatchEventType::NodeDataChanged, "/p");  // does not consume the watch
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
         STEP(
-            s.granted(),
+            script.granted(),
             "session 0x1234 resumed at 2 timeout 6000; send #-8 setWatches since 0:5 data  exist  child  persistent /p "
             "recursive /r");
-        STEP(s.submit(request(Verb::RemoveWatches, "/p")), "send #3 removeWatches /p type 3");
-        s.replied(codec::XidSetWatches, 6, Opcode::SetWatches2);
-        s.replied(3, 6, Opcode::RemoveWatches);
-        s.disconnected();
-        s.timerAt(200);
-        s.connected();
-        STEP(s.granted(),
+        STEP(script.submit(request(Verb::RemoveWatches, "/p")), "send #3 removeWatches /p type 3");
+        script.replied(codec::XidSetWatches, 6, Opcode::SetWatches2);
+        script.replied(3, 6, Opcode::RemoveWatches);
+        script.disconnected();
+        script.timerAt(200ms);
+        script.connected();
+        STEP(script.granted(),
              "session 0x1234 resumed at 3 timeout 6000; send #-8 setWatches since 0:6 data  exist  child  persistent  "
              "recursive /r");
     }
 
     void prependsChrootToEveryPath() {
-        Script s(chrootConfig("/app"));
-        s.bringUp();
-        STEP(s.submit(request(Verb::Create, "/a", "x")), "send #1 create /app/a flags 0 x");
+        Script script(chrootConfig("/app"));
+        script.bringUp();
+        STEP(script.submit(request(Verb::Create, "/a", "x")), "send #1 create /app/a flags 0 x");
         codec::ReplyBody created;
         created.path = "/app/a";
-        STEP(s.replied(1, 5, Opcode::Create, created), "response 1 ok 0:5 path /a");
-        STEP(s.submit(get("/", true)), "send #2 get /app watch");
-        s.replied(2, 5, Opcode::GetData);
-        STEP(s.notified(tree::WatchEventType::NodeDataChanged, "/app"), "event NodeDataChanged /");
-        STEP(s.submit(get("/a", true)), "send #3 get /app/a watch");
-        s.replied(3, 6, Opcode::GetData);
-        s.disconnected();
-        s.timerAt(100);
-        s.connected();
-        STEP(s.granted(),
+        STEP(script.replied(1, 5, Opcode::Create, created), "response 1 ok 0:5 path /a");
+        STEP(script.submit(get("/", true)), "send #2 get /app watch");
+        script.replied(2, 5, Opcode::GetData);
+        STEP(script.notified(tree::WatchEventType::NodeDataChanged, "/app"), "event NodeDataChanged /");
+        STEP(script.submit(get("/a", true)), "send #3 get /app/a watch");
+        script.replied(3, 6, Opcode::GetData);
+        script.disconnected();
+        script.timerAt(100ms);
+        script.connected();
+        STEP(script.granted(),
              "session 0x1234 resumed at 2 timeout 6000; send #-8 setWatches since 0:6 data /app/a exist  child ");
     }
 

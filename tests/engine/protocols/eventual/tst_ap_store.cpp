@@ -10,6 +10,7 @@
 #include "engine/base/rng.h"
 #include "engine/protocols/common/outbox.h"
 #include "engine/protocols/eventual/store.h"
+#include "tests/support/durations.h"
 
 namespace tst_ap_store {
 
@@ -75,18 +76,19 @@ public:
     }
     void drop(std::size_t which) { m_flights.erase(m_flights.begin() + static_cast<std::ptrdiff_t>(which)); }
 
-    /// Advances time without injecting faults.
-    void settle(VirtualTime span) {
+    /// Lets time pass while disks complete their writes and messages arrive.
+    void settle(test::Time span) {
         const VirtualTime end = m_now + span;
         while (m_now < end) {
-            advance(VirtualTime::ofMs(10));
+            pass(10ms);
             for (const NodeId node : m_baseConfig.servers.nodes())
                 sync(node);
             for (std::size_t i = m_flights.size(); i > 0 && !m_flights.empty(); --i)
                 deliver(0);
         }
     }
-    void advance(VirtualTime span) {
+    /// Lets time pass. Only timers fire.
+    void pass(test::Time span) {
         m_now = m_now + span;
         for (auto& [node, server] : m_servers) {
             const std::map<TimerKind, VirtualTime> timers = server.timers;
@@ -197,9 +199,11 @@ private slots:
         Ensemble ensemble{Config{}};
         ensemble.sendRequest(NodeId{2}, create("/a", "x"));
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("none"));  // not on disk yet
+
         ensemble.sync(NodeId{2});
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
-        ensemble.settle(VirtualTime::ofMs(50));
+
+        ensemble.settle(50ms);
         for (std::uint16_t n = 1; n <= Servers; ++n)
             QCOMPARE(dataAt(ensemble, n, "/a"), std::string("x"));
     }
@@ -213,7 +217,8 @@ private slots:
         ensemble.sync(NodeId{2});
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
         QVERIFY(!ensemble.acknowledged("/a").node);
-        ensemble.settle(VirtualTime::ofMs(50));
+
+        ensemble.settle(50ms);
         QVERIFY(ensemble.acknowledged("/a").node);
     }
 
@@ -263,7 +268,7 @@ private slots:
         ensemble.start(NodeId{1}, fresh);
         ensemble.start(NodeId{2}, old);
         ensemble.start(NodeId{3}, fresh);
-        ensemble.settle(VirtualTime::ofMs(20000));
+        ensemble.settle(20s);
         QCOMPARE(dataAt(ensemble, 2, "/z"), std::string("x"));
         for (std::uint16_t n = 1; n <= Servers; ++n)
             QCOMPARE(ensemble.store(NodeId{n}).versions().size(), 1U);
@@ -290,12 +295,12 @@ private slots:
             config.rules = {servers, servers, siblings};
             Ensemble ensemble(config);
             for (int i = 0; i < 300; ++i) {
-                ensemble.advance(VirtualTime::ofMs(rng.uniformBetween(0, 2)));
+                ensemble.pass(rng.uniformBetween(0, 2) * 1ms);
                 const NodeId node{static_cast<std::uint16_t>(rng.uniformBetween(1, Servers))};
                 const std::size_t flights = ensemble.inFlight();
                 const std::uint64_t what = rng.uniformBelow(20);
                 if (what == 0) ensemble.start(node);
-                if (what == 1) ensemble.advance(VirtualTime::ofMs(rng.uniformBetween(1, 400)));
+                if (what == 1) ensemble.pass(rng.uniformBetween(1, 400) * 1ms);
                 if (what >= 2 && what < 6) ensemble.sendRequest(node, anyRequest(rng, i));
                 if (what >= 6 && what < 10) ensemble.sync(node);
                 if (what >= 10 && flights > 0) {
@@ -303,7 +308,7 @@ private slots:
                     what < 13 ? ensemble.drop(which) : ensemble.deliver(which, what == 13);
                 }
             }
-            ensemble.settle(VirtualTime::ofMs(12000));
+            ensemble.settle(12s);
             QVERIFY2(ensemble.unwritten() == 0, qPrintable(QString::number(seed)));
             const Versions& first = ensemble.store(NodeId{1}).versions();
             for (std::uint16_t n = 1; n <= Servers; ++n) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/protocols/multipaxos/effects.h"
+#include "tests/support/durations.h"
 
 namespace qs::multipaxos::samples {
 
@@ -29,7 +30,7 @@ inline Config configOf(NodeId self, std::size_t windowBytes = 1000) {
 /// Collects the effects of steps.
 class Output {
 public:
-    Step step(std::int64_t nowMs = 0) { return {VirtualTime::ofMs(nowMs), 0, m_effects}; }
+    Step step(test::Time now = {}) { return {now, 0, m_effects}; }
     void clear() { m_effects.clear(); }
     template <class Type>
     std::vector<Type> all() const {

@@ -14,23 +14,23 @@ using namespace qs::multipaxos::samples;
 struct Server {
     explicit Server(const DurableState& durable = {}) : peer(configOf(Three), durable) { peer.start(out.step()); }
 
-    void step(const Input& input, std::int64_t ms) {
-        peer.step(input, out.step(ms));
+    void step(const Input& input, test::Time now = {}) {
+        peer.step(input, out.step(now));
         if (const auto writes = out.all<Persist>(); !writes.empty())
-            peer.step(protocols::Persisted{writes.back().id}, out.step(ms));
+            peer.step(protocols::Persisted{writes.back().id}, out.step(now));
     }
     /// Handles a message, and forgets the earlier effects.
-    void receive(NodeId from, Message message, std::int64_t ms = 0) {
+    void receive(NodeId from, Message message, test::Time now = {}) {
         out.clear();
-        step(Received{from, 0, std::move(message)}, ms);
+        step(Received{from, 0, std::move(message)}, now);
     }
     void follow() {
-        step(Received{One, 0, Accept{First, 1, shared(Leads{})}}, 0);
+        step(Received{One, 0, Accept{First, 1, shared(Leads{})}});
         receive(One, Chosen{First, 2, {}, VirtualTime{}});
     }
     void startBallot() {
         receive(One, PreVote{{}, 1, true});
-        step(protocols::TimerFired{TimerKind::Backoff}, 0);
+        step(protocols::TimerFired{TimerKind::Backoff});
     }
     bool stoppedServing() const {
         return std::ranges::any_of(out.all<ServingChanged>(), [](const ServingChanged& e) { return !e.isServing; });
@@ -45,61 +45,64 @@ class TestMultiPaxosPeer : public QObject {
 
 private slots:
     void followerKeepsClientsWithoutHeartbeatsWhileEntriesArrive() {
-        Server s;
-        s.follow();
+        Server server;
+        server.follow();
         for (Slot slot = 2; slot < 20; ++slot) {
-            const auto ms = static_cast<std::int64_t>(slot) * 400;
-            s.receive(One, Accept{First, slot, shared(NoOp{})}, ms);
-            QVERIFY(!s.stoppedServing() && s.out.all<protocols::SetTimer>().at(0).timer == TimerKind::Election);
-            s.receive(One, Chosen{First, slot + 1, {}, VirtualTime::ofMs(ms - 100)}, ms);
+            const auto now = slot * 400ms;
+            server.receive(One, Accept{First, slot, shared(NoOp{})}, now);
+            QVERIFY(!server.stoppedServing() &&
+                    server.out.all<protocols::SetTimer>().at(0).timer == TimerKind::Election);
+            server.receive(One, Chosen{First, slot + 1, {}, test::Time(now - 100ms)}, now);
         }
     }
 
     void followerClosesClientsIfRoundTripTakesSyncLimit() {
-        Server s;
-        s.follow();
-        s.receive(One, Chosen{First, 2, {}, VirtualTime{}}, 2000);
-        QVERIFY(s.stoppedServing());
-        QVERIFY(s.out.all<protocols::Emit>().at(0).event.text->english.starts_with("closing client connections"));
+        Server server;
+        server.follow();
+        server.receive(One, Chosen{First, 2, {}, VirtualTime{}}, 2s);
+        QVERIFY(server.stoppedServing());
+        QVERIFY(server.out.all<protocols::Emit>().at(0).event.text->english.starts_with("closing client connections"));
     }
 
     void followerRepliesWhileHeartbeatsAreQueued() {
-        Server s;
-        s.follow();
-        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 250);
-        QVERIFY(s.out.sent<HeartbeatReply>(One).empty());
-        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 500);
-        QCOMPARE(s.out.sent<HeartbeatReply>(One).size(), std::size_t{1});
+        Server server;
+        server.follow();
+        server.step(protocols::TimerFired{TimerKind::Heartbeat}, 250ms);
+        QVERIFY(server.out.sent<HeartbeatReply>(One).empty());
+        server.step(protocols::TimerFired{TimerKind::Heartbeat}, 500ms);
+        QCOMPARE(server.out.sent<HeartbeatReply>(One).size(), std::size_t{1});
     }
 
     void leaderCountsVotesAsContact() {
-        Server s;
-        s.startBallot();
-        s.receive(One, Promise{s.peer.ballot(), 1, {}});
-        for (std::int64_t ms = 1500; ms < 10'000; ms += 1500)
-            s.receive(One, Accepted{s.peer.ballot(), 1}, ms);
-        QVERIFY(s.peer.role() == trace::Role::Leading);
-        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 11'000);
-        QVERIFY(s.peer.role() == trace::Role::Looking);
+        Server server;
+        server.startBallot();
+        server.receive(One, Promise{server.peer.ballot(), 1, {}});
+        for (auto now = 1500ms; now < 10s; now += 1500ms)
+            server.receive(One, Accepted{server.peer.ballot(), 1}, now);
+        QVERIFY(server.peer.role() == trace::Role::Leading);
+
+        server.step(protocols::TimerFired{TimerKind::Heartbeat}, 11s);
+        QVERIFY(server.peer.role() == trace::Role::Looking);
     }
 
     void leaderResendsOnEvidenceOfLossAndNotOnTimeout() {
-        Server s;
-        s.startBallot();
-        s.receive(One, Promise{s.peer.ballot(), 1, {}});
-        s.receive(One, HeartbeatReply{s.peer.ballot(), {}, VirtualTime{}}, 1000);
-        s.step(protocols::TimerFired{TimerKind::Heartbeat}, 1000);
-        QVERIFY(s.out.sent<Accept>(One).empty());
-        s.receive(One, HeartbeatReply{s.peer.ballot(), {}, VirtualTime::ofMs(1000)}, 1010);
-        QCOMPARE(s.out.sent<Accept>(One).size(), std::size_t{1});
+        Server server;
+        server.startBallot();
+        server.receive(One, Promise{server.peer.ballot(), 1, {}});
+        server.receive(One, HeartbeatReply{server.peer.ballot(), {}, VirtualTime{}}, 1s);
+        server.step(protocols::TimerFired{TimerKind::Heartbeat}, 1s);
+        QVERIFY(server.out.sent<Accept>(One).empty());
+
+        server.receive(One, HeartbeatReply{server.peer.ballot(), {}, VirtualTime::ofMs(1000)}, 1010ms);
+        QCOMPARE(server.out.sent<Accept>(One).size(), std::size_t{1});
     }
 
     void repeatsVotesOnlyOnRequest() {
-        Server s(withVotes());
-        const auto votesIn = [&s](const Prepare& prepare) {
-            s.receive(Two, prepare);
-            if (!s.out.sent<PromiseKeepAlive>(Two).empty()) return -1;
-            return static_cast<int>(s.out.sent<Promise>(Two).at(0).votes.size());
+        Server server(withVotes());
+        const auto votesIn = [&server](const Prepare& prepare) {
+            server.receive(Two, prepare);
+            if (!server.out.sent<PromiseKeepAlive>(Two).empty()) return -1;
+            return static_cast<int>(server.out.sent<Promise>(Two).at(0).votes.size());
         };
         QCOMPARE(votesIn({Second, 3}), 6);
         QCOMPARE(votesIn({Second, 3}), -1);
@@ -107,10 +110,10 @@ private slots:
     }
 
     void candidateAsksForVotesThatWereLost() {
-        Server s;
-        s.startBallot();
-        s.receive(One, PromiseKeepAlive{s.peer.ballot(), 1});
-        QVERIFY(s.peer.role() == trace::Role::Looking && s.out.sent<Prepare>(One).at(0).lacksVotes);
+        Server server;
+        server.startBallot();
+        server.receive(One, PromiseKeepAlive{server.peer.ballot(), 1});
+        QVERIFY(server.peer.role() == trace::Role::Looking && server.out.sent<Prepare>(One).at(0).lacksVotes);
     }
 };
 

@@ -106,77 +106,86 @@ private slots:
     // --- Proposer ---
 
     void countsOnlyPromisesOfItsBallot() {
-        Candidate c;
-        c.proposer.onPromise(Three, {Third, 1, {}});
-        c.proposer.onPromise(One, {Second, 1, {}});
-        QVERIFY(!c.proposer.hasQuorum());
-        QVERIFY_THROWS_EXCEPTION(CheckFailed, c.proposer.recover(1, c.acceptor, c.out.step()));
-        c.proposer.onPromise(Two, {Third, 8, {}});
-        QVERIFY(c.proposer.hasQuorum() && c.proposer.catchUpSource() == Two);
-        QCOMPARE(c.proposer.firstReportedSlot(), Slot{8});
+        Candidate candidate;
+        candidate.proposer.onPromise(Three, {Third, 1, {}});
+        candidate.proposer.onPromise(One, {Second, 1, {}});
+        QVERIFY(!candidate.proposer.hasQuorum());
+        QVERIFY_THROWS_EXCEPTION(CheckFailed, candidate.proposer.recover(1, candidate.acceptor, candidate.out.step()));
+
+        candidate.proposer.onPromise(Two, {Third, 8, {}});
+        QVERIFY(candidate.proposer.hasQuorum() && candidate.proposer.catchUpSource() == Two);
+        QCOMPARE(candidate.proposer.firstReportedSlot(), Slot{8});
     }
 
     void recoveryAdoptsHighestVoteAndFillsGaps() {
         const EntryPtr older = shared(CleanUp{"/older"});
         const EntryPtr newer = shared(CleanUp{"/newer"});
         for (const bool isNewerFirst : {false, true}) {
-            Candidate c;
-            c.proposer.onPromise(Three, {Third, 1, {{2, isNewerFirst ? Vote{Second, newer} : Vote{First, older}}}});
-            c.proposer.onPromise(One, {Third, 1, {{2, isNewerFirst ? Vote{First, older} : Vote{Second, newer}}}});
-            c.proposer.recover(1, c.acceptor, c.out.step());
-            QVERIFY(std::holds_alternative<NoOp>(c.choose(1)->command));
-            QVERIFY(c.choose(2) == newer);
-            QVERIFY(std::holds_alternative<Leads>(c.choose(3)->command));
+            Candidate candidate;
+            candidate.proposer.onPromise(Three,
+                                         {Third, 1, {{2, isNewerFirst ? Vote{Second, newer} : Vote{First, older}}}});
+            candidate.proposer.onPromise(One,
+                                         {Third, 1, {{2, isNewerFirst ? Vote{First, older} : Vote{Second, newer}}}});
+            candidate.proposer.recover(1, candidate.acceptor, candidate.out.step());
+            QVERIFY(std::holds_alternative<NoOp>(candidate.choose(1)->command));
+            QVERIFY(candidate.choose(2) == newer);
+            QVERIFY(std::holds_alternative<Leads>(candidate.choose(3)->command));
         }
     }
 
     void recoveryStaysWithinWindow() {
-        Candidate c;
+        Candidate candidate;
         const EntryPtr large = shared(CleanUp{std::string(600, 'x')});
-        c.recover({{1, {First, large}}, {2, {First, large}}, {4, {First, large}}, {5, {First, large}}});
-        QCOMPARE(c.takeAcceptsTo(One), Slots({1, 2}));
-        c.choose(1);
-        QCOMPARE(c.takeAcceptsTo(One), Slots({3, 4}));
-        c.choose(2);
-        QVERIFY(std::holds_alternative<NoOp>(c.choose(3)->command));
-        QVERIFY(c.choose(4) == large);
-        QCOMPARE(c.takeAcceptsTo(One), Slots({5, 6}));
+        candidate.recover({{1, {First, large}}, {2, {First, large}}, {4, {First, large}}, {5, {First, large}}});
+        QCOMPARE(candidate.takeAcceptsTo(One), Slots({1, 2}));
+
+        candidate.choose(1);
+        QCOMPARE(candidate.takeAcceptsTo(One), Slots({3, 4}));
+
+        candidate.choose(2);
+        QVERIFY(std::holds_alternative<NoOp>(candidate.choose(3)->command));
+        QVERIFY(candidate.choose(4) == large);
+        QCOMPARE(candidate.takeAcceptsTo(One), Slots({5, 6}));
     }
 
     void ownVoteCountsOnlyWhenDurable() {
-        Candidate c;
-        c.recover();
-        c.proposer.onAccepted(One, 1);
-        c.proposer.onAccepted(One, 1);
-        c.proposer.onPersisted(c.acceptor.lastPersistId() - 1);
-        QVERIFY(!c.proposer.takeChosen());
-        c.proposer.onPersisted(c.acceptor.lastPersistId());
-        QVERIFY(c.proposer.takeChosen());
+        Candidate candidate;
+        candidate.recover();
+        candidate.proposer.onAccepted(One, 1);
+        candidate.proposer.onAccepted(One, 1);
+        candidate.proposer.onPersisted(candidate.acceptor.lastPersistId() - 1);
+        QVERIFY(!candidate.proposer.takeChosen());
+
+        candidate.proposer.onPersisted(candidate.acceptor.lastPersistId());
+        QVERIFY(candidate.proposer.takeChosen());
     }
 
     void proposesForwardedRequestsOnceAndInOrder() {
-        Candidate c;
-        c.establish();
+        Candidate candidate;
+        candidate.establish();
         for (const std::uint64_t number : {2U, 1U, 1U, 4U})
-            c.proposer.onForward(request({One, 1, number}), c.acceptor, c.out.step());
-        QCOMPARE(c.takeAcceptsTo(Two), Slots({2, 3}));
-        QCOMPARE(c.choose(2)->request()->id.number, std::uint64_t{1});
-        QCOMPARE(c.proposer.lastReceived(One).number, std::uint64_t{2});
+            candidate.proposer.onForward(request({One, 1, number}), candidate.acceptor, candidate.out.step());
+        QCOMPARE(candidate.takeAcceptsTo(Two), Slots({2, 3}));
+        QCOMPARE(candidate.choose(2)->request()->id.number, std::uint64_t{1});
+        QCOMPARE(candidate.proposer.lastReceived(One).number, std::uint64_t{2});
     }
 
     void resendsOnlyWhatIsLost() {
-        Candidate c;
-        c.establish();
+        Candidate candidate;
+        candidate.establish();
         for (const std::int64_t ms : {10, 20, 30})
-            c.proposer.propose(NoOp{}, c.acceptor, c.out.step(ms));
-        c.proposer.onAccepted(One, 2);
-        c.out.clear();
-        c.proposer.resend(One, VirtualTime::ofMs(25), c.out.step(100));
-        QCOMPARE(c.takeAcceptsTo(One), Slots({3}));
-        c.proposer.resend(One, VirtualTime::ofMs(90), c.out.step(110));  // Slot 3 may still be on its way.
-        QCOMPARE(c.takeAcceptsTo(One), Slots());
-        c.proposer.resend(One, VirtualTime::ofMs(105), c.out.step(120));
-        QCOMPARE(c.takeAcceptsTo(One), Slots({3, 4}));
+            candidate.proposer.propose(NoOp{}, candidate.acceptor, candidate.out.step(ms * 1ms));
+        candidate.proposer.onAccepted(One, 2);
+        candidate.out.clear();
+        candidate.proposer.resend(One, VirtualTime::ofMs(25), candidate.out.step(100ms));
+        QCOMPARE(candidate.takeAcceptsTo(One), Slots({3}));
+
+        candidate.proposer.resend(One, VirtualTime::ofMs(90),
+                                  candidate.out.step(110ms));  // Slot 3 may still be on its way.
+        QCOMPARE(candidate.takeAcceptsTo(One), Slots());
+
+        candidate.proposer.resend(One, VirtualTime::ofMs(105), candidate.out.step(120ms));
+        QCOMPARE(candidate.takeAcceptsTo(One), Slots({3, 4}));
     }
 
     // --- Learner ---
@@ -215,6 +224,7 @@ private slots:
         election.onPreVote(One, {{}, 1, false}, {});
         election.update(configOf(Three), 1, {}, out.step());
         QVERIFY(out.all<protocols::SetTimer>().empty());
+
         election.onPreVote(One, {{}, 1, true}, {});
         election.update(configOf(Three), 1, {}, out.step());
         QVERIFY(out.all<protocols::SetTimer>().at(0).delay.us > 0);
@@ -244,8 +254,10 @@ private slots:
         for (std::uint64_t number = 1; number <= 5; ++number)
             forwarder.add(request({One, 1, number}));
         QVERIFY(takeAll(forwarder) == std::vector<std::uint64_t>({1, 2}));
+
         forwarder.onExecuted({One, 1, 1});
         QVERIFY(takeAll(forwarder) == std::vector<std::uint64_t>({3}));
+
         forwarder.restart();
         forwarder.onExecuted({One, 1, 2});
         QVERIFY(takeAll(forwarder) == std::vector<std::uint64_t>({3, 4}));
@@ -259,6 +271,7 @@ private slots:
         forwarder.onReport({One, 1, 1}, VirtualTime::ofMs(50));
         forwarder.onReport({One, 1, 3}, VirtualTime::ofMs(60));
         QVERIFY(takeAll(forwarder).empty());
+
         forwarder.onReport({One, 1, 1}, VirtualTime::ofMs(60));
         QVERIFY(takeAll(forwarder) == std::vector<std::uint64_t>({2, 3}));
     }

@@ -13,6 +13,7 @@
 #include "engine/protocols/common/outbox.h"
 #include "engine/protocols/zab/peer.h"
 #include "engine/server/program/startup_election_wait.h"
+#include "tests/support/durations.h"
 
 namespace qs::zab {
 
@@ -66,7 +67,7 @@ public:
 
     /// Runs with faults and reconfigurations for `faultPhase`, then without them for `recoveryPhase`. Returns true if
     /// no check failed and a leader is serving at the end. Otherwise, problem() describes the failure.
-    bool run(VirtualTime faultPhase, VirtualTime recoveryPhase) {
+    bool run(test::Time faultPhase, test::Time recoveryPhase) {
         m_faultPhase = true;
         m_reconfigures = !m_faults.mixed;
         for (auto& [id, m] : m_machines)
@@ -79,7 +80,7 @@ public:
         if (m_faults.mixed) stopAll();
         for (auto& [id, m] : m_machines)
             if (!m.peer) start(m);
-        runUntil(VirtualTime{faultPhase.us + recoveryPhase.us});
+        runUntil(faultPhase + recoveryPhase);
         const Machine* leader = leading();
         if (!leader) return fail("no leader at the end");
         checkHasAllCommitted(leader->peer->core().history());
@@ -89,12 +90,12 @@ public:
 
     /// Starts the servers and runs them without faults or reconfigurations. If `writes` is set, the leader writes
     /// continuously.
-    void runHealthy(const std::vector<NodeId>& servers, VirtualTime duration, bool writes = true) {
+    void runHealthy(const std::vector<NodeId>& servers, test::Time duration, bool writes = true) {
         if (m_events.empty()) write();
         for (const NodeId id : servers)
             start(m_machines.at(id));
         m_faultPhase = writes;
-        runUntil(VirtualTime{m_now.us + duration.us});
+        runUntil(m_now + duration);
         m_faultPhase = false;
     }
     /// Kills one server.

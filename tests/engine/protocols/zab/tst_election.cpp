@@ -14,7 +14,7 @@ const NodeId One{1};
 const NodeId Three{3};
 
 /// An election at server 2 of 3. The logs of all servers are empty.
-struct Fixture {
+struct ElectingServer {
     Core core;
     Election election{0};
     Effects out;
@@ -25,7 +25,7 @@ struct Fixture {
         c.membership = Membership::ofSize(3, 0);
         return c;
     }
-    Fixture() : core(configOf(), {}) { election.start(core, {}, out); }
+    ElectingServer() : core(configOf(), {}) { election.start(core, {}, out); }
 
     void receive(NodeId from, NodeId leader) {
         const Notification n{trace::Role::Looking, Vote{leader, {}, {}}, election.round()};
@@ -49,73 +49,77 @@ class TestElection : public QObject {
     Q_OBJECT
 private slots:
     void waitsForSilentVoter() {
-        Fixture f;
-        f.receive(One, NodeId{2});
-        QCOMPARE(f.waitsStarted(), 1);
-        QVERIFY(!f.winner());
-        f.election.onTimer(f.core, trace::TimerKind::FinalizeWait, f.out);
-        QVERIFY(f.winner() == NodeId{2});
+        ElectingServer server;
+        server.receive(One, NodeId{2});
+        QCOMPARE(server.waitsStarted(), 1);
+        QVERIFY(!server.winner());
+        server.election.onTimer(server.core, trace::TimerKind::FinalizeWait, server.out);
+        QVERIFY(server.winner() == NodeId{2});
     }
 
     /// See Leader::successorVote().
     void votesForTheSuccessorOfAFailedLeader() {
-        Fixture f;
-        f.election = Election{1};
-        f.election.start(f.core, Vote{One, Zxid::of(Epoch{1}, 2), Epoch{1}}, f.out);
-        QVERIFY(f.election.vote().leader == One);
-        f.receive(Three, Three);
-        QVERIFY(f.election.vote().leader == One);
+        ElectingServer server;
+        server.election = Election{1};
+        server.election.start(server.core, Vote{One, Zxid::of(Epoch{1}, 2), Epoch{1}}, server.out);
+        QVERIFY(server.election.vote().leader == One);
+        server.receive(Three, Three);
+        QVERIFY(server.election.vote().leader == One);
     }
 
     void unanimousVoteEndsElectionImmediately() {
-        Fixture f;
-        f.receive(One, Three);
-        f.receive(Three, Three);
-        QVERIFY(f.winner() == Three);
+        ElectingServer server;
+        server.receive(One, Three);
+        server.receive(Three, Three);
+        QVERIFY(server.winner() == Three);
     }
 
     /// Every further vote restarts the wait, as in ZooKeeper.
     void repeatedVoteRestartsFinalizeWait() {
-        Fixture f;
-        f.receive(One, NodeId{2});
-        QCOMPARE(f.waitsStarted(), 1);
-        f.receive(One, NodeId{2});
-        QCOMPARE(f.waitsStarted(), 1);
+        ElectingServer server;
+        server.receive(One, NodeId{2});
+        QCOMPARE(server.waitsStarted(), 1);
+        server.receive(One, NodeId{2});
+        QCOMPARE(server.waitsStarted(), 1);
     }
 
     void betterVoteRestartsFinalizeWait() {
-        Fixture f;
-        f.receive(One, NodeId{2});
-        QCOMPARE(f.waitsStarted(), 1);
-        f.receive(One, Three);
-        QCOMPARE(f.waitsStarted(), 1);
-        QVERIFY(!f.winner());
-        QVERIFY(f.election.vote().leader == Three);
+        ElectingServer server;
+        server.receive(One, NodeId{2});
+        QCOMPARE(server.waitsStarted(), 1);
+        server.receive(One, Three);
+        QCOMPARE(server.waitsStarted(), 1);
+        QVERIFY(!server.winner());
+        QVERIFY(server.election.vote().leader == Three);
     }
 
     /// Server 1 had a leader when it received our vote, so it only replied. It needs our vote again once it is LOOKING.
     void resendsVoteToFormerFollower() {
-        Fixture f;
+        ElectingServer server;
         const Vote own{NodeId{2}, {}, {}};
-        const auto votesTo = [&f](NodeId to) {
+        const auto votesTo = [&server](NodeId to) {
             int n = 0;
-            for (const Effect& e : std::exchange(f.out, {})) {
+            for (const Effect& e : std::exchange(server.out, {})) {
                 const auto* send = std::get_if<Send>(&e);
                 if (send && send->to == to) ++n;
             }
             return n;
         };
         QCOMPARE(votesTo(One), 1);
-        f.receive(One, One);
+
+        server.receive(One, One);
         QCOMPARE(votesTo(One), 0);  // server 1 knows our vote
-        f.election.onNotification(f.core, One, {trace::Role::Following, Vote{Three, {}, {}}, f.election.round() - 1},
-                                  f.out);
+
+        server.election.onNotification(
+            server.core, One, {trace::Role::Following, Vote{Three, {}, {}}, server.election.round() - 1}, server.out);
         QCOMPARE(votesTo(One), 0);
-        f.receive(One, One);
+
+        server.receive(One, One);
         QCOMPARE(votesTo(One), 1);
-        f.receive(One, One);
+
+        server.receive(One, One);
         QCOMPARE(votesTo(One), 0);
-        QVERIFY(f.election.vote() == own);
+        QVERIFY(server.election.vote() == own);
     }
 
     void doesNotWaitForUnreachableVoter_data() {
@@ -125,30 +129,31 @@ private slots:
     }
     void doesNotWaitForUnreachableVoter() {
         QFETCH(bool, before);
-        Fixture f;
-        if (before) f.election.onUnreachable(f.core, Three, f.out);
-        QVERIFY(!f.winner());
-        f.receive(One, NodeId{2});
-        if (!before) f.election.onUnreachable(f.core, Three, f.out);
-        QVERIFY(f.winner() == NodeId{2});
+        ElectingServer server;
+        if (before) server.election.onUnreachable(server.core, Three, server.out);
+        QVERIFY(!server.winner());
+        server.receive(One, NodeId{2});
+        if (!before) server.election.onUnreachable(server.core, Three, server.out);
+        QVERIFY(server.winner() == NodeId{2});
     }
 
     /// An unreachable server does not count as a vote.
     void minorityElectsNoLeader() {
-        Fixture f;
-        f.election.onUnreachable(f.core, Three, f.out);
-        f.election.onUnreachable(f.core, One, f.out);
-        QVERIFY(!f.winner());
-        QCOMPARE(f.waitsStarted(), 0);
+        ElectingServer server;
+        server.election.onUnreachable(server.core, Three, server.out);
+        server.election.onUnreachable(server.core, One, server.out);
+        QVERIFY(!server.winner());
+        QCOMPARE(server.waitsStarted(), 0);
     }
 
     void waitsForVoterThatIsReachableAgain() {
-        Fixture f;
-        f.election.onUnreachable(f.core, Three, f.out);
-        f.election.onNotification(f.core, Three, {trace::Role::Looking, Vote{One, {}, {}}, f.election.round()}, f.out);
-        f.receive(One, NodeId{2});
-        QVERIFY(!f.winner());
-        QCOMPARE(f.waitsStarted(), 1);
+        ElectingServer server;
+        server.election.onUnreachable(server.core, Three, server.out);
+        server.election.onNotification(server.core, Three,
+                                       {trace::Role::Looking, Vote{One, {}, {}}, server.election.round()}, server.out);
+        server.receive(One, NodeId{2});
+        QVERIFY(!server.winner());
+        QCOMPARE(server.waitsStarted(), 1);
     }
 };
 

@@ -12,7 +12,7 @@ using namespace qs::zab;
 namespace {
 
 const std::vector<NodeId> All{NodeId{1}, NodeId{2}, NodeId{3}};
-constexpr VirtualTime Long = VirtualTime::ofMs(10'000);
+constexpr auto Long = 10s;
 
 /// Starts and stops a three-server ensemble `starts` times, with an election each time.
 void runWithRestarts(Peers& peers, int starts) {
@@ -47,7 +47,7 @@ private slots:
         const int seeds = qEnvironmentVariableIsSet("QS_SEEDS") ? qEnvironmentVariableIntValue("QS_SEEDS") : 1000;
         for (int seed = first; seed < first + seeds; ++seed) {
             Peers peers(static_cast<std::uint64_t>(seed), {100, 200, true});
-            const bool passed = peers.run(VirtualTime::ofMs(4'000), VirtualTime::ofMs(10'000));
+            const bool passed = peers.run(4s, 10s);
             QVERIFY2(passed, ("seed " + std::to_string(seed) + ": " + peers.problem()).c_str());
         }
     }
@@ -76,7 +76,7 @@ private slots:
         const DurableState own = std::exchange(ours.disk(NodeId{3}), other.disk(NodeId{3}));
         const DurableState& foreign = ours.disk(NodeId{3});
         const Zxid last = foreign.history.lastZxid();
-        ours.runHealthy(first, VirtualTime::ofMs(3000));
+        ours.runHealthy(first, 3s);
         std::vector<NodeId> rest = All;
         std::erase_if(rest, [&](NodeId id) { return std::ranges::find(first, id) != first.end(); });
         ours.runHealthy(rest, Long);
@@ -117,11 +117,13 @@ private slots:
         const DurableState& data = ours.disk(NodeId{3});
         const Zxid last = data.history.lastZxid();
         QVERIFY(last != Zxid{});
+
         Peers blank(3);
         blank.importDisk(NodeId{3}, data);
         if (!hasId) blank.disk(NodeId{3}).ensembleId = {};
-        blank.runHealthy({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(3000), written);
+        blank.runHealthy({NodeId{1}, NodeId{2}}, 3s, written);
         QVERIFY(blank.leader());
+
         blank.runHealthy({NodeId{3}}, Long, written);
         QVERIFY(blank.peer(NodeId{3}).serving() != written);
         QVERIFY(blank.peer(NodeId{3}).core().history().lastZxid() == last);

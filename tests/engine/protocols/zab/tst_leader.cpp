@@ -3,6 +3,7 @@
 #include <QTest>
 
 #include "engine/protocols/zab/leader.h"
+#include "tests/support/durations.h"
 
 namespace tst_leader {
 
@@ -14,7 +15,8 @@ namespace {
 const NodeId F1{1};
 const NodeId F2{2};
 
-struct Fixture {
+/// Server 3 as the leader, with connections from both followers.
+struct LeadingServer {
     Config config;
     Core core;
     Leader leader;
@@ -27,12 +29,12 @@ struct Fixture {
         c.membership = Membership::ofSize(3, 0);
         return c;
     }
-    explicit Fixture(DurableState durable = {}, const Config& c = configOf()) : config(c), core(config, durable) {
+    explicit LeadingServer(DurableState durable = {}, const Config& c = configOf()) : config(c), core(config, durable) {
         leader.start(core, out);
         leader.onConnection(core, {F1, 11}, {}, out);
         leader.onConnection(core, {F2, 12}, {}, out);
     }
-    void from(NodeId node, const QuorumPacket& packet, VirtualTime now = {}) {
+    void from(NodeId node, const QuorumPacket& packet, test::Time now = {}) {
         leader.onPacket(core, node, node == F1 ? 11 : 12, packet, now, out);
     }
     void syncDisk() {
@@ -99,79 +101,82 @@ class TestLeader : public QObject {
 private slots:
     void waitsForAckBehindRequestsButNotBehindPings() {
         const auto isDropped = [](const QuorumPacket& packet) {
-            Fixture f;
-            f.establishWithF1();
-            f.propose();
-            for (std::int64_t ms = 250; ms < 4000; ms += 250) {
-                f.from(F1, packet, VirtualTime::ofMs(ms));
-                f.leader.onTimer(f.core, trace::TimerKind::LeaderTick, VirtualTime::ofMs(ms), f.out);
+            LeadingServer server;
+            server.establishWithF1();
+            server.propose();
+            for (auto now = 250ms; now < 4s; now += 250ms) {
+                server.from(F1, packet, now);
+                server.leader.onTimer(server.core, trace::TimerKind::LeaderTick, test::Time(now), server.out);
             }
-            return !f.leader.syncedLearners().contains(F1);
+            return !server.leader.syncedLearners().contains(F1);
         };
         QVERIFY(!isDropped(Request{SessionId{1}, 1, SyncRequest{}, {}}));
         QVERIFY(isDropped(Ping{}));
     }
 
     void persistsEpochBeforeAnnouncingIt() {
-        Fixture f;
-        QCOMPARE(f.sent<LeaderInfo>(F1), 0);
-        f.from(F1, LearnerInfo{Epoch{7}, false});
-        QCOMPARE(f.leader.epoch().value, 8U);
-        QCOMPARE(f.sent<LeaderInfo>(F1), 1);
-        QVERIFY(f.waitsFor<LeaderInfo>(F1) > 0);
+        LeadingServer server;
+        QCOMPARE(server.sent<LeaderInfo>(F1), 0);
+        server.from(F1, LearnerInfo{Epoch{7}, false});
+        QCOMPARE(server.leader.epoch().value, 8U);
+        QCOMPARE(server.sent<LeaderInfo>(F1), 1);
+        QVERIFY(server.waitsFor<LeaderInfo>(F1) > 0);
     }
 
     void rejectsImpossibleEpoch() {
         const LearnerInfo bogus{Epoch{0xfffffffe}, false, 0, Epoch{1}};
-        Fixture f;
-        f.from(F2, bogus);
-        QCOMPARE(f.leader.epoch().value, 0U);
-        f.establishWithF1();
-        f.leader.onConnection(f.core, {F2, 12}, {}, f.out);
-        f.from(F2, bogus);
-        QVERIFY(!f.leader.failureReason());
-        QCOMPARE(f.leader.epoch().value, 1U);
-        QCOMPARE(f.sent<LeaderInfo>(F2), 0);
+        LeadingServer server;
+        server.from(F2, bogus);
+        QCOMPARE(server.leader.epoch().value, 0U);
+
+        server.establishWithF1();
+        server.leader.onConnection(server.core, {F2, 12}, {}, server.out);
+        server.from(F2, bogus);
+        QVERIFY(!server.leader.failureReason());
+        QCOMPARE(server.leader.epoch().value, 1U);
+        QCOMPARE(server.sent<LeaderInfo>(F2), 0);
     }
 
     void observersDoNotMakeAQuorum() {
-        Fixture f;
-        f.from(F1, LearnerInfo{Epoch{7}, true});
-        QCOMPARE(f.sent<LeaderInfo>(F1), 0);
+        LeadingServer server;
+        server.from(F1, LearnerInfo{Epoch{7}, true});
+        QCOMPARE(server.sent<LeaderInfo>(F1), 0);
     }
 
     void servesOnlyAfterAQuorumOfNewLeaderAcks() {
-        Fixture f;
-        f.from(F1, LearnerInfo{Epoch{0}, false});
-        f.from(F1, AckEpoch{{}, Epoch{0}});
-        QCOMPARE(f.sent<NewLeader>(F1), 1);
-        QVERIFY(f.waitsFor<NewLeader>(F1) > 0);
-        f.from(F1, Ack{Zxid::of(f.leader.epoch(), 0)});
+        LeadingServer server;
+        server.from(F1, LearnerInfo{Epoch{0}, false});
+        server.from(F1, AckEpoch{{}, Epoch{0}});
+        QCOMPARE(server.sent<NewLeader>(F1), 1);
+        QVERIFY(server.waitsFor<NewLeader>(F1) > 0);
+
+        server.from(F1, Ack{Zxid::of(server.leader.epoch(), 0)});
         // The leader's own write is not durable yet, so there is only one ACK of three.
-        QVERIFY(!f.leader.serving());
-        f.syncDisk();
-        QVERIFY(f.leader.serving());
-        QCOMPARE(f.sent<UpToDate>(F1), 1);
+        QVERIFY(!server.leader.serving());
+        server.syncDisk();
+        QVERIFY(server.leader.serving());
+        QCOMPARE(server.sent<UpToDate>(F1), 1);
     }
 
     void stepsDownIfFollowerIsAhead() {
-        Fixture f;
-        f.from(F1, LearnerInfo{Epoch{0}, false});
-        f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
-        QVERIFY(f.leader.failureReason());
+        LeadingServer server;
+        server.from(F1, LearnerInfo{Epoch{0}, false});
+        server.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
+        QVERIFY(server.leader.failureReason());
     }
 
     /// F1 is a former voter that logged uncommitted transactions. The voters elect a leader without it.
     void nonVotingLearnerMayBeAhead() {
-        Config config = Fixture::configOf();
+        Config config = LeadingServer::configOf();
         config.membership.voters.erase(F1);
-        Fixture f({}, config);
-        f.from(F1, LearnerInfo{Epoch{0}, false});
-        f.from(F2, LearnerInfo{Epoch{0}, false});
-        f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
-        QVERIFY(!f.leader.failureReason());
-        f.from(F2, AckEpoch{{}, Epoch{0}});
-        QCOMPARE(f.sent<NewLeader>(F1), 1);
+        LeadingServer server({}, config);
+        server.from(F1, LearnerInfo{Epoch{0}, false});
+        server.from(F2, LearnerInfo{Epoch{0}, false});
+        server.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
+        QVERIFY(!server.leader.failureReason());
+
+        server.from(F2, AckEpoch{{}, Epoch{0}});
+        QCOMPARE(server.sent<NewLeader>(F1), 1);
     }
 
     /// The leader, server 3, is the only voter in the active configuration. It has logged a three-voter configuration
@@ -188,7 +193,7 @@ private slots:
         QFETCH(const quint32, first);
         QFETCH(const quint32, second);
         QFETCH(const bool, leads);
-        Config config = Fixture::configOf();
+        Config config = LeadingServer::configOf();
         config.reconfigEnabled = true;
         config.ensemble = parseEnsemble("server.3=c:1:2:participant\nversion=1");
         config.membership = config.ensemble->membership;
@@ -199,151 +204,155 @@ private slots:
         DurableState disk;
         disk.acceptedEpoch = disk.currentEpoch = Epoch{1};
         disk.history.append(txn);
-        Fixture f(disk, config);
+        LeadingServer server(disk, config);
         for (const NodeId node : {F1, F2})
-            f.from(node, LearnerInfo{Epoch{1}, false, 1, Epoch{1}});
-        f.from(F1, AckEpoch{Zxid::of(Epoch{1}, first), Epoch{1}});
-        f.from(F2, AckEpoch{Zxid::of(Epoch{1}, second), Epoch{1}});
-        QCOMPARE(!f.leader.failureReason(), leads);
-        QCOMPARE(f.sent<NewLeader>(F2), leads ? 1 : 0);
-        QCOMPARE(f.leader.successorVote().has_value(), !leads);
-        if (!leads) QVERIFY(f.leader.successorVote()->zxid == Zxid::of(Epoch{1}, 2));
+            server.from(node, LearnerInfo{Epoch{1}, false, 1, Epoch{1}});
+        server.from(F1, AckEpoch{Zxid::of(Epoch{1}, first), Epoch{1}});
+        server.from(F2, AckEpoch{Zxid::of(Epoch{1}, second), Epoch{1}});
+        QCOMPARE(!server.leader.failureReason(), leads);
+        QCOMPARE(server.sent<NewLeader>(F2), leads ? 1 : 0);
+        QCOMPARE(server.leader.successorVote().has_value(), !leads);
+        if (!leads) QVERIFY(server.leader.successorVote()->zxid == Zxid::of(Epoch{1}, 2));
     }
 
     void commitsOnAQuorumOnly() {
-        Fixture f;
-        f.establishWithF1();
-        const auto txn = f.propose();
-        QCOMPARE(f.sent<Proposal>(F1), 1);
-        QCOMPARE(f.sent<Proposal>(F2), 0);
-        f.from(F1, Ack{txn->zxid});
-        QCOMPARE(f.sent<Commit>(F1), 0);  // the leader's own log is not durable yet
-        f.syncDisk();
-        QCOMPARE(f.sent<Commit>(F1), 1);
-        QVERIFY(f.core.tree().lastZxid() == txn->zxid);
+        LeadingServer server;
+        server.establishWithF1();
+        const auto txn = server.propose();
+        QCOMPARE(server.sent<Proposal>(F1), 1);
+        QCOMPARE(server.sent<Proposal>(F2), 0);
+
+        server.from(F1, Ack{txn->zxid});
+        QCOMPARE(server.sent<Commit>(F1), 0);  // the leader's own log is not durable yet
+
+        server.syncDisk();
+        QCOMPARE(server.sent<Commit>(F1), 1);
+        QVERIFY(server.core.tree().lastZxid() == txn->zxid);
     }
 
     void lateJoinerGetsOutstandingProposals() {
-        Fixture f;
-        f.establishWithF1();
-        f.propose();
-        f.from(F2, LearnerInfo{Epoch{0}, false});
-        f.from(F2, AckEpoch{{}, Epoch{0}});
-        QCOMPARE(f.sent<Proposal>(F2), 1);
-        QCOMPARE(f.sent<Commit>(F2), 0);
-        f.from(F2, Ack{Zxid::of(f.leader.epoch(), 0)});
-        QCOMPARE(f.sent<UpToDate>(F2), 1);
+        LeadingServer server;
+        server.establishWithF1();
+        server.propose();
+        server.from(F2, LearnerInfo{Epoch{0}, false});
+        server.from(F2, AckEpoch{{}, Epoch{0}});
+        QCOMPARE(server.sent<Proposal>(F2), 1);
+        QCOMPARE(server.sent<Commit>(F2), 0);
+
+        server.from(F2, Ack{Zxid::of(server.leader.epoch(), 0)});
+        QCOMPARE(server.sent<UpToDate>(F2), 1);
     }
 
     /// F1 acknowledges a proposal and then loses it from its disk. The DIFF resends it.
     void discardsAckWhenFollowerLosesProposal() {
-        Fixture f;
-        f.establishWithF1();
-        const auto first = f.propose();
-        f.from(F1, Ack{first->zxid});
-        f.syncDisk();
-        const auto second = f.propose();
-        f.from(F1, Ack{second->zxid});
-        f.leader.onConnectionDown({F1, 11});
-        f.leader.onConnection(f.core, {F1, 11}, {}, f.out);
-        f.from(F1, LearnerInfo{f.leader.epoch(), false});
-        f.from(F1, AckEpoch{first->zxid, std::nullopt});
-        QCOMPARE(f.sent<Diff>(F1), 2);
-        const int before = f.sent<Commit>(F1);
-        f.syncDisk();
-        QCOMPARE(f.sent<Commit>(F1), before);  // the leader's copy is the only one
+        LeadingServer server;
+        server.establishWithF1();
+        const auto first = server.propose();
+        server.from(F1, Ack{first->zxid});
+        server.syncDisk();
+        const auto second = server.propose();
+        server.from(F1, Ack{second->zxid});
+        server.leader.onConnectionDown({F1, 11});
+        server.leader.onConnection(server.core, {F1, 11}, {}, server.out);
+        server.from(F1, LearnerInfo{server.leader.epoch(), false});
+        server.from(F1, AckEpoch{first->zxid, std::nullopt});
+        QCOMPARE(server.sent<Diff>(F1), 2);
+        const int before = server.sent<Commit>(F1);
+        server.syncDisk();
+        QCOMPARE(server.sent<Commit>(F1), before);  // the leader's copy is the only one
     }
 
     /// F2 has a disk from another ensemble. F1 and the leader keep serving.
     void doesNotStepDownForForeignPeer() {
-        Fixture f;
-        f.establishWithF1();
-        f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{9}});
-        QVERIFY(!f.leader.failureReason());
+        LeadingServer server;
+        server.establishWithF1();
+        server.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{9}});
+        QVERIFY(!server.leader.failureReason());
     }
 
     /// F1 and the leader started with empty disks. A TRUNC would delete F2's data, which predates their ensemble.
     void emptyLeaderDoesNotTruncateData() {
-        Fixture f;
-        f.establishWithF1();
-        QVERIFY(f.leader.epoch() == Epoch{1});
-        f.from(F2, LearnerInfo{Epoch{1}, false, 0, Epoch{1}});
-        f.from(F2, AckEpoch{Zxid::of(Epoch{1}, 5), std::nullopt});
-        QVERIFY(f.leader.failureReason());
-        QCOMPARE(f.sent<Trunc>(F2), 0);
+        LeadingServer server;
+        server.establishWithF1();
+        QVERIFY(server.leader.epoch() == Epoch{1});
+        server.from(F2, LearnerInfo{Epoch{1}, false, 0, Epoch{1}});
+        server.from(F2, AckEpoch{Zxid::of(Epoch{1}, 5), std::nullopt});
+        QVERIFY(server.leader.failureReason());
+        QCOMPARE(server.sent<Trunc>(F2), 0);
     }
     /// F2 has accepted epoch 9 from a leader that was never established.
     void stepsDownForHigherAcceptedEpoch() {
-        Fixture f;
-        f.establishWithF1();
-        f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{0}});
-        QVERIFY(f.leader.failureReason());
+        LeadingServer server;
+        server.establishWithF1();
+        server.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{0}});
+        QVERIFY(server.leader.failureReason());
     }
 
     void firstLeaderGeneratesId() {
-        Fixture f({}, Fixture::configOf(77));
-        f.establishWithF1(EnsembleId{});
-        QVERIFY((f.last<Diff>(F1).ensembleId == EnsembleId{77, f.leader.epoch(), false}));
-        QVERIFY(f.last<UpToDate>(F1).isEnsembleIdAgreed);
-        QVERIFY((f.core.ensembleId() == EnsembleId{77, f.leader.epoch(), true}));
-        f.join(F2, EnsembleId{});
-        QVERIFY(f.last<Diff>(F2).ensembleId.agreed);
+        LeadingServer server({}, LeadingServer::configOf(77));
+        server.establishWithF1(EnsembleId{});
+        QVERIFY((server.last<Diff>(F1).ensembleId == EnsembleId{77, server.leader.epoch(), false}));
+        QVERIFY(server.last<UpToDate>(F1).isEnsembleIdAgreed);
+        QVERIFY((server.core.ensembleId() == EnsembleId{77, server.leader.epoch(), true}));
+        server.join(F2, EnsembleId{});
+        QVERIFY(server.last<Diff>(F2).ensembleId.agreed);
     }
     /// A leader that crashed may have proposed 55 to a quorum.
     void proposesLatestId() {
         DurableState disk;
         disk.acceptedEpoch = disk.currentEpoch = Epoch{3};
         disk.ensembleId = {44, Epoch{1}, false};
-        Fixture f(disk, Fixture::configOf(77));
-        f.establishWithF1(EnsembleId{55, Epoch{2}, false});
-        QCOMPARE(f.core.ensembleId().value, std::uint64_t{55});
+        LeadingServer server(disk, LeadingServer::configOf(77));
+        server.establishWithF1(EnsembleId{55, Epoch{2}, false});
+        QCOMPARE(server.core.ensembleId().value, std::uint64_t{55});
     }
     /// F1 is an Apache ZooKeeper server. It may have accepted the epoch instead of a server that knows an ID.
     void proposesNoIdUnlessQuorumReportsIds() {
-        Fixture f({}, Fixture::configOf(77));
-        f.establishWithF1();
-        f.join(F2, EnsembleId{});
-        QCOMPARE(f.last<Diff>(F2).ensembleId.value, std::uint64_t{0});
-        QCOMPARE(f.core.ensembleId().value, std::uint64_t{0});
+        LeadingServer server({}, LeadingServer::configOf(77));
+        server.establishWithF1();
+        server.join(F2, EnsembleId{});
+        QCOMPARE(server.last<Diff>(F2).ensembleId.value, std::uint64_t{0});
+        QCOMPARE(server.core.ensembleId().value, std::uint64_t{0});
     }
     /// F2 reports its ID, but the epoch is established with F1, an Apache ZooKeeper server.
     void idAgreementCountsOnlyServersThatPersistIt() {
-        Fixture f({}, Fixture::configOf(77));
-        f.from(F1, LearnerInfo{Epoch{0}, false});
-        f.join(F2, EnsembleId{});
-        f.from(F1, AckEpoch{{}, Epoch{0}});
-        f.syncDisk();
-        f.from(F1, Ack{Zxid::of(f.leader.epoch(), 0)});
-        QVERIFY(f.leader.serving());
-        QVERIFY((f.core.ensembleId() == EnsembleId{77, f.leader.epoch(), false}));
-        f.from(F2, Ack{Zxid::of(f.leader.epoch(), 0)});
-        QVERIFY(f.last<UpToDate>(F2).isEnsembleIdAgreed);
-        QVERIFY(f.core.ensembleId().agreed);
+        LeadingServer server({}, LeadingServer::configOf(77));
+        server.from(F1, LearnerInfo{Epoch{0}, false});
+        server.join(F2, EnsembleId{});
+        server.from(F1, AckEpoch{{}, Epoch{0}});
+        server.syncDisk();
+        server.from(F1, Ack{Zxid::of(server.leader.epoch(), 0)});
+        QVERIFY(server.leader.serving());
+        QVERIFY((server.core.ensembleId() == EnsembleId{77, server.leader.epoch(), false}));
+
+        server.from(F2, Ack{Zxid::of(server.leader.epoch(), 0)});
+        QVERIFY(server.last<UpToDate>(F2).isEnsembleIdAgreed);
+        QVERIFY(server.core.ensembleId().agreed);
     }
     void rejectsLearnerFromAnotherEnsemble() {
         DurableState disk;
         disk.ensembleId = {77, Epoch{0}, true};
-        Fixture f(disk, Fixture::configOf(78));
-        f.join(F2, EnsembleId{55, Epoch{9}, true});
-        QCOMPARE(f.sent<LeaderInfo>(F2), 0);
-        f.establishWithF1(EnsembleId{55, Epoch{9}, false});
-        QVERIFY(f.last<Diff>(F1).ensembleId == disk.ensembleId);
+        LeadingServer server(disk, LeadingServer::configOf(78));
+        server.join(F2, EnsembleId{55, Epoch{9}, true});
+        QCOMPARE(server.sent<LeaderInfo>(F2), 0);
+        server.establishWithF1(EnsembleId{55, Epoch{9}, false});
+        QVERIFY(server.last<Diff>(F1).ensembleId == disk.ensembleId);
     }
 
     /// A standalone Apache ZooKeeper server writes in epoch 0.
     void sendsSnapshotInsteadOfTruncatingStandaloneWrites() {
-        Fixture f;
-        f.establishWithF1();
-        f.from(F2, LearnerInfo{Epoch{0}, false, 0, Epoch{0}});
-        f.from(F2, AckEpoch{Zxid::of(Epoch{0}, 9), Epoch{0}});
-        QCOMPARE(f.sent<Trunc>(F2), 0);
-        QCOMPARE(f.sent<Snap>(F2), 1);
+        LeadingServer server;
+        server.establishWithF1();
+        server.from(F2, LearnerInfo{Epoch{0}, false, 0, Epoch{0}});
+        server.from(F2, AckEpoch{Zxid::of(Epoch{0}, 9), Epoch{0}});
+        QCOMPARE(server.sent<Trunc>(F2), 0);
+        QCOMPARE(server.sent<Snap>(F2), 1);
     }
 
     /// The log is a backup of another ensemble, whose second transaction is a reconfiguration.
     void supersedesInheritedConfiguration() {
         const std::string own = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
-        Config config = Fixture::configOf();
+        Config config = LeadingServer::configOf();
         config.reconfigEnabled = true;
         config.ensemble = parseEnsemble(own + "version=100000000");
         DurableState disk;
@@ -354,30 +363,33 @@ private slots:
         for (const std::uint32_t i : {1U, 2U})
             disk.history.append(std::make_shared<const tree::Txn>(
                 tree::Txn{{}, 0, Zxid::of(Epoch{1}, i), 0, i == 1 ? session : reconfig}));
-        Fixture f(disk, config);
-        QVERIFY(!f.core.proposedEnsemble());
-        f.from(F1, LearnerInfo{Epoch{1}, false, 0, Epoch{1}});
-        f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 1), Epoch{1}});
-        QCOMPARE(f.sent<Snap>(F1), 1);
-        const tree::Znode* sent = f.last<Snap>(F1).snapshot->tree.find(tree::ConfigZnodePath);
+        LeadingServer server(disk, config);
+        QVERIFY(!server.core.proposedEnsemble());
+
+        server.from(F1, LearnerInfo{Epoch{1}, false, 0, Epoch{1}});
+        server.from(F1, AckEpoch{Zxid::of(Epoch{1}, 1), Epoch{1}});
+        QCOMPARE(server.sent<Snap>(F1), 1);
+        const tree::Znode* sent = server.last<Snap>(F1).snapshot->tree.find(tree::ConfigZnodePath);
         QCOMPARE(std::string(*sent->data), config.ensemble->text);
-        f.syncDisk();
-        f.from(F1, Ack{Zxid::of(Epoch{2}, 0)});
-        QCOMPARE(f.core.ensemble()->text, parseEnsemble(own + "version=200000000")->text);
+
+        server.syncDisk();
+        server.from(F1, Ack{Zxid::of(Epoch{2}, 0)});
+        QCOMPARE(server.core.ensemble()->text, parseEnsemble(own + "version=200000000")->text);
     }
 
     void truncationRevokesAcks() {
-        Fixture f;
-        f.establishWithF1();
-        const auto txn = f.propose();
-        f.from(F1, Ack{txn->zxid});
-        f.leader.onConnectionDown({F1, 11});
-        f.leader.onConnection(f.core, {F1, 11}, {}, f.out);
-        f.from(F1, LearnerInfo{f.leader.epoch(), false});
-        f.from(F1, AckEpoch{txn->zxid, std::nullopt});
-        QCOMPARE(f.sent<Trunc>(F1) + f.sent<Snap>(F1), 1);
-        f.syncDisk();
-        QCOMPARE(f.sent<Commit>(F1), 0);  // only one durable copy is left, regardless of earlier ACKs
+        LeadingServer server;
+        server.establishWithF1();
+        const auto txn = server.propose();
+        server.from(F1, Ack{txn->zxid});
+        server.leader.onConnectionDown({F1, 11});
+        server.leader.onConnection(server.core, {F1, 11}, {}, server.out);
+        server.from(F1, LearnerInfo{server.leader.epoch(), false});
+        server.from(F1, AckEpoch{txn->zxid, std::nullopt});
+        QCOMPARE(server.sent<Trunc>(F1) + server.sent<Snap>(F1), 1);
+
+        server.syncDisk();
+        QCOMPARE(server.sent<Commit>(F1), 0);  // only one durable copy is left, regardless of earlier ACKs
     }
 };
 

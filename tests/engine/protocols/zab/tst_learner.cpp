@@ -14,7 +14,8 @@ const NodeId TheLeader{3};
 constexpr std::uint32_t Connection = 11;
 constexpr Epoch First{1};
 
-struct Fixture {
+/// Server 1 as a learner, with a connection to its leader.
+struct FollowingServer {
     Core core;
     Learner learner{TheLeader};
     Effects out;
@@ -26,7 +27,7 @@ struct Fixture {
         c.membership = Membership::ofSize(3, 0);
         return c;
     }
-    explicit Fixture(const DurableState& disk = {}) : core(configOf(), disk) {
+    explicit FollowingServer(const DurableState& disk = {}) : core(configOf(), disk) {
         learner.start(core, out);
         learner.onConnection(core, {TheLeader, Connection}, out);
     }
@@ -80,18 +81,20 @@ private slots:
     /// Apache ZooKeeper's leader sends PINGs right after NEWLEADER. A learner that is saving a large snapshot receives
     /// them before it has acknowledged NEWLEADER. A reply would make the leader drop the learner.
     void ignoresPingBeforeUpToDate() {
-        Fixture f;
-        f.receive(LeaderInfo{First});
-        f.receive(Diff{});
-        f.receive(NewLeader{First});
-        f.receive(Ping{{}, {}});
-        QVERIFY(!f.learner.failureReason());
-        QCOMPARE(f.count<PacketForReplica>(), 0);
-        f.receive(UpToDate{});
-        QVERIFY(f.learner.serving());
-        f.receive(Ping{{}, {}});
-        QVERIFY(!f.learner.failureReason());
-        QCOMPARE(f.count<PacketForReplica>(), 1);
+        FollowingServer server;
+        server.receive(LeaderInfo{First});
+        server.receive(Diff{});
+        server.receive(NewLeader{First});
+        server.receive(Ping{{}, {}});
+        QVERIFY(!server.learner.failureReason());
+        QCOMPARE(server.count<PacketForReplica>(), 0);
+
+        server.receive(UpToDate{});
+        QVERIFY(server.learner.serving());
+
+        server.receive(Ping{{}, {}});
+        QVERIFY(!server.learner.failureReason());
+        QCOMPARE(server.count<PacketForReplica>(), 1);
     }
 
     /// The leader learned its ensemble ID only after this learner had sent FOLLOWERINFO.
@@ -99,30 +102,31 @@ private slots:
         DurableState disk;
         disk.ensembleId = {77, Epoch{0}, true};
         disk.history.append(session(Zxid{1}));
-        Fixture f(disk);
-        f.receive(LeaderInfo{First});
-        const std::uint64_t persists = f.core.lastPersistId();
-        f.receive(Trunc{{}, {55, First, true}});
-        QVERIFY(f.learner.failureReason());
-        QCOMPARE(f.core.lastPersistId(), persists);
+        FollowingServer server(disk);
+        server.receive(LeaderInfo{First});
+        const std::uint64_t persists = server.core.lastPersistId();
+        server.receive(Trunc{{}, {55, First, true}});
+        QVERIFY(server.learner.failureReason());
+        QCOMPARE(server.core.lastPersistId(), persists);
     }
 
     /// A crash between the two operations must not leave one ensemble's data with another ensemble's ID.
     void emptyDiskSavesIdBeforeData() {
         DurableState disk;
         disk.ensembleId = {77, Epoch{0}, true};
-        Fixture f(disk);
-        f.receive(LeaderInfo{First});
-        const std::uint64_t before = f.core.lastPersistId();
-        f.receive(Snap{snapshotAt(Zxid::of(First, 5)), 1, {55, First, true}});
-        f.receive(SnapData{Zxid::of(First, 5), 1});
-        QVERIFY(!f.learner.failureReason());
+        FollowingServer server(disk);
+        server.receive(LeaderInfo{First});
+        const std::uint64_t before = server.core.lastPersistId();
+        server.receive(Snap{snapshotAt(Zxid::of(First, 5)), 1, {55, First, true}});
+        server.receive(SnapData{Zxid::of(First, 5), 1});
+        QVERIFY(!server.learner.failureReason());
+
         std::vector<std::size_t> kinds;
-        for (const Effect& e : f.out)
+        for (const Effect& e : server.out)
             if (const auto* persist = std::get_if<Persist>(&e); persist && persist->id > before)
                 kinds.push_back(persist->op.index());
         QCOMPARE(kinds, (std::vector{DurableOp(SaveEnsembleId{}).index(), DurableOp(SaveSnapshot{}).index()}));
-        QVERIFY((f.core.ensembleId() == EnsembleId{55, First, true}));
+        QVERIFY((server.core.ensembleId() == EnsembleId{55, First, true}));
     }
 
     /// Another program has written to the disk, so the same zxids refer to different transactions.
@@ -133,111 +137,116 @@ private slots:
     }
     void replacesDivergedData() {
         QFETCH(const bool, sameEpoch);
-        Fixture f;
-        f.receive(LeaderInfo{First});
-        f.receive(Diff{});
-        f.receive(NewLeader{First});
-        f.receive(UpToDate{});
+        FollowingServer server;
+        server.receive(LeaderInfo{First});
+        server.receive(Diff{});
+        server.receive(NewLeader{First});
+        server.receive(UpToDate{});
         std::uint32_t counter = 0;
         const auto write = [&](std::uint64_t digest) {
-            const Zxid zxid = Zxid::of(f.learner.epoch(), ++counter);
-            f.receive(Proposal{session(zxid, digest)});
-            f.receive(Commit{zxid});
+            const Zxid zxid = Zxid::of(server.learner.epoch(), ++counter);
+            server.receive(Proposal{session(zxid, digest)});
+            server.receive(Commit{zxid});
         };
-        const std::uint64_t own = f.core.tree().digest();
+        const std::uint64_t own = server.core.tree().digest();
         for (int i = 0; i < 9; ++i)
             write(own + 1);
         write(own);  // one match after several digest mismatches
         for (int i = 0; i < 9; ++i)
             write(own + 1);
-        QVERIFY(!f.learner.failureReason());
+        QVERIFY(!server.learner.failureReason());
         write(own + 1);
-        QVERIFY(f.learner.failureReason());
+        QVERIFY(server.learner.failureReason());
 
-        const Zxid last = f.core.history().lastZxid();
+        const Zxid last = server.core.history().lastZxid();
         const Epoch next{sameEpoch ? 1U : 2U};
-        f.reconnect();
-        f.receive(LeaderInfo{next});
+        server.reconnect();
+        server.receive(LeaderInfo{next});
         // An ACKEPOCH that counts toward the epoch's quorum must report the real log.
-        QVERIFY(f.sent<AckEpoch>().currentEpoch.has_value() != sameEpoch);
-        QVERIFY(f.sent<AckEpoch>().lastZxid == (sameEpoch ? Zxid{} : last));
+        QVERIFY(server.sent<AckEpoch>().currentEpoch.has_value() != sameEpoch);
+        QVERIFY(server.sent<AckEpoch>().lastZxid == (sameEpoch ? Zxid{} : last));
         if (sameEpoch) {
-            f.receive(Snap{snapshotAt(last), 1});
-            f.receive(SnapData{last, 1});
+            server.receive(Snap{snapshotAt(last), 1});
+            server.receive(SnapData{last, 1});
             const auto isOther = [](const Effect& e) {
                 const auto* persist = std::get_if<Persist>(&e);
                 const auto* save = persist ? std::get_if<SaveSnapshot>(&persist->op) : nullptr;
                 return save && save->hasDiverged;
             };
-            QVERIFY(std::ranges::any_of(f.out, isOther));
+            QVERIFY(std::ranges::any_of(server.out, isOther));
         } else {
-            f.receive(Diff{last});
+            server.receive(Diff{last});
             counter = 0;
         }
-        f.receive(NewLeader{next});
-        f.receive(UpToDate{});
+        server.receive(NewLeader{next});
+        server.receive(UpToDate{});
         for (int i = 0; i < 30 && !sameEpoch; ++i)
             write(own + 1);
-        QVERIFY(!f.learner.failureReason());  // the learner leaves only once
-        QCOMPARE(f.core.historyMatchTracker.hasDiverged(), !sameEpoch);
+        QVERIFY(!server.learner.failureReason());  // the learner leaves only once
+        QCOMPARE(server.core.historyMatchTracker.hasDiverged(), !sameEpoch);
     }
 
     /// A leader sent a snapshot up to 1:5 and crashed before serving. The next leader has a quorum but only has 1:3.
     void replacesSnapshotFromLeaderThatNeverServed() {
         const Epoch next{3};
-        Fixture f;
-        f.receive(LeaderInfo{Epoch{2}});
-        f.receive(Snap{snapshotAt(Zxid::of(First, 5)), 1});
-        f.receive(SnapData{Zxid::of(First, 5), 1});
-        f.reconnect();
-        f.receive(LeaderInfo{next});
-        QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 5));
-        f.receive(Trunc{Zxid::of(First, 3)});
-        QVERIFY(f.learner.failureReason());
-        f.reconnect();
-        f.receive(LeaderInfo{next});
-        QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid{});
-        f.receive(Snap{snapshotAt(Zxid::of(First, 3)), 1});
-        f.receive(SnapData{Zxid::of(First, 3), 1});
-        f.receive(NewLeader{next});
-        f.receive(UpToDate{});
-        QVERIFY(f.learner.serving());
-        QVERIFY(f.core.history().lastZxid() == Zxid::of(First, 3));
+        FollowingServer server;
+        server.receive(LeaderInfo{Epoch{2}});
+        server.receive(Snap{snapshotAt(Zxid::of(First, 5)), 1});
+        server.receive(SnapData{Zxid::of(First, 5), 1});
+        server.reconnect();
+        server.receive(LeaderInfo{next});
+        QVERIFY(server.sent<AckEpoch>().lastZxid == Zxid::of(First, 5));
+
+        server.receive(Trunc{Zxid::of(First, 3)});
+        QVERIFY(server.learner.failureReason());
+
+        server.reconnect();
+        server.receive(LeaderInfo{next});
+        QVERIFY(server.sent<AckEpoch>().lastZxid == Zxid{});
+
+        server.receive(Snap{snapshotAt(Zxid::of(First, 3)), 1});
+        server.receive(SnapData{Zxid::of(First, 3), 1});
+        server.receive(NewLeader{next});
+        server.receive(UpToDate{});
+        QVERIFY(server.learner.serving());
+        QVERIFY(server.core.history().lastZxid() == Zxid::of(First, 3));
+
         // Now the snapshot is committed, and a leader without it has lost data.
-        f.reconnect();
-        f.receive(LeaderInfo{Epoch{4}});
-        f.receive(Trunc{Zxid::of(First, 2)});
-        QVERIFY(f.learner.failureReason());
-        f.reconnect();
-        f.receive(LeaderInfo{Epoch{4}});
-        QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 3));
+        server.reconnect();
+        server.receive(LeaderInfo{Epoch{4}});
+        server.receive(Trunc{Zxid::of(First, 2)});
+        QVERIFY(server.learner.failureReason());
+
+        server.reconnect();
+        server.receive(LeaderInfo{Epoch{4}});
+        QVERIFY(server.sent<AckEpoch>().lastZxid == Zxid::of(First, 3));
     }
 
     /// A quorum must know the agreed ID before any write is acknowledged to a client.
     void savesAgreedIdBeforeFirstAck() {
-        Fixture f;
-        f.receive(LeaderInfo{First});
-        f.receive(Diff{{}, {55, First, false}});
-        f.receive(NewLeader{First});
+        FollowingServer server;
+        server.receive(LeaderInfo{First});
+        server.receive(Diff{{}, {55, First, false}});
+        server.receive(NewLeader{First});
         auto txn = std::make_shared<tree::Txn>();
         txn->zxid = Zxid::of(First, 1);
         txn->body = tree::CreateSessionTxn{1000};
-        f.receive(Proposal{txn});
-        f.receive(UpToDate{true});
-        QVERIFY((f.core.ensembleId() == EnsembleId{55, First, true}));
-        const auto& ack = std::get<Send>(*std::ranges::find_if(f.out, [&](const Effect& e) {
+        server.receive(Proposal{txn});
+        server.receive(UpToDate{true});
+        QVERIFY((server.core.ensembleId() == EnsembleId{55, First, true}));
+        const auto& ack = std::get<Send>(*std::ranges::find_if(server.out, [&](const Effect& e) {
             const auto* send = std::get_if<Send>(&e);
             const auto* packet = send ? std::get_if<QuorumPacket>(&send->message) : nullptr;
             const auto* of = packet ? std::get_if<Ack>(packet) : nullptr;
             return of && of->zxid == txn->zxid;
         }));
-        QCOMPARE(ack.afterPersistId, f.core.lastPersistId());
+        QCOMPARE(ack.afterPersistId, server.core.lastPersistId());
     }
 
     void failsOnPingBeforeSynchronization() {
-        Fixture f;
-        f.receive(Ping{{}, {}});
-        QVERIFY(f.learner.failureReason());
+        FollowingServer server;
+        server.receive(Ping{{}, {}});
+        QVERIFY(server.learner.failureReason());
     }
 };
 

@@ -17,7 +17,7 @@ private slots:
         Faults faults;
         faults.flapping = NodeId{1};
         Peers peers(1, faults);
-        peers.runHealthy({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(30'000), false);
+        peers.runHealthy({NodeId{1}, NodeId{2}, NodeId{3}}, 30s, false);
         QVERIFY2(peers.problem().empty(), peers.problem().c_str());
         QVERIFY2(peers.servingStarts() > 5 && peers.servingStarts() < 100,
                  std::to_string(peers.servingStarts()).c_str());
@@ -32,11 +32,11 @@ private slots:
         QFETCH(int, uptimeMs);
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             Peers peers(seed, {.reportsUnreachable = true});
-            peers.runHealthy({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(uptimeMs));
+            peers.runHealthy({NodeId{1}, NodeId{2}, NodeId{3}}, uptimeMs * 1ms);
             QVERIFY(peers.leader());
             const int waits = peers.finalizeWaits();
             peers.kill(peers.leader());
-            peers.runHealthy({}, VirtualTime::ofMs(1000));
+            peers.runHealthy({}, 1s);
             QVERIFY(peers.leader());
             QCOMPARE(peers.finalizeWaits(), waits);
         }
@@ -46,8 +46,8 @@ private slots:
     void firstElectionWaitsForAServerThatStartsLate() {
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             Peers peers(seed, {.reportsUnreachable = true});
-            peers.runHealthy({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(100));
-            peers.runHealthy({NodeId{3}}, VirtualTime::ofMs(1000));
+            peers.runHealthy({NodeId{1}, NodeId{2}}, 100ms);
+            peers.runHealthy({NodeId{3}}, 1s);
             QVERIFY(peers.leader() == NodeId{3});
         }
     }

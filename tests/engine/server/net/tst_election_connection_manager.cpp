@@ -6,6 +6,7 @@
 
 #include "engine/server/net/election_connection_manager.h"
 #include "engine/server/net/socket_transport.h"
+#include "tests/support/durations.h"
 #include "tests/support/results.h"
 
 namespace tst_election_connection_manager {
@@ -74,7 +75,7 @@ public:
         links = std::make_unique<ElectionConnectionManager>(m_transport, m_config, m_speaker, m_members, m_faults,
                                                             std::move(reports));
     }
-    void advanceClock(std::chrono::microseconds by) { m_transport.time += by; }
+    void pass(std::chrono::microseconds span) { m_transport.time += span; }
 
     int received = 0;
     int connections = 0;
@@ -109,6 +110,7 @@ private slots:
         Voter voter(loop, NodeId{2}, config);
         QVERIFY(test::messageOf(observer.links->listen()).empty());
         QVERIFY(test::messageOf(voter.links->listen()).empty());
+
         observer.links->send(NodeId{2}, {});
         QVERIFY2(runUntil({&loop}, [&] { return observer.received > 0; }), "the observer received no reply");
     }
@@ -125,16 +127,18 @@ private slots:
             asio::io_context first;  // destroying it closes the connection
             Voter small(first, NodeId{1}, config);
             QVERIFY(test::messageOf(small.links->listen()).empty());
+
             zab::Notification vote = Voter::settled();
             vote.ensemble = before;
             large.links->send(NodeId{1}, vote);
             QVERIFY(runUntil({&loop, &first}, [&] { return small.lastConfig == before->text; }));
         }
-        large.advanceClock(std::chrono::seconds(1));  // a more recent connection would not be replaced
+        large.pass(1s);  // a more recent connection would not be replaced
         large.links->updateEnsemble(after);
         asio::io_context second;
         Voter restarted(second, NodeId{1}, config);
         QVERIFY(test::messageOf(restarted.links->listen()).empty());
+
         restarted.links->send(NodeId{2}, Voter::settled());
         QVERIFY(runUntil({&loop, &second}, [&] { return restarted.received > 0; }));
         QCOMPARE(restarted.lastConfig, after->text);

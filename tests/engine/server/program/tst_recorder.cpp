@@ -18,7 +18,7 @@ constexpr NodeId Self{1};
 constexpr NodeId Peer{2};
 
 /// Feeds the collector with everything that the recorder has written since the last call.
-void pass(TraceRecorder& recorder, control::TraceCollector& collector) {
+void transfer(TraceRecorder& recorder, control::TraceCollector& collector) {
     QCOMPARE(feed(collector, Self, recorder.takeSections()), QString());
 }
 
@@ -39,19 +39,19 @@ private slots:
                                static_cast<std::size_t>(longest));
         control::TraceCollector collector({});
         recorder.onRecovered(storage::recover(storage::FileContentMap{}).value());
-        pass(recorder, collector);
+        transfer(recorder, collector);
         recorder.updateClock();
         recorder.onTimerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});
         recorder.onEventEmitted({trace::ClientConnected{ConnectionId{7}, true}});
-        pass(recorder, collector);
+        transfer(recorder, collector);
         for (std::uint32_t i = 1; i <= 3; ++i) {
             recorder.updateClock();
             recorder.onPersistSubmitted(zab::Persist{i, zab::AppendTxn{txn(i)}});
-            pass(recorder, collector);  // no new stream starts while a persist is in flight
+            transfer(recorder, collector);  // no new stream starts while a persist is in flight
             recorder.updateClock();
             recorder.onPersistsDurable(i);
             recorder.onEventEmitted({trace::Committed{{}, txn(i)->zxid, 2}, txn(i)});
-            pass(recorder, collector);
+            transfer(recorder, collector);
         }
         recorder.updateClock();
         recorder.onPersistSubmitted(zab::Persist{4, zab::TruncateLog{txn(1)->zxid}});
@@ -60,7 +60,7 @@ private slots:
         recorder.onTimerFired(TimerKind::LeaderTimeout);
         recorder.onEventEmitted(
             {trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed the connection"});
-        pass(recorder, collector);
+        transfer(recorder, collector);
         const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         QCOMPARE(all<trace::NodeStarted>(batch).size(), std::size_t{1});
         QCOMPARE(batch.txns.size(), std::size_t{3});
@@ -120,10 +120,10 @@ private slots:
         recorder.onRecovered(storage::recover(storage::FileContentMap{}).value());
         recorder.updateClock();
         const std::uint64_t vote = recorder.onVoteSent(Peer, {}, true);
-        pass(recorder, collector);
+        transfer(recorder, collector);
         recorder.onElectionConnected(Peer, control::LinkName::of(Peer, 40'000));
         recorder.onVoteReleased(vote);
-        pass(recorder, collector);
+        transfer(recorder, collector);
         const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         const auto sent = all<trace::MessageSent>(batch);
         const auto released = all<trace::MessageReleased>(batch);
@@ -150,7 +150,7 @@ private slots:
             tree.apply(*txn(counter));
             peer.updateClock();
             peer.onReceived(Self, 1, MessageKind::Commit);
-            pass(recorder, collector);
+            transfer(recorder, collector);
         };
         const auto respond = [&recorder](std::int32_t xid) {
             recorder.onEventEmitted({trace::ClientReturn{ConnectionId{7}, {}, xid, 5, {}, {}}});
@@ -198,7 +198,7 @@ private slots:
             recorder.onEventEmitted({trace::ClientCall{ConnectionId{7}, SessionId{7}, xid, 5, {}}});
             recorder.onEventEmitted({trace::Notice{}});
         }
-        pass(recorder, collector);
+        transfer(recorder, collector);
         const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         const auto calls = all<trace::ClientCall>(batch);
         const auto effects = all<trace::Notice>(batch);
@@ -218,7 +218,7 @@ private slots:
         for (std::uint32_t piece = 1; piece <= 3; ++piece)
             recorder.onPacketSent(Peer, 5, zab::SnapData{{}, piece});
         recorder.onPacketSent(Peer, 6, zab::UpToDate{});  // no such connection
-        pass(recorder, collector);
+        transfer(recorder, collector);
         QCOMPARE(all<trace::MessageSent>(collector.takeRecords(VirtualTime::never())).size(), std::size_t{1});
     }
 };

@@ -9,6 +9,7 @@
 
 #include "engine/base/overload.h"
 #include "engine/server/replica/replica.h"
+#include "tests/support/durations.h"
 
 namespace qs::replica {
 
@@ -45,14 +46,15 @@ public:
         take(out);
     }
 
-    void at(std::int64_t ms) { m_now = VirtualTime::ofMs(ms); }
-    /// Advances time to `ms`. Only the session expiry timer fires.
-    void advanceTo(std::int64_t ms) {
-        while (m_sessionTick <= VirtualTime::ofMs(ms)) {
+    /// Sets the time without firing a timer.
+    void at(test::Time moment) { m_now = moment; }
+    /// Lets time pass up to `moment`. Only the session expiry timer fires.
+    void passTo(test::Time moment) {
+        while (m_sessionTick <= moment) {
             m_now = std::exchange(m_sessionTick, VirtualTime::never());
             feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
         }
-        at(ms);
+        at(moment);
     }
     /// While `on` is set, disk operations stay pending. They become durable when the hold ends.
     void holdDisk(bool on) {

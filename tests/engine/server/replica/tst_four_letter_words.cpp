@@ -32,7 +32,7 @@ std::pair<ConnectionId, ConnectionId> populate(Server& server) {
     server.sendRequest(a, 3, codec::GetDataRequest{"/a", true});
     server.sendRequest(a, 4, codec::ExistsRequest{"/none", true});
     server.sendRequest(a, 5, codec::GetChildrenRequest{"/a", true});
-    server.at(500);
+    server.at(500ms);
     const ConnectionId b = server.client(4000);
     server.sendRequest(b, 1, codec::GetDataRequest{"/a", true});
     return {a, b};
@@ -64,8 +64,10 @@ private slots:
         const ConnectionId slow = server.open();
         server.send(slow, string("stmk\0\0\0\0\0\0", 10));
         QVERIFY(!server.closed(slow));
+
         server.send(slow, "\1\2");
         QVERIFY(server.closed(slow));
+
         SAME(server.received(slow), "258");
         SAME(server.word("gtmk"), "258");
     }
@@ -116,7 +118,7 @@ private slots:
     void listsConnections() {
         Server server;
         populate(server);
-        server.at(700);
+        server.at(700ms);
         const string cons = server.word("cons");
         const std::regex shape(
             " /"
@@ -198,6 +200,7 @@ private slots:
         Server server;
         populate(server);
         QVERIFY(server.word("mntr").find("zk_connection_request_count\t2\n") != string::npos);
+
         SAME(server.word("srst"), "Server stats reset.\n");
         const string srvr = server.word("srvr");
         SAME(lineOf(srvr, "Received"), "Received: 1");
@@ -233,7 +236,7 @@ private slots:
     void dumpsSessionsAndEphemerals() {
         Server server;
         populate(server);
-        server.at(3000);
+        server.at(3s);
         const string dump = server.word("dump");
         const std::regex shape(
             "SessionTracker dump:\n"
@@ -277,6 +280,7 @@ private slots:
         const std::regex byPath("/a\n\t(0x1[0-9a-f]+)\n\t(0x1[0-9a-f]+)\n/none\n\t\\1\n\n");
         QVERIFY(std::regex_match(server.word("wchc"), byConnection));
         QVERIFY(std::regex_match(server.word("wchp"), byPath));
+
         server.feed(ClientClosed{a});
         SAME(server.word("wchs"), "1 connections watching 1 paths\nTotal watches:1\n");
         server.sendRequest(b, 2, tree::SetDataRequest{"/a", {}});
@@ -350,6 +354,7 @@ private slots:
              "quorumPort=2888\npeerType=0\nmembership: \nserver.1=h:2888:3888:participant\nversion=0");
         SAME(server.word("dirs"), "datadir_size: 7\nlogdir_size: 8\n");
         QVERIFY(server.word("envi").ends_with("\nhost.name=h\nos.name=Linux\n"));
+
         SAME(lineOf(server.word("mntr"), "zk_avg_fsynctime"), "zk_avg_fsynctime\t7.0");
         SAME(lineOf(server.word("mntr"), "zk_connection_rejected"), "zk_connection_rejected\t3");
         SAME(server.word("srst"), "Server stats reset.\n");

@@ -18,11 +18,12 @@ private slots:
     void idleSessionExpiresWithinOneTick() {
         for (const std::int64_t start : {0, 1, 100, 499, 500}) {
             Server server(memberOf(1), VirtualTime::ofMs(start));
-            server.advanceTo(5001);
+            server.passTo(5001ms);
             server.client(4000);
-            server.advanceTo(9499);
+            server.passTo(9499ms);
             QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{0});
-            server.advanceTo(9500);
+
+            server.passTo(9500ms);
             QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{1});
         }
     }
@@ -30,15 +31,17 @@ private slots:
     /// The process was frozen for 3 s, during which clients sent their pings to other servers.
     void leaderPauseDoesNotExpireSessions() {
         Server server;
-        server.advanceTo(5001);
+        server.passTo(5001ms);
         server.client(1000);
         const auto expired = [&server] { return server.traced<trace::SessionExpired>().size(); };
-        server.at(8300);
+        server.at(8300ms);
         server.feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
         QCOMPARE(expired(), std::size_t{0});
-        server.advanceTo(8800);  // the other servers get one tick to report them
+
+        server.passTo(8800ms);  // the other servers get one tick to report them
         QCOMPARE(expired(), std::size_t{0});
-        server.advanceTo(10500);
+
+        server.passTo(10500ms);
         QCOMPARE(expired(), std::size_t{1});
     }
 
@@ -58,7 +61,8 @@ private slots:
         QVERIFY(tree::statOf(*tree.find("/e")).ephemeralOwner == session);
         const auto restored = codec::decodeSnapshot(codec::encodeSnapshot(tree), tree.lastZxid(), false);
         QCOMPARE(restored->ephemeralsOf(session), std::vector<std::string>{"/e"});
-        server.advanceTo(9000);
+
+        server.passTo(9s);
         QVERIFY(!server.replica().tree().find("/e"));
     }
 
@@ -70,7 +74,8 @@ private slots:
             client, 1,
             tree::CreateRequest{"/t", tree::Data("x"), *tree::openAcl(), 5, tree::CreateOpcode::CreateTtl, 1000});
         QVERIFY(server.replica().tree().find("/t"));
-        server.at(5000);
+
+        server.at(5s);
         server.holdDisk(true);
         server.sendRequest(client, 2, tree::SetDataRequest{"/t", tree::Data("y")});
         server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
@@ -88,10 +93,10 @@ private slots:
         disk.acceptedEpoch = disk.currentEpoch = Epoch{1};
         disk.history.append(txn);
         Server server(standalone(), {}, disk);
-        for (const std::int64_t ms : {1, 5000, 5001}) {
-            server.at(ms);
+        for (const auto now : {1ms, 5000ms, 5001ms}) {
+            server.at(now);
             server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
-            QCOMPARE(server.replica().tree().find("/t") != nullptr, ms <= 5000);
+            QCOMPARE(server.replica().tree().find("/t") != nullptr, now <= 5s);
         }
     }
 

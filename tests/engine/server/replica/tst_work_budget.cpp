@@ -15,30 +15,28 @@ constexpr std::size_t Budget = 64 * 1024;
 constexpr std::size_t Large = 80 * 1024;  ///< size of the znode /large in bytes, which exceeds the budget
 
 /// A time-sliced server with the znode /large and two clients.
-struct Fixture {
-    Server server;
+struct SlicedServer : Server {
     ConnectionId greedy;
     ConnectionId other;
 
-    explicit Fixture(std::size_t maxFrame = codec::MaxRequestFrameBytes)
-        : server([maxFrame] {
+    explicit SlicedServer(std::size_t maxFrame = codec::MaxRequestFrameBytes)
+        : Server([maxFrame] {
               ReplicaConfig config = standalone();
               config.sliceBudget = Budget;
               config.maxFrameBytes = maxFrame;
               return config;
           }()),
-          greedy(server.client(10000)),
-          other(server.client(10000)) {
-        server.sendRequest(other, 1,
-                           tree::CreateRequest{"/large", tree::Data(std::string(Large, 'x')), *tree::openAcl()});
+          greedy(client(10000)),
+          other(client(10000)) {
+        sendRequest(other, 1, tree::CreateRequest{"/large", tree::Data(std::string(Large, 'x')), *tree::openAcl()});
         runSlice(other);
     }
 
-    void runSlice(ConnectionId client) { server.feed(ClientSlice{client}); }
+    void runSlice(ConnectionId id) { feed(ClientSlice{id}); }
     /// Runs all deferred work and returns the number of time slices used.
     int drainDeferredWork() {
         int slices = 0;
-        for (; server.replica().hasDeferredWork(); ++slices)
+        for (; replica().hasDeferredWork(); ++slices)
             runSlice({});
         return slices;
     }
@@ -51,23 +49,23 @@ struct Fixture {
         return out;
     }
     /// Sends `count` identical requests in one packet, with xids starting at 1.
-    void sendRequest(int count, const codec::Request& request) {
+    void sendRequests(int count, const codec::Request& request) {
         std::string packet;
         for (int xid = 1; xid <= count; ++xid)
             packet += codec::encodeRequest(xid, request);
-        server.send(greedy, packet);
+        send(greedy, packet);
     }
     /// Returns the headers of all responses that the client has received.
-    std::vector<codec::ReplyHeader> responses(ConnectionId client) {
+    std::vector<codec::ReplyHeader> responses(ConnectionId id) {
         codec::FrameReader frames(codec::MaxReplyFrameBytes);
-        frames.feed(server.received(client));
+        frames.feed(received(id));
         frames.next();  // the connect response
         std::vector<codec::ReplyHeader> out;
         while (const auto payload = frames.next())
             out.push_back(codec::decodeReplyHeader(*payload).value());
         return out;
     }
-    std::size_t responseCount(ConnectionId client) { return responses(client).size(); }
+    std::size_t responseCount(ConnectionId id) { return responses(id).size(); }
 };
 
 tree::MultiRequest sequentials(std::uint64_t count, bool ephemeral) {
@@ -82,51 +80,56 @@ class TestWorkBudget : public QObject {
 
 private slots:
     void buildsLargeResponsesOneAtATime() {
-        Fixture t;
-        t.sendRequest(50, codec::GetDataRequest{"/large"});
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
-        QCOMPARE(t.server.replica().yieldedConnections(), std::vector<ConnectionId>{t.greedy});
-        t.server.sendRequest(t.other, 2, codec::ExistsRequest{"/large"});
-        QCOMPARE(t.responseCount(t.other), std::size_t{2});
+        SlicedServer server;
+        server.sendRequests(50, codec::GetDataRequest{"/large"});
+        QCOMPARE(server.responseCount(server.greedy), 1U);
+        QCOMPARE(server.replica().yieldedConnections(), std::vector<ConnectionId>{server.greedy});
+
+        server.sendRequest(server.other, 2, codec::ExistsRequest{"/large"});
+        QCOMPARE(server.responseCount(server.other), 2U);
+
         for (std::size_t slice = 2; slice <= 50; ++slice) {
-            t.runSlice(t.greedy);
-            QCOMPARE(t.responseCount(t.greedy), slice);
+            server.runSlice(server.greedy);
+            QCOMPARE(server.responseCount(server.greedy), slice);
         }
         std::int32_t xid = 0;
-        for (const codec::ReplyHeader& each : t.responses(t.greedy))
+        for (const codec::ReplyHeader& each : server.responses(server.greedy))
             QCOMPARE(each.xid, ++xid);
     }
 
     void smallRequestsCountAsWork() {
-        Fixture t;
-        t.sendRequest(1000, codec::ExistsRequest{"/"});
-        const std::size_t first = t.responseCount(t.greedy);
+        SlicedServer server;
+        server.sendRequests(1000, codec::ExistsRequest{"/"});
+        const std::size_t first = server.responseCount(server.greedy);
         QVERIFY2(first > 10 && first <= Budget / 512, qPrintable(QString::number(first)));
     }
 
     void visitingZnodesCountsAsWork() {
-        Fixture t;
-        t.server.sendRequest(t.other, 2, Fixture::creates(2000));
-        t.drainDeferredWork();
-        t.sendRequest(10, codec::GetChildrenRequest{"/"});
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
+        SlicedServer server;
+        server.sendRequest(server.other, 2, SlicedServer::creates(2000));
+        server.drainDeferredWork();
+        server.sendRequests(10, codec::GetChildrenRequest{"/"});
+        QCOMPARE(server.responseCount(server.greedy), 1U);
     }
 
     /// Completing a write unblocks the reads queued behind it, but only within their client's time slice.
     void readsBehindWriteWaitForTimeSlice() {
-        Fixture t;
-        t.server.holdDisk(true);
+        SlicedServer server;
+        server.holdDisk(true);
         std::string packet = codec::encodeRequest(1, tree::SetDataRequest{"/", tree::Data("x")});
         for (int xid = 2; xid <= 40; ++xid)
             packet += codec::encodeRequest(xid, codec::GetDataRequest{"/large"});
-        t.server.send(t.greedy, packet);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{0});
-        t.server.holdDisk(false);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
-        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", tree::Data("y")});
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
-        t.runSlice(t.greedy);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{3});
+        server.send(server.greedy, packet);
+        QCOMPARE(server.responseCount(server.greedy), 0U);
+
+        server.holdDisk(false);
+        QCOMPARE(server.responseCount(server.greedy), 2U);
+
+        server.sendRequest(server.other, 2, tree::SetDataRequest{"/", tree::Data("y")});
+        QCOMPARE(server.responseCount(server.greedy), 2U);
+
+        server.runSlice(server.greedy);
+        QCOMPARE(server.responseCount(server.greedy), 3U);
     }
 
     void rejectsOversizedMultiRead_data() {
@@ -138,12 +141,12 @@ private slots:
     void rejectsOversizedMultiRead() {
         QFETCH(int, times);
         QFETCH(int, error);
-        Fixture t(Large + 512);
+        SlicedServer server(Large + 512);
         const std::vector<codec::MultiReadRequest::Part> parts(static_cast<std::size_t>(times),
                                                                codec::GetDataRequest{"/large"});
-        t.sendRequest(1, codec::MultiReadRequest{parts});
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
-        QCOMPARE(static_cast<int>(t.responses(t.greedy).front().error), error);
+        server.sendRequests(1, codec::MultiReadRequest{parts});
+        QCOMPARE(server.responseCount(server.greedy), 1U);
+        QCOMPARE(static_cast<int>(server.responses(server.greedy).front().error), error);
     }
 
     void rejectsResponseWithTooManyLongNames_data() {
@@ -155,39 +158,39 @@ private slots:
     void rejectsResponseWithTooManyLongNames() {
         QFETCH(int, children);
         QFETCH(int, error);
-        Fixture t(Large + 512);
+        SlicedServer server(Large + 512);
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
-        t.server.sendRequest(t.other, 2, tree::DeleteRequest{"/large"});
+        server.sendRequest(server.other, 2, tree::DeleteRequest{"/large"});
         for (int i = 0; i < children; ++i) {
             const std::string path = "/" + std::to_string(100 + i) + std::string(16'000, 'x');
-            t.server.sendRequest(t.greedy, 100 + i, tree::CreateRequest{path, {}, *tree::openAcl(), ephemeral});
-            t.runSlice(t.greedy);
+            server.sendRequest(server.greedy, 100 + i, tree::CreateRequest{path, {}, *tree::openAcl(), ephemeral});
+            server.runSlice(server.greedy);
         }
         const std::vector<codec::Request> lists{codec::GetChildrenRequest{"/"}, codec::GetEphemeralsRequest{"/"},
                                                 codec::MultiReadRequest{{codec::GetChildrenRequest{"/"}}}};
         for (const codec::Request& each : lists) {
-            t.server.sendRequest(t.greedy, 1, each);
-            t.runSlice(t.greedy);
-            QCOMPARE(static_cast<int>(t.responses(t.greedy).back().error), error);
+            server.sendRequest(server.greedy, 1, each);
+            server.runSlice(server.greedy);
+            QCOMPARE(static_cast<int>(server.responses(server.greedy).back().error), error);
         }
     }
 
     void rejectsResponseWithTooManyShortNames() {
-        Fixture t(Large + 512);
-        t.server.sendRequest(t.other, 2, Fixture::creates(1000));
-        t.drainDeferredWork();
-        t.sendRequest(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
-        QVERIFY(t.responses(t.greedy).back().error == tree::ErrorCode::MarshallingError);
+        SlicedServer server(Large + 512);
+        server.sendRequest(server.other, 2, SlicedServer::creates(1000));
+        server.drainDeferredWork();
+        server.sendRequests(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
+        QVERIFY(server.responses(server.greedy).back().error == tree::ErrorCode::MarshallingError);
     }
 
     void doesNotVisitFilteredEphemerals() {
-        Fixture t;
+        SlicedServer server;
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
         for (char name = 'a'; name < 'f'; ++name)
-            t.server.sendRequest(t.greedy, 1,
-                                 tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
-        t.sendRequest(10, codec::GetEphemeralsRequest{"/none"});
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{5 + 10});
+            server.sendRequest(server.greedy, 1,
+                               tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
+        server.sendRequests(10, codec::GetEphemeralsRequest{"/none"});
+        QCOMPARE(server.responseCount(server.greedy), std::size_t{5 + 10});
     }
 
     void chargesWritesByExpandedSize() {
@@ -197,143 +200,151 @@ private slots:
         for (const codec::Request& write :
              std::vector<codec::Request>{creates, tree::SetAclRequest{"/", {3, mine.front()}},
                                          tree::CreateRequest{tree::quotaStatsPath("/"), {}, *tree::openAcl()}}) {
-            Fixture t;
-            t.server.sendRequest(t.greedy, codec::XidAuth,
-                                 codec::AuthRequest{0, "digest", tree::Data(std::string(20'000, 'u') + ":secret")});
-            t.server.holdDisk(true);
-            t.sendRequest(10, write);
-            const Replica& replica = t.server.replica();
-            QCOMPARE(replica.outstandingRequestCount(), std::size_t{1});
+            SlicedServer server;
+            server.sendRequest(server.greedy, codec::XidAuth,
+                               codec::AuthRequest{0, "digest", tree::Data(std::string(20'000, 'u') + ":secret")});
+            server.holdDisk(true);
+            server.sendRequests(10, write);
+            const Replica& replica = server.replica();
+            QCOMPARE(replica.outstandingRequestCount(), 1U);
             QVERIFY(replica.outstandingBytes() > Budget);
-            t.drainDeferredWork();
-            t.server.holdDisk(false);
-            QCOMPARE(replica.outstandingBytes(), std::size_t{0});
-            t.server.holdDisk(true);
-            t.runSlice(t.greedy);
-            t.server.feed(ClientClosed{t.greedy});
-            QCOMPARE(replica.outstandingBytes(), std::size_t{0});
+
+            server.drainDeferredWork();
+            server.holdDisk(false);
+            QCOMPARE(replica.outstandingBytes(), 0U);
+
+            server.holdDisk(true);
+            server.runSlice(server.greedy);
+            server.feed(ClientClosed{server.greedy});
+            QCOMPARE(replica.outstandingBytes(), 0U);
         }
     }
 
     /// Large writes in flight are limited to 8 MB in total.
     void largeWritesWaitForCapacityInOrder() {
-        Fixture t;
+        SlicedServer server;
         std::vector<ConnectionId> backlog;
         for (int i = 0; i < 30; ++i)
-            backlog.push_back(t.server.client(10000));
-        t.server.holdDisk(true);
+            backlog.push_back(server.client(10000));
+        server.holdDisk(true);
         for (const ConnectionId id : backlog)
-            t.server.sendRequest(id, static_cast<std::int32_t>(id.value),
-                                 tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
-        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", {}});
-        t.sendRequest(1, codec::ExistsRequest{std::string(100'000, '/')});
-        t.runSlice(t.greedy);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
-        QCOMPARE(t.server.replica().outstandingRequestCount(), std::size_t{9 + 1});
-        QVERIFY(!t.server.replica().hasDeferredWork() && t.server.replica().awaitsDeferredWork(backlog.back()));
-        t.server.feed(ClientClosed{backlog[20]});
-        const std::size_t first = t.server.logged().size();
-        t.server.holdDisk(false);
-        QCOMPARE(t.drainDeferredWork(), 20);
-        QVERIFY(std::is_sorted(t.server.logged().begin() + static_cast<std::ptrdiff_t>(first), t.server.logged().end(),
+            server.sendRequest(id, static_cast<std::int32_t>(id.value),
+                               tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        server.sendRequest(server.other, 2, tree::SetDataRequest{"/", {}});
+        server.sendRequests(1, codec::ExistsRequest{std::string(100'000, '/')});
+        server.runSlice(server.greedy);
+        QCOMPARE(server.responseCount(server.greedy), 1U);
+        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{9 + 1});
+        QVERIFY(!server.replica().hasDeferredWork() && server.replica().awaitsDeferredWork(backlog.back()));
+
+        server.feed(ClientClosed{backlog[20]});
+        const std::size_t first = server.logged().size();
+        server.holdDisk(false);
+        QCOMPARE(server.drainDeferredWork(), 20);
+        QVERIFY(std::is_sorted(server.logged().begin() + static_cast<std::ptrdiff_t>(first), server.logged().end(),
                                [](const auto& a, const auto& b) { return a->cxid < b->cxid; }));
-        QCOMPARE(t.responseCount(backlog.back()), std::size_t{1});
+        QCOMPARE(server.responseCount(backlog.back()), 1U);
     }
 
     /// The write is validated, applied to the leader's speculative tree, and pre-applied before its commit.
     void longWriteIsTimeSlicedAndAtomic() {
-        Fixture t;
-        t.server.holdDisk(true);
-        t.sendRequest(1, Fixture::creates(2560));
-        QVERIFY(t.server.replica().areWritesDelayed() && !t.server.replica().isPreparingCommit());
+        SlicedServer server;
+        server.holdDisk(true);
+        server.sendRequests(1, SlicedServer::creates(2560));
+        QVERIFY(server.replica().areWritesDelayed() && !server.replica().isPreparingCommit());
+
         int slices = 0;
-        for (; t.server.replica().hasDeferredWork(); ++slices) {
-            t.server.sendRequest(t.other, 2, codec::ExistsRequest{"/0"});
-            QVERIFY(t.responses(t.other).back().error == tree::ErrorCode::NoNode);
-            t.runSlice({});
+        for (; server.replica().hasDeferredWork(); ++slices) {
+            server.sendRequest(server.other, 2, codec::ExistsRequest{"/0"});
+            QVERIFY(server.responses(server.other).back().error == tree::ErrorCode::NoNode);
+            server.runSlice({});
         }
         QCOMPARE(slices, 30);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{0});
-        t.server.holdDisk(false);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
-        QVERIFY(t.server.replica().tree().find("/2559"));
+        QCOMPARE(server.responseCount(server.greedy), 0U);
+
+        server.holdDisk(false);
+        QCOMPARE(server.responseCount(server.greedy), 1U);
+        QVERIFY(server.replica().tree().find("/2559"));
     }
 
     void timeSlicesClosingSessionWithManyEphemerals() {
-        Fixture t;
-        const std::size_t before = t.server.replica().tree().size();
-        t.sendRequest(1, Fixture::creates(2560, tree::CreateMode::Ephemeral));
-        t.drainDeferredWork();
-        t.runSlice(t.greedy);
-        t.server.holdDisk(true);
-        t.sendRequest(1, tree::CloseSessionRequest{});
-        QVERIFY(t.drainDeferredWork() >= 20);
-        QCOMPARE(t.server.replica().tree().size(), before + 2560);
-        t.server.holdDisk(false);
-        QCOMPARE(t.server.replica().tree().size(), before);
+        SlicedServer server;
+        const std::size_t before = server.replica().tree().size();
+        server.sendRequests(1, SlicedServer::creates(2560, tree::CreateMode::Ephemeral));
+        server.drainDeferredWork();
+        server.runSlice(server.greedy);
+        server.holdDisk(true);
+        server.sendRequests(1, tree::CloseSessionRequest{});
+        QVERIFY(server.drainDeferredWork() >= 20);
+        QCOMPARE(server.replica().tree().size(), before + 2560);
+
+        server.holdDisk(false);
+        QCOMPARE(server.replica().tree().size(), before);
     }
 
     /// A time slice covers 256 changes, and a 16,000-byte path counts as 126.
     void longPathsCountAsMoreWork() {
-        Fixture t;
-        const std::size_t before = t.server.replica().tree().size();
+        SlicedServer server;
+        const std::size_t before = server.replica().tree().size();
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential);
         for (int i = 0; i < 5; ++i) {
-            t.sendRequest(
+            server.sendRequests(
                 1, tree::MultiRequest{
                        {30, tree::CreateRequest{"/" + std::string(16'000, 'x'), {}, *tree::openAcl(), ephemeral}}});
-            t.runSlice(t.greedy);
-            QVERIFY(t.drainDeferredWork() >= 2 * 10);
-            t.runSlice(t.greedy);
+            server.runSlice(server.greedy);
+            QVERIFY(server.drainDeferredWork() >= 2 * 10);
+            server.runSlice(server.greedy);
         }
-        t.sendRequest(1, tree::CloseSessionRequest{});
-        QVERIFY(t.drainDeferredWork() >= 50);
-        QCOMPARE(t.server.replica().tree().size(), before);
+        server.sendRequests(1, tree::CloseSessionRequest{});
+        QVERIFY(server.drainDeferredWork() >= 50);
+        QCOMPARE(server.replica().tree().size(), before);
     }
 
     void timeSlicesQuotaUsageCount() {
-        Fixture t;
-        t.server.sendRequest(t.other, 2, Fixture::creates(18'000));
-        t.runSlice(t.other);
-        t.drainDeferredWork();
-        t.server.holdDisk(true);
-        t.sendRequest(1, tree::CreateRequest{tree::quotaStatsPath("/"), {}, *tree::openAcl()});
-        t.runSlice(t.greedy);
-        QVERIFY(t.drainDeferredWork() >= 1 + 2 * 3);
-        t.server.holdDisk(false);
-        const tree::Tree& tree = t.server.replica().tree();
+        SlicedServer server;
+        server.sendRequest(server.other, 2, SlicedServer::creates(18'000));
+        server.runSlice(server.other);
+        server.drainDeferredWork();
+        server.holdDisk(true);
+        server.sendRequests(1, tree::CreateRequest{tree::quotaStatsPath("/"), {}, *tree::openAcl()});
+        server.runSlice(server.greedy);
+        QVERIFY(server.drainDeferredWork() >= 1 + 2 * 3);
+
+        server.holdDisk(false);
+        const tree::Tree& tree = server.replica().tree();
         QCOMPARE(tree.quotaUsage("/").znodeCount, static_cast<std::int64_t>(tree.size()));
     }
 
     void observerTimeSlicesLongTransaction() {
-        Ensemble e(3, 1024, 1);
+        Ensemble ensemble(3, 1024, 1);
         const NodeId observer{4};
-        const ConnectionId greedy = e.client(observer);
-        const std::size_t before = e.at(observer).tree().size();
+        const ConnectionId greedy = ensemble.client(observer);
+        const std::size_t before = ensemble.at(observer).tree().size();
         const auto verifyTimeSliced = [&](const codec::Request& write, std::size_t sizeUntilThen) {
-            e.sendRequest(greedy, 1, write);
-            while (e.runDeferredWork(e.leader())) {
+            ensemble.sendRequest(greedy, 1, write);
+            while (ensemble.runDeferredWork(ensemble.leader())) {
             }
             int slices = 0;
-            for (; e.at(observer).tree().size() == sizeUntilThen && e.at(observer).isPreparingCommit(); ++slices)
-                e.runDeferredWork(observer);
+            for (; ensemble.at(observer).tree().size() == sizeUntilThen && ensemble.at(observer).isPreparingCommit();
+                 ++slices)
+                ensemble.runDeferredWork(observer);
             QVERIFY(slices >= 10);
-            QCOMPARE(e.at(observer).tree().digest(), e.at(e.leader()).tree().digest());
+            QCOMPARE(ensemble.at(observer).tree().digest(), ensemble.at(ensemble.leader()).tree().digest());
         };
         verifyTimeSliced(sequentials(40, true), before);
         verifyTimeSliced(tree::CloseSessionRequest{}, before + 40);
-        QCOMPARE(e.responses(greedy).size(), std::size_t{2});
+        QCOMPARE(ensemble.responses(greedy).size(), 2U);
     }
 
     void noPacketOvertakesALongTransactionAtAnObserver() {
-        Ensemble e(3, 1024, 1);
-        const ConnectionId reader = e.client(NodeId{4});
-        e.sendRequest(e.client(e.leader()), 1, sequentials(40, false));
-        while (e.runDeferredWork(e.leader())) {
+        Ensemble ensemble(3, 1024, 1);
+        const ConnectionId reader = ensemble.client(NodeId{4});
+        ensemble.sendRequest(ensemble.client(ensemble.leader()), 1, sequentials(40, false));
+        while (ensemble.runDeferredWork(ensemble.leader())) {
         }
-        e.sendRequest(reader, 1, codec::SyncRequest{"/"});
-        QCOMPARE(e.responses(reader).size(), std::size_t{1});
-        QCOMPARE(e.at(NodeId{4}).tree().digest(), e.at(e.leader()).tree().digest());
+        ensemble.sendRequest(reader, 1, codec::SyncRequest{"/"});
+        QCOMPARE(ensemble.responses(reader).size(), 1U);
+        QCOMPARE(ensemble.at(NodeId{4}).tree().digest(), ensemble.at(ensemble.leader()).tree().digest());
     }
 
     void nothingOvertakesALongWrite_data() {
@@ -345,18 +356,19 @@ private slots:
     }
     void nothingOvertakesALongWrite() {
         QFETCH(int, what);
-        Fixture t;
-        const std::size_t before = t.server.logged().size();
-        t.sendRequest(1, Fixture::creates(2000));
-        if (what == 0) t.server.sendRequest(t.other, 2, tree::CreateRequest{"/0", {}, *tree::openAcl()});
-        if (what == 1) t.server.sendRequest(t.other, 2, codec::SyncRequest{"/"});
-        if (what == 2) t.server.feed(ExpireSession{t.server.logged().front()->session});
-        if (what == 3) t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
-        QCOMPARE(t.responseCount(t.other), std::size_t{1});
-        t.drainDeferredWork();
-        QVERIFY(std::holds_alternative<tree::MultiTxn>(t.server.logged().at(before)->body));
-        QVERIFY(what != 0 || t.responses(t.other).back().error == tree::ErrorCode::NodeExists);
-        QCOMPARE(t.responseCount(t.other), std::size_t{what < 2 ? 2U : 1U});
+        SlicedServer server;
+        const std::size_t before = server.logged().size();
+        server.sendRequests(1, SlicedServer::creates(2000));
+        if (what == 0) server.sendRequest(server.other, 2, tree::CreateRequest{"/0", {}, *tree::openAcl()});
+        if (what == 1) server.sendRequest(server.other, 2, codec::SyncRequest{"/"});
+        if (what == 2) server.feed(ExpireSession{server.logged().front()->session});
+        if (what == 3) server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+        QCOMPARE(server.responseCount(server.other), 1U);
+
+        server.drainDeferredWork();
+        QVERIFY(std::holds_alternative<tree::MultiTxn>(server.logged().at(before)->body));
+        QVERIFY(what != 0 || server.responses(server.other).back().error == tree::ErrorCode::NodeExists);
+        QCOMPARE(server.responseCount(server.other), std::size_t{what < 2 ? 2U : 1U});
     }
 
     /// A time slice covers four changes. Deferred work runs in random order, interleaved with commits and link
@@ -364,28 +376,29 @@ private slots:
     void timeSlicedEnsembleMatchesItsLog() {
         for (std::uint64_t seed = 1; seed <= 100; ++seed) {
             Rng random(seed);
-            Ensemble e(3, 1024, 1);
+            Ensemble ensemble(3, 1024, 1);
             const auto anyNode = [&] { return NodeId{static_cast<std::uint8_t>(1 + random.uniformBelow(4))}; };
-            std::vector<ConnectionId> clients{e.client(e.leader())};
+            std::vector<ConnectionId> clients{ensemble.client(ensemble.leader())};
             for (std::int32_t xid = 1; xid <= 150; ++xid) {
                 const ConnectionId who = clients[random.uniformBelow(clients.size())];
                 const std::uint64_t what = random.uniformBelow(20);
-                if (what < 2) clients.push_back(e.client(anyNode(), what == 0 ? SessionId{} : e.session(who)));
-                if (what == 2) e.sendRequest(who, xid, tree::CloseSessionRequest{});
-                if (what == 3) e.sendRequest(who, xid, codec::SyncRequest{"/"});
-                if (what == 4) e.hold(NodeId{1}, e.leader()), e.hold(NodeId{2}, e.leader());
-                if (what == 5 || what == 6) e.release();
+                if (what < 2)
+                    clients.push_back(ensemble.client(anyNode(), what == 0 ? SessionId{} : ensemble.session(who)));
+                if (what == 2) ensemble.sendRequest(who, xid, tree::CloseSessionRequest{});
+                if (what == 3) ensemble.sendRequest(who, xid, codec::SyncRequest{"/"});
+                if (what == 4) ensemble.hold(NodeId{1}, ensemble.leader()), ensemble.hold(NodeId{2}, ensemble.leader());
+                if (what == 5 || what == 6) ensemble.release();
                 if (what == 7 && random.withProbability(1, 3))
-                    e.release(), e.breakLink(random.withProbability(1, 2) ? NodeId{1} : NodeId{4});
+                    ensemble.release(), ensemble.breakLink(random.withProbability(1, 2) ? NodeId{1} : NodeId{4});
                 if (what >= 8 && what < 12)
-                    e.sendRequest(who, xid, sequentials(random.uniformBelow(20), random.withProbability(1, 2)));
-                if (what >= 12) e.runDeferredWork(anyNode());
+                    ensemble.sendRequest(who, xid, sequentials(random.uniformBelow(20), random.withProbability(1, 2)));
+                if (what >= 12) ensemble.runDeferredWork(anyNode());
             }
-            e.release();
-            while (e.runDeferredWork(NodeId{1}) || e.runDeferredWork(NodeId{2}) || e.runDeferredWork(NodeId{3}) ||
-                   e.runDeferredWork(NodeId{4})) {
+            ensemble.release();
+            while (ensemble.runDeferredWork(NodeId{1}) || ensemble.runDeferredWork(NodeId{2}) ||
+                   ensemble.runDeferredWork(NodeId{3}) || ensemble.runDeferredWork(NodeId{4})) {
             }
-            const zab::History& history = e.at(e.leader()).peer().core().history();
+            const zab::History& history = ensemble.at(ensemble.leader()).peer().core().history();
             tree::Tree plain = history.baseSnapshot().tree;
             for (std::size_t i = 0; i < history.log().size(); ++i) {
                 const tree::Txn& txn = *history.log()[i];
@@ -394,8 +407,8 @@ private slots:
                 QVERIFY(txn.treeDigest == 0 || txn.treeDigest == plain.digest());
             }
             for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}, NodeId{4}}) {
-                QCOMPARE(e.at(node).tree().digest(), plain.digest());
-                QCOMPARE(e.at(node).outstandingRequestCount(), std::size_t{0});
+                QCOMPARE(ensemble.at(node).tree().digest(), plain.digest());
+                QCOMPARE(ensemble.at(node).outstandingRequestCount(), 0U);
             }
         }
     }
@@ -407,147 +420,152 @@ private slots:
     }
     void readDoesNotSeeLaterWriteOnSameConnection() {
         QFETCH(int, reads);
-        Fixture t;
-        t.server.holdDisk(true);
-        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        SlicedServer server;
+        server.holdDisk(true);
+        server.sendRequest(server.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
         for (int i = 0; i < reads; ++i)
-            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/large"});
-        t.server.sendRequest(t.greedy, 3, tree::DeleteRequest{"/large"});
-        t.server.sendRequest(t.greedy, 4, codec::SyncRequest{"/"});
-        t.server.holdDisk(false);
-        QVERIFY(t.responseCount(t.greedy) < 10);
+            server.sendRequest(server.greedy, 2, codec::GetDataRequest{"/large"});
+        server.sendRequest(server.greedy, 3, tree::DeleteRequest{"/large"});
+        server.sendRequest(server.greedy, 4, codec::SyncRequest{"/"});
+        server.holdDisk(false);
+        QVERIFY(server.responseCount(server.greedy) < 10);
+
         for (int i = 0; i < reads; ++i)
-            t.runSlice(t.greedy);
-        QCOMPARE(t.responseCount(t.greedy), static_cast<std::size_t>(reads + 3));
-        for (const codec::ReplyHeader& each : t.responses(t.greedy))
+            server.runSlice(server.greedy);
+        QCOMPARE(server.responseCount(server.greedy), static_cast<std::size_t>(reads + 3));
+        for (const codec::ReplyHeader& each : server.responses(server.greedy))
             QVERIFY(each.error == tree::ErrorCode::Ok);
     }
 
     void closesConnectionIfReadsBeforeWriteGrowTooLarge() {
-        Fixture t;
-        t.server.holdDisk(true);
-        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
-        t.runSlice(t.greedy);
+        SlicedServer server;
+        server.holdDisk(true);
+        server.sendRequest(server.greedy, 1, tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        server.runSlice(server.greedy);
         for (int i = 0; i < 500; ++i)
-            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/"});
-        t.server.sendRequest(t.greedy, 3, tree::DeleteRequest{"/large"});
-        t.server.holdDisk(false);
-        QVERIFY(t.server.closed(t.greedy));
-        QVERIFY(t.responseCount(t.greedy) < 20);
+            server.sendRequest(server.greedy, 2, codec::GetDataRequest{"/"});
+        server.sendRequest(server.greedy, 3, tree::DeleteRequest{"/large"});
+        server.holdDisk(false);
+        QVERIFY(server.closed(server.greedy));
+        QVERIFY(server.responseCount(server.greedy) < 20);
     }
 
     /// The sync completes before the reads get their time slices.
     void timeSlicedReadsBeforeSyncKeepZxidsMonotonic() {
-        Fixture t;
-        t.server.holdDisk(true);
-        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        SlicedServer server;
+        server.holdDisk(true);
+        server.sendRequest(server.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
         for (int i = 0; i < 4; ++i)
-            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/large"});
-        t.server.sendRequest(t.greedy, 3, codec::SyncRequest{"/"});
-        t.server.holdDisk(false);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
-        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", {}});
+            server.sendRequest(server.greedy, 2, codec::GetDataRequest{"/large"});
+        server.sendRequest(server.greedy, 3, codec::SyncRequest{"/"});
+        server.holdDisk(false);
+        QCOMPARE(server.responseCount(server.greedy), 2U);
+
+        server.sendRequest(server.other, 2, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 4; ++i)
-            t.runSlice(t.greedy);
-        const auto responses = t.responses(t.greedy);
+            server.runSlice(server.greedy);
+        const auto responses = server.responses(server.greedy);
         QCOMPARE(responses.back().xid, 3);
         QVERIFY(std::ranges::is_sorted(responses, {}, &codec::ReplyHeader::zxid));
     }
 
     void largeSyncsDoNotCountTowardWriteLimit() {
-        Fixture t;
+        SlicedServer server;
         for (int i = 0; i < 10; ++i) {
-            const ConnectionId stalled = t.server.client(10000);
-            t.server.holdDisk(true);
-            t.server.sendRequest(stalled, 1, tree::SetDataRequest{"/", {}});
+            const ConnectionId stalled = server.client(10000);
+            server.holdDisk(true);
+            server.sendRequest(stalled, 1, tree::SetDataRequest{"/", {}});
             for (int read = 0; read < 3; ++read)
-                t.server.sendRequest(stalled, 2, codec::GetDataRequest{"/large"});
-            t.server.sendRequest(stalled, 3, codec::SyncRequest{std::string(1'000'000, '/')});
-            t.server.holdDisk(false);
+                server.sendRequest(stalled, 2, codec::GetDataRequest{"/large"});
+            server.sendRequest(stalled, 3, codec::SyncRequest{std::string(1'000'000, '/')});
+            server.holdDisk(false);
         }
-        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", tree::Data(std::string(Large, 'x'))});
-        QCOMPARE(t.responseCount(t.other), std::size_t{2});
+        server.sendRequest(server.other, 2, tree::SetDataRequest{"/", tree::Data(std::string(Large, 'x'))});
+        QCOMPARE(server.responseCount(server.other), 2U);
     }
 
     void reestimatesReadsThatGrowWhileWriteIsHeld() {
-        Fixture t;
-        t.server.holdDisk(true);
-        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", {}});
+        SlicedServer server;
+        server.holdDisk(true);
+        server.sendRequest(server.greedy, 1, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 8; ++i)
-            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/large"});
-        t.server.sendRequest(t.greedy, 3, tree::SetDataRequest{"/", {}});
+            server.sendRequest(server.greedy, 2, codec::GetDataRequest{"/large"});
+        server.sendRequest(server.greedy, 3, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 20; ++i)
-            t.server.sendRequest(t.greedy, 4, codec::GetDataRequest{"/zookeeper"});
-        t.server.sendRequest(t.greedy, 5, tree::SetDataRequest{"/", {}});
-        t.server.holdDisk(false);
-        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/zookeeper", tree::Data(std::string(1'000'000, 'x'))});
+            server.sendRequest(server.greedy, 4, codec::GetDataRequest{"/zookeeper"});
+        server.sendRequest(server.greedy, 5, tree::SetDataRequest{"/", {}});
+        server.holdDisk(false);
+        server.sendRequest(server.other, 2,
+                           tree::SetDataRequest{"/zookeeper", tree::Data(std::string(1'000'000, 'x'))});
         for (int i = 0; i < 40; ++i)
-            t.runSlice(t.greedy);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{31});
+            server.runSlice(server.greedy);
+        QCOMPARE(server.responseCount(server.greedy), 31U);
     }
 
     /// A 1 KB budget allows 128 KB of such writes.
     void limitsWritesLeftByClosedConnections() {
-        Ensemble e(3, 1024);
+        Ensemble ensemble(3, 1024);
         const NodeId follower{1};
         std::vector<ConnectionId> clients;
         for (int i = 0; i < 4; ++i)
-            clients.push_back(e.client(follower));
-        e.create(clients[3], 1, "/known");
-        e.hold(follower, e.leader());
+            clients.push_back(ensemble.client(follower));
+        ensemble.create(clients[3], 1, "/known");
+        ensemble.hold(follower, ensemble.leader());
         for (const ConnectionId id : {clients[0], clients[1]}) {
-            e.sendRequest(id, 1, tree::SetDataRequest{"/", tree::Data(std::string(100'000, 'x'))});
-            e.disconnect(id);
+            ensemble.sendRequest(id, 1, tree::SetDataRequest{"/", tree::Data(std::string(100'000, 'x'))});
+            ensemble.disconnect(id);
         }
-        e.create(clients[2], 1, "/new");
-        e.create(clients[3], 2, "/small");
-        QVERIFY(e.at(follower).awaitsDeferredWork(clients[2]) && !e.at(follower).awaitsDeferredWork(clients[3]));
-        QVERIFY(!e.at(follower).hasDeferredWork());
-        e.release();
-        while (e.runDeferredWork(follower) || e.runDeferredWork(e.leader())) {
+        ensemble.create(clients[2], 1, "/new");
+        ensemble.create(clients[3], 2, "/small");
+        QVERIFY(ensemble.at(follower).awaitsDeferredWork(clients[2]) &&
+                !ensemble.at(follower).awaitsDeferredWork(clients[3]));
+        QVERIFY(!ensemble.at(follower).hasDeferredWork());
+
+        ensemble.release();
+        while (ensemble.runDeferredWork(follower) || ensemble.runDeferredWork(ensemble.leader())) {
         }
-        QCOMPARE(e.responses(clients[2]), std::vector<std::string>{"1 0 /new"});
+        QCOMPARE(ensemble.responses(clients[2]), std::vector<std::string>{"1 0 /new"});
     }
 
     void shortWriteWaitsForAtMostOneLongWrite() {
-        Ensemble e(3, 1024);
-        const ConnectionId greedy = e.client(e.leader());
-        const ConnectionId other = e.client(NodeId{1});
+        Ensemble ensemble(3, 1024);
+        const ConnectionId greedy = ensemble.client(ensemble.leader());
+        const ConnectionId other = ensemble.client(NodeId{1});
         for (std::int32_t xid = 1; xid <= 5; ++xid)
-            e.sendRequest(greedy, xid, sequentials(20, false));
-        e.create(other, 1, "/short");
-        e.create(greedy, 6, "/own");
-        while (e.runDeferredWork(e.leader())) {
+            ensemble.sendRequest(greedy, xid, sequentials(20, false));
+        ensemble.create(other, 1, "/short");
+        ensemble.create(greedy, 6, "/own");
+        while (ensemble.runDeferredWork(ensemble.leader())) {
         }
-        const tree::Tree& tree = e.at(e.leader()).tree();
+        const tree::Tree& tree = ensemble.at(ensemble.leader()).tree();
         QVERIFY(tree.find("/n0000000021")->czxid > tree.find("/short")->czxid);
         QVERIFY(tree.find("/n0000000100")->czxid < tree.find("/own")->czxid);
     }
 
     void dropsQueuedWritesOfDisconnectedClient() {
-        Ensemble e(3, 1024);
-        const ConnectionId greedy = e.client(e.leader());
-        const std::size_t before = e.at(e.leader()).tree().size();
+        Ensemble ensemble(3, 1024);
+        const ConnectionId greedy = ensemble.client(ensemble.leader());
+        const std::size_t before = ensemble.at(ensemble.leader()).tree().size();
         for (std::int32_t xid = 1; xid <= 5; ++xid)
-            e.sendRequest(greedy, xid, sequentials(20, false));
-        e.disconnect(greedy);
-        while (e.runDeferredWork(e.leader())) {
+            ensemble.sendRequest(greedy, xid, sequentials(20, false));
+        ensemble.disconnect(greedy);
+        while (ensemble.runDeferredWork(ensemble.leader())) {
         }
-        QCOMPARE(e.at(e.leader()).tree().size(), before + 20);
+        QCOMPARE(ensemble.at(ensemble.leader()).tree().size(), before + 20);
     }
 
     /// The client first tried a follower, whose REVALIDATE is still queued.
     void sessionMovedToLeaderStaysThere() {
-        Ensemble e(3, 1024);
-        const ConnectionId greedy = e.client(e.leader());
-        const SessionId session = e.session(e.client(NodeId{2}));
-        e.sendRequest(greedy, 1, sequentials(20, false));
-        e.create(e.client(NodeId{1}, session), 1, "/old");
-        const ConnectionId last = e.client(e.leader(), session);
-        e.create(last, 1, "/new");
-        while (e.runDeferredWork(e.leader())) {
+        Ensemble ensemble(3, 1024);
+        const ConnectionId greedy = ensemble.client(ensemble.leader());
+        const SessionId session = ensemble.session(ensemble.client(NodeId{2}));
+        ensemble.sendRequest(greedy, 1, sequentials(20, false));
+        ensemble.create(ensemble.client(NodeId{1}, session), 1, "/old");
+        const ConnectionId last = ensemble.client(ensemble.leader(), session);
+        ensemble.create(last, 1, "/new");
+        while (ensemble.runDeferredWork(ensemble.leader())) {
         }
-        QCOMPARE(e.responses(last), std::vector<std::string>{"1 0 /new"});
+        QCOMPARE(ensemble.responses(last), std::vector<std::string>{"1 0 /new"});
     }
 
     /// The session moves while a write with the same xid is in flight on each of its two connections.
@@ -560,68 +578,69 @@ private slots:
             {tree::MultiRequest{{create("/a")}}, tree::MultiRequest{{create("/b")}}}};
         for (const auto& [currentWrite, staleWrite] : writes) {
             for (const NodeId old : {NodeId{2}, NodeId{3}}) {
-                Ensemble e(3);
-                const ConnectionId stale = e.client(old);
-                const ConnectionId current = e.client(NodeId{1}, e.session(stale));
-                e.hold(NodeId{1}, e.leader());
-                e.hold(NodeId{2}, e.leader());
-                e.sendRequest(current, 1, currentWrite);
-                e.releaseOne(NodeId{1}, e.leader());
-                e.sendRequest(stale, 1, staleWrite);
-                e.release();
-                QCOMPARE(e.responses(current).size(), std::size_t{1});
-                QVERIFY(e.responses(current).front().starts_with("1 0"));
-                QVERIFY(e.responses(stale).empty() && e.closed(stale));
+                Ensemble ensemble(3);
+                const ConnectionId stale = ensemble.client(old);
+                const ConnectionId current = ensemble.client(NodeId{1}, ensemble.session(stale));
+                ensemble.hold(NodeId{1}, ensemble.leader());
+                ensemble.hold(NodeId{2}, ensemble.leader());
+                ensemble.sendRequest(current, 1, currentWrite);
+                ensemble.releaseOne(NodeId{1}, ensemble.leader());
+                ensemble.sendRequest(stale, 1, staleWrite);
+                ensemble.release();
+                QCOMPARE(ensemble.responses(current).size(), 1U);
+                QVERIFY(ensemble.responses(current).front().starts_with("1 0"));
+                QVERIFY(ensemble.responses(stale).empty() && ensemble.closed(stale));
             }
         }
     }
 
     void dropsQueuedRequestWithItsConnection() {
-        Ensemble e(3, 1024);
-        const ConnectionId atLeader = e.client(e.leader());
-        const ConnectionId atFollower = e.client(NodeId{1});
-        e.sendRequest(atLeader, 1, sequentials(20, false));
-        e.create(atFollower, 1, "/late");
-        e.breakLink(NodeId{1});
-        while (e.runDeferredWork(e.leader())) {
+        Ensemble ensemble(3, 1024);
+        const ConnectionId atLeader = ensemble.client(ensemble.leader());
+        const ConnectionId atFollower = ensemble.client(NodeId{1});
+        ensemble.sendRequest(atLeader, 1, sequentials(20, false));
+        ensemble.create(atFollower, 1, "/late");
+        ensemble.breakLink(NodeId{1});
+        while (ensemble.runDeferredWork(ensemble.leader())) {
         }
-        QCOMPARE(e.at(e.leader()).outstandingRequestCount(), std::size_t{0});
-        QVERIFY(!e.at(e.leader()).tree().find("/late"));
+        QCOMPARE(ensemble.at(ensemble.leader()).outstandingRequestCount(), 0U);
+        QVERIFY(!ensemble.at(ensemble.leader()).tree().find("/late"));
     }
 
     /// A znode that changes before its watch is restored still triggers the watch.
     void timeSlicesRestoringAndFreeingWatches() {
-        Fixture t;
+        SlicedServer server;
         codec::SetWatchesRequest all;
         for (int i = 0; i < 5000; ++i)
             all.existWatches.push_back("/" + std::to_string(i));
-        t.sendRequest(1, all);
-        t.server.sendRequest(t.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
+        server.sendRequests(1, all);
+        server.sendRequest(server.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
         int slices = 0;
-        for (; t.responseCount(t.greedy) < 2; ++slices)
-            t.runSlice(t.greedy);
+        for (; server.responseCount(server.greedy) < 2; ++slices)
+            server.runSlice(server.greedy);
         QVERIFY(slices > 20);
-        QCOMPARE(t.responses(t.greedy).front().xid, -1);
-        QCOMPARE(t.server.word("wchs"), std::string("1 connections watching 4999 paths\nTotal watches:4999\n"));
-        t.server.feed(ClientClosed{t.greedy});
-        QVERIFY(t.drainDeferredWork() > 20);
-        QCOMPARE(t.server.word("wchs"), std::string("0 connections watching 0 paths\nTotal watches:0\n"));
+        QCOMPARE(server.responses(server.greedy).front().xid, -1);
+        QCOMPARE(server.word("wchs"), std::string("1 connections watching 4999 paths\nTotal watches:4999\n"));
+
+        server.feed(ClientClosed{server.greedy});
+        QVERIFY(server.drainDeferredWork() > 20);
+        QCOMPARE(server.word("wchs"), std::string("0 connections watching 0 paths\nTotal watches:0\n"));
     }
 
     /// Deferred work never runs in this test.
     void watchesOfShortLivedClientsDoNotAccumulate() {
-        Fixture t;
+        SlicedServer server;
         codec::SetWatchesRequest all;
         for (int i = 0; i < 1000; ++i)
             all.existWatches.push_back("/" + std::to_string(i));
         for (int i = 0; i < 20; ++i) {
-            const ConnectionId id = t.server.client(10000);
-            t.server.sendRequest(id, 1, all);
-            while (t.responseCount(id) == 0)
-                t.runSlice(id);
-            t.server.feed(ClientClosed{id});
+            const ConnectionId id = server.client(10000);
+            server.sendRequest(id, 1, all);
+            while (server.responseCount(id) == 0)
+                server.runSlice(id);
+            server.feed(ClientClosed{id});
         }
-        const std::string summary = t.server.word("wchs");
+        const std::string summary = server.word("wchs");
         QVERIFY(std::stoi(summary.substr(summary.rfind(':') + 1)) <= 1000);
     }
 
@@ -641,39 +660,39 @@ private slots:
     }
 
     void timeSlicesContainerScan() {
-        Fixture t;
-        t.server.sendRequest(t.other, 2, Fixture::creates(2000, tree::CreateMode::Container));
-        t.drainDeferredWork();
-        t.server.sendRequest(
-            t.greedy, 1,
+        SlicedServer server;
+        server.sendRequest(server.other, 2, SlicedServer::creates(2000, tree::CreateMode::Container));
+        server.drainDeferredWork();
+        server.sendRequest(
+            server.greedy, 1,
             tree::MultiRequest{{tree::CreateRequest{"/999/a", {}, *tree::openAcl()}, tree::DeleteRequest{"/999/a"}}});
-        t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
-        QVERIFY(t.server.replica().tree().find("/999"));
-        QVERIFY(t.drainDeferredWork() > 10);
-        QVERIFY(!t.server.replica().tree().find("/999"));
-        QVERIFY(t.server.replica().tree().find("/998"));
+        server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+        QVERIFY(server.replica().tree().find("/999"));
+        QVERIFY(server.drainDeferredWork() > 10);
+        QVERIFY(!server.replica().tree().find("/999"));
+        QVERIFY(server.replica().tree().find("/998"));
     }
 
     void timeSlicesSessionExpiry() {
-        Fixture t;
+        SlicedServer server;
         for (int i = 0; i < 2000; ++i)
-            t.server.client(10000);
-        t.server.advanceTo(12000);
-        QVERIFY(t.server.replica().tree().sessions().size() > 1000 && t.server.replica().hasDeferredWork());
-        t.drainDeferredWork();
-        QCOMPARE(t.server.replica().tree().sessions().size(), std::size_t{0});
+            server.client(10000);
+        server.passTo(12s);
+        QVERIFY(server.replica().tree().sessions().size() > 1000 && server.replica().hasDeferredWork());
+        server.drainDeferredWork();
+        QCOMPARE(server.replica().tree().sessions().size(), 0U);
     }
 
     void batchesEventsOfLongWriteBeforeResponse() {
-        Fixture t;
-        t.server.sendRequest(t.greedy, 1, codec::AddWatchRequest{"/", 1});
-        const std::size_t before = t.server.sends();
-        t.server.sendRequest(t.greedy, 2, Fixture::creates(2000));
-        t.drainDeferredWork();
-        t.runSlice(t.greedy);
-        QCOMPARE(t.server.sends(), before + 2);
-        QCOMPARE(t.responseCount(t.greedy), std::size_t{2002});
-        QCOMPARE(t.responses(t.greedy).back().xid, 2);
+        SlicedServer server;
+        server.sendRequest(server.greedy, 1, codec::AddWatchRequest{"/", 1});
+        const std::size_t before = server.sends();
+        server.sendRequest(server.greedy, 2, SlicedServer::creates(2000));
+        server.drainDeferredWork();
+        server.runSlice(server.greedy);
+        QCOMPARE(server.sends(), before + 2);
+        QCOMPARE(server.responseCount(server.greedy), 2002U);
+        QCOMPARE(server.responses(server.greedy).back().xid, 2);
     }
 
     void limitsEventsPerStep_data() {
@@ -711,18 +730,19 @@ private slots:
 
     /// A learner forwards all of a client's identities with each write, and the leader rejects oversized packets.
     void limitsIdentitiesPerClient() {
-        Fixture t;
-        const auto authenticate = [&t](std::size_t size, char name) {
-            t.server.sendRequest(t.greedy, codec::XidAuth,
-                                 codec::AuthRequest{0, "digest", tree::Data(std::string(size, name) + ":secret")});
-            t.runSlice(t.greedy);
+        SlicedServer server;
+        const auto authenticate = [&server](std::size_t size, char name) {
+            server.sendRequest(server.greedy, codec::XidAuth,
+                               codec::AuthRequest{0, "digest", tree::Data(std::string(size, name) + ":secret")});
+            server.runSlice(server.greedy);
         };
         authenticate(30'000, 'a');
         authenticate(30'000, 'b');
-        QVERIFY(!t.server.closed(t.greedy));
+        QVERIFY(!server.closed(server.greedy));
+
         authenticate(30'000, 'c');
-        QVERIFY(t.server.closed(t.greedy));
-        QVERIFY(t.responses(t.greedy).back().error == tree::ErrorCode::AuthFailed);
+        QVERIFY(server.closed(server.greedy));
+        QVERIFY(server.responses(server.greedy).back().error == tree::ErrorCode::AuthFailed);
     }
 };
 

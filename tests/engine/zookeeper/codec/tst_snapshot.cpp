@@ -42,19 +42,19 @@ public:
 };
 
 History populated() {
-    History h;
-    h.apply(tree::CreateSessionTxn{4000});
-    h.create("/a");
-    h.create("/a/mine", tree::ZnodeKind::Ephemeral);
-    h.create("/box", tree::ZnodeKind::Container);
-    h.create("/box/child");
-    h.create("/brief", tree::ZnodeKind::Ttl);
-    h.create("/zookeeper/quota/a");
-    h.create("/zookeeper/quota/a/zookeeper_limits", tree::ZnodeKind::Persistent, "count=5,bytes=-1");
-    h.create("/zookeeper/quota/a/zookeeper_stats", tree::ZnodeKind::Persistent, "count=0,bytes=0");
-    h.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "u:h"}}), 1});
-    h.apply(tree::DeleteTxn{"/box/child"});
-    return h;
+    History history;
+    history.apply(tree::CreateSessionTxn{4000});
+    history.create("/a");
+    history.create("/a/mine", tree::ZnodeKind::Ephemeral);
+    history.create("/box", tree::ZnodeKind::Container);
+    history.create("/box/child");
+    history.create("/brief", tree::ZnodeKind::Ttl);
+    history.create("/zookeeper/quota/a");
+    history.create("/zookeeper/quota/a/zookeeper_limits", tree::ZnodeKind::Persistent, "count=5,bytes=-1");
+    history.create("/zookeeper/quota/a/zookeeper_stats", tree::ZnodeKind::Persistent, "count=0,bytes=0");
+    history.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "u:h"}}), 1});
+    history.apply(tree::DeleteTxn{"/box/child"});
+    return history;
 }
 
 }  // namespace
@@ -94,6 +94,7 @@ private slots:
         const auto read = std::move(parts).build(before.tree.lastZxid());
         QVERIFY(read.ok());
         QCOMPARE(read->digest(), before.tree.digest());
+
         before.tree.forEach([&](std::string_view path, const tree::Znode& node) {
             if (read->find(path)->childCount != node.childCount) qFatal("wrong child count");
         });
@@ -101,15 +102,16 @@ private slots:
 
     /// ZooKeeper writes the ACL table before the znodes, and a znode may get a new ACL in between.
     void logSuppliesMissingAcl() {
-        History h;
+        History history;
         const tree::CreateTxn creation{
             "/secret", tree::Data("x"), tree::makeAcl({{tree::AllPermissions, "digest", "u:h"}}), {}, 1, 0};
-        h.apply(creation);
+        history.apply(creation);
         codec::JuteWriter w;
-        writeTree(h.tree, w);
+        writeTree(history.tree, w);
         std::string bytes = w.take();
         constexpr std::size_t LastOfFirstKey = 15;  // after the two counts
         QCOMPARE(bytes[LastOfFirstKey], '\1');
+
         bytes[LastOfFirstKey] = '\7';
         codec::TreeReader reader(Zxid{}, true);
         codec::JuteReader r(bytes);
@@ -122,10 +124,11 @@ private slots:
         };
         QVERIFY(!permitted({{"digest", "u:h"}}));
         QVERIFY(!permitted({}));
+
         read.apply(creation);
         QVERIFY(permitted({{"digest", "u:h"}}));
         QVERIFY(!permitted({}));
-        QCOMPARE(read.tree.digest(), h.tree.digest());
+        QCOMPARE(read.tree.digest(), history.tree.digest());
     }
 
     void rejectsInvalidTree_data() {
@@ -210,9 +213,11 @@ private slots:
             all += w.take();
         }
         QVERIFY(steps > 2 * Znodes / codec::TreeWriter::MaxZnodesPerStep);  // all znodes are visited twice
+
         codec::JuteWriter whole;
         writeTree(before.tree, whole);
         QVERIFY(whole.bytes().starts_with(all));
+
         codec::TreeReader reader(before.tree.lastZxid(), true);
         codec::JuteReader r(whole.bytes());
         while (!reader.done())
@@ -250,6 +255,7 @@ private slots:
         QVERIFY2(read.ok(), read ? "" : read.error().message().c_str());
         QCOMPARE(read->digest(), before.tree.digest());
         QVERIFY(!codec::decodeSnapshot(file + "x", before.tree.lastZxid()).ok());
+
         file[file.size() - 14] ^= 1;
         QVERIFY(!codec::decodeSnapshot(file, before.tree.lastZxid()).ok());
     }

@@ -47,6 +47,7 @@ private slots:
     void digestOfTheCapturedCreate() {
         Tree tree;
         QCOMPARE(tree.digest(), std::uint64_t{1371985504});
+
         Txn txn;  // the PROPOSAL captured from Apache ZooKeeper 3.8.0 (zookeeper-protocol.md 12)
         txn.session = SessionId{Session};
         txn.cxid = 1;
@@ -55,6 +56,7 @@ private slots:
         txn.body = CreateTxn{"/t", Data("d"), openAcl(), ZnodeKind::Persistent, 1};
         tree.apply(txn);
         QCOMPARE(tree.digest(), std::uint64_t{0x15752b045});
+
         txn.zxid = Zxid{0x100000009};
         txn.body = DeleteTxn{"/t"};
         tree.apply(txn);
@@ -77,11 +79,11 @@ private slots:
         const auto fastest = [](const std::string& data) {
             double out = std::numeric_limits<double>::max();
             for (int times = 0; times < 3; ++times) {
-                Server s;
-                s.run(CreateRequest{"/a", Data(data), *openAcl()});
+                Server server;
+                server.run(CreateRequest{"/a", Data(data), *openAcl()});
                 const double begun = test::cpuMs();
                 for (int i = 0; i < 1000; ++i)
-                    s.create("/a/" + std::to_string(i));
+                    server.create("/a/" + std::to_string(i));
                 out = std::min(out, test::cpuMs() - begun);
             }
             return out;
@@ -90,50 +92,51 @@ private slots:
     }
 
     void copiesDoNotChange() {
-        Server s;
-        s.create("/a");
-        const Tree copy = s.tree;
-        s.create("/a/b");
-        s.run(SetDataRequest{"/a", Data("new"), 0});
+        Server server;
+        server.create("/a");
+        const Tree copy = server.tree;
+        server.create("/a/b");
+        server.run(SetDataRequest{"/a", Data("new"), 0});
         QVERIFY(!copy.find("/a/b"));
         QCOMPARE(*copy.find("/a")->data, std::string("d"));
         QCOMPARE(copy.children("/").size(), std::size_t{2});
     }
 
     void versionsAndVisibleCversion() {
-        Server s;
-        s.create("/p");
-        s.create("/p/a");
-        s.create("/p/b");
-        s.run(DeleteRequest{"/p/a", -1});
-        const Stat stat = statOf(*s.tree.find("/p"));
+        Server server;
+        server.create("/p");
+        server.create("/p/a");
+        server.create("/p/b");
+        server.run(DeleteRequest{"/p/a", -1});
+        const Stat stat = statOf(*server.tree.find("/p"));
         QCOMPARE(stat.cversion, 3);
         QCOMPARE(stat.numChildren, 1);
         QCOMPARE(stat.version, 0);
-        s.run(SetDataRequest{"/p", Data("x"), 0});
-        QCOMPARE(s.tree.find("/p")->version, 1);
-        QVERIFY(s.run(SetDataRequest{"/p", Data("x"), 0}).code == ErrorCode::BadVersion);
+
+        server.run(SetDataRequest{"/p", Data("x"), 0});
+        QCOMPARE(server.tree.find("/p")->version, 1);
+        QVERIFY(server.run(SetDataRequest{"/p", Data("x"), 0}).code == ErrorCode::BadVersion);
     }
 
     void sequentialNamesCountCreationsOfAnyKind() {
-        Server s;
-        s.create("/p");
-        QCOMPARE(s.create("/p/n-", 2).path, std::string("/p/n-0000000000"));
-        s.create("/p/other");
-        s.run(DeleteRequest{"/p/n-0000000000", -1});
-        QCOMPARE(s.create("/p/n-", 2).path, std::string("/p/n-0000000002"));
-        QCOMPARE(s.create("/p/", 2).path, std::string("/p/0000000003"));
+        Server server;
+        server.create("/p");
+        QCOMPARE(server.create("/p/n-", 2).path, std::string("/p/n-0000000000"));
+        server.create("/p/other");
+        server.run(DeleteRequest{"/p/n-0000000000", -1});
+        QCOMPARE(server.create("/p/n-", 2).path, std::string("/p/n-0000000002"));
+        QCOMPARE(server.create("/p/", 2).path, std::string("/p/0000000003"));
     }
 
     void closeSessionDeletesEphemeralsInOneZxid() {
-        Server s;
-        s.create("/e1", 1);
-        s.create("/e2", 1);
-        QVERIFY(s.create("/e1/child").code == ErrorCode::NoChildrenForEphemerals);
-        const ApplyOutcome closed = s.run(CloseSessionRequest{});
+        Server server;
+        server.create("/e1", 1);
+        server.create("/e2", 1);
+        QVERIFY(server.create("/e1/child").code == ErrorCode::NoChildrenForEphemerals);
+        const ApplyOutcome closed = server.run(CloseSessionRequest{});
         QCOMPARE(closed.changes.size(), std::size_t{2});
-        QCOMPARE(s.tree.children("/").size(), std::size_t{1});
-        QVERIFY(s.create("/late", 1).code == ErrorCode::SessionExpired);
+        QCOMPARE(server.tree.children("/").size(), std::size_t{1});
+        QVERIFY(server.create("/late", 1).code == ErrorCode::SessionExpired);
     }
 
     void validatesCreateInSameOrderAsZooKeeper_data() {
@@ -154,15 +157,16 @@ private slots:
         QFETCH(QString, path);
         QFETCH(int, flags);
         QFETCH(int, code);
-        Server s;
-        s.create("/t");
-        QCOMPARE(static_cast<int>(s.create(path.toStdString(), flags).code), code);
+        Server server;
+        server.create("/t");
+        QCOMPARE(static_cast<int>(server.create(path.toStdString(), flags).code), code);
     }
 
     /// Matches Apache ZooKeeper 3.8.0's response to a create of each path.
     void rejectsForbiddenPathCharacters() {
         for (const char* good : {"/a\xc3\xa9", "/a\xe3\x81\x82", "/a\xe0\xa0\x80", "/a\xef\xa4\x80", "/a\xef\xbb\xbf"})
             QVERIFY2(!validatePath(good), good);
+
         for (const char* bad : {"/a\x01", "/a\x7f", "/a\xc2\x80", "/a\xee\x80\x80", "/a\xef\xbf\xb0", "/a\x81",
                                 "/a\xff", "/a\xe3\x81", "/a\xe3\x01\x02", "/a\xe3zz", "/a\xc3z",      // malformed
                                 "/a\xc1\x81", "/a\xe0\x81\x81", "/a\xed\xa0\x80",                     // malformed
@@ -172,13 +176,13 @@ private slots:
     }
 
     void rejectsInvalidDeletes() {
-        Server s;
-        s.create("/t");
-        s.create("/t/c");
-        QVERIFY(s.run(DeleteRequest{"/zookeeper", -1}).code == ErrorCode::BadArguments);
-        QVERIFY(s.run(DeleteRequest{"/t", 7}).code == ErrorCode::BadVersion);
-        QVERIFY(s.run(DeleteRequest{"/t", -1}).code == ErrorCode::NotEmpty);
-        QVERIFY(s.run(DeleteRequest{"/t/none", -1}).code == ErrorCode::NoNode);
+        Server server;
+        server.create("/t");
+        server.create("/t/c");
+        QVERIFY(server.run(DeleteRequest{"/zookeeper", -1}).code == ErrorCode::BadArguments);
+        QVERIFY(server.run(DeleteRequest{"/t", 7}).code == ErrorCode::BadVersion);
+        QVERIFY(server.run(DeleteRequest{"/t", -1}).code == ErrorCode::NotEmpty);
+        QVERIFY(server.run(DeleteRequest{"/t/none", -1}).code == ErrorCode::NoNode);
     }
 
     void watchesFireOncePerTrigger() {
@@ -197,16 +201,18 @@ private slots:
     }
 
     void setWatchesDetectsMissedEvents() {
-        Server s;
-        s.create("/x");
-        const Zxid seen = s.tree.lastZxid();
-        QVERIFY(!missedEvent(s.tree, WatchKind::DataWatch, "/x", seen));
-        s.run(SetDataRequest{"/x", Data("2"), -1});
-        QVERIFY(missedEvent(s.tree, WatchKind::DataWatch, "/x", seen) == WatchEventType::NodeDataChanged);
-        QVERIFY(missedEvent(s.tree, WatchKind::ExistsWatch, "/x", seen) == WatchEventType::NodeCreated);
-        s.create("/x/c");
-        QVERIFY(missedEvent(s.tree, WatchKind::ChildWatch, "/x", seen) == WatchEventType::NodeChildrenChanged);
-        QVERIFY(missedEvent(s.tree, WatchKind::ChildWatch, "/gone", seen) == WatchEventType::NodeDeleted);
+        Server server;
+        server.create("/x");
+        const Zxid seen = server.tree.lastZxid();
+        QVERIFY(!missedEvent(server.tree, WatchKind::DataWatch, "/x", seen));
+
+        server.run(SetDataRequest{"/x", Data("2"), -1});
+        QVERIFY(missedEvent(server.tree, WatchKind::DataWatch, "/x", seen) == WatchEventType::NodeDataChanged);
+        QVERIFY(missedEvent(server.tree, WatchKind::ExistsWatch, "/x", seen) == WatchEventType::NodeCreated);
+
+        server.create("/x/c");
+        QVERIFY(missedEvent(server.tree, WatchKind::ChildWatch, "/x", seen) == WatchEventType::NodeChildrenChanged);
+        QVERIFY(missedEvent(server.tree, WatchKind::ChildWatch, "/gone", seen) == WatchEventType::NodeDeleted);
     }
 };
 

@@ -34,127 +34,131 @@ class TestWatches : public QObject {
     Q_OBJECT
 private slots:
     void persistentWatchFiresRepeatedly() {
-        WatchTable w;
-        w.add(A, WatchKind::Persistent, "/p");
+        WatchTable watches;
+        watches.add(A, WatchKind::Persistent, "/p");
         for (int i = 0; i < 2; ++i) {
-            QCOMPARE(fired(w, ChangeKind::Created, "/p"), std::string("1:NodeCreated /p"));
-            QCOMPARE(fired(w, ChangeKind::DataChanged, "/p"), std::string("1:NodeDataChanged /p"));
-            QCOMPARE(fired(w, ChangeKind::Created, "/p/c"), std::string("1:NodeChildrenChanged /p"));
-            QCOMPARE(fired(w, ChangeKind::DataChanged, "/p/c"), std::string());
-            QCOMPARE(fired(w, ChangeKind::Deleted, "/p"), std::string("1:NodeDeleted /p"));
+            QCOMPARE(fired(watches, ChangeKind::Created, "/p"), std::string("1:NodeCreated /p"));
+            QCOMPARE(fired(watches, ChangeKind::DataChanged, "/p"), std::string("1:NodeDataChanged /p"));
+            QCOMPARE(fired(watches, ChangeKind::Created, "/p/c"), std::string("1:NodeChildrenChanged /p"));
+            QCOMPARE(fired(watches, ChangeKind::DataChanged, "/p/c"), std::string());
+            QCOMPARE(fired(watches, ChangeKind::Deleted, "/p"), std::string("1:NodeDeleted /p"));
         }
     }
 
     void recursiveWatchReportsDescendantsButNotChildrenChanged() {
-        WatchTable w;
-        w.add(A, WatchKind::PersistentRecursive, "/p");
-        QCOMPARE(fired(w, ChangeKind::Created, "/p/a/b"), std::string("1:NodeCreated /p/a/b"));
-        QCOMPARE(fired(w, ChangeKind::DataChanged, "/p/a/b"), std::string("1:NodeDataChanged /p/a/b"));
-        QCOMPARE(fired(w, ChangeKind::Deleted, "/p/a/b"), std::string("1:NodeDeleted /p/a/b"));
-        QCOMPARE(fired(w, ChangeKind::Created, "/pq"), std::string());
-        w.add(B, WatchKind::PersistentRecursive, "/");
-        QCOMPARE(fired(w, ChangeKind::Created, "/p/c"), std::string("1:NodeCreated /p/c, 2:NodeCreated /p/c"));
+        WatchTable watches;
+        watches.add(A, WatchKind::PersistentRecursive, "/p");
+        QCOMPARE(fired(watches, ChangeKind::Created, "/p/a/b"), std::string("1:NodeCreated /p/a/b"));
+        QCOMPARE(fired(watches, ChangeKind::DataChanged, "/p/a/b"), std::string("1:NodeDataChanged /p/a/b"));
+        QCOMPARE(fired(watches, ChangeKind::Deleted, "/p/a/b"), std::string("1:NodeDeleted /p/a/b"));
+        QCOMPARE(fired(watches, ChangeKind::Created, "/pq"), std::string());
+
+        watches.add(B, WatchKind::PersistentRecursive, "/");
+        QCOMPARE(fired(watches, ChangeKind::Created, "/p/c"), std::string("1:NodeCreated /p/c, 2:NodeCreated /p/c"));
     }
 
     /// As in ZooKeeper 3.9 (ZOOKEEPER-4466 and ZOOKEEPER-4472).
     void watchesOnOnePathAreIndependent() {
-        WatchTable w;
+        WatchTable watches;
         for (const WatchKind kind : {WatchKind::PersistentRecursive, WatchKind::Persistent, WatchKind::DataWatch})
-            w.add(A, kind, "/p");
+            watches.add(A, kind, "/p");
         for (int i = 0; i < 2; ++i)
-            QCOMPARE(fired(w, ChangeKind::DataChanged, "/p"), std::string("1:NodeDataChanged /p"));
-        QVERIFY(!w.remove(A, "/p", WatcherType::DataWatches));
-        QCOMPARE(fired(w, ChangeKind::Created, "/p/c"), std::string("1:NodeCreated /p/c, 1:NodeChildrenChanged /p"));
-        QVERIFY(w.remove(A, "/p", WatcherType::PersistentWatches));
-        QCOMPARE(fired(w, ChangeKind::Deleted, "/p/c"), std::string("1:NodeDeleted /p/c"));
-        QVERIFY(w.remove(A, "/p", WatcherType::RecursiveWatches));
-        QCOMPARE(w.size() + w.dataWatchCounts().paths, std::size_t{0});
+            QCOMPARE(fired(watches, ChangeKind::DataChanged, "/p"), std::string("1:NodeDataChanged /p"));
+        QVERIFY(!watches.remove(A, "/p", WatcherType::DataWatches));
+        QCOMPARE(fired(watches, ChangeKind::Created, "/p/c"),
+                 std::string("1:NodeCreated /p/c, 1:NodeChildrenChanged /p"));
+        QVERIFY(watches.remove(A, "/p", WatcherType::PersistentWatches));
+        QCOMPARE(fired(watches, ChangeKind::Deleted, "/p/c"), std::string("1:NodeDeleted /p/c"));
+        QVERIFY(watches.remove(A, "/p", WatcherType::RecursiveWatches));
+        QCOMPARE(watches.size() + watches.dataWatchCounts().paths, std::size_t{0});
     }
 
     void removalByKind() {
-        WatchTable w;
-        w.add(A, WatchKind::DataWatch, "/x");
-        w.add(A, WatchKind::ChildWatch, "/x");
-        w.add(B, WatchKind::DataWatch, "/x");
-        QVERIFY(w.contains(A, "/x", WatcherType::ChildWatches));
-        QVERIFY(w.remove(A, "/x", WatcherType::DataWatches));
-        QVERIFY(!w.remove(A, "/x", WatcherType::DataWatches));
-        QVERIFY(!w.contains(A, "/x", WatcherType::DataWatches));
-        QVERIFY(w.contains(A, "/x", WatcherType::AnyWatches));
-        QVERIFY(w.remove(A, "/x", WatcherType::AnyWatches));
-        QVERIFY(!w.remove(A, "/y", WatcherType::AnyWatches));
-        QCOMPARE(w.size(), std::size_t{1});
-        w.removeConnection(B);
-        w.sweepStaleWatches(SIZE_MAX);
-        QCOMPARE(w.size(), std::size_t{0});
+        WatchTable watches;
+        watches.add(A, WatchKind::DataWatch, "/x");
+        watches.add(A, WatchKind::ChildWatch, "/x");
+        watches.add(B, WatchKind::DataWatch, "/x");
+        QVERIFY(watches.contains(A, "/x", WatcherType::ChildWatches));
+        QVERIFY(watches.remove(A, "/x", WatcherType::DataWatches));
+        QVERIFY(!watches.remove(A, "/x", WatcherType::DataWatches));
+        QVERIFY(!watches.contains(A, "/x", WatcherType::DataWatches));
+        QVERIFY(watches.contains(A, "/x", WatcherType::AnyWatches));
+        QVERIFY(watches.remove(A, "/x", WatcherType::AnyWatches));
+        QVERIFY(!watches.remove(A, "/y", WatcherType::AnyWatches));
+        QCOMPARE(watches.size(), std::size_t{1});
+
+        watches.removeConnection(B);
+        watches.sweepStaleWatches(SIZE_MAX);
+        QCOMPARE(watches.size(), std::size_t{0});
     }
 
     void closedConnectionLeavesNoWatches() {
         Rng random(7);
         const auto path = [&random] { return "/" + std::to_string(random.uniformBelow(4)); };
-        WatchTable w;
+        WatchTable watches;
         for (int step = 0; step < 2000; ++step) {
             const ConnectionId who{static_cast<std::uint32_t>(random.uniformBelow(3) + 1)};
             const std::uint64_t what = random.uniformBelow(9);
-            if (what < 5) w.add(who, static_cast<WatchKind>(what), path());
-            if (what == 5) w.remove(who, path(), static_cast<WatcherType>(random.uniformBelow(5) + 1));
-            if (what == 6) w.fire({ChangeKind::Created, path(), openAcl(), openAcl()});
-            if (what == 7) w.fire({ChangeKind::Deleted, path(), openAcl(), openAcl()});
+            if (what < 5) watches.add(who, static_cast<WatchKind>(what), path());
+            if (what == 5) watches.remove(who, path(), static_cast<WatcherType>(random.uniformBelow(5) + 1));
+            if (what == 6) watches.fire({ChangeKind::Created, path(), openAcl(), openAcl()});
+            if (what == 7) watches.fire({ChangeKind::Deleted, path(), openAcl(), openAcl()});
             if (what < 8) continue;
-            w.removeConnection(who);
+            watches.removeConnection(who);
             for (int i = 0; i < 4; ++i)
-                QVERIFY(!w.contains(who, "/" + std::to_string(i), WatcherType::AnyWatches));
+                QVERIFY(!watches.contains(who, "/" + std::to_string(i), WatcherType::AnyWatches));
         }
         for (const std::uint32_t each : {1U, 2U, 3U})
-            w.removeConnection(ConnectionId{each});
-        w.sweepStaleWatches(SIZE_MAX);
-        QCOMPARE(w.size(), std::size_t{0});
-        QCOMPARE(w.memoryUsage(), std::size_t{0});
+            watches.removeConnection(ConnectionId{each});
+        watches.sweepStaleWatches(SIZE_MAX);
+        QCOMPARE(watches.size(), std::size_t{0});
+        QCOMPARE(watches.memoryUsage(), std::size_t{0});
     }
 
     /// All connections close at once when the leader changes, and no client is served in the meantime.
     void disconnectCostIsIndependentOfOtherWatches() {
         constexpr std::uint32_t Leavers = 2000;
-        WatchTable w;
+        WatchTable watches;
         const double atFirst = test::cpuMs();
         for (int i = 0; i < 100'000; ++i)
-            w.add(ConnectionId{Leavers + 1}, WatchKind::DataWatch, "/" + std::to_string(i));
+            watches.add(ConnectionId{Leavers + 1}, WatchKind::DataWatch, "/" + std::to_string(i));
         const double toWatch = test::cpuMs() - atFirst;
         for (std::uint32_t i = 1; i <= Leavers; ++i)
-            w.add(ConnectionId{i}, WatchKind::DataWatch, "/x");
+            watches.add(ConnectionId{i}, WatchKind::DataWatch, "/x");
         const double atTheEnd = test::cpuMs();
         for (std::uint32_t i = 1; i <= Leavers; ++i)
-            w.removeConnection(ConnectionId{i});
-        w.sweepStaleWatches(SIZE_MAX);
+            watches.removeConnection(ConnectionId{i});
+        watches.sweepStaleWatches(SIZE_MAX);
         QVERIFY(test::cpuMs() - atTheEnd < toWatch);
-        QCOMPARE(w.size(), std::size_t{100'000});
+        QCOMPARE(watches.size(), std::size_t{100'000});
     }
 
     void removedWatchesDoNotFireBeforeSweep() {
-        WatchTable w;
+        WatchTable watches;
         for (int i = 0; i < 10; ++i)
-            w.add(A, WatchKind::PersistentRecursive, "/" + std::to_string(i));
-        w.add(B, WatchKind::DataWatch, "/9");
-        w.removeConnection(A);
-        QCOMPARE(w.sweepStaleWatches(1), WatchTable::estimateBytesFor("/0"));
-        QVERIFY(!w.hasNoStaleWatches());
-        QCOMPARE(w.dataWatches().size(), std::size_t{1});
-        QCOMPARE(fired(w, ChangeKind::Deleted, "/9"), std::string("2:NodeDeleted /9"));
-        w.add(A, WatchKind::DataWatch, "/new");
-        QVERIFY(w.hasNoStaleWatches());
-        QCOMPARE(w.size(), std::size_t{1});
+            watches.add(A, WatchKind::PersistentRecursive, "/" + std::to_string(i));
+        watches.add(B, WatchKind::DataWatch, "/9");
+        watches.removeConnection(A);
+        QCOMPARE(watches.sweepStaleWatches(1), WatchTable::estimateBytesFor("/0"));
+        QVERIFY(!watches.hasNoStaleWatches());
+        QCOMPARE(watches.dataWatches().size(), std::size_t{1});
+        QCOMPARE(fired(watches, ChangeKind::Deleted, "/9"), std::string("2:NodeDeleted /9"));
+
+        watches.add(A, WatchKind::DataWatch, "/new");
+        QVERIFY(watches.hasNoStaleWatches());
+        QCOMPARE(watches.size(), std::size_t{1});
     }
 
     /// Compares with the same lookups among watches whose paths differ in their first bytes.
     void ancestorLookupDoesNotRescanCommonPrefix() {
         const auto timeWith = [](const std::string& root) {
-            WatchTable w;
+            WatchTable watches;
             std::string deep;
             for (int depth = 0; depth < 2000; ++depth)
-                w.add(A, WatchKind::PersistentRecursive, root + (deep += "/ddddddd") + "x");
+                watches.add(A, WatchKind::PersistentRecursive, root + (deep += "/ddddddd") + "x");
             const double before = test::cpuMs();
             for (int i = 0; i < 50; ++i)
-                w.fire({ChangeKind::DataChanged, "/a" + deep, openAcl(), nullptr});
+                watches.fire({ChangeKind::DataChanged, "/a" + deep, openAcl(), nullptr});
             return test::cpuMs() - before;
         };
         const double fastest = std::min({timeWith("/a"), timeWith("/a"), timeWith("/a")});
@@ -162,22 +166,22 @@ private slots:
     }
 
     void onlyTheRecursiveWatchesOfAncestorsAreVisited() {
-        WatchTable w;
+        WatchTable watches;
         for (std::uint32_t i = 1; i <= 300; ++i)
-            w.add(ConnectionId{i}, i % 2 == 0 ? WatchKind::DataWatch : WatchKind::Persistent, "/a");
-        w.add(B, WatchKind::PersistentRecursive, "/a");
-        QCOMPARE(fired(w, ChangeKind::DataChanged, "/a/b"), std::string("2:NodeDataChanged /a/b"));
-        QCOMPARE(w.visitCount(), std::size_t{3 + 1});
+            watches.add(ConnectionId{i}, i % 2 == 0 ? WatchKind::DataWatch : WatchKind::Persistent, "/a");
+        watches.add(B, WatchKind::PersistentRecursive, "/a");
+        QCOMPARE(fired(watches, ChangeKind::DataChanged, "/a/b"), std::string("2:NodeDataChanged /a/b"));
+        QCOMPARE(watches.visitCount(), std::size_t{3 + 1});
     }
 
     void noAncestorIsLookedUpForAConnectionWithoutRecursiveWatches() {
-        WatchTable w;
-        w.add(A, WatchKind::PersistentRecursive, "/");
-        w.add(B, WatchKind::DataWatch, "/");
+        WatchTable watches;
+        watches.add(A, WatchKind::PersistentRecursive, "/");
+        watches.add(B, WatchKind::DataWatch, "/");
         const TreeChange change{ChangeKind::DataChanged, "/a/b", openAcl(), nullptr};
-        QVERIFY(w.fire(change, {B}).empty());
-        QCOMPARE(w.visitCount(), std::size_t{1});
-        QCOMPARE(w.fire(change, {A}).size(), std::size_t{1});
+        QVERIFY(watches.fire(change, {B}).empty());
+        QCOMPARE(watches.visitCount(), std::size_t{1});
+        QCOMPARE(watches.fire(change, {A}).size(), std::size_t{1});
     }
 
     void persistentWatchesAreNeverReplayed() {
