@@ -2,28 +2,24 @@
 #pragma once
 
 #include "engine/base/phrases.h"
-#include "engine/trace/command/command.h"
-#include "engine/trace/record/batch.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "tests/support/fault_events.h"
+#include "tests/support/handwritten_trace.h"
 
 namespace qs::test {
 
-class ProgramTrace {
+class ProgramTrace : public HandwrittenTrace {
 public:
     static constexpr std::int32_t SessionTimeoutMs = 3000;
 
-    VirtualTime now() const { return m_now; }
-    void wait(std::int64_t ms) { m_batch.endTime = m_now = m_now + VirtualTime::ofMs(ms); }
+    ProgramTrace() { pass(1ms); }
+
     /// Replaces the English of all later reasons, as a change of their wording would.
     void rewordReasons() { m_rewordsReasons = true; }
 
     /// The effects that follow belong to this command.
-    void issue(const command::Command& command, trace::CommandSource source = trace::CommandSource::Scenario) {
-        m_lastCommand = add(0, trace::CommandIssued{source, text(command::format(command))});
-    }
-    void issue(const std::string& command, trace::CommandSource source = trace::CommandSource::Scenario) {
-        issue(*command::parse(command), source);
+    void issue(const auto& command, trace::CommandSource source = trace::CommandSource::Scenario) {
+        m_lastCommand = HandwrittenTrace::issue(command, source);
     }
     void cutClient(const std::string& client, NodeSet from) {
         add(0, clientLinkEvent(text(client), from.bits(), {}), m_lastCommand);
@@ -44,7 +40,7 @@ public:
         add(node, trace::SessionOpened{m_links[session].connection, SessionId{session}, SessionTimeoutMs, true});
     }
     void disconnect(std::uint32_t session, Text reason = makeText<Phrase::ClientClosed>()) {
-        if (m_rewordsReasons) reason.english = "reworded " + std::to_string(m_seq);
+        if (m_rewordsReasons) reason.english = "reworded " + std::to_string(++m_rewordedCount);
         const Link& link = m_links.at(session);
         add(link.node, trace::ClientDisconnected{link.connection, SessionId{session}, text(reason)});
     }
@@ -60,32 +56,13 @@ public:
                            link.connection, SessionId{session}, m_xid, static_cast<std::int32_t>(opcode), error, {}});
     }
     /// Commits and applies a transaction for the last request.
-    template <class Body>
-    void commit(std::uint32_t session, const Body& body) {
-        tree::Txn txn;
-        txn.session = SessionId{session};
-        txn.cxid = m_xid;
-        txn.zxid = Zxid{(std::uint64_t{1} << 32U) + m_txnCount + 1};
-        txn.body = body;
-        m_batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {m_txnCount}});
-        const trace::TxnRef ref{++m_txnCount};
-
-        trace::Committed committed{};
-        committed.zxid = txn.zxid;
-        committed.txn = ref;
-        add(1, committed);
-        trace::Applied applied{};
-        applied.zxid = txn.zxid;
-        applied.txn = ref;
-        add(1, applied);
+    void commit(std::uint32_t session, const tree::TxnBody& body) {
+        const Zxid zxid = Zxid::of(Epoch{1}, ++m_txnCount);
+        const trace::TxnRef ref = txn({SessionId{session}, m_xid, zxid, 0, body});
+        add(1, trace::Committed{ref, zxid, 0});
+        add(1, trace::Applied{ref, zxid});
     }
     void end(std::uint32_t session) { commit(session, tree::CloseSessionTxn{}); }
-
-    /// Returns everything added since the last call.
-    trace::Batch take() {
-        m_batch.endTime = m_now;
-        return std::exchange(m_batch, {});
-    }
 
 private:
     struct Link {
@@ -93,22 +70,9 @@ private:
         ConnectionId connection;
     };
 
-    static NodeId nodeId(int node) { return NodeId::fromByte(static_cast<std::uint8_t>(node)); }
-    std::uint64_t add(int node, const trace::Event& event, std::uint64_t cause = 0) {
-        m_batch.records.push_back({++m_seq, m_now, cause, nodeId(node), event});
-        return m_seq;
-    }
-    trace::TextRef text(const Text& value) {
-        m_batch.texts.push_back(value);
-        return {++m_textCount};
-    }
-
-    trace::Batch m_batch;
-    VirtualTime m_now = VirtualTime::ofMs(1);
     std::map<std::uint32_t, Link> m_links;
-    std::uint64_t m_seq = 0;
     std::uint64_t m_lastCommand = 0;
-    std::uint32_t m_textCount = 0;
+    std::uint32_t m_rewordedCount = 0;
     std::uint32_t m_txnCount = 0;
     std::uint32_t m_lastResumedConnection = 100'000;
     std::int32_t m_xid = 0;

@@ -11,14 +11,13 @@ using namespace qs::analysis;
 using Kinds = std::vector<SessionChange::Kind>;
 using enum SessionChange::Kind;
 
-struct Fixture : test::ProgramTrace {
+/// The trace of a program, and the account of its sessions.
+struct TrackedProgram : test::ProgramTrace {
     /// Returns the changes since the last call.
     Kinds read() {
-        const trace::Batch batch = take();
-        tables.append(batch.texts, batch.txns);
         Kinds out;
-        for (const trace::Record& record : batch.records)
-            for (const SessionChange& change : sessions.observe(record, tables))
+        for (const trace::Record& record : takeBatch().records)
+            for (const SessionChange& change : sessions.observe(record, tables()))
                 out.push_back(change.kind);
         return out;
     }
@@ -27,7 +26,6 @@ struct Fixture : test::ProgramTrace {
         return *sessions.find(SessionId{id});
     }
 
-    trace::Tables tables;
     ProgramSessions sessions;
 };
 
@@ -35,93 +33,93 @@ class ProgramSessionsTest : public QObject {
     Q_OBJECT
 private slots:
     void ignoresOtherPrograms() {
-        Fixture f;
-        f.open(1, 1, "zkCli");
-        QVERIFY(f.read().empty());
-        QVERIFY(!f.sessions.hasAppeared());
-        QVERIFY(!f.sessions.isDeserted(SessionId{1}));
+        TrackedProgram program;
+        program.open(1, 1, "zkCli");
+        QVERIFY(program.read().empty());
+        QVERIFY(!program.sessions.hasAppeared());
+        QVERIFY(!program.sessions.isDeserted(SessionId{1}));
     }
 
     void followsSessionFromOpenToEnd() {
-        Fixture f;
-        f.open(1);
-        f.disconnect(1);
-        f.resume(1, 2);
-        f.resume(1, 3);
-        f.end(1);
-        QVERIFY(f.read() == (Kinds{Opened, Disconnected, Resumed, Moved, Ended}));
-        QVERIFY(f.sessions.openSessions().empty());
-        QVERIFY(f.session(1).hasEnded);
-        QVERIFY(f.sessions.isDeserted(SessionId{1}));
+        TrackedProgram program;
+        program.open(1);
+        program.disconnect(1);
+        program.resume(1, 2);
+        program.resume(1, 3);
+        program.end(1);
+        QVERIFY(program.read() == (Kinds{Opened, Disconnected, Resumed, Moved, Ended}));
+        QVERIFY(program.sessions.openSessions().empty());
+        QVERIFY(program.session(1).hasEnded);
+        QVERIFY(program.sessions.isDeserted(SessionId{1}));
     }
 
     void clientThatLeavesByItselfAbandonsSession() {
-        Fixture f;
-        f.open(1);
-        f.disconnect(1);
-        QVERIFY(f.session(1).state == ConnectionState::Abandoned);
-        QVERIFY(f.sessions.isDeserted(SessionId{1}));
+        TrackedProgram program;
+        program.open(1);
+        program.disconnect(1);
+        QVERIFY(program.session(1).state == ConnectionState::Abandoned);
+        QVERIFY(program.sessions.isDeserted(SessionId{1}));
     }
 
     void resetCountsBeforeServerReportsIt() {
-        Fixture f;
-        f.open(1);
-        f.issue(command::ResetClient{"program"});
-        QVERIFY(!f.session(1).isConnected());
-        f.disconnect(1);
-        QVERIFY(f.session(1).state == ConnectionState::Dropped);
-        f.resume(1, 2);
-        QVERIFY(f.session(1).isConnected());
+        TrackedProgram program;
+        program.open(1);
+        program.issue(command::ResetClient{"program"});
+        QVERIFY(!program.session(1).isConnected());
+        program.disconnect(1);
+        QVERIFY(program.session(1).state == ConnectionState::Dropped);
+        program.resume(1, 2);
+        QVERIFY(program.session(1).isConnected());
     }
 
     void resetAfterMoreBytesLeavesClientConnected() {
-        Fixture f;
-        f.open(1);
-        f.issue(command::ResetClient{"program", 10});
-        QVERIFY(f.session(1).isConnected());
+        TrackedProgram program;
+        program.open(1);
+        program.issue(command::ResetClient{"program", 10});
+        QVERIFY(program.session(1).isConnected());
     }
 
     void clientThatIsCutOffHasNotDeserted() {
-        Fixture f;
-        f.open(1);
-        f.cutClient("program", NodeSet{0b1110});
-        f.disconnect(1);
-        QVERIFY(f.session(1).state == ConnectionState::Dropped);
-        QVERIFY(!f.sessions.isDeserted(SessionId{1}));
+        TrackedProgram program;
+        program.open(1);
+        program.cutClient("program", NodeSet{0b1110});
+        program.disconnect(1);
+        QVERIFY(program.session(1).state == ConnectionState::Dropped);
+        QVERIFY(!program.sessions.isDeserted(SessionId{1}));
 
-        f.cutClient("program", {});
-        f.read();
-        QVERIFY(f.sessions.isDeserted(SessionId{1}));
+        program.cutClient("program", {});
+        program.read();
+        QVERIFY(program.sessions.isDeserted(SessionId{1}));
     }
 
     void deathOfServerBreaksOnlyItsConnections() {
-        Fixture f;
-        f.open(1, 1);
-        f.open(2, 2, "program#2");
-        f.kill(1);
-        QVERIFY(f.session(1).state == ConnectionState::Broken);
-        QVERIFY(f.session(2).isConnected());
-        QVERIFY(f.sessions.isAnyConnected());
+        TrackedProgram program;
+        program.open(1, 1);
+        program.open(2, 2, "program#2");
+        program.kill(1);
+        QVERIFY(program.session(1).state == ConnectionState::Broken);
+        QVERIFY(program.session(2).isConnected());
+        QVERIFY(program.sessions.isAnyConnected());
     }
 
     void newSessionTakesOverName() {
-        Fixture f;
-        f.open(1);
-        f.disconnect(1);
-        f.open(2);
-        QVERIFY(f.session(1).isSuperseded);
-        QVERIFY(!f.session(2).isSuperseded);
+        TrackedProgram program;
+        program.open(1);
+        program.disconnect(1);
+        program.open(2);
+        QVERIFY(program.session(1).isSuperseded);
+        QVERIFY(!program.session(2).isSuperseded);
     }
 
     void forgetsOldEndedSessions() {
-        Fixture f;
+        TrackedProgram program;
         for (std::uint32_t session = 1; session <= 1001; ++session) {
-            f.open(session);
-            f.end(session);
+            program.open(session);
+            program.end(session);
         }
-        f.read();
-        QVERIFY(!f.sessions.find(SessionId{1}));
-        QVERIFY(f.sessions.find(SessionId{2}));
+        program.read();
+        QVERIFY(!program.sessions.find(SessionId{1}));
+        QVERIFY(program.sessions.find(SessionId{2}));
     }
 };
 

@@ -2,7 +2,6 @@
 #include <QTest>
 
 #include "app/testing/test_run/leader_answers.h"
-#include "engine/trace/record/tables.h"
 #include "tests/support/program_trace.h"
 
 namespace tst_leader_answers {
@@ -15,22 +14,22 @@ using Answer = LeaderAnswers::Answer;
 const NodeSet Servers{0b1110};
 
 /// Two connected instances, of which the first has an ephemeral znode.
-struct Fixture : test::ProgramTrace {
-    Fixture() {
+struct TwoInstances : test::ProgramTrace {
+    TwoInstances() {
         open(1, 1, "program@1");
         open(2, 2, "program@2");
         createEphemeral(1);
-        wait(1000);
+        pass(1s);
     }
 
     void createEphemeral(std::uint32_t session) {
-        commit(session, tree::CreateTxn{"/leader", {}, {}, tree::ZnodeKind::Ephemeral});
+        commit(session, tree::CreateTxn{"/leader", {}, tree::openAcl(), tree::ZnodeKind::Ephemeral});
     }
     void ask(std::size_t instance, Answer answer) {
         const VirtualTime from = now();
-        wait(20);
+        pass(20ms);
         answers.add(instance, answer, {from, now()});
-        wait(200);
+        pass(200ms);
     }
     void askAround() {
         for (const std::size_t instance : {1U, 2U, 1U})
@@ -38,10 +37,8 @@ struct Fixture : test::ProgramTrace {
     }
 
     InstanceTracker& tracker() {
-        const trace::Batch batch = take();
-        m_tables.append(batch.texts, batch.txns);
-        for (const trace::Record& record : batch.records)
-            m_tracker.observe(record, m_tables);
+        for (const trace::Record& record : takeBatch().records)
+            m_tracker.observe(record, tables());
         return m_tracker;
     }
     bool provesTwoLeaders() { return answers.findTwoLeaders(tracker(), now()).has_value(); }
@@ -49,7 +46,6 @@ struct Fixture : test::ProgramTrace {
     LeaderAnswers answers;
 
 private:
-    trace::Tables m_tables;
     InstanceTracker m_tracker{Servers, std::nullopt};
 };
 
@@ -57,50 +53,49 @@ class LeaderAnswersTest : public QObject {
     Q_OBJECT
 private slots:
     void needsThreeAnswers() {
-        Fixture f;
-        f.ask(1, Answer::Yes);
-        f.ask(2, Answer::Yes);
-        QVERIFY(!f.provesTwoLeaders());
+        TwoInstances program;
+        program.ask(1, Answer::Yes);
+        program.ask(2, Answer::Yes);
+        QVERIFY(!program.provesTwoLeaders());
 
-        f.ask(1, Answer::Unknown);
-        f.ask(1, Answer::Yes);
-        const auto proof = f.answers.findTwoLeaders(f.tracker(), f.now());
+        program.ask(1, Answer::Unknown);
+        program.ask(1, Answer::Yes);
+        const auto proof = program.answers.findTwoLeaders(program.tracker(), program.now());
         QVERIFY(proof && proof->first == 1 && proof->second == 2);
     }
 
     void waitsForTrace() {
-        Fixture f;
-        f.askAround();
-        QVERIFY(!f.answers.findTwoLeaders(f.tracker(), f.now() - VirtualTime::ofMs(200)));
+        TwoInstances program;
+        program.askAround();
+        QVERIFY(!program.answers.findTwoLeaders(program.tracker(), program.now() - VirtualTime::ofMs(200)));
     }
 
     void ignoresOverlappingAnswers() {
-        Fixture f;
-        const auto period = [](int from, int to) { return Period{VirtualTime::ofMs(from), VirtualTime::ofMs(to)}; };
-        f.answers.add(1, Answer::Yes, period(100, 200));
-        f.answers.add(2, Answer::Yes, period(250, 450));
-        f.answers.add(1, Answer::Yes, period(400, 500));
-        QVERIFY(!f.provesTwoLeaders());
+        TwoInstances program;
+        program.answers.add(1, Answer::Yes, {test::Time(100ms), test::Time(200ms)});
+        program.answers.add(2, Answer::Yes, {test::Time(250ms), test::Time(450ms)});
+        program.answers.add(1, Answer::Yes, {test::Time(400ms), test::Time(500ms)});
+        QVERIFY(!program.provesTwoLeaders());
     }
 
     void ignoresLeaderThatHasDeniedInBetween() {
-        Fixture f;
-        f.ask(1, Answer::Yes);
-        f.ask(2, Answer::Yes);
-        f.ask(1, Answer::No);
-        f.ask(1, Answer::Yes);
-        QVERIFY(!f.provesTwoLeaders());
+        TwoInstances program;
+        program.ask(1, Answer::Yes);
+        program.ask(2, Answer::Yes);
+        program.ask(1, Answer::No);
+        program.ask(1, Answer::Yes);
+        QVERIFY(!program.provesTwoLeaders());
     }
 
     void newEphemeralMayBeHandoverButOtherWritesAreNot() {
         for (const bool isEphemeral : {true, false}) {
-            Fixture f;
-            f.ask(1, Answer::Yes);
-            f.ask(2, Answer::Yes);
-            f.commit(1, tree::SetDataTxn{"/work", {}, 1});
-            if (isEphemeral) f.createEphemeral(1);
-            f.ask(1, Answer::Yes);
-            QCOMPARE(f.provesTwoLeaders(), !isEphemeral);
+            TwoInstances program;
+            program.ask(1, Answer::Yes);
+            program.ask(2, Answer::Yes);
+            program.commit(1, tree::SetDataTxn{"/work", {}, 1});
+            if (isEphemeral) program.createEphemeral(1);
+            program.ask(1, Answer::Yes);
+            QCOMPARE(program.provesTwoLeaders(), !isEphemeral);
         }
     }
 
@@ -108,62 +103,64 @@ private slots:
         const std::vector<std::vector<std::string>> faults{{"expire client program@1"},
                                                            {"freeze client program@1", "thaw client program@1"}};
         for (const std::vector<std::string>& commands : faults) {
-            Fixture f;
+            TwoInstances program;
             for (const std::string& command : commands) {
-                f.wait(10'000);
-                f.issue(command);
+                program.pass(10s);
+                program.issue(command);
             }
-            f.askAround();
-            QVERIFY2(!f.provesTwoLeaders(), commands[0].c_str());
+            program.askAround();
+            QVERIFY2(!program.provesTwoLeaders(), commands[0].c_str());
 
-            f.wait(Fixture::SessionTimeoutMs);
-            f.askAround();
-            QVERIFY2(f.provesTwoLeaders(), commands[0].c_str());
+            program.pass(program.SessionTimeoutMs * 1ms);
+            program.askAround();
+            QVERIFY2(program.provesTwoLeaders(), commands[0].c_str());
         }
 
-        Fixture isolated;
+        TwoInstances isolated;
         isolated.cutClient("program@1", Servers);
         isolated.askAround();
         QVERIFY(isolated.provesTwoLeaders() && isolated.tracker().isIsolated(1));
     }
 
     void timeToStepDownAfterRestartBeginsWithSession() {
-        Fixture f;
-        f.issue("kill client program@1");
-        f.issue("restart client program@1");
-        f.wait(60'000);
-        f.open(3, 1, "program@1");
-        f.askAround();
-        QVERIFY(!f.provesTwoLeaders());
+        TwoInstances program;
+        program.issue("kill client program@1");
+        program.issue("restart client program@1");
+        program.pass(60s);
+        program.open(3, 1, "program@1");
+        program.askAround();
+        QVERIFY(!program.provesTwoLeaders());
 
-        f.wait(Fixture::SessionTimeoutMs);
-        f.askAround();
-        QVERIFY(f.provesTwoLeaders());
+        program.pass(program.SessionTimeoutMs * 1ms);
+        program.askAround();
+        QVERIFY(program.provesTwoLeaders());
     }
 
     void tracksInjectedFaultUntilItsEnd() {
-        Fixture f;
-        f.issue("inject pause client program@2", trace::CommandSource::ExternalClient);
-        f.cutClient("program@2", Servers);
-        f.issue("freeze client program@2");
-        f.issue("thaw client program@2");
-        QVERIFY(f.tracker().isInjecting() && !f.tracker().awaitsRestart(2));
+        TwoInstances program;
+        program.issue("inject pause client program@2", trace::CommandSource::ExternalClient);
+        program.cutClient("program@2", Servers);
+        program.issue("freeze client program@2");
+        program.issue("thaw client program@2");
+        QVERIFY(program.tracker().isInjecting() && !program.tracker().awaitsRestart(2));
 
-        f.cutClient("program@2", {});
-        QVERIFY(!f.tracker().isInjecting());
+        program.cutClient("program@2", {});
+        QVERIFY(!program.tracker().isInjecting());
     }
 
     void drawsLanes() {
-        Fixture f;
-        f.tracker().setLeading(1, true, VirtualTime());
-        f.issue("kill client program@1");
-        f.disconnect(1);
-        f.wait(3000);
-        f.end(1);
-        f.tracker().setLeading(2, true, f.now());
-        f.wait(1599);
+        TwoInstances program;
+        program.tracker().setLeading(1, true, VirtualTime());
+        program.issue("kill client program@1");
+        program.disconnect(1);
+        program.pass(3s);
+        program.end(1);
+        program.tracker().setLeading(2, true, program.now());
+        program.pass(1599ms);
 
-        const Lanes lanes{.end = f.now(), .faultTime = VirtualTime::ofMs(1000), .lanes = f.tracker().lanes(f.now())};
+        const Lanes lanes{.end = program.now(),
+                          .faultTime = VirtualTime::ofMs(1000),
+                          .lanes = program.tracker().lanes(program.now())};
         const QStringList lines = Lanes::fromJson(lanes.toJson()).toText().split(u'\n');
         QCOMPARE(lines.first(6),
                  (QStringList{u"|==========------------------------------x               |  instance 1"_s,

@@ -11,10 +11,11 @@ using namespace qs;
 using namespace qs::testing;
 using codec::Opcode;
 
-struct Fixture : test::ProgramTrace {
-    void login(std::uint32_t session) {
+/// The trace of a program, whose history is read from a recording.
+struct RecordedProgram : test::ProgramTrace {
+    void login(std::uint32_t session, const std::string& client = "program") {
         commit(session, tree::CreateSessionTxn{SessionTimeoutMs});
-        open(session);
+        open(session, 1, client);
     }
     void createEphemeral(std::uint32_t session, const std::string& path) {
         request(session, Opcode::Create, path);
@@ -22,10 +23,18 @@ struct Fixture : test::ProgramTrace {
     }
     void arm(const std::string& inject) { issue(m_inject = inject); }
     void fire() { issue(m_inject, trace::CommandSource::ExternalClient); }
+    /// Session 1 creates an ephemeral znode, and loses its connection instead of getting the response.
+    void loseResponseToCreate(const std::string& path) {
+        arm("inject response-lost client program on create /lock-*");
+        login(1);
+        createEphemeral(1, path);
+        fire();
+        disconnect(1, makeText<Phrase::ResponseDropped>());
+    }
 
     ProgramHistory history() {
         test::MemoryRecorder recorder({}, trace::Recorder::DefaultSegmentRecords);
-        recorder.recorder.append(take());
+        recorder.recorder.append(takeBatch());
         return *readProgramHistory(recorder.recording);
     }
 
@@ -37,124 +46,109 @@ class ProgramHistoryTest : public QObject {
     Q_OBJECT
 private slots:
     void findsRequestThatTriggeredFault() {
-        Fixture f;
-        f.arm("inject response-lost client program on create /lock-* occurrence=2");
-        f.login(1);
-        f.createEphemeral(1, "/lock-a");
-        f.respond(1, Opcode::Create);
-        f.createEphemeral(1, "/lock-b");
-        f.fire();
+        RecordedProgram program;
+        program.arm("inject response-lost client program on create /lock-* occurrence=2");
+        program.login(1);
+        program.createEphemeral(1, "/lock-a");
+        program.respond(1, Opcode::Create);
+        program.createEphemeral(1, "/lock-b");
+        program.fire();
 
-        const ProgramHistory history = f.history();
+        const ProgramHistory history = program.history();
         const ProgramEvent* request = history.committedFaultedRequest();
         QVERIFY(request && !request->response);
         QCOMPARE(request->request.path, "/lock-b");
     }
 
     void keepsEphemeralsOfClosedSession() {
-        Fixture f;
-        f.login(1);
-        f.createEphemeral(1, "/a");
-        f.request(1, Opcode::CloseSession);
-        f.end(1);
-        f.respond(1, Opcode::CloseSession);
+        RecordedProgram program;
+        program.login(1);
+        program.createEphemeral(1, "/a");
+        program.request(1, Opcode::CloseSession);
+        program.end(1);
+        program.respond(1, Opcode::CloseSession);
 
-        const ProgramHistory history = f.history();
+        const ProgramHistory history = program.history();
         QCOMPARE(history.data.at("/a").owner, "program");
         QVERIFY(!history.lastTree.find("/a"));
         QVERIFY(history.events.back().response);
     }
 
     void leavesOutEphemeralsOfLostSession() {
-        Fixture f;
-        f.login(1);
-        f.createEphemeral(1, "/a");
-        f.issue("expire client program");
-        f.end(1);
-        f.login(2);
-        QVERIFY(f.history().data.empty());
+        RecordedProgram program;
+        program.login(1);
+        program.createEphemeral(1, "/a");
+        program.issue("expire client program");
+        program.end(1);
+        program.login(2);
+        QVERIFY(program.history().data.empty());
     }
 
     void abandonedSessionLeavesNoOrphan() {
-        Fixture f;
-        f.arm("inject response-lost client program on create /lock-*");
-        f.login(1);
-        f.createEphemeral(1, "/lock-a");
-        f.fire();
-        f.disconnect(1, makeText<Phrase::ResponseDropped>());
+        RecordedProgram program;
+        program.loseResponseToCreate("/lock-a");
 
-        f.commit(2, tree::CreateSessionTxn{Fixture::SessionTimeoutMs});
-        f.open(2, 1, "program#2");
-        f.end(1);
-        f.createEphemeral(2, "/lock-b");
+        program.login(2, "program#2");
+        program.end(1);
+        program.createEphemeral(2, "/lock-b");
 
-        const FinalData data = f.history().data;
+        const FinalData data = program.history().data;
         QVERIFY(data.at("/lock-a").isOptional && !data.at("/lock-b").isOptional);
     }
 
     void resumedSessionKeepsItsOrphan() {
-        Fixture f;
-        f.arm("inject response-lost client program on create /lock-*");
-        f.login(1);
-        f.createEphemeral(1, "/lock-a");
-        f.fire();
-        f.disconnect(1, makeText<Phrase::ResponseDropped>());
-        f.resume(1, 2);
+        RecordedProgram program;
+        program.loseResponseToCreate("/lock-a");
+        program.resume(1, 2);
 
-        f.commit(2, tree::CreateSessionTxn{Fixture::SessionTimeoutMs});
-        f.open(2, 1, "program#2");
-        QVERIFY(!f.history().data.at("/lock-a").isOptional);
+        program.login(2, "program#2");
+        QVERIFY(!program.history().data.at("/lock-a").isOptional);
     }
 
     void sessionThatKeepsWritingKeepsItsOrphan() {
-        Fixture f;
-        f.arm("inject response-lost client program on create /lock-*");
-        f.login(1);
-        f.createEphemeral(1, "/lock-a");
-        f.fire();
-        f.disconnect(1, makeText<Phrase::ResponseDropped>());
-        f.resume(1, 2);
-        f.createEphemeral(1, "/lock-b");
-        f.end(1);
+        RecordedProgram program;
+        program.loseResponseToCreate("/lock-a");
+        program.resume(1, 2);
+        program.createEphemeral(1, "/lock-b");
+        program.end(1);
 
-        f.login(2);
-        QVERIFY(!f.history().data.at("/lock-a").isOptional);
+        program.login(2);
+        QVERIFY(!program.history().data.at("/lock-a").isOptional);
     }
 
     void checkDoesNotChangeFinalData() {
-        Fixture f;
-        f.login(1);
-        f.request(1, Opcode::Create, "/n");
-        f.commit(1, tree::CreateTxn{"/n", tree::Data("2"), tree::openAcl(), tree::ZnodeKind::Persistent, 1});
+        RecordedProgram program;
+        program.login(1);
+        program.request(1, Opcode::Create, "/n");
+        program.commit(1, tree::CreateTxn{"/n", tree::Data("2"), tree::openAcl(), tree::ZnodeKind::Persistent, 1});
 
-        f.commit(2, tree::CreateSessionTxn{Fixture::SessionTimeoutMs});
-        f.open(2, 1, "check");
-        f.commit(2, tree::DeleteTxn{"/n"});
-        QCOMPARE(f.history().data.at("/n").data, "2");
+        program.login(2, "check");
+        program.commit(2, tree::DeleteTxn{"/n"});
+        QCOMPARE(program.history().data.at("/n").data, "2");
     }
 
     void knowsSequenceNumbersAndPreviousData() {
-        Fixture f;
-        f.login(1);
-        f.createEphemeral(1, "/n-0000000000");
-        f.createEphemeral(1, "/account-0000000042");
-        f.commit(1, tree::SetDataTxn{"/n-0000000000", tree::Data("y"), 1});
+        RecordedProgram program;
+        program.login(1);
+        program.createEphemeral(1, "/n-0000000000");
+        program.createEphemeral(1, "/account-0000000042");
+        program.commit(1, tree::SetDataTxn{"/n-0000000000", tree::Data("y"), 1});
 
-        const ProgramHistory history = f.history();
+        const ProgramHistory history = program.history();
         QVERIFY(history.sequenceNumbers == std::multiset<std::int64_t>{0});
         QVERIFY(history.data.at("/n-0000000000").previousData == "x");
     }
 
     void noticesReturnToExpiredSession() {
-        Fixture f;
-        f.rewordReasons();
-        f.login(1);
-        f.arm("inject outage client program");
-        f.fire();
-        f.kill(1);
-        f.end(1);
-        f.disconnect(1, makeText<Phrase::SessionExpired>());
-        QVERIFY(f.history().hasReturnedTooLate);
+        RecordedProgram program;
+        program.rewordReasons();
+        program.login(1);
+        program.arm("inject outage client program");
+        program.fire();
+        program.kill(1);
+        program.end(1);
+        program.disconnect(1, makeText<Phrase::SessionExpired>());
+        QVERIFY(program.history().hasReturnedTooLate);
     }
 };
 

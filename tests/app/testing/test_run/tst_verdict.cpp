@@ -19,8 +19,9 @@ using Reason = MissedFault::Reason;
 
 const ProcessFailure ExitCodeOne{.program = "app", .code = 1};
 
-struct Fixture : test::ProgramTrace {
-    explicit Fixture(const FaultAudit::Options& options = {.hasProgram = true}) : audit(options) {
+/// The trace of a program, the audit of its faults, and the state of its run.
+struct AuditedProgram : test::ProgramTrace {
+    explicit AuditedProgram(const FaultAudit::Options& options = {.hasProgram = true}) : audit(options) {
         QFETCH_GLOBAL(bool, isReworded);
         if (isReworded) rewordReasons();
         state.startsProgram = options.hasProgram;
@@ -31,6 +32,10 @@ struct Fixture : test::ProgramTrace {
         request(session, Opcode::GetData, "/a");
         respond(session, Opcode::GetData);
     }
+    void killByCommand(int node) {
+        issue("kill " + std::to_string(node));
+        kill(node);
+    }
     void exitProgram() {
         state.program.isRunning = false;
         state.program.hasProcesses = false;
@@ -39,7 +44,7 @@ struct Fixture : test::ProgramTrace {
     }
 
     void follow() {
-        recorder.recorder.append(take());
+        recorder.recorder.append(takeBatch());
         audit.follow(recorder.recording);
         state.now = now();
     }
@@ -70,99 +75,98 @@ private slots:
     }
 
     void failedProgramStillGetsItsCheck() {
-        Fixture f;
-        f.open(1);
-        f.exitProgram();
-        f.state.program.failure = ExitCodeOne;
-        QVERIFY(f.canEnd());
+        AuditedProgram run;
+        run.open(1);
+        run.exitProgram();
+        run.state.program.failure = ExitCodeOne;
+        QVERIFY(run.canEnd());
 
-        f.state.outlivesFailure = true;
-        QVERIFY(!f.canEnd());
-        f.state.steps.haveEnded = true;
-        QVERIFY(f.canEnd());
+        run.state.outlivesFailure = true;
+        QVERIFY(!run.canEnd());
+        run.state.steps.haveEnded = true;
+        QVERIFY(run.canEnd());
     }
 
     void stepsDecideAfterAllowedError() {
-        Fixture f;
-        f.open(1);
-        f.state.program.hasWorkloadFailed = true;
-        QVERIFY(f.verdict() == WorkloadFailed);
+        AuditedProgram run;
+        run.open(1);
+        run.state.program.hasWorkloadFailed = true;
+        QVERIFY(run.verdict() == WorkloadFailed);
 
-        f.state.program.failure = ExitCodeOne;
-        f.state.allowsErrors = true;
-        QVERIFY(f.verdict() == Passed);
-        f.state.steps.failure = trace::Verdict{{}, "the check failed"};
-        QVERIFY(f.verdict() == StepFailed);
+        run.state.program.failure = ExitCodeOne;
+        run.state.allowsErrors = true;
+        QVERIFY(run.verdict() == Passed);
+        run.state.steps.failure = trace::Verdict{{}, "the check failed"};
+        QVERIFY(run.verdict() == StepFailed);
     }
 
     void gapInTraceIsNoPass() {
-        Fixture f;
-        f.open(1);
-        f.state.hasTraceGap = true;
-        QVERIFY(f.verdict() == TraceIncomplete);
+        AuditedProgram run;
+        run.open(1);
+        run.state.hasTraceGap = true;
+        QVERIFY(run.verdict() == TraceIncomplete);
         QCOMPARE(exitCodeOf(TraceIncomplete), int{ExitBadInput});
 
-        f.state.program.failure = ExitCodeOne;
-        QVERIFY(f.verdict() == ProgramFailed);
+        run.state.program.failure = ExitCodeOne;
+        QVERIFY(run.verdict() == ProgramFailed);
     }
 
     void runWithoutProgramPasses() {
-        Fixture f(FaultAudit::Options{});
-        f.issue("kill 1");
-        f.kill(1);
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run(FaultAudit::Options{});
+        run.killByCommand(1);
+        QVERIFY(run.verdict() == Passed);
     }
 
     void programThatSurvivesFaultPasses() {
-        Fixture f;
-        f.open(1);
-        f.issue("kill 1");
-        f.kill(1);
-        f.resume(1, 2);
-        f.exitProgram();
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run;
+        run.open(1);
+        run.killByCommand(1);
+        run.resume(1, 2);
+        run.exitProgram();
+        QVERIFY(run.verdict() == Passed);
     }
 
     void nextTestInheritsClientButNoFault() {
-        Fixture f;
-        f.open(1);
-        f.issue("drop response client program");
-        QVERIFY(f.hasMissed(Reason::NoWriteFollowed));
-        QVERIFY(f.audit.clientsAwaitingDrop() == std::set<std::string>{"program"});
+        AuditedProgram run;
+        run.open(1);
+        run.issue("drop response client program");
+        QVERIFY(run.hasMissed(Reason::NoWriteFollowed));
+        QVERIFY(run.audit.clientsAwaitingDrop() == std::set<std::string>{"program"});
 
-        f.audit.beginTest(f.now(), true);
-        QVERIFY(f.verdict() == Passed);
+        run.audit.beginTest(run.now(), true);
+        QVERIFY(run.verdict() == Passed);
 
-        f.disconnect(1);
-        f.end(1);
-        f.follow();
-        f.audit.beginTest(f.now(), true);
-        QVERIFY(f.verdict() == NeverConnected);
+        run.disconnect(1);
+        run.end(1);
+        run.follow();
+        run.audit.beginTest(run.now(), true);
+        QVERIFY(run.verdict() == NeverConnected);
     }
 
     void optionalClientIsAuditedOnlyIfItConnects() {
-        Fixture f;
-        f.audit.beginTest(f.now(), false);
-        f.issue("kill 1");
-        f.kill(1);
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run;
+        run.audit.beginTest(run.now(), false);
+        run.killByCommand(1);
+        QVERIFY(run.verdict() == Passed);
 
-        f.open(1, 2);
-        f.issue("drop response client program");
-        QVERIFY(f.hasMissed(Reason::NoWriteFollowed));
+        run.open(1, 2);
+        run.issue("drop response client program");
+        QVERIFY(run.hasMissed(Reason::NoWriteFollowed));
     }
 
     void worstFailureIsVerdict() {
-        Fixture f;
-        QVERIFY(f.verdict() == NeverConnected);
-        f.state.steps.failure = {f.now(), "a step"};
-        QVERIFY(f.verdict() == StepFailed);
-        f.state.program.failure = ExitCodeOne;
-        QVERIFY(f.verdict() == ProgramFailed);
-        f.state.hasUnexpectedViolation = true;
-        QVERIFY(f.verdict() == InvariantViolated);
-        f.state.wasStopped = true;
-        QVERIFY(f.verdict() == Stopped);
+        AuditedProgram run;
+        QVERIFY(run.verdict() == NeverConnected);
+        run.state.steps.failure = {run.now(), "a step"};
+        QVERIFY(run.verdict() == StepFailed);
+
+        run.state.program.failure = ExitCodeOne;
+        QVERIFY(run.verdict() == ProgramFailed);
+        run.state.hasUnexpectedViolation = true;
+        QVERIFY(run.verdict() == InvariantViolated);
+
+        run.state.wasStopped = true;
+        QVERIFY(run.verdict() == Stopped);
     }
 
     void exitCodeFollowsVerdict() {
@@ -172,206 +176,202 @@ private slots:
     }
 
     void backgroundProcessFailsOnlyIfItUsesCluster() {
-        Fixture f;
-        f.open(1);
-        f.disconnect(1);
-        f.state.program.firstProcessEnd = f.now();
-        f.state.program.lateFailure = ExitCodeOne;
-        f.wait(1000);
-        QVERIFY(f.verdict() == Passed);
-        f.open(2);
-        QVERIFY(f.verdict() == ProgramFailed);
+        AuditedProgram run;
+        run.open(1);
+        run.disconnect(1);
+        run.state.program.firstProcessEnd = run.now();
+        run.state.program.lateFailure = ExitCodeOne;
+        run.pass(1s);
+        QVERIFY(run.verdict() == Passed);
+        run.open(2);
+        QVERIFY(run.verdict() == ProgramFailed);
     }
 
     void terminateRightAfterFaultTestsNothing() {
-        Fixture f;
-        f.open(1);
-        f.state.terminatesProgram = true;
-        f.state.steps.unawaitedFault = "kill leader";
-        QVERIFY(f.verdict() == FaultNotAwaited);
+        AuditedProgram run;
+        run.open(1);
+        run.state.terminatesProgram = true;
+        run.state.steps.unawaitedFault = "kill leader";
+        QVERIFY(run.verdict() == FaultNotAwaited);
     }
 
     void serviceMustNotExitAfterFault() {
-        Fixture f;
-        f.state.terminatesProgram = true;
-        f.open(1);
-        f.issue("kill 1");
-        f.kill(1);
-        f.exitProgram();
-        QVERIFY(f.verdict() == ServiceExited);
+        AuditedProgram run;
+        run.state.terminatesProgram = true;
+        run.open(1);
+        run.killByCommand(1);
+        run.exitProgram();
+        QVERIFY(run.verdict() == ServiceExited);
     }
 
     void serviceMustReconnect() {
-        Fixture f;
-        f.state.terminatesProgram = true;
-        f.open(1);
-        f.issue(command::ResetClient{"program"});
-        f.disconnect(1);
-        QVERIFY(f.verdict() == ServiceVanished);
+        AuditedProgram run;
+        run.state.terminatesProgram = true;
+        run.open(1);
+        run.issue(command::ResetClient{"program"});
+        run.disconnect(1);
+        QVERIFY(run.verdict() == ServiceVanished);
 
-        f.state.isOver = false;
-        QVERIFY(f.verdict() == Passed);
+        run.state.isOver = false;
+        QVERIFY(run.verdict() == Passed);
 
-        f.state.isOver = true;
-        f.resume(1, 2);
-        QVERIFY(f.verdict() == Passed);
+        run.state.isOver = true;
+        run.resume(1, 2);
+        QVERIFY(run.verdict() == Passed);
     }
 
     // --- Faults that reach nobody
 
     void faultForOtherProgramIsMissed() {
-        Fixture f;
-        f.open(1);
-        f.open(2, 1, "zkCli");
-        f.issue(command::ResetClient{"zkCli"});
-        QVERIFY(f.hasMissed(Reason::OtherProgram));
+        AuditedProgram run;
+        run.open(1);
+        run.open(2, 1, "zkCli");
+        run.issue(command::ResetClient{"zkCli"});
+        QVERIFY(run.hasMissed(Reason::OtherProgram));
     }
 
     void injectMustFire() {
         const std::string inject = "inject response-lost client program on create /a";
-        Fixture f;
-        f.open(1);
-        f.issue(inject);
-        QVERIFY(f.hasMissed(Reason::NeverTriggered));
-        QVERIFY(f.audit.isArmed());
+        AuditedProgram run;
+        run.open(1);
+        run.issue(inject);
+        QVERIFY(run.hasMissed(Reason::NeverTriggered));
+        QVERIFY(run.audit.isArmed());
 
-        f.issue(inject, trace::CommandSource::ExternalClient);
-        QVERIFY(f.verdict() == Passed);
-        QVERIFY(!f.audit.isArmed());
+        run.issue(inject, trace::CommandSource::ExternalClient);
+        QVERIFY(run.verdict() == Passed);
+        QVERIFY(!run.audit.isArmed());
     }
 
     void dropResponseMustDropOne() {
-        Fixture f;
-        f.open(1);
-        f.issue("drop response client program");
-        QVERIFY(f.hasMissed(Reason::NoWriteFollowed));
-        f.disconnect(1, makeText<Phrase::ResponseDropped>());
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run;
+        run.open(1);
+        run.issue("drop response client program");
+        QVERIFY(run.hasMissed(Reason::NoWriteFollowed));
+        run.disconnect(1, makeText<Phrase::ResponseDropped>());
+        QVERIFY(run.verdict() == Passed);
     }
 
     void cutMustIncludeServerOfClient() {
-        Fixture f;
-        f.open(1, 1);
-        f.issue("cut client program at 2");
-        f.cutClient("program", NodeSet{0b100});
-        f.read(1);
-        QVERIFY(f.hasMissed(Reason::UnusedServers));
-        f.cutClient("program", NodeSet{0b110});
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run;
+        run.open(1, 1);
+        run.issue("cut client program at 2");
+        run.cutClient("program", NodeSet{0b100});
+        run.read(1);
+        QVERIFY(run.hasMissed(Reason::UnusedServers));
+        run.cutClient("program", NodeSet{0b110});
+        QVERIFY(run.verdict() == Passed);
     }
 
     void expiryMustEndSession() {
-        Fixture f;
-        f.open(1);
-        f.issue("expire client program");
-        QVERIFY(f.hasMissed(Reason::SessionSurvived));
+        AuditedProgram run;
+        run.open(1);
+        run.issue("expire client program");
+        QVERIFY(run.hasMissed(Reason::SessionSurvived));
 
-        f.end(1);
-        QVERIFY(f.verdict() == Passed);
-        QVERIFY(f.audit.hasUnnoticedExpiry(f.now()));
+        run.end(1);
+        QVERIFY(run.verdict() == Passed);
+        QVERIFY(run.audit.hasUnnoticedExpiry(run.now()));
 
-        f.disconnect(1, makeText<Phrase::SessionExpired>());
-        f.follow();
-        QVERIFY(!f.audit.hasUnnoticedExpiry(f.now()));
+        run.disconnect(1, makeText<Phrase::SessionExpired>());
+        run.follow();
+        QVERIFY(!run.audit.hasUnnoticedExpiry(run.now()));
     }
 
     void faultThatEndsBeforeConnectIsMissed() {
-        Fixture f;
-        f.issue("kill 1");
-        f.kill(1);
-        f.restart(1);
-        f.wait(10);
-        f.open(1);
-        QVERIFY(f.hasMissed(Reason::BeforeConnect));
+        AuditedProgram run;
+        run.killByCommand(1);
+        run.restart(1);
+        run.pass(10ms);
+        run.open(1);
+        QVERIFY(run.hasMissed(Reason::BeforeConnect));
     }
 
     void faultThatLastsUntilConnectCounts() {
-        Fixture f;
-        f.issue("kill 1");
-        f.kill(1);
-        f.wait(10);
-        f.open(1, 2);
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run;
+        run.killByCommand(1);
+        run.pass(10ms);
+        run.open(1, 2);
+        QVERIFY(run.verdict() == Passed);
     }
 
     void faultAfterDisconnectIsMissed() {
-        Fixture f;
-        f.open(1);
-        f.disconnect(1);
-        f.issue("kill 1");
-        f.kill(1);
-        QVERIFY(f.hasMissed(Reason::AfterDisconnect));
+        AuditedProgram run;
+        run.open(1);
+        run.disconnect(1);
+        run.killByCommand(1);
+        QVERIFY(run.hasMissed(Reason::AfterDisconnect));
     }
 
     void faultAfterExitIsMissed() {
-        Fixture f;
-        f.open(1);
-        f.exitProgram();
-        f.wait(10);
-        f.issue("kill 1");
-        QVERIFY(f.hasMissed(Reason::AfterExit));
+        AuditedProgram run;
+        run.open(1);
+        run.exitProgram();
+        run.pass(10ms);
+        run.issue("kill 1");
+        QVERIFY(run.hasMissed(Reason::AfterExit));
     }
 
     void shortFaultNeedsRequest() {
-        Fixture f;
-        f.open(1);
-        f.issue("freeze 1");
-        f.setFault(FaultKind::Frozen, 1, true);
-        f.wait(100);
-        f.setFault(FaultKind::Frozen, 1, false);
-        QVERIFY(f.hasMissed(Reason::TooShort));
-        f.read(1);
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run;
+        run.open(1);
+        run.issue("freeze 1");
+        run.setFault(FaultKind::Frozen, 1, true);
+        run.pass(100ms);
+        run.setFault(FaultKind::Frozen, 1, false);
+        QVERIFY(run.hasMissed(Reason::TooShort));
+        run.read(1);
+        QVERIFY(run.verdict() == Passed);
     }
 
     void longFaultMeetsPing() {
-        Fixture f;
-        f.open(1);
-        f.issue("freeze 1");
-        f.setFault(FaultKind::Frozen, 1, true);
-        f.wait(Fixture::SessionTimeoutMs / 3);
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run;
+        run.open(1);
+        run.issue("freeze 1");
+        run.setFault(FaultKind::Frozen, 1, true);
+        run.pass(run.SessionTimeoutMs / 3 * 1ms);
+        QVERIFY(run.verdict() == Passed);
     }
 
     void sharedClusterIgnoresFaultsOfUsers() {
-        Fixture f({.hasProgram = true, .sharedSince = VirtualTime()});
-        f.open(1);
-        f.issue("expire client program", trace::CommandSource::User);
-        QVERIFY(f.verdict() == Passed);
+        AuditedProgram run({.hasProgram = true, .sharedSince = VirtualTime()});
+        run.open(1);
+        run.issue("expire client program", trace::CommandSource::User);
+        QVERIFY(run.verdict() == Passed);
     }
 
     // --- The end of a run
 
     void runWaitsForStepsAndProgram() {
-        Fixture f;
-        f.open(1);
-        QVERIFY(!f.canEnd());
-        f.state.steps.haveEnded = true;
-        QVERIFY(!f.canEnd());
-        f.exitProgram();
-        QVERIFY(f.canEnd());
+        AuditedProgram run;
+        run.open(1);
+        QVERIFY(!run.canEnd());
+        run.state.steps.haveEnded = true;
+        QVERIFY(!run.canEnd());
+        run.exitProgram();
+        QVERIFY(run.canEnd());
     }
 
     void runEndsAtFailureOfProgram() {
-        Fixture f;
-        f.state.program.failure = ExitCodeOne;
-        QVERIFY(f.canEnd());
+        AuditedProgram run;
+        run.state.program.failure = ExitCodeOne;
+        QVERIFY(run.canEnd());
     }
 
     void serviceGetsTimeToFail() {
-        Fixture f;
-        f.state.terminatesProgram = true;
-        f.state.steps.haveEnded = true;
-        f.open(1);
-        f.issue(command::ResetClient{"program"});
-        f.disconnect(1);
-        f.wait(2000);
-        QVERIFY(!f.canEnd());
+        AuditedProgram run;
+        run.state.terminatesProgram = true;
+        run.state.steps.haveEnded = true;
+        run.open(1);
+        run.issue(command::ResetClient{"program"});
+        run.disconnect(1);
+        run.pass(2s);
+        QVERIFY(!run.canEnd());
 
-        f.resume(1, 2);
-        QVERIFY(!f.canEnd());
-        f.wait(1000);
-        QVERIFY(f.canEnd());
+        run.resume(1, 2);
+        QVERIFY(!run.canEnd());
+        run.pass(1s);
+        QVERIFY(run.canEnd());
     }
 
     void outcomeSurvivesJson() {
