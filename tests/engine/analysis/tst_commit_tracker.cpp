@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "engine/analysis/client_index.h"
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_commit_tracker {
 
@@ -11,21 +11,17 @@ using namespace qs::analysis;
 
 namespace {
 
-struct Fixture {
-    explicit Fixture(const simulator::SimulatorConfig& config = {}) : simulator(config) { pass(3000); }
+/// An ensemble whose trace is applied to a ClientIndex.
+struct IndexedEnsemble : test::SimulatedEnsemble {
+    using SimulatedEnsemble::SimulatedEnsemble;
 
-    void executeCommand(const char* text) {
-        QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User));
-    }
-    void pass(int millis) {
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
+    void flush() override {
         const trace::Batch batch = simulator.takeBatch();
         tables.append(batch.texts, batch.txns);
         for (const trace::Record& record : batch.records)
             clients.apply(record);
     }
 
-    simulator::Simulator simulator;
     trace::Tables tables;
     ClientIndex clients{tables};
 };
@@ -37,35 +33,33 @@ class TstCommitTracker : public QObject {
 
 private slots:
     void deposedLeaderExpiresNoSession() {
-        simulator::SimulatorConfig config;
-        config.protocol = Protocol::Raft;
-        config.variant = ProtocolVariant::without({Rule::RaftPreVote, Rule::RaftCheckQuorum});
-        Fixture f(config);
-        f.executeCommand("client amy at follower");
-        f.pass(1000);
-        f.executeCommand("cut leader<->all");
-        f.pass(30'000);
-        QCOMPARE(f.clients.commits().proposedExpiries().size(), std::size_t{1});
-        QVERIFY(f.clients.expiredSessions().empty());
+        IndexedEnsemble ensemble({.protocol = Protocol::Raft,
+                                  .variant = ProtocolVariant::without({Rule::RaftPreVote, Rule::RaftCheckQuorum})});
+        ensemble.execute("client amy at follower");
+        ensemble.pass(1s);
+        ensemble.execute("cut leader<->all");
+        ensemble.pass(30s);
+        QCOMPARE(ensemble.clients.commits().proposedExpiries().size(), std::size_t{1});
+        QVERIFY(ensemble.clients.expiredSessions().empty());
 
-        f.executeCommand("client amy: close");
-        f.pass(1000);
-        QVERIFY(f.clients.commits().proposedExpiries().empty());
-        QVERIFY(f.clients.expiredSessions().empty());
+        ensemble.execute("client amy: close");
+        ensemble.pass(1s);
+        QVERIFY(ensemble.clients.commits().proposedExpiries().empty());
+        QVERIFY(ensemble.clients.expiredSessions().empty());
     }
 
     void nextLeaderCommitsInheritedExpiry() {
-        Fixture f;
-        f.executeCommand("client amy at 1");
-        f.pass(1000);
-        f.executeCommand("hold ACK all->3");
-        f.executeCommand("expire client amy");
-        f.pass(100);
-        QVERIFY(f.clients.expiredSessions().empty());
+        IndexedEnsemble ensemble;
+        ensemble.execute("client amy at 1");
+        ensemble.pass(1s);
+        ensemble.execute("hold ACK all->3");
+        ensemble.execute("expire client amy");
+        ensemble.pass(100ms);
+        QVERIFY(ensemble.clients.expiredSessions().empty());
 
-        f.executeCommand("kill 3");
-        f.pass(2000);
-        QCOMPARE(f.clients.expiredSessions().size(), std::size_t{1});
+        ensemble.execute("kill 3");
+        ensemble.pass(2s);
+        QCOMPARE(ensemble.clients.expiredSessions().size(), std::size_t{1});
     }
 };
 

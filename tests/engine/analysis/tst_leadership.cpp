@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "engine/analysis/role_history.h"
+#include "tests/support/handwritten_trace.h"
 
 namespace tst_leadership {
 
@@ -16,26 +17,26 @@ using trace::Role;
 constexpr NodeId First{1};
 constexpr NodeId Second{2};
 
-/// Two running nodes. The time of each record in milliseconds is its sequence number.
-struct Fixture {
-    Fixture() {
+/// Two running nodes. Each record is applied to a RoleHistory at once, one millisecond after the previous one.
+struct TwoNodes : test::HandwrittenTrace {
+    TwoNodes() {
         apply(First, trace::NodeStarted{1});
         apply(Second, trace::NodeStarted{1});
     }
 
     void apply(NodeId node, const trace::Event& event) {
-        ++seq;
-        roles.apply({seq, now(), 0, node, event});
+        pass(1ms);
+        seq = add(node, event);
+        roles.apply(records().back());
     }
     void lead(NodeId node, Phase phase, std::uint32_t term) {
         apply(node, trace::RoleChanged{Role::Leading, phase, node, Epoch{term}, {}});
     }
-    VirtualTime now() const { return VirtualTime::ofMs(static_cast<std::int64_t>(seq)); }
     NodeId actingLeader() const { return roles.actingLeaderAt(nodes, seq); }
 
     NodeSet nodes = NodeSet::of(First).unite(NodeSet::of(Second));
     RoleHistory roles{nodes};
-    std::uint64_t seq = 0;
+    std::uint64_t seq = 0;  ///< The sequence number of the last record.
 };
 
 }  // namespace
@@ -45,71 +46,71 @@ class TstLeadership : public QObject {
 
 private slots:
     void zabNodeLeadsOnlyWhileItServes() {
-        Fixture f;
-        f.lead(First, Phase::Discovery, 1);
-        QVERIFY(!f.actingLeader());
+        TwoNodes trace;
+        trace.lead(First, Phase::Discovery, 1);
+        QVERIFY(!trace.actingLeader());
 
-        f.apply(First, trace::ServingStarted{});
-        QVERIFY(f.actingLeader() == First);
+        trace.apply(First, trace::ServingStarted{});
+        QVERIFY(trace.actingLeader() == First);
 
-        f.apply(First, trace::ServingStopped{});
-        QVERIFY(!f.actingLeader());
+        trace.apply(First, trace::ServingStopped{});
+        QVERIFY(!trace.actingLeader());
     }
 
     void raftNodeActsAsLeaderBeforeItServes() {
-        Fixture f;
-        f.lead(First, Phase::Elected, 1);
-        const VirtualTime electedAt = f.now();
-        QVERIFY(f.actingLeader() == First);
-        QVERIFY(f.roles.lastLeaderStartTime(f.now()).isNever());
+        TwoNodes trace;
+        trace.lead(First, Phase::Elected, 1);
+        const VirtualTime electedAt = trace.now();
+        QVERIFY(trace.actingLeader() == First);
+        QVERIFY(trace.roles.lastLeaderStartTime(trace.now()).isNever());
 
-        f.lead(First, Phase::Replication, 1);
-        f.apply(First, trace::ServingStarted{});
-        QVERIFY(f.roles.lastLeaderStartTime(f.now()) == f.now());
-        QVERIFY(f.roles.leadingSince(First, f.seq) == electedAt);
+        trace.lead(First, Phase::Replication, 1);
+        trace.apply(First, trace::ServingStarted{});
+        QVERIFY(trace.roles.lastLeaderStartTime(trace.now()) == trace.now());
+        QVERIFY(trace.roles.leadingSince(First, trace.seq) == electedAt);
     }
 
     void successorOutranksDeposedLeader() {
-        Fixture f;
-        f.lead(Second, Phase::Replication, 1);
-        f.lead(First, Phase::Elected, 2);
-        QVERIFY(f.actingLeader() == First);
-        QVERIFY(f.roles.actingLeaderAt(f.nodes, f.seq - 1) == Second);
-        QVERIFY(f.roles.actingLeaderAt(NodeSet::of(Second), f.seq) == Second);
+        TwoNodes trace;
+        trace.lead(Second, Phase::Replication, 1);
+        trace.lead(First, Phase::Elected, 2);
+        QVERIFY(trace.actingLeader() == First);
+        QVERIFY(trace.roles.actingLeaderAt(trace.nodes, trace.seq - 1) == Second);
+        QVERIFY(trace.roles.actingLeaderAt(NodeSet::of(Second), trace.seq) == Second);
     }
 
     void frozenLeaderLeadsUntilItIsKilled() {
-        Fixture f;
-        f.lead(First, Phase::Broadcast, 1);
-        f.apply(First, trace::ServingStarted{});
-        f.apply(First, trace::FaultChanged{FaultKind::Frozen});
-        QVERIFY(f.actingLeader() == First);
-        QVERIFY(f.roles.spanAt(First, f.seq).isFrozen);
+        TwoNodes trace;
+        trace.lead(First, Phase::Broadcast, 1);
+        trace.apply(First, trace::ServingStarted{});
+        trace.apply(First, trace::FaultChanged{FaultKind::Frozen});
+        QVERIFY(trace.actingLeader() == First);
+        QVERIFY(trace.roles.spanAt(First, trace.seq).isFrozen);
 
-        f.apply(First, trace::NodeKilled{1});
-        const NodeSpan& dead = f.roles.spanAt(First, f.seq);
-        QVERIFY(!f.actingLeader());
+        trace.apply(First, trace::NodeKilled{1});
+        const NodeSpan& dead = trace.roles.spanAt(First, trace.seq);
+        QVERIFY(!trace.actingLeader());
         QVERIFY(!dead.isAlive && !dead.isFrozen && !dead.isServing);
     }
 
     void unchangedStateStartsNoSpan() {
-        Fixture f;
-        f.lead(First, Phase::Broadcast, 1);
-        const std::uint64_t changeSeq = f.seq;
-        f.lead(First, Phase::Broadcast, 1);
-        f.apply(First, trace::TimerFired{});
-        QCOMPARE(f.roles.spanAt(First, f.seq).seq, changeSeq);
+        TwoNodes trace;
+        trace.lead(First, Phase::Broadcast, 1);
+        const std::uint64_t changeSeq = trace.seq;
+        trace.lead(First, Phase::Broadcast, 1);
+        trace.apply(First, trace::TimerFired{});
+        QCOMPARE(trace.roles.spanAt(First, trace.seq).seq, changeSeq);
     }
 
     void addedServerIsDownUntilItStarts() {
-        Fixture f;
+        TwoNodes trace;
         const NodeId added{3};
-        QVERIFY(!f.roles.contains(added));
+        QVERIFY(!trace.roles.contains(added));
 
-        f.apply(added, trace::ServerAdded{});
-        f.apply(added, trace::NodeStarted{1});
-        QVERIFY(!f.roles.spanAt(added, f.seq - 1).isAlive);
-        QVERIFY(f.roles.spanAt(added, f.seq).isAlive);
+        trace.apply(added, trace::ServerAdded{});
+        trace.apply(added, trace::NodeStarted{1});
+        QVERIFY(!trace.roles.spanAt(added, trace.seq - 1).isAlive);
+        QVERIFY(trace.roles.spanAt(added, trace.seq).isAlive);
     }
 
     void firstNodeWinsAmongEqualTerms() {

@@ -3,6 +3,7 @@
 
 #include "engine/analysis/pending_requests.h"
 #include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/support/handwritten_trace.h"
 
 namespace tst_pending_requests {
 
@@ -22,14 +23,17 @@ trace::ClientReturn responseTo(ConnectionId connection, std::int32_t xid) {
     return {connection, {}, xid, 0, tree::ErrorCode::Ok, {}};
 }
 
-struct Fixture {
-    void apply(NodeId node, const trace::Event& event) { pending.apply({++seq, {}, 0, node, event}); }
+/// Applies each record to PendingRequests at once.
+struct RequestTrace : test::HandwrittenTrace {
+    void apply(NodeId node, const trace::Event& event) {
+        add(node, event);
+        pending.apply(records().back());
+    }
     void call(NodeId node, ConnectionId connection, std::int32_t xid, Opcode opcode) {
         apply(node, trace::ClientCall{connection, {}, xid, static_cast<std::int32_t>(opcode), {}});
     }
 
     PendingRequests pending;
-    std::uint64_t seq = 0;
 };
 
 }  // namespace
@@ -39,52 +43,50 @@ class TstPendingRequests : public QObject {
 
 private slots:
     void responseAnswersRequestWithSameConnectionAndXid() {
-        Fixture f;
-        f.call(First, Ada, 1, Opcode::GetData);
-        f.call(First, Bob, 1, Opcode::GetData);
-        f.call(First, Bob, 2, Opcode::GetData);
-        QCOMPARE(f.pending.find(responseTo(Bob, 1))->callSeq, std::uint64_t{2});
+        RequestTrace trace;
+        trace.call(First, Ada, 1, Opcode::GetData);
+        trace.call(First, Bob, 1, Opcode::GetData);
+        trace.call(First, Bob, 2, Opcode::GetData);
+        QCOMPARE(trace.pending.find(responseTo(Bob, 1))->callSeq, std::uint64_t{2});
 
-        f.apply(First, responseTo(Bob, 1));
-        QCOMPARE(f.pending.answered()->callSeq, std::uint64_t{2});
-        QCOMPARE(f.pending.all().size(), std::size_t{2});
+        trace.apply(First, responseTo(Bob, 1));
+        QCOMPARE(trace.pending.answered()->callSeq, std::uint64_t{2});
+        QCOMPARE(trace.pending.all().size(), std::size_t{2});
 
-        f.apply(First, responseTo(Bob, 1));
-        QVERIFY(!f.pending.answered());
+        trace.apply(First, responseTo(Bob, 1));
+        QVERIFY(!trace.pending.answered());
     }
 
     void disconnectAbortsOnlyRequestsOfItsConnection() {
-        Fixture f;
-        f.call(First, Ada, 1, Opcode::SetData);
-        f.call(First, Bob, 1, Opcode::SetData);
-        trace::ClientDisconnected disconnected{};
-        disconnected.connection = Bob;
-        f.apply(First, disconnected);
-        QCOMPARE(f.pending.aborted().size(), std::size_t{1});
-        QVERIFY(f.pending.aborted().front().key == RequestKey(Bob, 1));
+        RequestTrace trace;
+        trace.call(First, Ada, 1, Opcode::SetData);
+        trace.call(First, Bob, 1, Opcode::SetData);
+        trace.apply(First, trace::ClientDisconnected{Bob, {}, {}});
+        QCOMPARE(trace.pending.aborted().size(), std::size_t{1});
+        QVERIFY(trace.pending.aborted().front().key == RequestKey(Bob, 1));
 
-        f.apply(First, responseTo(Ada, 1));
-        QVERIFY(f.pending.answered());
-        QVERIFY(f.pending.aborted().empty());
+        trace.apply(First, responseTo(Ada, 1));
+        QVERIFY(trace.pending.answered());
+        QVERIFY(trace.pending.aborted().empty());
     }
 
     void crashAbortsOnlyRequestsAtItsNode() {
-        Fixture f;
-        f.call(First, Ada, 1, Opcode::SetData);
-        f.call(Second, Bob, 1, Opcode::SetData);
-        f.apply(Second, trace::NodeKilled{1});
-        QCOMPARE(f.pending.aborted().size(), std::size_t{1});
-        QCOMPARE(f.pending.writeCountAt(First), 1);
-        QCOMPARE(f.pending.writeCountAt(Second), 0);
+        RequestTrace trace;
+        trace.call(First, Ada, 1, Opcode::SetData);
+        trace.call(Second, Bob, 1, Opcode::SetData);
+        trace.apply(Second, trace::NodeKilled{1});
+        QCOMPARE(trace.pending.aborted().size(), std::size_t{1});
+        QCOMPARE(trace.pending.writeCountAt(First), 1);
+        QCOMPARE(trace.pending.writeCountAt(Second), 0);
     }
 
     void readsAndClosesAreNotWrites() {
-        Fixture f;
-        f.call(First, Ada, 1, Opcode::GetData);
-        f.call(First, Ada, 2, Opcode::Create);
-        f.call(First, Ada, 3, Opcode::CloseSession);
-        QCOMPARE(f.pending.writeCountOf(Ada), 1);
-        QCOMPARE(f.pending.writeCountOf(Bob), 0);
+        RequestTrace trace;
+        trace.call(First, Ada, 1, Opcode::GetData);
+        trace.call(First, Ada, 2, Opcode::Create);
+        trace.call(First, Ada, 3, Opcode::CloseSession);
+        QCOMPARE(trace.pending.writeCountOf(Ada), 1);
+        QCOMPARE(trace.pending.writeCountOf(Bob), 0);
     }
 };
 

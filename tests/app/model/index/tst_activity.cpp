@@ -3,26 +3,22 @@
 #include <algorithm>
 
 #include "app/model/index/activity_history.h"
-#include "app/model/index/trace_index.h"
-#include "tests/support/batches.h"
+#include "tests/support/runs.h"
 
 namespace tst_activity {
 
 using namespace qs;
 using namespace qs::model;
+using test::Time;
 
 namespace {
-
-constexpr VirtualTime ms(std::int64_t t) {
-    return VirtualTime::ofMs(t);
-}
 
 Zxid zxid(std::uint32_t counter) {
     return Zxid::of(Epoch{1}, counter);
 }
 
 /// Returns the value of each bucket up to `end`.
-QList<double> valuesOf(const TimeSeries& series, VirtualTime end) {
+QList<double> valuesOf(const TimeSeries& series, Time end) {
     QList<double> out;
     for (const QList<QPointF>& stretch : series.stretches({{}, end}))
         for (const QPointF& point : stretch)
@@ -30,22 +26,21 @@ QList<double> valuesOf(const TimeSeries& series, VirtualTime end) {
     return out;
 }
 
-struct Fixture {
-    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-    test::Batches b;
-
+/// A handwritten run, and the metrics of its activity.
+struct MeasuredRun : test::HandwrittenRun {
     const ActivityHistory& activity() {
-        index.append(b.take());
+        flush();
         return index.activity();
     }
-    void upTo(VirtualTime at) { b.add(at, 1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
+    /// Adds a record that no metric counts, so that the trace reaches `moment`.
+    void extendTo(Time moment) { at(moment).add(1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
     const NodeActivity& node(std::uint8_t id) { return activity().nodes().at(NodeId{id}); }
     /// Returns the median, the 99th percentile and the maximum of the first second, or nothing if it had no writes.
     QList<double> latenciesMs() {
-        upTo(ms(1000));
+        extendTo(1s);
         QList<double> out;
         for (const TimeSeries& series : activity().writeLatency().quantiles)
-            out << valuesOf(series, ms(1000));
+            out << valuesOf(series, 1s);
         return out;
     }
 };
@@ -57,108 +52,107 @@ class TstActivity : public QObject {
 
 private slots:
     void computesQuantilesOfEachSecond() {
-        Fixture f;
+        MeasuredRun trace;
         for (int xid = 1; xid <= 200; ++xid)
-            f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, xid, 1, {}});
+            trace.add(2, trace::ClientCall{ConnectionId{1}, {}, xid, 1, {}});
         for (int xid = 1; xid <= 200; ++xid)
-            f.b.add(ms(xid), 2, trace::ClientReturn{ConnectionId{1}, {}, xid, 1, {}, {}, 0});
-        QCOMPARE(f.latenciesMs(), (QList<double>{100, 198, 200}));
+            trace.at(xid * 1ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, xid, 1, {}, {}, 0});
+        QCOMPARE(trace.latenciesMs(), (QList<double>{100, 198, 200}));
     }
 
     void countsCommitsPerSecond() {
-        Fixture f;
+        MeasuredRun trace;
         for (std::uint32_t i = 1; i <= 3; ++i) {
-            const auto txn = f.b.create(zxid(i), "/n");
-            f.b.add(ms(i == 3 ? 2600 : 100), 1, trace::Committed{txn, zxid(i), 6});
+            const auto txn = trace.createTxn(zxid(i), "/n");
+            trace.at(i == 3 ? 2600ms : 100ms).add(1, trace::Committed{txn, zxid(i), 6});
         }
-        QCOMPARE(valuesOf(f.activity().commits(), ms(3000)), (QList<double>{2, 0, 1}));
+        QCOMPARE(valuesOf(trace.activity().commits(), 3s), (QList<double>{2, 0, 1}));
     }
 
     void measuresWriteLatencyAndIgnoresReads() {
-        Fixture f;
-        f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
-        f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});
-        f.b.add(ms(30), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
-        f.b.add(ms(40), 2, trace::ClientReturn{ConnectionId{1}, {}, 2, 4, {}, {}, 0});
-        QCOMPARE(f.latenciesMs(), (QList<double>{30, 30, 30}));
+        MeasuredRun trace;
+        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
+        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});
+        trace.at(30ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
+        trace.at(40ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 2, 4, {}, {}, 0});
+        QCOMPARE(trace.latenciesMs(), (QList<double>{30, 30, 30}));
     }
 
     void countsReconfigAsWrite() {
-        Fixture f;
-        f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 16, {}});
-        f.b.add(ms(30), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 16, {}, {}, 0});
-        QCOMPARE(f.latenciesMs(), (QList<double>{30, 30, 30}));
+        MeasuredRun trace;
+        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 1, 16, {}});
+        trace.at(30ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 1, 16, {}, {}, 0});
+        QCOMPARE(trace.latenciesMs(), (QList<double>{30, 30, 30}));
     }
 
     void writeWithoutResponseHasNoLatency() {
-        Fixture f;
-        f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
-        f.b.add(ms(10), 2, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
-        f.b.add(ms(0 + 20), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
-        f.b.add(ms(30), 3, trace::ClientCall{ConnectionId{2}, {}, 1, 1, {}});
-        f.b.add(ms(40), 3, trace::NodeKilled{1});
-        f.b.add(ms(50), 3, trace::ClientReturn{ConnectionId{2}, {}, 1, 1, {}, {}, 0});
-        QVERIFY(f.latenciesMs().isEmpty());
+        MeasuredRun trace;
+        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
+        trace.at(10ms).add(2, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
+        trace.at(20ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
+        trace.at(30ms).add(3, trace::ClientCall{ConnectionId{2}, {}, 1, 1, {}});
+        trace.at(40ms).add(3, trace::NodeKilled{1});
+        trace.at(50ms).add(3, trace::ClientReturn{ConnectionId{2}, {}, 1, 1, {}, {}, 0});
+        QVERIFY(trace.latenciesMs().isEmpty());
     }
 
     void lagCountsCommittedButUnappliedTxns() {
-        Fixture f;
+        MeasuredRun trace;
         for (std::uint32_t i = 1; i <= 5; ++i) {
-            const auto txn = f.b.create(zxid(i), "/n" + std::to_string(i));
-            f.b.add(ms(i * 300), 1, trace::Committed{txn, zxid(i), 6});
-            f.b.add(ms(i * 300), 1, trace::Applied{txn, zxid(i)});
-            if (i <= 2) f.b.add(ms(i * 300), 2, trace::Applied{txn, zxid(i)});
+            const auto txn = trace.createTxn(zxid(i), "/n" + std::to_string(i));
+            trace.at(i * 300ms).add(1, trace::Committed{txn, zxid(i), 6});
+            trace.at(i * 300ms).add(1, trace::Applied{txn, zxid(i)});
+            if (i <= 2) trace.at(i * 300ms).add(2, trace::Applied{txn, zxid(i)});
         }
-        f.b.add(ms(2000), 3, trace::TreeReset{{5}, zxid(5)});
-        f.upTo(ms(3000));
-        QCOMPARE(f.node(1).lag.current(), 0.0);
-        QCOMPARE(f.node(2).lag.current(), 3.0);
-        QCOMPARE(f.node(3).lag.current(), 0.0);
-        QCOMPARE(valuesOf(f.node(3).lag, ms(3000)).at(6), 5.0);
+        trace.at(2s).add(3, trace::TreeReset{{5}, zxid(5)});
+        trace.extendTo(3s);
+        QCOMPARE(trace.node(1).lag.current(), 0.0);
+        QCOMPARE(trace.node(2).lag.current(), 3.0);
+        QCOMPARE(trace.node(3).lag.current(), 0.0);
+        QCOMPARE(valuesOf(trace.node(3).lag, 3s).at(6), 5.0);
     }
 
     void nodeAtUncommittedTxnHasNoLag() {
-        Fixture f;
-        const auto first = f.b.create(zxid(1), "/a");
-        const auto second = f.b.create(zxid(2), "/b");
-        f.b.add(ms(0), 1, trace::Committed{first, zxid(1), 6});
-        f.b.add(ms(0), 2, trace::TreeReset{second, zxid(2)});
-        f.upTo(ms(600));
-        QCOMPARE(f.node(2).lag.current(), 0.0);
+        MeasuredRun trace;
+        const auto first = trace.createTxn(zxid(1), "/a");
+        const auto second = trace.createTxn(zxid(2), "/b");
+        trace.add(1, trace::Committed{first, zxid(1), 6});
+        trace.add(2, trace::TreeReset{second, zxid(2)});
+        trace.extendTo(600ms);
+        QCOMPARE(trace.node(2).lag.current(), 0.0);
     }
 
     void inFlightMessagesAndOpenProposalsAreGauges() {
-        Fixture f;
-        const auto sent = f.b.add(ms(0), 1, f.b.message(2, trace::MessageKind::Proposal, zxid(1), ms(700)));
-        const auto lost = f.b.add(ms(0), 1, f.b.message(2, trace::MessageKind::Commit, zxid(1), ms(700)));
-        f.b.add(ms(0), 1, f.b.message(2, trace::MessageKind::Ping, {}, ms(700)));
-        f.b.add(ms(100), 1, trace::Proposed{f.b.create(zxid(1), "/a"), zxid(1)});
-        f.b.add(ms(700), 2, trace::MessageReceived{sent, NodeId{1}, trace::MessageKind::Proposal, {}});
-        f.b.add(ms(800), 1, trace::MessageDropped{lost, trace::DropReason::DroppedByCommand});
-        f.b.add(ms(900), 1, trace::NodeKilled{1});
-        f.upTo(ms(1500));
-        QCOMPARE(valuesOf(f.node(2).inFlightMessages, ms(1200)), (QList<double>{2, 2, 1, 0, 0}));
-        QCOMPARE(valuesOf(f.activity().pendingProposals(), ms(1200)), (QList<double>{1, 1, 1, 0, 0}));
+        MeasuredRun trace;
+        const auto sent = trace.add(1, trace.message(2, trace::MessageKind::Proposal, zxid(1), 700ms));
+        const auto lost = trace.add(1, trace.message(2, trace::MessageKind::Commit, zxid(1), 700ms));
+        trace.add(1, trace.message(2, trace::MessageKind::Ping, {}, 700ms));
+        trace.at(100ms).add(1, trace::Proposed{trace.createTxn(zxid(1), "/a"), zxid(1)});
+        trace.at(700ms).add(2, trace::MessageReceived{sent, NodeId{1}, trace::MessageKind::Proposal, {}});
+        trace.at(800ms).add(1, trace::MessageDropped{lost, trace::DropReason::DroppedByCommand});
+        trace.at(900ms).add(1, trace::NodeKilled{1});
+        trace.extendTo(1500ms);
+        QCOMPARE(valuesOf(trace.node(2).inFlightMessages, 1200ms), (QList<double>{2, 2, 1, 0, 0}));
+        QCOMPARE(valuesOf(trace.activity().pendingProposals(), 1200ms), (QList<double>{1, 1, 1, 0, 0}));
     }
 
     void tracksFaultAndOutageIntervals() {
-        Fixture f;
-        for (int n = 1; n <= 3; ++n) {
-            f.b.add(ms(0), n, trace::NodeStarted{1});
-            f.b.add(ms(500), n, trace::ServingStarted{Epoch{1}, {}, {}});
+        MeasuredRun trace;
+        for (int node = 1; node <= 3; ++node) {
+            trace.at(0ms).add(node, trace::NodeStarted{1});
+            trace.at(500ms).add(node, trace::ServingStarted{Epoch{1}, {}, {}});
         }
-        f.b.add(ms(1000), 0, trace::FaultChanged{FaultKind::Cut, true, NodeId{1}, NodeId{2}});
-        f.b.add(ms(1000), 0, trace::FaultChanged{FaultKind::Clog, true, NodeId{2}, NodeId{3}, ms(1500).us});
-        f.b.add(ms(1200), 3, trace::FaultChanged{FaultKind::Frozen, true, NodeId{3}});
-        f.b.add(ms(1400), 3, trace::NodeKilled{1});
-        f.b.add(ms(2000), 0, trace::FaultChanged{FaultKind::Cut, false, NodeId{1}, NodeId{2}});
-        f.b.add(ms(2100), 3, trace::NodeStarted{2});
-        f.upTo(ms(3000));
-        const ActivityHistory& d = f.activity();
-        const auto faults = d.faults().bandsBetween({}, ms(3000));
+        trace.at(1s).add(0, trace::FaultChanged{FaultKind::Cut, true, NodeId{1}, NodeId{2}});
+        trace.at(1s).add(0, trace::FaultChanged{FaultKind::Clog, true, NodeId{2}, NodeId{3}, Time(1500ms).us});
+        trace.at(1200ms).add(3, trace::FaultChanged{FaultKind::Frozen, true, NodeId{3}});
+        trace.at(1400ms).add(3, trace::NodeKilled{1});
+        trace.at(2s).add(0, trace::FaultChanged{FaultKind::Cut, false, NodeId{1}, NodeId{2}});
+        trace.at(2100ms).add(3, trace::NodeStarted{2});
+        trace.extendTo(3s);
+        const ActivityHistory& activity = trace.activity();
+        const auto faults = activity.faults().bandsBetween({}, Time(3s));
         const auto spanOf = [&](FaultKind kind) {
-            const auto it =
-                std::find_if(faults.begin(), faults.end(), [&](const auto& x) { return x.key.kind == kind; });
+            const auto it = std::ranges::find_if(faults, [&](const auto& band) { return band.key.kind == kind; });
             return it == faults.end() ? std::pair(-1L, -1L) : std::pair(it->begin.ms(), it->end.ms());
         };
         QCOMPARE(spanOf(FaultKind::Cut), std::pair(1000L, 2000L));
@@ -166,8 +160,9 @@ private slots:
         QCOMPARE(spanOf(FaultKind::Frozen), std::pair(1200L, 1400L));
         QCOMPARE(spanOf(FaultKind::Dead), std::pair(1400L, 2100L));
         QCOMPARE(faults.size(), std::size_t{4});
+
         QStringList outages;
-        for (const auto& outage : d.outages().bandsBetween({}, ms(3000))) {
+        for (const auto& outage : activity.outages().bandsBetween({}, Time(3s))) {
             if (outage.key.from != NodeId{3}) continue;
             outages << QStringLiteral("%1 %2").arg(int(outage.key.kind)).arg(outage.begin.ms());
         }
@@ -183,19 +178,19 @@ private slots:
         const BandKey<FaultKind> key{FaultKind::Cut, NodeId{1}, NodeId{2}};
         constexpr int Count = 20'000;
         for (int i = 0; i < Count; ++i) {
-            bands.open(key, ms(i * 1000));
-            bands.close(key, ms(i * 1000 + 400));
+            bands.open(key, Time(i * 1s));
+            bands.close(key, Time(i * 1s + 400ms));
         }
-        const auto all = bands.bandsBetween({}, ms(Count * 1000));
+        const auto all = bands.bandsBetween({}, Time(Count * 1s));
         QVERIFY(all.size() <= BandList<FaultKind>::MaxClosedBands);
         QCOMPARE(all.front().begin.us, std::int64_t{0});
-        QCOMPARE(all.back().begin.us, ms((Count - 1) * 1000).us);
-        const auto recent = bands.bandsBetween(ms((Count - 60) * 1000), ms(Count * 1000));
+        QCOMPARE(all.back().begin.us, Time((Count - 1) * 1s).us);
+        const auto recent = bands.bandsBetween(Time((Count - 60) * 1s), Time(Count * 1s));
         QCOMPARE(recent.size(), std::size_t{60});
     }
 };
 
-QTEST_APPLESS_MAIN(TstActivity)
+QTEST_GUILESS_MAIN(TstActivity)
 
 }  // namespace tst_activity
 

@@ -2,24 +2,22 @@
 #include <QTest>
 
 #include "app/model/index/time_series.h"
+#include "tests/support/durations.h"
 
 namespace tst_time_series {
 
 using namespace qs;
 using namespace qs::model;
+using test::Time;
 
 namespace {
-
-constexpr VirtualTime ms(std::int64_t time) {
-    return VirtualTime::ofMs(time);
-}
 
 /// Has two samples in the second second, and one in the fourth.
 TimeSeries sampled(TimeSeries::Kind kind) {
     TimeSeries series(kind);
-    series.add(ms(1100), 5);
-    series.add(ms(1200), 2);
-    series.add(ms(3100), 1);
+    series.add(Time(1100ms), 5);
+    series.add(Time(1200ms), 2);
+    series.add(Time(3100ms), 1);
     return series;
 }
 
@@ -31,46 +29,46 @@ class TstTimeSeries : public QObject {
 private slots:
     void levelLastsUntilTheNextSample() {
         const TimeSeries series = sampled(TimeSeries::Kind::Level);
-        QCOMPARE(series.stretches({{}, ms(3900)}), (Stretches{{{1.5, 5}, {2.5, 2}, {3.5, 1}}}));
-        QCOMPARE(series.stretches({ms(8000), ms(8900)}), (Stretches{{{8.5, 1}}}));
+        QCOMPARE(series.stretches({{}, Time(3900ms)}), (Stretches{{{1.5, 5}, {2.5, 2}, {3.5, 1}}}));
+        QCOMPARE(series.stretches({Time(8s), Time(8900ms)}), (Stretches{{{8.5, 1}}}));
     }
 
     void unknownLevelInterruptsTheCurve() {
         TimeSeries series = sampled(TimeSeries::Kind::Level);
-        series.add(ms(4000), TimeSeries::Unknown);
-        series.add(ms(6000), 7);
-        QCOMPARE(series.stretches({ms(3000), ms(6900)}), (Stretches{{{3.5, 1}}, {{6.5, 7}}}));
+        series.add(Time(4s), TimeSeries::Unknown);
+        series.add(Time(6s), 7);
+        QCOMPARE(series.stretches({Time(3s), Time(6900ms)}), (Stretches{{{3.5, 1}}, {{6.5, 7}}}));
     }
 
     void peakHasGapsWithoutSamples() {
-        QCOMPARE(sampled(TimeSeries::Kind::Peak).stretches({{}, ms(5000)}), (Stretches{{{1.5, 5}}, {{3.5, 1}}}));
+        QCOMPARE(sampled(TimeSeries::Kind::Peak).stretches({{}, Time(5s)}), (Stretches{{{1.5, 5}}, {{3.5, 1}}}));
     }
 
     void rateOmitsTheIncompleteBucket() {
-        QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({ms(1200), ms(1400)}, ms(3900)).size(), 1);
-        QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({{}, ms(3900)}), (Stretches{{{1.5, 7}, {2.5, 0}}}));
+        QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({Time(1200ms), Time(1400ms)}, Time(3900ms)).size(), 1);
+        QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({{}, Time(3900ms)}), (Stretches{{{1.5, 7}, {2.5, 0}}}));
     }
 
     void restartKeepsOnlyTheCurrentValue() {
         TimeSeries series = sampled(TimeSeries::Kind::Level);
-        series.restart(ms(5000));
-        QCOMPARE(series.stretches({{}, ms(5900)}), (Stretches{{{5.5, 1}}}));
+        series.restart(Time(5s));
+        QCOMPARE(series.stretches({{}, Time(5900ms)}), (Stretches{{{5.5, 1}}}));
     }
 
     void scrollingKeepsBucketBoundaries() {
         const TimeSeries series = sampled(TimeSeries::Kind::Level);
-        const QPointF before = series.stretches({ms(10'100), ms(410'100)}).first().at(1);
-        QCOMPARE(series.stretches({ms(11'900), ms(411'900)}).first().at(1), before);
+        const QPointF before = series.stretches({Time(10'100ms), Time(410'100ms)}).first().at(1);
+        QCOMPARE(series.stretches({Time(11'900ms), Time(411'900ms)}).first().at(1), before);
     }
 
     void longRunWidensOldBucketsAndKeepsRates() {
         constexpr int Seconds = 100'000;
         TimeSeries series(TimeSeries::Kind::Rate);
         for (int second = 0; second < Seconds; ++second)
-            series.add(ms(second * 1000), 3);
+            series.add(Time(second * 1s), 3);
 
         const auto pointsOf = [&series](int from, int to) {
-            return series.stretches({ms(from * 1000), ms(to * 1000)}).first();
+            return series.stretches({Time(from * 1s), Time(to * 1s)}).first();
         };
         const QList<QPointF> all = pointsOf(0, Seconds);
         const QList<QPointF> old = pointsOf(0, 1024);

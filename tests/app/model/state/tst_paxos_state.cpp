@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A scenario that has been played to the end.
+/// A scenario that has been played to the end. The test fails if the scenario does.
 struct PlayedScenario {
     explicit PlayedScenario(const std::string& steps, const std::string& settings = "backoff=none")
         : runner(
@@ -25,6 +25,7 @@ struct PlayedScenario {
           index(runner.simulator().ensembleSettings()) {
         runner.run();
         index.append(runner.takeBatch());
+        QVERIFY2(!runner.failure(), runner.transcript().c_str());
     }
     QString headline() const { return paxosStatus(index.shownState(), index.tables()).text; }
     /// Returns the run's headlines without consecutive duplicates.
@@ -37,8 +38,8 @@ struct PlayedScenario {
         index.goLive();
         return out;
     }
-    /// Returns the title and text of each caption, as shown at the caption's record.
-    QStringList captions() {
+    /// Returns the title and text of each caption, as shown at the caption's record. Each caption is one line.
+    QString captions() {
         QStringList out;
         for (const Caption& caption : index.captions().captions()) {
             index.seekToRecord(caption.record.seq);
@@ -46,7 +47,7 @@ struct PlayedScenario {
             out << text.title + u": "_s + text.summary + u' ' + text.explanation;
         }
         index.goLive();
-        return out;
+        return out.join(u'\n');
     }
 
     /// Returns the record that caused the first proposal of a value reported in a promise.
@@ -76,7 +77,6 @@ class TstPaxosState : public QObject {
 private slots:
     void headlineIsAccurateAtEveryRecord() {
         PlayedScenario run("propose P1 tea\nexpect learned tea on L1\nwait 1s");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QStringList headlines = run.headlines();
         QCOMPARE(headlines.first(4),
                  (QStringList{u"No proposals yet: any value can be chosen"_s,
@@ -88,9 +88,9 @@ private slots:
     }
 
     void proposerAdoptsRivalsValue() {
-        PlayedScenario run("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
-        const QString captions = run.captions().join(u'\n');
+        const QString captions =
+            PlayedScenario("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2")
+                .captions();
         for (const char* sentence : {"Chosen: A1 and A2 accepted tea in ballot 1.1, forming a quorum (2 of 3).",
                                      "They report to P2 that they accepted tea in ballot 1.1.",
                                      "P2 must propose tea: A quorum reported accepting the value in ballot 1.1. "
@@ -141,20 +141,17 @@ private slots:
         QFETCH(QString, expected);
         QFETCH(QString, forbidden);
         PlayedScenario run(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
-        const QString captions = run.captions().join(u'\n');
+        const QString captions = run.captions();
         QVERIFY2(captions.contains(expected) && !captions.contains(forbidden), qPrintable(captions));
     }
 
     void adoptedValueIsCausedByReportingPromise() {
         const std::string steps = "propose P1 tea\nexpect chosen tea\nkill P1\n";
         PlayedScenario run(steps + "propose P2 coffee\nexpect learned tea on P2");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const auto* promised = trace::as<trace::BallotPromised>(run.causeOfForcedValue());
         QVERIFY(promised && promised->ballot == Ballot::of(1, NodeId{2}));
         // The caption for the promises also covers a later promise, so the cause is the message itself.
         PlayedScenario late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
-        QVERIFY2(!late.runner.failure(), late.runner.transcript().c_str());
         const auto* sent = trace::as<trace::MessageSent>(late.causeOfForcedValue());
         QVERIFY(sent && sent->kind == MessageKind::Promise && sent->ballot()->value.index != 0);
     }
@@ -162,13 +159,13 @@ private slots:
     /// Follows the captions from the end of a ballot back to the command that started it.
     void eachCaptionLinksToItsCause() {
         PlayedScenario run("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const CaptionLog& log = run.index.captions();
         const auto isLearned = [](const Caption& each) {
             return trace::as<trace::ValueLearned>(each.record) && each.nodes.contains(NodeId{2});
         };
         const auto learned = std::ranges::find_if(log.captions(), isLearned);
         QVERIFY(learned != log.captions().end());
+
         QStringList titles;
         for (const Caption* caption = &*learned; caption;) {
             const std::uint64_t cause = causeSeqOf(*caption, log, run.index.records());
@@ -183,7 +180,6 @@ private slots:
     /// A caption can cover values learned in two ballots. It names the later ballot and links to that one.
     void learnedCaptionLinksToNamedBallot() {
         PlayedScenario run("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const CaptionLog& log = run.index.captions();
         const auto ballotOf = [&](std::uint64_t seq) {
             const auto* learned = trace::as<trace::ValueLearned>(run.index.records().at(seq));
@@ -193,7 +189,8 @@ private slots:
             return ballotOf(each.record.seq) && ballotOf(each.firstSeq) != ballotOf(each.record.seq);
         };
         const auto learned = std::ranges::find_if(log.captions(), spansTwoBallots);
-        QVERIFY2(learned != log.captions().end(), qPrintable(run.captions().join(u'\n')));
+        QVERIFY2(learned != log.captions().end(), qPrintable(run.captions()));
+
         QStringList titles;
         for (const Caption* caption = &*learned; caption && titles.size() < 3;) {
             const std::uint64_t cause = causeSeqOf(*caption, log, run.index.records());
@@ -206,63 +203,57 @@ private slots:
     /// A checker reports a violation at the same time.
     void halfQuorumIsAttributedToItsRule() {
         const std::string half = "acceptors=4 without=majority";
-        const QString few =
-            PlayedScenario("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions().join(u'\n');
+        const QString few = PlayedScenario("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions();
         QVERIFY2(few.contains(u"P1 proposes tea: Rule 2 is off: Half"_s), qPrintable(few));
     }
 
     void reportsForgottenPromise() {
         const std::string steps =
             "propose P1 tea\nhold ACCEPT P1->A2\nwait 100ms\nkill A2\nwait 10ms\nrestart A2\nwait 10ms";
-        const QString forgetful = PlayedScenario(steps, "without=durable-promise").captions().join(u'\n');
+        const QString forgetful = PlayedScenario(steps, "without=durable-promise").captions();
         QVERIFY2(forgetful.contains(u"A2 restarted: It forgot its promise for ballot 1.1, so it may accept a lower"_s),
                  qPrintable(forgetful));
-        const QString sound = PlayedScenario(steps).captions().join(u'\n');
+        const QString sound = PlayedScenario(steps).captions();
         QVERIFY2(sound.contains(u"A2 restarted: It restores its promises and votes from disk"_s), qPrintable(sound));
     }
 
     void adoptsValueOfHighestBallot() {
-        PlayedScenario run(TwoValuesAreAccepted);
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
-        const QString captions = run.captions().join(u'\n');
+        const QString captions = PlayedScenario(TwoValuesAreAccepted).captions();
         QVERIFY2(
             captions.contains(u"P1 must propose coffee: A2 accepted the value in ballot 1.2, the highest reported."_s),
             qPrintable(captions));
     }
 
     void reportsRejectedValue() {
-        PlayedScenario run(TwoValuesAreAccepted);
-        const QString captions = run.captions().join(u'\n');
+        const QString captions = PlayedScenario(TwoValuesAreAccepted).captions();
         QVERIFY2(captions.contains(u"A2 rejects tea: It promised ballot 1.2, but tea was sent in ballot 1.1."_s),
                  qPrintable(captions));
     }
 
     /// The topology view shows at the same time that the promise is still being written.
     void unpersistedPromiseIsNotReportedAsGiven() {
-        PlayedScenario run(
-            "propose P1 tea\nhold ACCEPT P1->all\nwait 100ms\ndisk acceptors hold\npropose P2 coffee\nwait "
-            "100ms\nrelease ACCEPT P1->all\nwait 100ms");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
-        const QString captions = run.captions().join(u'\n');
+        const QString captions =
+            PlayedScenario(
+                "propose P1 tea\nhold ACCEPT P1->all\nwait 100ms\ndisk acceptors hold\npropose P2 coffee\nwait "
+                "100ms\nrelease ACCEPT P1->all\nwait 100ms")
+                .captions();
         QVERIFY2(captions.contains(u"reject tea: They are already persisting a promise for a higher ballot"_s),
                  qPrintable(captions));
     }
 
     void doesNotPredictEventsThatCannotHappen() {
-        const auto captionsFor = [](const std::string& steps) {
-            PlayedScenario run(steps);
-            return run.runner.failure() ? QString::fromStdString(run.runner.transcript()) : run.captions().join(u'\n');
-        };
-        const QString again = captionsFor(
-            "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT P2->A3\npropose P2 coffee\n"
-            "wait 100ms");
+        const QString again = PlayedScenario(
+                                  "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT "
+                                  "P2->A3\npropose P2 coffee\n"
+                                  "wait 100ms")
+                                  .captions();
         QVERIFY2(again.contains(u"The value is already chosen. This ballot only repeats it."_s), qPrintable(again));
         QVERIFY2(!again.contains(u"The value is chosen once"_s), qPrintable(again));
         QVERIFY2(again.contains(u"A quorum has promised. P2 can propose once the promises arrive."_s),
                  qPrintable(again));
-        const QString busy = captionsFor("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1");
+        const QString busy = PlayedScenario("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1").captions();
         QVERIFY2(busy.contains(u"P1 crashed: Its messages are still in flight."_s), qPrintable(busy));
-        const QString idle = captionsFor("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1");
+        const QString idle = PlayedScenario("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1").captions();
         QVERIFY2(idle.contains(u"P1 crashed: It does not start another ballot."_s), qPrintable(idle));
     }
 
@@ -271,11 +262,10 @@ private slots:
         PlayedScenario run(
             "cut P1<->A3\npropose P1 tea\nexpect learned tea on L1\nkill P1\ncut A1<->all\nkill A2\ndisk A2 wipe\n"
             "restart A2\npropose P2 coffee\nexpect chosen coffee");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QStringList headlines = run.headlines();
         QVERIFY(headlines.contains(u"tea is chosen, but another value can still be chosen"_s));
         QCOMPARE(headlines.last(), u"tea and coffee are both chosen, which violates agreement"_s);
-        QVERIFY(run.captions().join(u'\n').contains(u"A second value is chosen"_s));
+        QVERIFY(run.captions().contains(u"A second value is chosen"_s));
     }
 
     /// An acceptor rejects lower ballots before its promise is durable, and the state reflects that bound.
@@ -291,13 +281,12 @@ private slots:
 
     void wipedDiskIsEmptyImmediately() {
         PlayedScenario run("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
-        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         QVERIFY(run.index.shownState().paxos().node(NodeId{3}).acceptedValue == trace::TextRef{});
     }
 
     void reportsQueuedValue() {
-        PlayedScenario run("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms");
-        const QString captions = run.captions().join(u'\n');
+        const QString captions =
+            PlayedScenario("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms").captions();
         QVERIFY2(captions.contains(u"P1 received coffee: Ballot 1.1 is still in progress, so no new ballot starts. It "
                                    u"will propose coffee unless a promise reports another value."_s),
                  qPrintable(captions));
