@@ -13,7 +13,8 @@
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/views/znodes/browser/tree_page.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
-#include "tests/support/run_fixture.h"
+#include "tests/support/runs.h"
+#include "tests/support/widgets.h"
 
 namespace tst_live_tree {
 
@@ -22,35 +23,34 @@ using namespace qs::model;
 using namespace qs::ui;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::child;
 
-struct Fixture : RunFixture {
-    ZnodePanel panel{run.index, run.viewState, run.clients, *this};
-    QTreeView* view = find<QTreeView>("znodeTree");
+/// The panel on an ensemble in which the client "ada" has created /a and watches it.
+struct LiveTree : test::SimulatedRun {
+    ZnodePanel panel{index, viewState, run.clients, *this};
+    QTreeView& view = child<QTreeView>(panel, "znodeTree");
     bool isRealCluster = false;
 
-    explicit Fixture(Protocol protocol = Protocol::Zab) : RunFixture(3, protocol) {
-        pass(10'000);
-        panel.resize(380, 440);  // The space in a window of 1280x720.
-        panel.show();
-        execute({"client ada at leader", "client ada: create /a old", "client ada: get -w /a"});
+    explicit LiveTree(Protocol protocol = Protocol::Zab) : SimulatedRun({.protocol = protocol}, 13s) {
+        test::showWindow(panel, {380, 440});  // The space in a window of 1280x720.
+        play({"client ada at leader", "client ada: create /a old", "client ada: get -w /a"});
     }
-    bool isReplayingLiveCluster() const override { return isRealCluster && !run.index.isLive(); }
-    void execute(std::initializer_list<std::string> commands) {
+    bool isReplayingLiveCluster() const override { return isRealCluster && !index.isLive(); }
+
+    /// Executes the commands, gives them time to take effect, and refreshes the panel.
+    void play(std::initializer_list<std::string> commands) {
         for (const std::string& command : commands)
-            executeCommand(command);
-        pass(300);
+            execute(command);
+        pass(300ms);
         panel.refreshNow();
     }
-    template <class T>
-    T* find(const char* name) const {
-        return panel.findChild<T*>(QLatin1String(name));
-    }
-    QModelIndex indexOf(const std::string& path) const { return panel.findChild<TreePage*>()->model().indexOf(path); }
+
+    QModelIndex indexOf(const std::string& path) const { return child<TreePage>(panel).model().indexOf(path); }
     ZnodeRow row(const std::string& path) const { return indexOf(path).data(ZnodeRow::Role).value<ZnodeRow>(); }
     QString badges(const std::string& path) const {
         return toStringList(row(path).badges, &ZnodeBadge::text).join(u'|');
     }
-    int rowCount(const char* table) const { return find<QTableView>(table)->model()->rowCount(); }
+    int rowCount(const char* table) const { return child<QTableView>(panel, table).model()->rowCount(); }
 };
 
 void addProtocols() {
@@ -67,42 +67,44 @@ private slots:
     void showsAWriteAndFollowsTheCursor_data() { addProtocols(); }
     void showsAWriteAndFollowsTheCursor() {
         QFETCH(Protocol, protocol);
-        Fixture b(protocol);
-        b.pass(2000);
-        QTRY_VERIFY(!b.row("/a").isChanged);
-        QCOMPARE(b.badges("/a"), u"ada"_s);
-        const VirtualTime before = b.run.index.now();
+        LiveTree znodes(protocol);
+        znodes.pass(2s);
+        EVENTUALLY_VERIFY(!znodes.row("/a").isChanged);
+        QCOMPARE(znodes.badges("/a"), u"ada"_s);
+        const VirtualTime before = znodes.index.now();
 
-        const int stale = b.run.index.leader() == NodeId{1} ? 2 : 1;
-        b.execute({"freeze " + std::to_string(stale), "client ada: set /a new"});
-        QVERIFY(b.row("/a").isChanged && !b.row("/zookeeper").isChanged);
-        QCOMPARE(b.badges("/a"), u"node %1 has \"old\""_s.arg(stale));
-        QCOMPARE(b.rowCount("activeWatches"), 0);
-        QCOMPARE(b.rowCount("firedWatches"), 1);
+        const int stale = znodes.index.leader() == NodeId{1} ? 2 : 1;
+        znodes.play({"freeze " + std::to_string(stale), "client ada: set /a new"});
+        QVERIFY(znodes.row("/a").isChanged && !znodes.row("/zookeeper").isChanged);
+        QCOMPARE(znodes.badges("/a"), u"node %1 has \"old\""_s.arg(stale));
+        QCOMPARE(znodes.rowCount("activeWatches"), 0);
+        QCOMPARE(znodes.rowCount("firedWatches"), 1);
 
-        b.run.index.seekToTime(before);
-        QCOMPARE(b.row("/a").value, u"old"_s);
-        QCOMPARE(b.rowCount("activeWatches"), 1);
-        QCOMPARE(b.rowCount("firedWatches"), 0);
-        b.run.index.seekToTime(before + VirtualTime::ofMs(200));
-        QTRY_COMPARE(b.row("/a").value, u"new"_s);
+        znodes.index.seekToTime(before);
+        QCOMPARE(znodes.row("/a").value, u"old"_s);
+        QCOMPARE(znodes.rowCount("activeWatches"), 1);
+        QCOMPARE(znodes.rowCount("firedWatches"), 0);
+        znodes.index.seekToTime(before + VirtualTime::ofMs(200));
+        EVENTUALLY_COMPARE(znodes.row("/a").value, u"new"_s);
     }
 
     void identifiesTransactionsInTheTermsOfTheProtocol_data() { addProtocols(); }
     void identifiesTransactionsInTheTermsOfTheProtocol() {
         QFETCH(Protocol, protocol);
-        Fixture b(protocol);
-        b.execute({"client ada: set /a new"});
-        b.panel.revealZnode("/a");
-        b.find<QToolButton>("znodeEdit")->click();
-        b.find<QTabWidget>("znodeDetails")->setCurrentIndex(1);
+        LiveTree znodes(protocol);
+        znodes.play({"client ada: set /a new"});
+        znodes.panel.revealZnode("/a");
+        child<QToolButton>(znodes.panel, "znodeEdit").click();
+        child<QTabWidget>(znodes.panel, "znodeDetails").setCurrentIndex(1);
         const QString word = QLatin1String(QTest::currentDataTag());
         for (const char* label : {"znodePosition", "stat1"})
-            QVERIFY2(b.find<QLabel>(label)->text().contains(word + u' '), label);
-        QCOMPARE(b.find<QTreeView>("znodeHistory")->model()->headerData(0, Qt::Horizontal).toString().toLower(), word);
+            QVERIFY2(child<QLabel>(znodes.panel, label).text().contains(word + u' '), label);
+        QCOMPARE(
+            child<QTreeView>(znodes.panel, "znodeHistory").model()->headerData(0, Qt::Horizontal).toString().toLower(),
+            word);
         if (protocol == Protocol::Zab) return;
 
-        const QAbstractItemModel& events = b.run.eventLog;
+        const QAbstractItemModel& events = znodes.run.eventLog;
         QStringList cells;
         for (int row = 0; row < events.rowCount(); ++row)
             for (int column = 0; column < events.columnCount(); ++column)
@@ -113,21 +115,21 @@ private slots:
     }
 
     void doesNotClaimThatARestartedNodeHasLostItsData() {
-        Fixture b;
-        b.execute({"kill 1", "cut 1<->2,3"});
-        b.execute({"restart 1"});
-        QVERIFY(!b.run.index.node(NodeId{1}).tree.find("/a"));
-        QCOMPARE(b.badges("/a"), u"ada"_s);
+        LiveTree znodes;
+        znodes.play({"kill 1", "cut 1<->2,3"});
+        znodes.play({"restart 1"});
+        QVERIFY(!znodes.index.node(NodeId{1}).tree.find("/a"));
+        QCOMPARE(znodes.badges("/a"), u"ada"_s);
     }
 
     void showsWholeNamesAndOwners() {
-        Fixture b;
+        LiveTree znodes;
         const std::string path = "/a/_c_0f8fad5b-d9cb-469f-a165-70867728950e-lock-0000000000";
-        b.execute({"client ada: create -e " + path});
-        QCOMPARE(b.badges(path), u"ephemeral: ada"_s);
-        const int needed = b.view->sizeHintForIndex(b.indexOf(path)).width();
-        QVERIFY(needed > b.view->width());
-        QTRY_VERIFY(b.view->visualRect(b.indexOf(path)).width() >= needed);
+        znodes.play({"client ada: create -e " + path});
+        QCOMPARE(znodes.badges(path), u"ephemeral: ada"_s);
+        const int needed = znodes.view.sizeHintForIndex(znodes.indexOf(path)).width();
+        QVERIFY(needed > znodes.view.width());
+        EVENTUALLY_VERIFY(znodes.view.visualRect(znodes.indexOf(path)).width() >= needed);
     }
 
     void shortensBadgesBeforeDroppingThem() {
@@ -138,90 +140,87 @@ private slots:
     }
 
     void editorOpensOnDemandAndKeepsItsTextWhenClosed() {
-        Fixture b;
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        const auto* fired = b.find<QTableView>("firedWatches");
-        b.execute({"client ada: set /a new"});
-        b.panel.revealZnode("/a");
-        QVERIFY(!text->isVisible());
-        QVERIFY(fired->viewport()->visibleRegion().boundingRect().height() >= 3 * fired->rowHeight(0));
+        LiveTree znodes;
+        auto& text = child<QPlainTextEdit>(znodes.panel, "znodeData");
+        const auto& fired = child<QTableView>(znodes.panel, "firedWatches");
+        znodes.play({"client ada: set /a new"});
+        znodes.panel.revealZnode("/a");
+        QVERIFY(!text.isVisible());
+        QVERIFY(fired.viewport()->visibleRegion().boundingRect().height() >= 3 * fired.rowHeight(0));
 
-        QTest::keyClick(b.view, Qt::Key_Return);
-        QVERIFY(text->isVisible());
-        QTest::keyClicks(text, u"my "_s);
-        b.find<QToolButton>("znodeEdit")->click();
-        QVERIFY(b.find<QLabel>("znodeUnsaved")->isVisible());
-        b.execute({"client ada: set /a theirs"});
-        emit b.find<QLabel>("znodeUnsaved")->linkActivated(u"/a"_s);
-        QVERIFY(text->isVisible());
-        QCOMPARE(text->toPlainText(), u"my new"_s);
+        QTest::keyClick(&znodes.view, Qt::Key_Return);
+        QVERIFY(text.isVisible());
+        QTest::keyClicks(&text, u"my "_s);
+        child<QToolButton>(znodes.panel, "znodeEdit").click();
+        QVERIFY(child<QLabel>(znodes.panel, "znodeUnsaved").isVisible());
+        znodes.play({"client ada: set /a theirs"});
+        emit child<QLabel>(znodes.panel, "znodeUnsaved").linkActivated(u"/a"_s);
+        QVERIFY(text.isVisible());
+        QCOMPARE(text.toPlainText(), u"my new"_s);
     }
 
     void focusedEditorIsInThePresentWhileARealClusterIsReplayed() {
-        Fixture b;
-        b.isRealCluster = true;
-        b.panel.revealZnode("/a");
-        b.find<QToolButton>("znodeEdit")->click();
-        b.panel.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&b.panel));
-        b.view->setFocus();
-        const VirtualTime before = b.run.index.now();
-        b.execute({"client ada: set /a new"});
-        b.run.index.seekToTime(before);
+        LiveTree znodes;
+        znodes.isRealCluster = true;
+        znodes.panel.revealZnode("/a");
+        child<QToolButton>(znodes.panel, "znodeEdit").click();
+        znodes.view.setFocus();
+        const VirtualTime before = znodes.index.now();
+        znodes.play({"client ada: set /a new"});
+        znodes.index.seekToTime(before);
 
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        QCOMPARE(text->toPlainText(), u"old"_s);
-        text->setFocus();
-        b.panel.refreshNow();
-        QTest::keyClicks(text, u"my "_s);
-        QCOMPARE(text->toPlainText(), u"my new"_s);
-        QCOMPARE(b.row("/a").value, u"old"_s);
+        auto& text = child<QPlainTextEdit>(znodes.panel, "znodeData");
+        QCOMPARE(text.toPlainText(), u"old"_s);
+        text.setFocus();
+        znodes.panel.refreshNow();
+        QTest::keyClicks(&text, u"my "_s);
+        QCOMPARE(text.toPlainText(), u"my new"_s);
+        QCOMPARE(znodes.row("/a").value, u"old"_s);
     }
 
     void deletesTheLiveVersionWhileARealClusterIsReplayed() {
-        Fixture b;
-        b.isRealCluster = true;
-        b.panel.revealZnode("/a");
-        const VirtualTime before = b.run.index.now();
-        b.execute({"client ada: set /a new"});
-        b.run.index.seekToTime(before);
+        LiveTree znodes;
+        znodes.isRealCluster = true;
+        znodes.panel.revealZnode("/a");
+        const VirtualTime before = znodes.index.now();
+        znodes.play({"client ada: set /a new"});
+        znodes.index.seekToTime(before);
 
-        b.find<QAction>("znodeDelete")->trigger();
-        QTRY_VERIFY(b.panel.findChild<QDialog*>());
-        b.panel.findChild<QDialog*>()->accept();
-        QTRY_VERIFY(!b.lines.isEmpty());
-        b.run.index.goLive();
-        b.execute({});
-        QVERIFY(!b.run.index.node(b.run.index.leader()).tree.find("/a"));
+        child<QAction>(znodes.panel, "znodeDelete").trigger();
+        EVENTUALLY_VERIFY(znodes.panel.findChild<QDialog*>());
+        child<QDialog>(znodes.panel).accept();
+        EVENTUALLY_VERIFY(!znodes.submitted.isEmpty());
+        znodes.index.goLive();
+        znodes.play({});
+        QVERIFY(!znodes.index.node(znodes.index.leader()).tree.find("/a"));
     }
 
     void showsThePastAtAMomentWithoutALeader_data() { addProtocols(); }
     void showsThePastAtAMomentWithoutALeader() {
         QFETCH(Protocol, protocol);
-        Fixture b(protocol);
-        const VirtualTime leaderless = b.run.index.now() + VirtualTime::ofMs(1);
-        b.execute({"kill leader"});
-        b.pass(10'000);
-        b.execute({"client bob at leader", "client bob: set /a new"});
-        QCOMPARE(b.row("/a").value, u"new"_s);
+        LiveTree znodes(protocol);
+        const VirtualTime leaderless = znodes.index.now() + VirtualTime::ofMs(1);
+        znodes.play({"kill leader"});
+        znodes.pass(10s);
+        znodes.play({"client bob at leader", "client bob: set /a new"});
+        QCOMPARE(znodes.row("/a").value, u"new"_s);
 
-        b.run.index.seekToTime(leaderless);
-        QVERIFY(!b.run.index.leader());
-        QCOMPARE(b.row("/a").value, u"old"_s);
-        b.run.index.seekToTime(VirtualTime::ofMs(1));
-        QTRY_VERIFY(!b.view->isVisible());
+        znodes.index.seekToTime(leaderless);
+        QVERIFY(!znodes.index.leader());
+        QCOMPARE(znodes.row("/a").value, u"old"_s);
+        znodes.index.seekToTime(VirtualTime::ofMs(1));
+        EVENTUALLY_VERIFY(!znodes.view.isVisible());
     }
 
     void repaintsOnlyOnChange() {
         int paints = 0;
-        Fixture b;
-        QVERIFY(QTest::qWaitForWindowActive(&b.panel));
-        for (QWidget* widget : b.panel.findChildren<QWidget*>())
+        LiveTree znodes;
+        for (QWidget* widget : znodes.panel.findChildren<QWidget*>())
             onEvent(widget, QEvent::Paint, [&paints] { ++paints; });
         const auto paintsWhileIdle = [&] {
             paints = 0;
             for (int i = 0; i < 10; ++i) {
-                b.execute({});
+                znodes.play({});
                 QCoreApplication::processEvents();
             }
             return paints;

@@ -14,15 +14,15 @@
 #include <QPushButton>
 #include <QTabWidget>
 #include <QTest>
-#include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
 
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
 #include "engine/base/rng.h"
-#include "tests/support/run_fixture.h"
+#include "tests/support/runs.h"
 #include "tests/support/sliced_work.h"
+#include "tests/support/widgets.h"
 
 namespace tst_unsaved_edits {
 
@@ -30,11 +30,13 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::child;
+using test::click;
 
 namespace {
 
 /// An ensemble that rejects currently impossible commands, as a real backend does.
-struct Ensemble : RunFixture {
+struct RejectingEnsemble : test::SimulatedRun {
     void submit(const command::Command& command) override {
         const auto result = simulator.execute(command, trace::CommandSource::User);
         const QString text = QString::fromStdString(command::formatRedacted(command));
@@ -42,13 +44,9 @@ struct Ensemble : RunFixture {
                                  QString::fromStdString(result ? result->english : result.error().text.english));
     }
     QString disabledReason(const command::Command&) const override {
-        return run.index.isLive() ? QString() : u"You are viewing history."_s;
+        return index.isLive() ? QString() : u"You are viewing history."_s;
     }
-    void trySubmit(const std::string& text) {
-        const auto command = command::parse(text);
-        if (!command) qFatal("%s: %s", text.c_str(), command.error().message().c_str());
-        submit(*command);
-    }
+    void trySubmit(const std::string& line) { submit(command::parse(line).value()); }
 };
 
 /// A word that was typed into a znode.
@@ -63,7 +61,7 @@ public:
         m_ensemble.trySubmit("client other at all");
         for (const auto& [path, data] : Znodes)
             m_ensemble.trySubmit("client other: create " + std::string(path) + " \"" + data + "\"");
-        m_ensemble.pass(1000);
+        m_ensemble.pass(1s);
         open();
     }
 
@@ -89,11 +87,12 @@ public:
             {3, "undoes and redoes", &Typist::undoAndRedo},
             {3, "responds to a notice", &Typist::answerNotice},
             {2, "views history", &Typist::toggleHistory},
-            {2, "opens another window", &Typist::reopen},
+            {2, "opens another window", &Typist::open},
         };
         int all = 0;
         for (const Action& action : Actions)
             all += action.weight;
+
         int left = static_cast<int>(m_rng.uniformBelow(static_cast<std::uint64_t>(all)));
         const Action* chosen = Actions;
         while (left >= chosen->weight)
@@ -110,10 +109,10 @@ public:
         for (const Word& word : m_words) {
             if (std::ranges::find(asked, word.path) == asked.end() || m_panel->unsavedChangesText().isEmpty())
                 return u"%1 in %2 is not reported as unsaved"_s.arg(QString::fromStdString(word.text), path(word));
-            if (m_ensemble.run.index.isLive() && isShown(word.path) && !shows(word))
+            if (m_ensemble.index.isLive() && isShown(word.path) && !shows(word))
                 return u"%1 is not in the text of %2, shown as %3: %4"_s.arg(
-                    QString::fromStdString(word.text), path(word), find<QComboBox>("znodeFormat")->currentText(),
-                    text()->toPlainText());
+                    QString::fromStdString(word.text), path(word),
+                    child<QComboBox>(*m_panel, "znodeFormat").currentText(), text().toPlainText());
         }
         return {};
     }
@@ -144,23 +143,26 @@ public:
             const std::vector<Word> words = m_words;
             for (const Word& word : words) {
                 goTo(word.path);
-                runFor(4000);
-                if (auto* again = find<QPushButton>("znodeCreateAgain"); again->isVisible()) {
-                    QTest::mouseClick(again, Qt::LeftButton);
-                } else if (auto* overwrite = find<QPushButton>("znodeOverwrite");
-                           overwrite->isVisible() && overwrite->isEnabled()) {
-                    QTest::mouseClick(overwrite, Qt::LeftButton);
+                pass(4s);
+                auto& again = child<QPushButton>(*m_panel, "znodeCreateAgain");
+                auto& overwrite = child<QPushButton>(*m_panel, "znodeOverwrite");
+                if (again.isVisible()) {
+                    click(again);
+                } else if (overwrite.isVisible() && overwrite.isEnabled()) {
+                    click(overwrite);
                 } else {
                     save();
                     save();  // invalid JSON is saved on the second click
                 }
-                runFor(4000);
+                pass(4s);
             }
             forgetSaved();
         }
+
         if (m_words.empty()) return {};
         return u"%1 in %2 cannot be saved: %3"_s.arg(QString::fromStdString(m_words.front().text),
-                                                     path(m_words.front()), find<QLabel>("znodeNotice")->text());
+                                                     path(m_words.front()),
+                                                     child<QLabel>(*m_panel, "znodeNotice").text());
     }
 
     int typed() const { return m_typed; }
@@ -175,39 +177,32 @@ private:
     };
 
     static QString path(const Word& word) { return QString::fromStdString(word.path); }
-    template <class T>
-    T* find(const char* name) const {
-        T* found = m_panel->findChild<T*>(QString::fromLatin1(name));
-        if (!found) qFatal("no %s", name);
-        return found;
-    }
-    QPlainTextEdit* text() const { return find<QPlainTextEdit>("znodeData"); }
+    QPlainTextEdit& text() const { return child<QPlainTextEdit>(*m_panel, "znodeData"); }
     std::string anyPath() { return Znodes[m_rng.uniformBelow(std::size(Znodes))].first; }
 
     void open() {
-        auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.viewState, m_ensemble.run.clients,
-                                                 m_ensemble);
+        auto next =
+            std::make_unique<ZnodePanel>(m_ensemble.index, m_ensemble.viewState, m_ensemble.run.clients, m_ensemble);
         next->resize(500, 760);
         QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::handleCommandResult);
         if (m_panel) next->takeUnsavedEditsFrom(*m_panel);
         m_panel = std::move(next);
-        find<QToolButton>("znodeEdit")->setChecked(true);
+        child<QToolButton>(*m_panel, "znodeEdit").setChecked(true);
         m_panel->show();
         m_panel->refreshNow();
     }
-    void reopen() { open(); }
 
-    void runFor(int millis) {
-        m_ensemble.pass(millis);
+    void pass(test::Time span) {
+        m_ensemble.pass(span);
         noteSaved();
         m_panel->refreshNow();
         QCoreApplication::processEvents();
     }
-    void wait() { runFor(static_cast<int>(m_rng.uniformBelow(700))); }
+    void wait() { pass(m_rng.uniformBelow(700) * 1ms); }
 
     /// Records all data that the ensemble has applied.
     void noteSaved() {
-        const RecordStore& records = m_ensemble.run.index.records();
+        const RecordStore& records = m_ensemble.index.records();
         for (; m_read < records.lastSeq(); ++m_read) {
             const auto* applied = trace::as<trace::Applied>(records.at(m_read + 1));
             if (applied) note(records.tables().txn(applied->txn)->body);
@@ -223,20 +218,20 @@ private:
                       [this](const Word& word) { return m_savedData[word.path].find(word.text) != std::string::npos; });
     }
 
-    ZnodeEditor& editor() const { return *m_panel->findChild<ZnodeEditor*>(); }
+    ZnodeEditor& editor() const { return child<ZnodeEditor>(*m_panel); }
     bool isShown(const std::string& path) const { return editor().path() == path; }
     /// Returns true if the editor contains the word as text or as hex.
     bool shows(const Word& word) const {
-        QString shown = text()->toPlainText();
+        QString shown = text().toPlainText();
         if (shown.contains(QString::fromStdString(word.text))) return true;
         shown.remove(u' ').remove(u'\n');
         return shown.contains(QString::fromLatin1(QByteArray::fromStdString(word.text).toHex()));
     }
 
     void goTo(const std::string& path) {
-        auto* line = find<QLineEdit>("znodePath");
-        line->setText(QString::fromStdString(path));
-        QTest::keyClick(line, Qt::Key_Return);
+        auto& line = child<QLineEdit>(*m_panel, "znodePath");
+        line.setText(QString::fromStdString(path));
+        QTest::keyClick(&line, Qt::Key_Return);
     }
     void selectZnode() { goTo(anyPath()); }
 
@@ -245,38 +240,40 @@ private:
     }
     /// Types a word and calls `meanwhile` partway through. The remaining keys go to whichever widget has focus.
     void typeAround(const std::function<void()>& meanwhile) {
-        QPlainTextEdit* edit = text();
-        if (!edit->isEnabled() || edit->isReadOnly() || !edit->isVisible()) return;
+        QPlainTextEdit& edit = text();
+        if (!edit.isEnabled() || edit.isReadOnly() || !edit.isVisible()) return;
+
         const std::string word = "w" + std::to_string(++m_count) + ".";
         static constexpr QTextCursor::MoveOperation Places[] = {QTextCursor::Start, QTextCursor::End,
                                                                 QTextCursor::EndOfBlock};
-        const bool isHex = find<QComboBox>("znodeFormat")->currentText() == u"Hex"_s;
+        const bool isHex = child<QComboBox>(*m_panel, "znodeFormat").currentText() == u"Hex"_s;
         // A line of hex can end within a word.
-        edit->moveCursor(Places[m_rng.uniformBelow(isHex ? 2 : std::size(Places))]);
+        edit.moveCursor(Places[m_rng.uniformBelow(isHex ? 2 : std::size(Places))]);
         const QString keys =
             isHex ? QString::fromLatin1(QByteArray::fromStdString(word).toHex()) : QString::fromStdString(word);
         m_words.push_back({editor().path(), word});
         ++m_typed;
-        edit->setFocus();
-        QTest::keyClicks(edit, u' ' + keys.first(2));
+
+        edit.setFocus();
+        QTest::keyClicks(&edit, u' ' + keys.first(2));
         meanwhile();
         QTest::keyClicks(m_panel->focusWidget(), keys.sliced(2) + u' ');
     }
     void typeWhileOthersDelete() {
         typeAround([this] {
             m_ensemble.trySubmit("client other: delete " + editor().path());
-            runFor(300);
+            pass(300ms);
         });
     }
     /// Loads a value from the history into the editor. Words may be discarded only if the user confirms.
     void restore() {
-        auto* tabs = find<QTabWidget>("znodeDetails");
-        auto* history = find<QTreeView>("znodeHistory");
-        tabs->setCurrentIndex(2);
+        auto& tabs = child<QTabWidget>(*m_panel, "znodeDetails");
+        auto& history = child<QTreeView>(*m_panel, "znodeHistory");
+        tabs.setCurrentIndex(2);
         test::finishSlicedWork();
-        history->setCurrentIndex(history->model()->index(static_cast<int>(m_rng.uniformBelow(2)), 0));
-        find<QPushButton>("historyTake")->click();
-        tabs->setCurrentIndex(0);
+        history.setCurrentIndex(history.model()->index(static_cast<int>(m_rng.uniformBelow(2)), 0));
+        child<QPushButton>(*m_panel, "historyTake").click();
+        tabs.setCurrentIndex(0);
         answerQuestion();
     }
     void answerQuestion() {
@@ -287,8 +284,8 @@ private:
         question->button(agrees ? QMessageBox::Discard : QMessageBox::Cancel)->click();
     }
     void save() {
-        auto* button = find<QPushButton>("znodeSave");
-        if (button->isEnabled()) QTest::mouseClick(button, Qt::LeftButton);
+        auto& button = child<QPushButton>(*m_panel, "znodeSave");
+        if (button.isEnabled()) click(button);
     }
 
     void othersWrite() {
@@ -304,57 +301,59 @@ private:
                                                  "freeze leader",          "thaw all",    "kill all"};
         m_ensemble.trySubmit(Faults[m_rng.uniformBelow(std::size(Faults))]);
         if (m_rng.withProbability(1, 2)) return;
-        runFor(static_cast<int>(m_rng.uniformBelow(9000)));
+
+        pass(m_rng.uniformBelow(9000) * 1ms);
         m_ensemble.trySubmit("restart all");
         m_ensemble.trySubmit("thaw all");
         m_ensemble.trySubmit("heal all");
     }
 
     void changeFormat() {
-        auto* box = find<QComboBox>("znodeFormat");
-        if (box->isEnabled())
-            box->setCurrentIndex(static_cast<int>(m_rng.uniformBelow(static_cast<std::uint64_t>(box->count()))));
+        auto& box = child<QComboBox>(*m_panel, "znodeFormat");
+        if (box.isEnabled())
+            box.setCurrentIndex(static_cast<int>(m_rng.uniformBelow(static_cast<std::uint64_t>(box.count()))));
     }
     void changePretty() {
-        auto* pretty = find<QToolButton>("znodePretty");
-        if (pretty->isVisible() && pretty->isEnabled()) pretty->click();
+        auto& pretty = child<QToolButton>(*m_panel, "znodePretty");
+        if (pretty.isVisible() && pretty.isEnabled()) pretty.click();
     }
     void undoAndRedo() {
-        const QString before = text()->toPlainText();
-        int steps = 0;
-        for (int maxSteps = 1 + static_cast<int>(m_rng.uniformBelow(5));
-             steps < maxSteps && text()->document()->isUndoAvailable();)
-            ++steps, text()->undo();
+        const QString before = text().toPlainText();
+        const std::uint64_t maxSteps = 1 + m_rng.uniformBelow(5);
+        std::uint64_t steps = 0;
+        for (; steps < maxSteps && text().document()->isUndoAvailable(); ++steps)
+            text().undo();
         for (; steps > 0; --steps)
-            text()->redo();
-        if (text()->toPlainText() != before) qWarning("redo produced different text");
+            text().redo();
+        if (text().toPlainText() != before) qWarning("redo produced different text");
     }
 
     void answerNotice() {
-        auto* again = find<QPushButton>("znodeCreateAgain");
-        if (again->isVisible()) return QTest::mouseClick(again, Qt::LeftButton);
-        auto* overwrite = find<QPushButton>("znodeOverwrite");
-        if (!overwrite->isVisible() || !overwrite->isEnabled()) return;
-        if (m_rng.withProbability(1, 2)) return QTest::mouseClick(overwrite, Qt::LeftButton);
-        QTest::mouseClick(find<QPushButton>("znodeTheirs"), Qt::LeftButton);
+        auto& again = child<QPushButton>(*m_panel, "znodeCreateAgain");
+        if (again.isVisible()) return click(again);
+
+        auto& overwrite = child<QPushButton>(*m_panel, "znodeOverwrite");
+        if (!overwrite.isVisible() || !overwrite.isEnabled()) return;
+        if (m_rng.withProbability(1, 2)) return click(overwrite);
+        click(child<QPushButton>(*m_panel, "znodeTheirs"));
         answerQuestion();
     }
 
     /// Moves the cursor to a random time in history, or goes live if already viewing history.
     void toggleHistory() {
-        TraceIndex& index = m_ensemble.run.index;
+        TraceIndex& index = m_ensemble.index;
         if (!index.isLive()) return goLive();
         const std::int64_t now = index.now().us;
         index.seekToTime(VirtualTime{m_rng.uniformBetween(now / 2, now)});
         m_panel->refreshNow();
     }
     void goLive() {
-        m_ensemble.run.index.goLive();
+        m_ensemble.index.goLive();
         m_panel->refreshNow();
     }
 
     Rng m_rng;
-    Ensemble m_ensemble;
+    RejectingEnsemble m_ensemble;
     std::unique_ptr<ZnodePanel> m_panel;
     std::vector<Word> m_words;                       ///< words that have not reached the ensemble yet
     std::map<std::string, std::string> m_savedData;  ///< all data ever written to each znode

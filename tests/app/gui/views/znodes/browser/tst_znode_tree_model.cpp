@@ -9,6 +9,7 @@
 #include "app/gui/views/znodes/browser/trace_znode_source.h"
 #include "app/gui/views/znodes/browser/znode_tree_model.h"
 #include "engine/base/rng.h"
+#include "tests/support/waiting.h"
 
 namespace tst_znode_tree_model {
 
@@ -77,9 +78,7 @@ private:
 
 /// Checks the item model contract during a test. It does not fetch rows, because that would expand the whole tree.
 struct Tester {
-    explicit Tester(ZnodeTreeModel& model) : tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest) {
-        tester.setUseFetchMore(false);
-    }
+    explicit Tester(ZnodeTreeModel& model) : tester(&model) { tester.setUseFetchMore(false); }
     QAbstractItemModelTester tester;
 };
 
@@ -156,6 +155,7 @@ private slots:
         const QModelIndex root = model.index(0, 0);
         QVERIFY(model.hasChildren(root));
         QCOMPARE(model.rowCount(root), 0);
+
         model.fetchMore(root);
         QCOMPARE(names(model, root), (QStringList{u"a"_s, u"b"_s, u"zookeeper"_s}));
         QVERIFY(!model.hasChildren(model.index(0, 0, root)));
@@ -199,6 +199,7 @@ private slots:
         source.setTrees(builder.tree());
         const QPersistentModelIndex a(model.loadPath("/a"));
         QVERIFY(!model.hasChildren(a));
+
         builder.create("/a/one");
         source.setTrees(builder.tree());
         QVERIFY(model.hasChildren(a));
@@ -215,6 +216,7 @@ private slots:
         source.setTrees(builder.tree());
         const QPersistentModelIndex a(model.loadPath("/a"));
         QVERIFY(model.hasChildren(a));
+
         builder.remove("/a/one");
         QSignalSpy layout(&model, &QAbstractItemModel::layoutChanged);
         source.setTrees(builder.tree());
@@ -365,6 +367,7 @@ private slots:
         QVERIFY(mark("/").contains(u'4'));
         QCOMPARE(model.loadPath("/both").data(ZnodeRow::Role).value<ZnodeRow>().value, u"x | y"_s);
         QVERIFY(model.loadPath("/there/below").isValid());
+
         source.setTrees(here.tree());
         QVERIFY(!model.loadPath("/there").isValid());
         QCOMPARE(mark("/both"), QString());
@@ -393,9 +396,9 @@ private slots:
         const QPersistentModelIndex data = model.loadPath(path(0));
         connect(&source.comparison(), &TreeComparison::changed, &model,
                 [data] { QCOMPARE(data.data(ZnodeRow::Role).value<ZnodeRow>().value, u"x"_s); });
-        QTRY_COMPARE_WITH_TIMEOUT(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyLeft, 60'000);
+        EVENTUALLY_COMPARE(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyLeft);
         QCOMPARE(source.comparison().diff().differenceCountBelow("/"), Count / 2 + 1);
-        QTRY_VERIFY(!model.isLoadingPages());
+        EVENTUALLY_VERIFY(!model.isLoadingPages());
         QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
 
         source.setReplicaNames(u"2"_s, u"1"_s);
@@ -439,10 +442,12 @@ private slots:
         QCOMPARE(model.filteredChildCount(), 2);
         QVERIFY(model.loadPath("/apple/pie").isValid());
         QVERIFY(!model.loadPath("/banana").isValid());
+
         builder.create("/grape");
         builder.create("/kiwi");
         source.setTrees(builder.tree());
         QCOMPARE(model.filteredChildCount(), 3);
+
         model.setFilter({}, {});
         QCOMPARE(model.rowCount(model.index(0, 0)), 6);
     }
@@ -465,6 +470,7 @@ private slots:
         const QPersistentModelIndex top = model.index(0, 0);
         model.fetchMore(top);
         QCOMPARE(model.rowCount(top), Part);
+
         const QPersistentModelIndex chosen = model.loadPath(path(2 * Part + 777));
         for (int i = 0; i < 2 * Part; i += 11)
             builder.remove(path(i));
@@ -474,7 +480,7 @@ private slots:
             model.setFilter("/", filter);
             builder.create("/0" + filter.toStdString() + std::string(++round, '-'));
             source.setTrees(builder.tree());
-            QTRY_VERIFY_WITH_TIMEOUT(!model.isLoadingPages(), 60'000);
+            EVENTUALLY_VERIFY(!model.isLoadingPages());
             QCOMPARE(names(model, top), children(filter));
             QCOMPARE(model.pathOf(chosen), path(2 * Part + 777));
         }
@@ -499,7 +505,8 @@ private slots:
             builder.create("/n" + std::to_string(1'000'000 + i));
         source.setTrees(builder.tree());
         model.fetchMore(model.index(0, 0));
-        QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(model.index(0, 0)), 100'001, 60'000);
+        EVENTUALLY_COMPARE(model.rowCount(model.index(0, 0)), 100'001);
+
         builder.create("/n1050000a");
         builder.remove("/n1000007");
         source.setTrees(builder.tree());
