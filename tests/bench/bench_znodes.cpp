@@ -24,7 +24,8 @@
 #include "tests/support/cpu_clock.h"
 #include "tests/support/fake_zookeeper_server.h"
 #include "tests/support/memory.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/support/scripted_run.h"
+#include "tests/support/widgets.h"
 
 using namespace qs;
 using namespace qs::client;
@@ -32,46 +33,48 @@ using namespace qs::model;
 using namespace qs::views;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
+using test::child;
 
 namespace {
 
 constexpr int Children = 100'000;
 constexpr std::size_t ValueBytes = 900 * 1024;
 
-struct Fixture {
-    test::SmallEnsemble ensemble;
-    ViewState state;
-    ClientInfo clients{ensemble.index};
-    ZnodePanel panel{ensemble.index, state, clients, ensemble};
-    QTreeView* view = panel.findChild<QTreeView*>(u"znodeTree"_s);
+/// The panel on an ensemble in which /folder has many children.
+struct LargeFolder : test::ScriptedRun {
+    ZnodePanel panel{index, viewState, run.clients, *this};
+    QTreeView* view = &child<QTreeView>(panel, "znodeTree");
 
-    explicit Fixture(int children = Children, const std::string& name = "child-") {
-        ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
-        ensemble.create("/folder");
+    explicit LargeFolder(int children = Children, const std::string& name = "child-") {
+        create("/folder");
         for (int i = 0; i < children; ++i) {
-            ensemble.create("/folder/" + name + std::to_string(1'000'000 + i), "value");
-            if (i % 1000 == 0) deliver(2000);
+            create("/folder/" + name + std::to_string(1'000'000 + i), "value");
+            if (i % 1000 == 0) deliver(2s);
         }
-        deliver(2000);
-        panel.findChild<QToolButton*>(u"znodeEdit"_s)->click();
-        panel.resize(300, 900);
-        panel.show();
-        if (!QTest::qWaitForWindowExposed(&panel)) qFatal("the window never appeared");
+        deliver(2s);
+
+        child<QToolButton>(panel, "znodeEdit").click();
+        test::showWindow(panel, {300, 900});
         panel.refreshNow();
         panel.revealZnode("/folder");
         QCoreApplication::processEvents();
     }
     QModelIndex folder() const { return view->currentIndex(); }
 
-    /// Commits the new writes, advances time by `millis` and delivers the records to the GUI. Uncommitted proposals
-    /// would accumulate in the cluster state, which does not happen in a real ensemble.
-    void deliver(int millis) {
-        while (committed.index < ensemble.head().index) {
+    /// Bypasses the Run's event list, whose time-sliced work would distort the measurements.
+    void flush() {
+        index.append(takeBatch());
+        run.clients.finishBatch();
+    }
+    /// Commits the new writes, lets `span` pass and delivers the records to the GUI. Uncommitted proposals would
+    /// accumulate in the cluster state, which does not happen in a real ensemble.
+    void deliver(test::Time span) {
+        while (committed.index < head().index) {
             ++committed.index;
-            ensemble.record(ensemble.Leader, trace::Committed{committed, ensemble.tables().zxid(committed), 0});
+            add(Leader, trace::Committed{committed, tables().zxid(committed), 0});
         }
-        ensemble.pass(millis);
-        ensemble.flush();
+        pass(span);
+        flush();
     }
     trace::TxnRef committed;
 };
@@ -86,11 +89,9 @@ void send(QWidget* widget, int key, Qt::KeyboardModifiers modifiers = {}) {
 /// longest event loop iteration after it. Times are milliseconds of thread CPU time, with wall time in parentheses.
 class Typist {
 public:
-    /// If `fixture` is not null, its ensemble creates, updates and deletes children of /folder after each action.
-    explicit Typist(QWidget& window, Fixture* fixture = nullptr) : m_fixture(fixture) {
-        window.resize(fixture ? 400 : 1100, 900);
-        window.show();
-        if (!QTest::qWaitForWindowActive(&window)) qFatal("the window never became active");
+    /// If `writer` is not null, it creates, updates and deletes children of /folder after each action.
+    explicit Typist(QWidget& window, LargeFolder* writer = nullptr) : m_writer(writer) {
+        test::showWindow(window, {writer ? 400 : 1100, 900});
         wait(pauseMs);
     }
 
@@ -108,7 +109,7 @@ public:
         step(action);
         for (const QDeadlineTimer end(120'000); isDone && !isDone(); wait(KeyMs, false)) {
             if (end.hasExpired()) qFatal("timed out: %s", title);
-            if (m_fixture) write();
+            if (m_writer) write();
         }
         finish(title);
     }
@@ -148,7 +149,7 @@ private:
             action();
             QCoreApplication::sendPostedEvents();
         });
-        if (m_fixture) write();
+        if (m_writer) write();
         wait(KeyMs, false);
     }
 
@@ -163,7 +164,7 @@ private:
     /// If `isIdle` is set, waits until the window has been idle for `millis`.
     void wait(int millis, bool isIdle = true) {
         constexpr double BusyMs = 3;
-        const auto* model = m_fixture ? static_cast<const ZnodeTreeModel*>(m_fixture->view->model()) : nullptr;
+        const auto* model = m_writer ? static_cast<const ZnodeTreeModel*>(m_writer->view->model()) : nullptr;
         for (QDeadlineTimer end(millis); !end.hasExpired(); QThread::msleep(1)) {
             const double ms = measure(m_between, [] { QCoreApplication::processEvents(); });
             if (isIdle && (ms > BusyMs || (model && model->isLoadingPages()))) end.setRemainingTime(millis);
@@ -173,14 +174,14 @@ private:
     void write() {
         const auto path = [](int number) { return "/folder/新-" + std::to_string(number * 7919 % 100'000); };
         for (int i = 0; i < writesPerKey; ++i) {
-            m_fixture->ensemble.create(path(++m_written), "新");
-            if (m_written > 20) m_fixture->ensemble.set(path(m_written - 10), "旧");
-            if (m_written > 20) m_fixture->ensemble.remove(path(m_written - 20));
+            m_writer->create(path(++m_written), "新");
+            if (m_written > 20) m_writer->set(path(m_written - 10), "旧");
+            if (m_written > 20) m_writer->remove(path(m_written - 20));
         }
-        measure(m_records, [this] { m_fixture->deliver(KeyMs); });
+        measure(m_records, [this] { m_writer->deliver(KeyMs * 1ms); });
     }
 
-    Fixture* m_fixture;
+    LargeFolder* m_writer;
     Peak m_action;
     Peak m_between;
     Peak m_records;
@@ -210,19 +211,19 @@ class BenchZnodes : public QObject {
     Q_OBJECT
 private slots:
     void expandingAndScrollingManyChildren() {
-        Fixture b;
+        LargeFolder znodes;
         const double closedMb = test::residentMb();
         QElapsedTimer timer;
         timer.start();
         const auto closed = test::allocated;
-        b.view->expand(b.folder());
-        b.panel.grab();
+        znodes.view->expand(znodes.folder());
+        znodes.panel.grab();
         const qint64 openMs = timer.elapsed();
-        while (static_cast<const ZnodeTreeModel*>(b.view->model())->isLoadingPages())
+        while (static_cast<const ZnodeTreeModel*>(znodes.view->model())->isLoadingPages())
             QCoreApplication::processEvents();
         const qint64 allMs = timer.elapsed();
         const auto opening = test::allocated - closed;
-        QCOMPARE(b.view->model()->rowCount(b.folder()), Children);
+        QCOMPARE(znodes.view->model()->rowCount(znodes.folder()), Children);
         const double opened = test::residentMb() - closedMb;
 
         std::vector<double> frames;
@@ -231,22 +232,23 @@ private slots:
             const int row = static_cast<int>((static_cast<qint64>(i) * 7919) % Children);
             timer.start();
             const auto before = test::allocated;
-            b.view->scrollTo(b.view->model()->index(row, 0, b.folder()), QAbstractItemView::PositionAtCenter);
-            b.view->grab();
+            znodes.view->scrollTo(znodes.view->model()->index(row, 0, znodes.folder()),
+                                  QAbstractItemView::PositionAtCenter);
+            znodes.view->grab();
             maxPerFrame = std::max(maxPerFrame, (test::allocated - before).blocks);
             frames.push_back(static_cast<double>(timer.nsecsElapsed()) / 1e6);
         }
         std::sort(frames.begin(), frames.end());
 
-        b.ensemble.create("/folder/child-1050000a");
-        b.ensemble.flush();
+        znodes.create("/folder/child-1050000a");
+        znodes.flush();
         timer.start();
         const auto stale = test::allocated;
-        b.panel.refreshNow();
+        znodes.panel.refreshNow();
         const qint64 updateMs = timer.elapsed();
         const auto updating = test::allocated - stale;
 
-        b.view->collapse(b.folder());
+        znodes.view->collapse(znodes.folder());
         qInfo(
             "%d children: rows on screen %lld ms, all listed %lld ms, %llu allocations; scroll anywhere median %.1f "
             "ms, longest %.1f ms, %llu allocations; update %lld ms, %llu allocations; %.1f MB more when expanded",
@@ -261,25 +263,25 @@ private slots:
 
     void navigatingManyChildren() {
         using enum Qt::Key;
-        Fixture b(300'000, "订单-");
-        Typist typist(b.panel, &b);
-        const QPersistentModelIndex folder = b.folder();
-        typist.press("expanding the znode", b.view, {Key_Right});
-        QVERIFY(b.view->model()->rowCount(folder) >= 300'000);
-        typist.press("arrows and pages", b.view,
+        LargeFolder znodes(300'000, "订单-");
+        Typist typist(znodes.panel, &znodes);
+        const QPersistentModelIndex folder = znodes.folder();
+        typist.press("expanding the znode", znodes.view, {Key_Right});
+        QVERIFY(znodes.view->model()->rowCount(folder) >= 300'000);
+        typist.press("arrows and pages", znodes.view,
                      {Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up, Key_Home, Key_Down, Key_Down});
-        typist.press("selecting all", b.view, {Key_A}, Qt::ControlModifier);
-        typist.press("selecting pages, and the rest", b.view, {Key_PageDown, Key_PageDown, Key_End, Key_Home},
+        typist.press("selecting all", znodes.view, {Key_A}, Qt::ControlModifier);
+        typist.press("selecting pages, and the rest", znodes.view, {Key_PageDown, Key_PageDown, Key_End, Key_Home},
                      Qt::ShiftModifier);
-        typist.press("back into the folder", b.view, {Key_Down, Key_Down});
-        QTest::keyClick(b.view, Key_F, Qt::ControlModifier);
-        auto* filter = b.panel.findChild<QLineEdit*>(u"znodeFind"_s);
+        typist.press("back into the folder", znodes.view, {Key_Down, Key_Down});
+        QTest::keyClick(znodes.view, Key_F, Qt::ControlModifier);
+        auto* filter = &child<QLineEdit>(znodes.panel, "znodeFind");
         typist.press("typing in the filter", filter, {u'单', '-', '1', '2', '3', '4'});
-        QCOMPARE(b.view->model()->rowCount(folder), 1000);
+        QCOMPARE(znodes.view->model()->rowCount(folder), 1000);
         typist.press("emptying the filter", filter, std::vector<int>(6, Key_Backspace));
         typist.press("a filter that leaves scattered rows", filter, {'7', '7', Key_Backspace, Key_Escape});
         typist.writesPerKey = 300;
-        typist.press("arrows during 900 writes per key", b.view, std::vector<int>(12, Key_Down));
+        typist.press("arrows during 900 writes per key", znodes.view, std::vector<int>(12, Key_Down));
         typist.printRecords();
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
@@ -292,7 +294,7 @@ private slots:
         Typist typist(znodes);
         auto* view = znodes.findChild<QTreeView*>(u"attachTree"_s);
         const auto* model = static_cast<const ZnodeTreeModel*>(view->model());
-        QTRY_VERIFY(model->indexOf("/folder").isValid());
+        EVENTUALLY_VERIFY(model->indexOf("/folder").isValid());
         const QPersistentModelIndex folder = model->indexOf("/folder");
         view->setCurrentIndex(folder);
         const auto list = [&](const char* title, std::vector<std::string> names, const std::function<void()>& action) {
@@ -339,48 +341,48 @@ private slots:
     void readingLargeValues() {
         using enum Qt::Key;
         QFETCH(QByteArray, value);
-        Fixture b(1000, "订单-");
+        LargeFolder znodes(1000, "订单-");
         for (const char* path : {"/值0", "/值1", "/值2"})
-            b.ensemble.create(path, value.toStdString());
-        b.deliver(0);
-        b.panel.refreshNow();
-        Typist typist(b.panel, &b);
-        b.view->setFocus();
-        b.panel.revealZnode("/值0");
-        typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
+            znodes.create(path, value.toStdString());
+        znodes.deliver(0ms);
+        znodes.panel.refreshNow();
+        Typist typist(znodes.panel, &znodes);
+        znodes.view->setFocus();
+        znodes.panel.revealZnode("/值0");
+        typist.press("arrows between values", znodes.view, {Key_Down, Key_Down, Key_Up});
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "arrow key cost must not grow with the number of lines");
-        auto* text = b.panel.findChild<ZnodeDataEdit*>(u"znodeData"_s);
-        auto* editor = b.panel.findChild<ZnodeEditor*>();
+        auto* text = &child<ZnodeDataEdit>(znodes.panel, "znodeData");
+        auto* editor = &child<ZnodeEditor>(znodes.panel);
         QVERIFY(text->isReadOnly());
         std::string theirs = value.toStdString();
         theirs.replace(theirs.find("port"), 4, "PORT");
         typist.act(
-            "a concurrent write", [&] { b.ensemble.set("/值1", theirs); }, [&] { return text->bytes() == theirs; });
+            "a concurrent write", [&] { znodes.set("/值1", theirs); }, [&] { return text->bytes() == theirs; });
         typist.press("paging", text, {Key_PageDown, Key_End, Key_PageUp, Key_Home});
         typist.act("restoring an old value", [&] { editor->editBytes(value.toStdString()); });
         typist.act(
             "saving it", [editor] { editor->save(); }, [editor] { return editor->unsavedPaths().empty(); });
         QTest::keyClick(text, Key_F, Qt::ControlModifier);
         typist.press("finding in it", editor->findChild<QLineEdit*>(), {'0', '~', Key_Escape});
-        auto* format = b.panel.findChild<QComboBox*>(u"znodeFormat"_s);
+        auto* format = &child<QComboBox>(znodes.panel, "znodeFormat");
         const int first = format->currentIndex();
         for (const QString& name : {u"Hex"_s, u"Text"_s, u"JSON"_s})
             typist.act(qPrintable(u"showing it as "_s + name), [&] { format->setCurrentText(name); });
         format->setCurrentIndex(first);
-        if (auto* pretty = b.panel.findChild<QToolButton*>(u"znodePretty"_s); pretty->isVisible()) {
+        if (auto* pretty = &child<QToolButton>(znodes.panel, "znodePretty"); pretty->isVisible()) {
             typist.act("Pretty", [pretty] { pretty->click(); });
             typist.act("Pretty again", [pretty] { pretty->click(); });
         }
         typist.act("comparing with an old value", [&] {
-            showSideBySide("/值1", {{}, value.toStdString()}, {{}, theirs}, &b.panel);
+            showSideBySide("/值1", {{}, value.toStdString()}, {{}, theirs}, &znodes.panel);
         });
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
     /// Each action opens dialogs that run nested event loops, so a timer measures the iterations.
     void subtreeActionsOnManyChildren() {
-        Fixture b(300'000, "订单-");
-        const auto measure = [&b](const char* title, const char* field, const std::function<void()>& action) {
+        LargeFolder znodes(300'000, "订单-");
+        const auto measure = [&](const char* title, const char* field, const std::function<void()>& action) {
             double last = test::cpuMs();
             double longest = 0;
             auto blocks = test::allocated;
@@ -410,10 +412,10 @@ private slots:
             QVERIFY2(peak <= 40'000, "iteration cost must not grow with the number of children");
             QVERIFY(keys > 3 || *field == 0);
         };
-        const auto trigger = [&b](const char* name) {
-            return [action = b.panel.findChild<QAction*>(QLatin1String(name))] { action->trigger(); };
+        const auto trigger = [&](const char* name) {
+            return [action = &child<QAction>(znodes.panel, name)] { action->trigger(); };
         };
-        auto* actions = b.panel.findChild<ZnodeActions*>();
+        auto* actions = &child<ZnodeActions>(znodes.panel);
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"all.json"_s);
         measure("delete", "deleteCount", trigger("znodeDelete"));
@@ -424,30 +426,30 @@ private slots:
 
     void navigatingWhileComparingReplicas() {
         using enum Qt::Key;
-        Fixture b(300'000, "订单-");
-        b.ensemble.followed = false;
-        Typist typist(b.panel, &b);
-        const TraceZnodeSource* source = &b.panel.findChild<TreePage*>()->source();
-        const auto choose = [&](const char* title, const QString& name, int node) {
-            auto* box = b.panel.findChild<QComboBox*>(name);
+        LargeFolder znodes(300'000, "订单-");
+        znodes.followed = false;
+        Typist typist(znodes.panel, &znodes);
+        const TraceZnodeSource* source = &child<TreePage>(znodes.panel).source();
+        const auto choose = [&](const char* title, const char* name, int node) {
+            auto* box = &child<QComboBox>(znodes.panel, name);
             const auto action = [box, node] {
                 box->setCurrentIndex(box->findData(node));
                 emit box->activated(box->currentIndex());
             };
             typist.act(title, action, [source] { return !source->isComparing() || source->comparison().hasResult(); });
         };
-        typist.press("expanding the znode", b.view, {Key_Right});
-        choose("comparing with a lagging node", u"znodeOther"_s, 2);
+        typist.press("expanding the znode", znodes.view, {Key_Right});
+        choose("comparing with a lagging node", "znodeOther", 2);
         // The writes continue while the comparison runs, and leave between 10 and 20 new znodes at any time.
         const auto differences = source->comparison().diff().differenceCountBelow("/folder");
         QVERIFY2(differences >= 10 && differences <= 20, QByteArray::number(static_cast<qint64>(differences)));
-        typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
-        choose("comparing with an empty node", u"znodeOther"_s, 3);
+        typist.press("stepping through differences", znodes.view, {Key_F8, Key_F8, Key_End, Key_F8});
+        choose("comparing with an empty node", "znodeOther", 3);
         QVERIFY(source->comparison().diff().differenceCountBelow("/folder") >= 300'000);
-        typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
-        choose("ending the comparison", u"znodeOther"_s, 0);
-        choose("showing another node", u"znodeReplica"_s, 2);
-        choose("showing the empty node", u"znodeReplica"_s, 3);
+        typist.press("stepping through differences", znodes.view, {Key_F8, Key_F8, Key_End, Key_F8});
+        choose("ending the comparison", "znodeOther", 0);
+        choose("showing another node", "znodeReplica", 2);
+        choose("showing the empty node", "znodeReplica", 3);
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 };

@@ -7,7 +7,11 @@
 namespace qs::test {
 
 struct AnalyzedEnsemble : ScriptedEnsemble {
-    void run(const std::string& text) { execute(command::parse(text).value()); }
+    /// Also applies the new records to the accounts.
+    void execute(const std::string& line) {
+        ScriptedEnsemble::execute(line);
+        flush();
+    }
     /// Applies the new records to the accounts.
     void flush() {
         const trace::Batch batch = takeBatch();

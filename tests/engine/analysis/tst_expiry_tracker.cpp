@@ -15,30 +15,31 @@ using Kind = ExpiryNotice::Kind;
 
 constexpr VirtualTime End = VirtualTime::ofMs(60'000);
 
-struct Fixture : test::AnalyzedEnsemble {
+/// An ensemble whose clients lose their connections and sessions.
+struct ExpiringSessions : test::AnalyzedEnsemble {
     SessionId start(const std::string& client) {
-        run("client " + client + ": get /");
+        execute("client " + client + ": get /");
         return sessionOf(client);
     }
-    void disconnect(ConnectionId connection, SessionId session, const Text& reason) {
-        record(Leader, trace::ClientDisconnected{connection, session, phraseText(reason)});
+    void closeConnection(ConnectionId connection, SessionId session, const Text& reason) {
+        add(Leader, trace::ClientDisconnected{connection, session, text(reason)});
         flush();
     }
     void expire(SessionId session) {
-        record(Leader, trace::SessionExpired{session});
+        add(Leader, trace::SessionExpired{session});
         flush();
     }
     /// A server rejects a connection because its session has expired. Old recordings do not name the session.
     void rejectReconnect(SessionId session) {
         const ConnectionId connection{100};
-        record(Leader, trace::ClientConnected{connection, false});
-        disconnect(connection, session, makeText<Phrase::SessionExpired>());
+        add(Leader, trace::ClientConnected{connection, false});
+        closeConnection(connection, session, makeText<Phrase::SessionExpired>());
     }
     std::uint64_t cutOff(const std::string& client, NodeSet nodes) {
-        return record({}, trace::FaultChanged{.kind = FaultKind::ClientLink,
-                                              .on = !nodes.empty(),
-                                              .amount = static_cast<std::int64_t>(nodes.bits()),
-                                              .text = text(client)});
+        return add(0, trace::FaultChanged{.kind = FaultKind::ClientLink,
+                                          .on = !nodes.empty(),
+                                          .amount = static_cast<std::int64_t>(nodes.bits()),
+                                          .text = text(client)});
     }
 };
 
@@ -49,60 +50,60 @@ class TstExpiryTracker : public QObject {
 
 private slots:
     void rejectionNotifiesOnlyExpiredClient() {
-        Fixture f;
-        const SessionId ada = f.start("ada");
-        f.expire(ada);
-        QVERIFY(f.expiries.noticeFor(ada, End).kind == Kind::None);
+        ExpiringSessions ensemble;
+        const SessionId ada = ensemble.start("ada");
+        ensemble.expire(ada);
+        QVERIFY(ensemble.expiries.noticeFor(ada, End).kind == Kind::None);
 
-        const SessionId bob = f.start("bob");
-        f.expire(bob);
-        f.pass(1000);
-        f.rejectReconnect(ada);
-        QVERIFY(f.expiries.noticeFor(bob, End).kind == Kind::None);
-        QVERIFY(f.expiries.noticeFor(ada, VirtualTime::ofMs(999)).kind == Kind::None);
-        QVERIFY(f.expiries.noticeFor(ada, VirtualTime::ofMs(1000)).kind == Kind::Notified);
+        const SessionId bob = ensemble.start("bob");
+        ensemble.expire(bob);
+        ensemble.pass(1s);
+        ensemble.rejectReconnect(ada);
+        QVERIFY(ensemble.expiries.noticeFor(bob, End).kind == Kind::None);
+        QVERIFY(ensemble.expiries.noticeFor(ada, VirtualTime::ofMs(999)).kind == Kind::None);
+        QVERIFY(ensemble.expiries.noticeFor(ada, VirtualTime::ofMs(1000)).kind == Kind::Notified);
     }
 
     void rejectionWithoutSessionIsNotAttributed() {
-        Fixture f;
-        const SessionId ada = f.start("ada");
-        const SessionId bob = f.start("bob");
-        f.expire(ada);
-        f.expire(bob);
-        f.rejectReconnect({});
-        QVERIFY(f.expiries.noticeFor(ada, End).kind == Kind::Unknown);
-        QVERIFY(f.expiries.noticeFor(bob, End).kind == Kind::Unknown);
+        ExpiringSessions ensemble;
+        const SessionId ada = ensemble.start("ada");
+        const SessionId bob = ensemble.start("bob");
+        ensemble.expire(ada);
+        ensemble.expire(bob);
+        ensemble.rejectReconnect({});
+        QVERIFY(ensemble.expiries.noticeFor(ada, End).kind == Kind::Unknown);
+        QVERIFY(ensemble.expiries.noticeFor(bob, End).kind == Kind::Unknown);
     }
 
     void clientThatDisconnectedWithoutFaultHasExited() {
-        Fixture f;
-        const SessionId ada = f.start("ada");
-        const SessionId bob = f.start("bob");
-        f.cutOff("bob", NodeSet::of(f.Leader));
-        f.pass(500);
-        f.disconnect(f.connectionOf("ada"), ada, makeText<Phrase::ClientClosed>());
-        f.disconnect(f.connectionOf("bob"), bob, makeText<Phrase::ClientClosed>());
-        f.pass(4000);
-        f.expire(ada);
-        f.expire(bob);
-        QVERIFY(f.expiries.exitTime(ada) == VirtualTime::ofMs(500));
-        QVERIFY(f.expiries.exitTime(bob).isNever());
+        ExpiringSessions ensemble;
+        const SessionId ada = ensemble.start("ada");
+        const SessionId bob = ensemble.start("bob");
+        ensemble.cutOff("bob", NodeSet::of(ensemble.Leader));
+        ensemble.pass(500ms);
+        ensemble.closeConnection(ensemble.connectionOf("ada"), ada, makeText<Phrase::ClientClosed>());
+        ensemble.closeConnection(ensemble.connectionOf("bob"), bob, makeText<Phrase::ClientClosed>());
+        ensemble.pass(4s);
+        ensemble.expire(ada);
+        ensemble.expire(bob);
+        QVERIFY(ensemble.expiries.exitTime(ada) == VirtualTime::ofMs(500));
+        QVERIFY(ensemble.expiries.exitTime(bob).isNever());
     }
 
     void cutLastsFromItsFirstRecordUntilItIsHealed() {
-        Fixture f;
-        f.pass(100);
-        const std::uint64_t cutSeq = f.cutOff("ada", NodeSet::of(f.Leader));
-        f.pass(100);
-        f.cutOff("ada", NodeSet::of(f.Leader).unite(NodeSet::of(f.Follower)));
-        f.pass(100);
-        f.cutOff("ada", {});
-        f.flush();
-        QVERIFY(!f.faults.faultAt("ada", cutSeq - 1).isActive());
-        QVERIFY(f.faults.faultAt("ada", cutSeq).isActive());
-        QVERIFY(f.faults.cutTime("ada", f.Leader, VirtualTime::ofMs(250)) == VirtualTime::ofMs(100));
-        QVERIFY(f.faults.cutTime("ada", f.Follower, VirtualTime::ofMs(250)) == VirtualTime::ofMs(200));
-        QVERIFY(f.faults.cutTime("ada", f.Leader, VirtualTime::ofMs(300)).isNever());
+        ExpiringSessions ensemble;
+        ensemble.pass(100ms);
+        const std::uint64_t cutSeq = ensemble.cutOff("ada", NodeSet::of(ensemble.Leader));
+        ensemble.pass(100ms);
+        ensemble.cutOff("ada", NodeSet::of(ensemble.Leader).unite(NodeSet::of(ensemble.Follower)));
+        ensemble.pass(100ms);
+        ensemble.cutOff("ada", {});
+        ensemble.flush();
+        QVERIFY(!ensemble.faults.faultAt("ada", cutSeq - 1).isActive());
+        QVERIFY(ensemble.faults.faultAt("ada", cutSeq).isActive());
+        QVERIFY(ensemble.faults.cutTime("ada", ensemble.Leader, VirtualTime::ofMs(250)) == VirtualTime::ofMs(100));
+        QVERIFY(ensemble.faults.cutTime("ada", ensemble.Follower, VirtualTime::ofMs(250)) == VirtualTime::ofMs(200));
+        QVERIFY(ensemble.faults.cutTime("ada", ensemble.Leader, VirtualTime::ofMs(300)).isNever());
     }
 };
 

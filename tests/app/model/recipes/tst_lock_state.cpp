@@ -6,7 +6,7 @@
 #include "app/model/recipes/recipe_paths.h"
 #include "engine/base/phrases.h"
 #include "tests/support/fault_events.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/support/scripted_run.h"
 
 namespace tst_lock_state {
 
@@ -17,78 +17,67 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A lock whose znodes belong to external clients.
-struct Fixture {
-    test::SmallEnsemble ensemble;
-    ClientInfo clients{ensemble.index};
+struct ContendedLock : test::ScriptedRun {
     std::uint32_t connections = 900;
 
-    Fixture() {
-        ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
-        ensemble.create("/lock");
-    }
+    ContendedLock() { create("/lock"); }
+
     /// Adds a client to the queue with the given znode. Names the client `who` unless that is empty.
     void join(const std::string& client, const std::string& znode, const std::string& who = {}) {
-        const SessionId session = ensemble.sessionOf(client);
-        if (!who.empty()) ensemble.run("name conn " + std::to_string(ensemble.connectionOf(client).value) + ' ' + who);
-        ensemble.create("/lock/" + znode, "10.0.0.7", tree::ZnodeKind::Ephemeral, session);
+        const SessionId session = sessionOf(client);
+        if (!who.empty()) execute("name conn " + std::to_string(connectionOf(client).value) + ' ' + who);
+        create("/lock/" + znode, "10.0.0.7", tree::ZnodeKind::Ephemeral, session);
     }
     void watch(const std::string& client, const std::string& path, tree::WatchKind kind = tree::WatchKind::DataWatch) {
-        ensemble.record(
-            test::SmallEnsemble::Leader,
-            trace::WatchSet{ensemble.connectionOf(client), ensemble.sessionOf(client), kind, ensemble.text(path)});
+        add(Leader, trace::WatchSet{connectionOf(client), sessionOf(client), kind, text(path)});
     }
     void expire(SessionId session) {
-        ensemble.record(test::SmallEnsemble::Leader, trace::SessionExpired{session});
-        ensemble.apply(tree::CloseSessionTxn{}, session);
+        add(Leader, trace::SessionExpired{session});
+        apply(tree::CloseSessionTxn{}, session);
     }
     /// Connects an external program. As with a server process, the name is assigned after the session opens.
     SessionId connectProgram(const std::string& name) {
         const ConnectionId connection{++connections};
         const SessionId session{connections};
-        ensemble.apply(tree::CreateSessionTxn{6000}, session);
-        ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
-        ensemble.record(test::SmallEnsemble::Leader, trace::SessionOpened{connection, session, 6000, false});
-        ensemble.flush();
-        ensemble.run("name conn " + std::to_string(connections) + ' ' + name);
+        apply(tree::CreateSessionTxn{6000}, session);
+        openSession(connection, session, true, 6000);
+        flush();
+        execute("name conn " + std::to_string(connections) + ' ' + name);
         return session;
     }
     SessionId joinAsProgram(const std::string& name, int number) {
         const SessionId session = connectProgram(name);
-        ensemble.create("/lock/x__lock__000000000" + std::to_string(number), name, tree::ZnodeKind::Ephemeral, session);
+        create("/lock/x__lock__000000000" + std::to_string(number), name, tree::ZnodeKind::Ephemeral, session);
         return session;
     }
     /// Simulates a server notifying a program that its session has expired.
     void notifyExpired(SessionId session) {
         const ConnectionId connection{++connections};
-        ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
-        ensemble.record(
-            test::SmallEnsemble::Leader,
-            trace::ClientDisconnected{connection, session, ensemble.phraseText(makeText<Phrase::SessionExpired>())});
+        add(Leader, trace::ClientConnected{connection, true});
+        add(Leader, trace::ClientDisconnected{connection, session, text(makeText<Phrase::SessionExpired>())});
     }
     /// Closes the session's connection, as the operating system does when a process exits.
     void closeConnection(SessionId session) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
-        ensemble.record(
-            test::SmallEnsemble::Leader,
-            trace::ClientDisconnected{connection, session, ensemble.phraseText(makeText<Phrase::ClientClosed>())});
+        add(Leader, trace::ClientDisconnected{connection, session, text(makeText<Phrase::ClientClosed>())});
     }
     void sendRequest(SessionId session, std::int32_t opcode, const std::string& path) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
-        ensemble.record(test::SmallEnsemble::Leader,
-                        trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
+        add(Leader, trace::ClientCall{connection, session, 1, opcode, text(path)});
     }
     QString lossSummary() { return describeLostLock(lockState().recentLosses.at(0)); }
     LockState lockState() {
-        ensemble.flush();
-        return lockStateOf("/lock", ensemble.index, clients);
-    }
-    static QStringList holders(const LockState& lock) {
-        QStringList out;
-        for (const LockEntry& entry : lock.queue)
-            if (entry.isHolder) out << entry.clientLabel;
-        return out;
+        flush();
+        return lockStateOf("/lock", index, run.clients);
     }
 };
+
+QStringList holdersOf(const LockState& lock) {
+    QStringList out;
+    for (const LockEntry& entry : lock.queue)
+        if (entry.isHolder) out << entry.clientLabel;
+    return out;
+}
 
 }  // namespace
 
@@ -98,102 +87,103 @@ class TstLockState : public QObject {
 private slots:
     /// Kazoo's znode names start with a random prefix, so name order differs from queue order.
     void lowestSequenceNumberHoldsLock() {
-        Fixture b;
-        b.join("c", "0aa__lock__0000000002", "cem");
-        b.join("a", "ffe__lock__0000000000", "ada");
-        b.join("b", "7bd__lock__0000000001", "bob");
-        b.watch("b", "/lock/ffe__lock__0000000000");
-        b.watch("c", "/lock/7bd__lock__0000000001");
-        const LockState lock = b.lockState();
+        ContendedLock ensemble;
+        ensemble.join("c", "0aa__lock__0000000002", "cem");
+        ensemble.join("a", "ffe__lock__0000000000", "ada");
+        ensemble.join("b", "7bd__lock__0000000001", "bob");
+        ensemble.watch("b", "/lock/ffe__lock__0000000000");
+        ensemble.watch("c", "/lock/7bd__lock__0000000001");
+        const LockState lock = ensemble.lockState();
         QVERIFY(lock.isLockQueue);
-        QCOMPARE(Fixture::holders(lock), QStringList{u"ada"_s});
+        QCOMPARE(holdersOf(lock), QStringList{u"ada"_s});
         QCOMPARE(lock.queue[1].clientLabel, u"bob"_s);
         QCOMPARE(lock.queue[1].watchedEntryIndex, std::optional<std::size_t>(0));
         QCOMPARE(lock.queue[2].watchedEntryIndex, std::optional<std::size_t>(1));
         QCOMPARE(lock.wakeupCount, 1);
         QCOMPARE(lock.queue[0].timeoutMs, 4000);
-        QVERIFY(lock.queue[0].token == b.ensemble.tree().find("/lock/ffe__lock__0000000000")->czxid);
+        QVERIFY(lock.queue[0].token == ensemble.tree().find("/lock/ffe__lock__0000000000")->czxid);
     }
 
     void countsWatchersOfHolderAndParentAsHerd() {
-        Fixture b;
+        ContendedLock ensemble;
         for (const char* client : {"a", "b", "c", "d"})
-            b.join(client, std::string(client) + "-lock-000000000" + std::to_string(client[0] - 'a'));
-        b.watch("b", "/lock/a-lock-0000000000");
-        b.watch("c", "/lock/a-lock-0000000000");
-        b.watch("d", "/lock", tree::WatchKind::ChildWatch);
-        QCOMPARE(b.lockState().wakeupCount, 3);
-        b.ensemble.record(
-            test::SmallEnsemble::Leader,
-            trace::WatchFired{b.ensemble.connectionOf("c"), b.ensemble.sessionOf("c"),
-                              tree::WatchEventType::NodeDeleted, b.ensemble.text("/lock/a-lock-0000000000")});
-        QCOMPARE(b.lockState().wakeupCount, 2);
+            ensemble.join(client, std::string(client) + "-lock-000000000" + std::to_string(client[0] - 'a'));
+        ensemble.watch("b", "/lock/a-lock-0000000000");
+        ensemble.watch("c", "/lock/a-lock-0000000000");
+        ensemble.watch("d", "/lock", tree::WatchKind::ChildWatch);
+        QCOMPARE(ensemble.lockState().wakeupCount, 3);
+
+        ensemble.add(ensemble.Leader,
+                     trace::WatchFired{ensemble.connectionOf("c"), ensemble.sessionOf("c"),
+                                       tree::WatchEventType::NodeDeleted, ensemble.text("/lock/a-lock-0000000000")});
+        QCOMPARE(ensemble.lockState().wakeupCount, 2);
     }
 
     void readersShareLockUpToFirstWriter() {
-        Fixture b;
-        b.join("a", "_c_1-__READ__0000000000", "ada");
-        b.join("b", "_c_2-__READ__0000000001", "bob");
-        b.join("c", "_c_3-__WRIT__0000000002", "cem");
-        b.join("d", "_c_4-__READ__0000000003", "dan");
-        const LockState lock = b.lockState();
-        QCOMPARE(Fixture::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
+        ContendedLock ensemble;
+        ensemble.join("a", "_c_1-__READ__0000000000", "ada");
+        ensemble.join("b", "_c_2-__READ__0000000001", "bob");
+        ensemble.join("c", "_c_3-__WRIT__0000000002", "cem");
+        ensemble.join("d", "_c_4-__READ__0000000003", "dan");
+        const LockState lock = ensemble.lockState();
+        QCOMPARE(holdersOf(lock), (QStringList{u"ada"_s, u"bob"_s}));
         QVERIFY(lock.queue[0].isReader && !lock.queue[2].isReader);
     }
 
     /// All readers behind a writer watch that writer, and all of them can proceed when it releases the lock.
     void wokenReadersAreNotHerd() {
-        Fixture b;
-        b.join("a", "a__lock__0000000000");
+        ContendedLock ensemble;
+        ensemble.join("a", "a__lock__0000000000");
         for (const char* client : {"b", "c"}) {
-            b.join(client, std::string(client) + "__rlock__000000000" + std::to_string(client[0] - 'a'));
-            b.watch(client, "/lock/a__lock__0000000000");
+            ensemble.join(client, std::string(client) + "__rlock__000000000" + std::to_string(client[0] - 'a'));
+            ensemble.watch(client, "/lock/a__lock__0000000000");
         }
-        const LockState lock = b.lockState();
+        const LockState lock = ensemble.lockState();
         QCOMPARE(lock.wakeupCount, 2);
         QVERIFY(!lock.hasHerdEffect);
     }
 
     /// Each library considers only znodes that follow its own naming scheme.
     void kazooAndCuratorDoNotExcludeEachOther() {
-        Fixture b;
-        b.join("a", "7bd__lock__0000000000", "ada");
-        b.join("b", "_c_1-lock-0000000001", "bob");
-        b.join("c", "0aa__lock__0000000002", "cem");
-        const LockState lock = b.lockState();
+        ContendedLock ensemble;
+        ensemble.join("a", "7bd__lock__0000000000", "ada");
+        ensemble.join("b", "_c_1-lock-0000000001", "bob");
+        ensemble.join("c", "0aa__lock__0000000002", "cem");
+        const LockState lock = ensemble.lockState();
         QVERIFY(lock.hasMixedLibraries);
-        QCOMPARE(Fixture::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
+        QCOMPARE(holdersOf(lock), (QStringList{u"ada"_s, u"bob"_s}));
+
         QStringList lockHolders;
-        for (const LockHold& each : b.clients.locks.lockHolds())
-            lockHolders << lockHolderName(each, b.clients.requests);
-        QCOMPARE(lockHolders, Fixture::holders(lock));
+        for (const LockHold& each : ensemble.run.clients.locks.lockHolds())
+            lockHolders << lockHolderName(each, ensemble.run.clients.requests);
+        QCOMPARE(lockHolders, holdersOf(lock));
     }
 
     void librariesThatWatchEachOtherHaveOneHolder() {
-        Fixture b;
+        ContendedLock ensemble;
         const std::vector<std::string> znodes{"a__lock__0000000000", "b-lock-0000000001", "c__lock__0000000002"};
         for (std::size_t i = 0; i < znodes.size(); ++i) {
             const std::string client = znodes[i].substr(0, 1);
-            b.join(client, znodes[i], client);
-            if (i > 0) b.watch(client, "/lock/" + znodes[i - 1]);
+            ensemble.join(client, znodes[i], client);
+            if (i > 0) ensemble.watch(client, "/lock/" + znodes[i - 1]);
         }
         for (std::size_t i = 0; i < znodes.size(); ++i) {
-            const LockState lock = b.lockState();
-            QCOMPARE(Fixture::holders(lock), QStringList{QString::fromStdString(znodes[i].substr(0, 1))});
+            const LockState lock = ensemble.lockState();
+            QCOMPARE(holdersOf(lock), QStringList{QString::fromStdString(znodes[i].substr(0, 1))});
             QVERIFY(!lock.hasMixedLibraries);
-            QCOMPARE(b.clients.locks.lockHolds().size(), i + 1);
-            b.ensemble.remove("/lock/" + znodes[i]);
+            QCOMPARE(ensemble.run.clients.locks.lockHolds().size(), i + 1);
+            ensemble.remove("/lock/" + znodes[i]);
         }
     }
 
     void sessionCanHaveSeveralQueueEntries() {
-        Fixture b;
-        b.join("x", "0__lock__0000000000");
-        b.join("a", "1__lock__0000000001");
-        b.join("a", "2__lock__0000000002");
-        b.watch("a", "/lock/0__lock__0000000000");
-        b.watch("a", "/lock/1__lock__0000000001");
-        const LockState lock = b.lockState();
+        ContendedLock ensemble;
+        ensemble.join("x", "0__lock__0000000000");
+        ensemble.join("a", "1__lock__0000000001");
+        ensemble.join("a", "2__lock__0000000002");
+        ensemble.watch("a", "/lock/0__lock__0000000000");
+        ensemble.watch("a", "/lock/1__lock__0000000001");
+        const LockState lock = ensemble.lockState();
         QCOMPARE(lock.queue[1].watchedEntryIndex, std::optional<std::size_t>(0));
         QCOMPARE(lock.queue[2].watchedEntryIndex, std::optional<std::size_t>(1));
         QCOMPARE(lock.wakeupCount, 1);
@@ -201,74 +191,78 @@ private slots:
 
     /// Ephemeral sequential znodes with unknown names count as a lock once one client watches another's znode.
     void detectsUnknownLocksByStructure() {
-        Fixture b;
-        b.join("a", "member-0000000000");
-        b.join("b", "member-0000000001");
-        QVERIFY(!b.lockState().isLockQueue);
-        b.watch("b", "/lock/member-0000000000");
-        QVERIFY(b.lockState().isLockQueue);
+        ContendedLock ensemble;
+        ensemble.join("a", "member-0000000000");
+        ensemble.join("b", "member-0000000001");
+        QVERIFY(!ensemble.lockState().isLockQueue);
+        ensemble.watch("b", "/lock/member-0000000000");
+        QVERIFY(ensemble.lockState().isLockQueue);
     }
 
     void showsSessionIdForUnnamedHolder() {
-        Fixture b;
-        b.join("a", "x__lock__0000000000");
-        QCOMPARE(b.lockState().queue[0].clientLabel, u"0x1001"_s);
+        ContendedLock ensemble;
+        ensemble.join("a", "x__lock__0000000000");
+        QCOMPARE(ensemble.lockState().queue[0].clientLabel, u"0x1001"_s);
     }
 
     void showsZnodeTextAsData() {
-        Fixture b;
-        b.join("a", "x__lock__0000000000", "java");
-        b.joinAsProgram("ada", 1);
-        b.ensemble.create("/lock/x__lock__0000000002", std::string("\0\1", 2), tree::ZnodeKind::Ephemeral,
-                          b.connectProgram("c"));
-        const LockState lock = b.lockState();
+        ContendedLock ensemble;
+        ensemble.join("a", "x__lock__0000000000", "java");
+        ensemble.joinAsProgram("ada", 1);
+        ensemble.create("/lock/x__lock__0000000002", std::string("\0\1", 2), tree::ZnodeKind::Ephemeral,
+                        ensemble.connectProgram("c"));
+        const LockState lock = ensemble.lockState();
         QCOMPARE(lock.queue[0].clientLabel, u"java"_s);
         QCOMPARE(lock.queue[0].data, u"data \"10.0.0.7\""_s);
         QVERIFY(lock.queue[1].data.isEmpty() && lock.queue[2].data.isEmpty());
     }
 
     void countsFullLengthOfLongQueue() {
-        Fixture b;
+        ContendedLock ensemble;
         for (int i = 0; i < 250; ++i)
-            b.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
-        const LockState lock = b.lockState();
+            ensemble.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
+        const LockState lock = ensemble.lockState();
         QCOMPARE(lock.queueLength, std::size_t{250});
         QCOMPARE(lock.queue.size(), LockState::MaxQueueEntries);
     }
 
     /// A waiter whose session expires has not lost the lock.
     void remembersHolderWhoseSessionExpired() {
-        Fixture b;
+        ContendedLock ensemble;
         for (const char* client : {"a", "b", "c"})
-            b.join(client, std::string(client) + "__lock__000000000" + std::to_string(client[0] - 'a'), client);
-        b.expire(b.ensemble.sessionOf("b"));
-        QVERIFY(b.lockState().recentLosses.empty());
-        b.expire(b.ensemble.sessionOf("a"));
-        const LockState lock = b.lockState();
+            ensemble.join(client, std::string(client) + "__lock__000000000" + std::to_string(client[0] - 'a'), client);
+        ensemble.expire(ensemble.sessionOf("b"));
+        QVERIFY(ensemble.lockState().recentLosses.empty());
+
+        ensemble.expire(ensemble.sessionOf("a"));
+        const LockState lock = ensemble.lockState();
         QCOMPARE(lock.queue.size(), std::size_t{1});
         QCOMPARE(lock.recentLosses.at(0).clientLabel, u"a"_s);
         QVERIFY(lock.recentLosses.at(0).token < lock.queue.front().token);
-        b.join("d", "a__lock__0000000003", "a");  // the program reconnects, but the loss stays on record
-        QCOMPARE(b.lockState().recentLosses.size(), std::size_t{1});
+
+        ensemble.join("d", "a__lock__0000000003", "a");  // the program reconnects, but the loss stays on record
+        QCOMPARE(ensemble.lockState().recentLosses.size(), std::size_t{1});
     }
 
     void reportsLateExpiryNotification() {
-        Fixture b;
-        const SessionId first = b.joinAsProgram("a", 0);
-        b.joinAsProgram("b", 1);
-        b.ensemble.pass(3000);
-        b.expire(first);
+        ContendedLock ensemble;
+        const SessionId first = ensemble.joinAsProgram("a", 0);
+        ensemble.joinAsProgram("b", 1);
+        ensemble.pass(3s);
+        ensemble.expire(first);
         const QString notNotified =
             u"The client's session expired at 3.000 s. It has not been notified and may still be "
             u"working. Meanwhile, b acquired the lock."_s;
-        QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)), notNotified);
-        b.ensemble.pass(12'000);
-        b.notifyExpired(first);
-        QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)),
+        QCOMPARE(ensemble.lossSummary(), notNotified);
+
+        ensemble.pass(12s);
+        ensemble.notifyExpired(first);
+        QCOMPARE(ensemble.lossSummary(),
                  u"The client's session expired at 3.000 s. It was notified at 15.000 s and must stop on "
                  u"its own. It may have kept working for 12 s after b acquired the lock."_s);
-        b.ensemble.index.seekToTime(VirtualTime::ofMs(9000));
-        QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)), notNotified);
+
+        ensemble.index.seekToTime(VirtualTime::ofMs(9000));
+        QCOMPARE(ensemble.lossSummary(), notNotified);
     }
 
     void expiredHolderMayWorkUntilShownOtherwise_data() {
@@ -281,58 +275,61 @@ private slots:
     void expiredHolderMayWorkUntilShownOtherwise() {
         QFETCH(QString, sign);
         QFETCH(QString, expected);
-        Fixture b;
-        const SessionId first = b.joinAsProgram("a", 0);
-        const SessionId next = b.joinAsProgram("b", 1);
-        b.ensemble.pass(1000);
-        b.expire(first);
-        b.sendRequest(next, 2, "/lock/another");
-        b.ensemble.pass(4000);
+        ContendedLock ensemble;
+        const SessionId first = ensemble.joinAsProgram("a", 0);
+        const SessionId next = ensemble.joinAsProgram("b", 1);
+        ensemble.pass(1s);
+        ensemble.expire(first);
+        ensemble.sendRequest(next, 2, "/lock/another");
+        ensemble.pass(4s);
         const QString open = u"may still be working. Meanwhile, b acquired the lock."_s;
-        QVERIFY2(b.lossSummary().endsWith(open), qPrintable(b.lossSummary()));
-        if (sign == u"delete") b.sendRequest(first, 2, "/lock/x__lock__0000000000");
-        if (sign == u"notified") b.notifyExpired(first);
-        if (sign == u"queue") b.joinAsProgram("a", 2);
-        b.ensemble.pass(60'000);
-        QCOMPARE(b.lossSummary(),
+        QVERIFY2(ensemble.lossSummary().endsWith(open), qPrintable(ensemble.lossSummary()));
+
+        if (sign == u"delete") ensemble.sendRequest(first, 2, "/lock/x__lock__0000000000");
+        if (sign == u"notified") ensemble.notifyExpired(first);
+        if (sign == u"queue") ensemble.joinAsProgram("a", 2);
+        ensemble.pass(60s);
+        QCOMPARE(ensemble.lossSummary(),
                  u"The client's session expired at 1.000 s. %1 It may have kept working for 4 s after b"
                  u" acquired the lock."_s.arg(expected));
-        b.ensemble.index.seekToTime(VirtualTime::ofMs(3000));
-        QVERIFY2(b.lossSummary().endsWith(open), qPrintable(b.lossSummary()));
+
+        ensemble.index.seekToTime(VirtualTime::ofMs(3000));
+        QVERIFY2(ensemble.lossSummary().endsWith(open), qPrintable(ensemble.lossSummary()));
     }
 
     void killedHolderIsNotReportedAsWorking() {
-        Fixture b;
-        const SessionId killed = b.joinAsProgram("a", 0);
-        const SessionId next = b.joinAsProgram("b", 1);
-        b.ensemble.pass(1000);
-        b.closeConnection(killed);
-        b.ensemble.pass(6000);
-        b.expire(killed);
-        QCOMPARE(b.lossSummary(),
+        ContendedLock ensemble;
+        const SessionId killed = ensemble.joinAsProgram("a", 0);
+        const SessionId next = ensemble.joinAsProgram("b", 1);
+        ensemble.pass(1s);
+        ensemble.closeConnection(killed);
+        ensemble.pass(6s);
+        ensemble.expire(killed);
+        QCOMPARE(ensemble.lossSummary(),
                  u"The client's session expired at 7.000 s. It disconnected at 1.000 s and has probably "
                  u"exited. Meanwhile, b acquired the lock."_s);
-        b.ensemble.pass(1000);
-        b.expire(next);
-        b.notifyExpired(next);
-        b.notifyExpired(next);  // b's second attempt
-        const LockState lock = b.lockState();
+
+        ensemble.pass(1s);
+        ensemble.expire(next);
+        ensemble.notifyExpired(next);
+        ensemble.notifyExpired(next);  // b's second attempt
+        const LockState lock = ensemble.lockState();
         QVERIFY(lock.recentLosses.at(0).expiryNotice.kind == analysis::ExpiryNotice::Kind::Notified);
         QVERIFY(describeLostLock(lock.recentLosses.at(1)).contains(u"probably exited"_s));
     }
 
     void waiterThatExitedHasNotLostLock() {
-        Fixture b;
-        const SessionId holder = b.joinAsProgram("a", 0);
-        const SessionId waiter = b.joinAsProgram("b", 1);
-        b.ensemble.pass(1000);
-        b.closeConnection(holder);
-        b.closeConnection(waiter);
-        b.ensemble.pass(6000);
-        b.expire(holder);
-        b.ensemble.pass(500);
-        b.expire(waiter);
-        const LockState lock = b.lockState();
+        ContendedLock ensemble;
+        const SessionId holder = ensemble.joinAsProgram("a", 0);
+        const SessionId waiter = ensemble.joinAsProgram("b", 1);
+        ensemble.pass(1s);
+        ensemble.closeConnection(holder);
+        ensemble.closeConnection(waiter);
+        ensemble.pass(6s);
+        ensemble.expire(holder);
+        ensemble.pass(500ms);
+        ensemble.expire(waiter);
+        const LockState lock = ensemble.lockState();
         QCOMPARE(lock.recentLosses.size(), std::size_t{1});
         QCOMPARE(lock.recentLosses[0].clientLabel, u"a"_s);
         QVERIFY(lock.recentLosses[0].nextHolderName.isEmpty());
@@ -341,74 +338,77 @@ private slots:
     /// Client libraries close a connection on which they receive nothing.
     void disconnectIsNotExitDuringFaultOrAfterReconnect() {
         for (const bool isCut : {true, false}) {
-            Fixture b;
-            const SessionId session = b.joinAsProgram("a", 0);
-            if (isCut) b.ensemble.record({}, test::clientLinkEvent(b.ensemble.text("a"), 0b1110, {}));
-            b.closeConnection(session);
-            b.ensemble.pass(6000);
-            b.expire(session);
-            if (!isCut) b.notifyExpired(session);
-            QVERIFY2(b.lossSummary().endsWith(isCut ? u"may still be working."_s : u"must stop on its own."_s),
-                     qPrintable(b.lossSummary()));
+            ContendedLock ensemble;
+            const SessionId session = ensemble.joinAsProgram("a", 0);
+            if (isCut) ensemble.add(0, test::clientLinkEvent(ensemble.text("a"), 0b1110, {}));
+            ensemble.closeConnection(session);
+            ensemble.pass(6s);
+            ensemble.expire(session);
+            if (!isCut) ensemble.notifyExpired(session);
+            QVERIFY2(ensemble.lossSummary().endsWith(isCut ? u"may still be working."_s : u"must stop on its own."_s),
+                     qPrintable(ensemble.lossSummary()));
         }
     }
 
     void attributesNotificationToProgramThatReconnects() {
         using enum analysis::ExpiryNotice::Kind;
-        Fixture b;
-        const SessionId first = b.joinAsProgram("a", 0);
-        const SessionId second = b.joinAsProgram("b", 1);
+        ContendedLock ensemble;
+        const SessionId first = ensemble.joinAsProgram("a", 0);
+        const SessionId second = ensemble.joinAsProgram("b", 1);
         for (const SessionId session : {first, second}) {
-            b.ensemble.pass(1000);
-            b.expire(session);
+            ensemble.pass(1s);
+            ensemble.expire(session);
         }
-        const auto notices = [&b] {
-            const LockState lock = b.lockState();
+        const auto notices = [&] {
+            const LockState lock = ensemble.lockState();
             return std::pair(lock.recentLosses.at(1).expiryNotice.kind, lock.recentLosses.at(0).expiryNotice.kind);
         };
-        QVERIFY(b.lockState().isLockQueue && b.lockState().queue.empty());
+        QVERIFY(ensemble.lockState().isLockQueue && ensemble.lockState().queue.empty());
         QVERIFY(notices() == std::pair(None, None));
-        b.notifyExpired(first);
-        b.connectProgram("a");
+
+        ensemble.notifyExpired(first);
+        ensemble.connectProgram("a");
         QVERIFY(notices() == std::pair(Notified, None));
-        b.connectProgram("b");
+
+        ensemble.connectProgram("b");
         QVERIFY(notices() == std::pair(Notified, NewSession));
     }
 
     void externalSessionCountsDownFromIsolation() {
-        Fixture b;
-        b.joinAsProgram("a", 0);
-        QVERIFY(b.lockState().queue.at(0).lifetime.isExternal);
-        b.ensemble.pass(10'000);
-        b.ensemble.record({}, test::clientLinkEvent(b.ensemble.text("a"), 0b1110, {}));
-        b.ensemble.pass(2000);
-        QCOMPARE(lifetimeText(b.lockState().queue.at(0).lifetime), u"isolated, ~4 s left"_s);
+        ContendedLock ensemble;
+        ensemble.joinAsProgram("a", 0);
+        QVERIFY(ensemble.lockState().queue.at(0).lifetime.isExternal);
+        ensemble.pass(10s);
+        ensemble.add(0, test::clientLinkEvent(ensemble.text("a"), 0b1110, {}));
+        ensemble.pass(2s);
+        QCOMPARE(lifetimeText(ensemble.lockState().queue.at(0).lifetime), u"isolated, ~4 s left"_s);
     }
 
     void boundsHolderHistoryOfBusyLock() {
-        Fixture b;
+        ContendedLock ensemble;
         for (int i = 0; i < 10'000; ++i) {
             const std::string name = "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString();
-            b.join("a", name);
-            b.ensemble.remove("/lock/" + name);
+            ensemble.join("a", name);
+            ensemble.remove("/lock/" + name);
         }
-        b.ensemble.flush();
-        QVERIFY(b.clients.locks.lockHolds().size() <= LockTracker::MaxLockHolds);
+        ensemble.flush();
+        QVERIFY(ensemble.run.clients.locks.lockHolds().size() <= LockTracker::MaxLockHolds);
     }
 
     void listsMostRecentPathFirst() {
-        Fixture b;
-        b.ensemble.create("/other");
-        b.join("a", "x__lock__0000000000");
-        b.ensemble.create("/other/y__lock__0000000000", {}, tree::ZnodeKind::Ephemeral, b.ensemble.sessionOf("a"));
-        b.ensemble.create("/plain-0000000000");
-        b.ensemble.flush();
+        ContendedLock ensemble;
+        ensemble.create("/other");
+        ensemble.join("a", "x__lock__0000000000");
+        ensemble.create("/other/y__lock__0000000000", {}, tree::ZnodeKind::Ephemeral, ensemble.sessionOf("a"));
+        ensemble.create("/plain-0000000000");
+        ensemble.flush();
         RecipePaths paths;
-        paths.scanNewTxns(b.ensemble.index.tables(), b.clients.locks);
+        paths.scanNewTxns(ensemble.index.tables(), ensemble.run.clients.locks);
         QCOMPARE(paths.pathsFor(command::Recipe::Lock), (std::deque<std::string>{"/other", "/lock"}));
-        b.join("b", "z__lock__0000000001");
-        b.ensemble.flush();
-        paths.scanNewTxns(b.ensemble.index.tables(), b.clients.locks);
+
+        ensemble.join("b", "z__lock__0000000001");
+        ensemble.flush();
+        paths.scanNewTxns(ensemble.index.tables(), ensemble.run.clients.locks);
         QCOMPARE(paths.pathsFor(command::Recipe::Lock), (std::deque<std::string>{"/lock", "/other"}));
     }
 };

@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "app/model/run/run.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/support/scripted_run.h"
 
 namespace tst_run {
 
@@ -13,60 +13,56 @@ class TstRun : public QObject {
     Q_OBJECT
 private slots:
     void connectingAloneLeavesRunSaved() {
-        test::SmallEnsemble ensemble;
-        Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
+        test::ScriptedRun ensemble;
         const SessionId session{0x77};
-        ensemble.record({},
-                        trace::CommandIssued{trace::CommandSource::ExternalClient, ensemble.text("conn 51 open 1")});
-        ensemble.record(ensemble.Leader, trace::ClientConnected{ConnectionId{51}, true});
+        ensemble.issue("conn 51 open 1", trace::CommandSource::ExternalClient);
+        ensemble.add(ensemble.Leader, trace::ClientConnected{ConnectionId{51}, true});
         ensemble.apply(tree::CreateSessionTxn{4000}, session);
-        ensemble.record(ensemble.Leader, trace::SessionOpened{ConnectionId{51}, session, 4000, false});
+        ensemble.add(ensemble.Leader, trace::SessionOpened{ConnectionId{51}, session, 4000, false});
         ensemble.settle();
-        QVERIFY(!run.hasUnsavedChanges());
+        QVERIFY(!ensemble.run.hasUnsavedChanges());
+
         ensemble.create("/by-a-program", "x", tree::ZnodeKind::Persistent, session);
         ensemble.settle();
-        QVERIFY(run.hasUnsavedChanges());
-        run.markSaved();
-        ensemble.run("client ada: create /by-the-user");
+        QVERIFY(ensemble.run.hasUnsavedChanges());
+
+        ensemble.run.markSaved();
+        ensemble.execute("client ada: create /by-the-user");
         ensemble.settle();
-        QVERIFY(run.hasUnsavedChanges());
+        QVERIFY(ensemble.run.hasUnsavedChanges());
     }
 
     /// The commands in a replayed file are already saved, and so are the writes of its external clients.
     void replayedFileCountsAsSaved() {
-        test::SmallEnsemble ensemble;
-        Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        run.markAsReplay(ConnectionId{51});
-        ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
+        test::ScriptedRun ensemble;
+        ensemble.run.markAsReplay(ConnectionId{51});
         const auto write = [&ensemble](std::uint32_t connection, const char* path) {
             const SessionId session{connection};
-            ensemble.record(ensemble.Leader, trace::ClientConnected{ConnectionId{connection}, true});
-            ensemble.record(ensemble.Leader, trace::SessionOpened{ConnectionId{connection}, session, 4000, false});
+            ensemble.openSession(ConnectionId{connection}, session, true);
             ensemble.create(path, "x", tree::ZnodeKind::Persistent, session);
             ensemble.settle();
         };
-        ensemble.run("client ada: create /by-the-user-of-the-file");
+        ensemble.execute("client ada: create /by-the-user-of-the-file");
         write(51, "/by-a-program-of-the-file");
-        QVERIFY(!run.hasUnsavedChanges());
-        run.markModified();
-        QVERIFY(run.hasUnsavedChanges());
-        run.markSaved();
+        QVERIFY(!ensemble.run.hasUnsavedChanges());
+
+        ensemble.run.markModified();
+        QVERIFY(ensemble.run.hasUnsavedChanges());
+        ensemble.run.markSaved();
         write(53, "/by-a-program");
-        QVERIFY(run.hasUnsavedChanges());
+        QVERIFY(ensemble.run.hasUnsavedChanges());
     }
 
     /// Views refresh when the index changes. With manual delivery, no later batch would correct them.
     void responsesAreVisibleWhenIndexUpdates() {
-        test::SmallEnsemble ensemble;
-        Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
+        test::ScriptedRun ensemble;
         bool answered = false;
-        connect(&run.index, &TraceIndex::updated, this, [&] {
-            const auto last = run.clients.requests.history().lastRequest("ada", run.index.shownState().seq());
+        connect(&ensemble.index, &TraceIndex::updated, this, [&] {
+            const auto last =
+                ensemble.run.clients.requests.history().lastRequest("ada", ensemble.index.shownState().seq());
             answered = last && !last->respondedAt.isNever();
         });
-        ensemble.run("client ada: create /a");
+        ensemble.execute("client ada: create /a");
         ensemble.flush();
         QVERIFY(answered);
     }

@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "app/model/znodes/subtree_import.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/support/scripted_ensemble.h"
 
 namespace tst_subtree {
 
@@ -58,66 +58,67 @@ class TstSubtree : public QObject {
 
 private slots:
     void deletesChildrenFirstInOneMulti() {
-        test::SmallEnsemble e;
+        test::ScriptedEnsemble ensemble;
         for (const char* path : {"/a", "/a/b", "/a/b/c", "/a/d", "/e"})
-            e.create(path);
-        e.set("/a/d", "x");
-        const WritePlan plan = planDeletion(e.tree(), {"/a"});
+            ensemble.create(path);
+        ensemble.set("/a/d", "x");
+        const WritePlan plan = planDeletion(ensemble.tree(), {"/a"});
         QCOMPARE(plan.deleteCount, 4);
         QVERIFY(plan.isAtomic());
         QCOMPARE(text(plan.requests[0]),
                  std::string("client you: multi delete /a/d 1; delete /a/b/c 0; delete /a/b 0; delete /a 0"));
-        QCOMPARE(text(planDeletion(e.tree(), {"/e"}).requests[0]), std::string("client you: delete /e 0"));
+        QCOMPARE(text(planDeletion(ensemble.tree(), {"/e"}).requests[0]), std::string("client you: delete /e 0"));
     }
 
     void deletesOverlappingSelectionOnce() {
-        test::SmallEnsemble e;
+        test::ScriptedEnsemble ensemble;
         for (const char* path : {"/a", "/a/b", "/a-c", "/d", "/e"})
-            e.create(path);
-        const WritePlan plan = planDeletion(e.tree(), {"/d", "/a/b", "/a-c", "/a"});
+            ensemble.create(path);
+        const WritePlan plan = planDeletion(ensemble.tree(), {"/d", "/a/b", "/a-c", "/a"});
         QCOMPARE(plan.deleteCount, 4);
         QCOMPARE(text(plan.requests[0]),
                  std::string("client you: multi delete /d 0; delete /a-c 0; delete /a/b 0; delete /a 0"));
     }
 
     void splitsLargeDeleteIntoSeveralMultis() {
-        test::SmallEnsemble e;
-        e.create("/a");
+        test::ScriptedEnsemble ensemble;
+        ensemble.create("/a");
         for (int i = 0; i < 1200; ++i)
-            e.create("/a/n" + std::to_string(i));
-        const WritePlan plan = planDeletion(e.tree(), {"/a"});
+            ensemble.create("/a/n" + std::to_string(i));
+        const WritePlan plan = planDeletion(ensemble.tree(), {"/a"});
         QCOMPARE(plan.deleteCount, 1201);
         QCOMPARE(plan.requests.size(), std::size_t{3});
         QCOMPARE(plan.requests.back().parts.back().path, std::string("/a"));
     }
 
     void fileRoundTripsDataKindAndAcl() {
-        test::SmallEnsemble e;
+        test::ScriptedEnsemble ensemble;
         std::string all;
         for (int i = 0; i < 256; ++i)
             all.push_back(static_cast<char>(i));
-        e.create("/a", "text \xe9\xaa\x8c");
-        e.create("/a/binary", all);
-        e.create("/a/box", "", tree::ZnodeKind::Container);
-        e.create("/a/ttl", "", tree::ZnodeKind::Ttl);
-        e.apply(tree::CreateTxn{"/a/null", nullptr, tree::openAcl(), tree::ZnodeKind::Persistent, 4});
+        ensemble.create("/a", "text \xe9\xaa\x8c");
+        ensemble.create("/a/binary", all);
+        ensemble.create("/a/box", "", tree::ZnodeKind::Container);
+        ensemble.create("/a/ttl", "", tree::ZnodeKind::Ttl);
+        ensemble.apply(tree::CreateTxn{"/a/null", nullptr, tree::openAcl(), tree::ZnodeKind::Persistent, 4});
         const auto acl = tree::makeAcl({{1, "sasl", "bob:r,world:anyone"}});
-        e.apply(tree::SetAclTxn{"/a", acl, 1});
-        const SubtreeFile before = exportSubtree(e.tree(), "/a", {.isTraced = true}).value();
+        ensemble.apply(tree::SetAclTxn{"/a", acl, 1});
+        const SubtreeFile before = exportSubtree(ensemble.tree(), "/a", {.isTraced = true}).value();
         const SubtreeFile after = read(serializeSubtree(before).value());
         QCOMPARE(after.rootPath, before.rootPath);
         QVERIFY(after.zxid == before.zxid);
         QCOMPARE(after.znodes.size(), before.znodes.size());
+
         for (std::size_t i = 0; i < after.znodes.size(); ++i) {
-            const SubtreeZnode& a = after.znodes[i];
-            const SubtreeZnode& b = before.znodes[i];
-            QCOMPARE(a.path, b.path);
-            QCOMPARE(bool(a.data), bool(b.data));
-            QVERIFY(!a.data || *a.data == *b.data);
-            QVERIFY(*a.acl == *b.acl);
-            QCOMPARE(int(a.kind), int(b.kind));
-            QCOMPARE(a.ttlMs, b.ttlMs);
-            QCOMPARE(a.sequence, b.sequence);
+            const SubtreeZnode& copy = after.znodes[i];
+            const SubtreeZnode& original = before.znodes[i];
+            QCOMPARE(copy.path, original.path);
+            QCOMPARE(bool(copy.data), bool(original.data));
+            QVERIFY(!copy.data || *copy.data == *original.data);
+            QVERIFY(*copy.acl == *original.acl);
+            QCOMPARE(int(copy.kind), int(original.kind));
+            QCOMPARE(copy.ttlMs, original.ttlMs);
+            QCOMPARE(copy.sequence, original.sequence);
         }
     }
 
@@ -134,20 +135,20 @@ private slots:
 
     void importSkipsExistingZnodesUnlessOverwriting() {
         using enum CopyDifference::Cause;
-        test::SmallEnsemble e;
-        e.create("/a", "old");
+        test::ScriptedEnsemble ensemble;
+        ensemble.create("/a", "old");
         const QByteArray znodes =
             "{\"path\":\"\",\"data\":{\"text\":\"new\"}},"
             "{\"path\":\"/e\",\"data\":{\"text\":\"\"},\"kind\":\"ephemeral\"},"
             "{\"path\":\"/r\",\"data\":null,\"acl\":\"world:anyone:r\"},"
             "{\"path\":\"/p\",\"data\":{\"base64\":\"AP8=\"}}";
 
-        SubtreeImport kept = importOf(znodes, e.tree());
+        SubtreeImport kept = importOf(znodes, ensemble.tree());
         QCOMPARE(runAnonymously(kept).join(u'|').toStdString(),
                  std::string("create /a/r \"\" world:anyone:r|multi create /a/p \"\\x00\\xff\""));
         QVERIFY(causesOf(kept) == Causes({{"/a", NotOverwritten}, {"/a/e", EphemeralSource}, {"/a/r", NullInCommand}}));
 
-        SubtreeImport all = importOf(znodes, e.tree(), true);
+        SubtreeImport all = importOf(znodes, ensemble.tree(), true);
         QCOMPARE(all.nextRequest()->operations[0].version, 0);
         all.handleResult(tree::ErrorCode::Ok);
         runAnonymously(all);
@@ -173,10 +174,10 @@ private slots:
 
     void anonymousImportKeepsSecretOutOfOpenZnode() {
         using enum CopyDifference::Cause;
-        test::SmallEnsemble e;
-        e.create("/a", "old");
+        test::ScriptedEnsemble ensemble;
+        ensemble.create("/a", "old");
         SubtreeImport copy =
-            importOf("{\"path\":\"\",\"data\":{\"text\":\"x\"},\"acl\":\"digest:me:hash:r\"}", e.tree(), true);
+            importOf("{\"path\":\"\",\"data\":{\"text\":\"x\"},\"acl\":\"digest:me:hash:r\"}", ensemble.tree(), true);
         QCOMPARE(runAnonymously(copy), QStringList());
         QVERIFY(causesOf(copy) == Causes({{"/a", WouldExposeNewData}, {"/a", WouldExposeOldData}}));
     }
@@ -193,6 +194,7 @@ private slots:
         QCOMPARE(read(fileWith("{\"path\":\"\"}," + items)).znodes.front().sequence, 8U);
         QCOMPARE(read(fileWith("{\"path\":\"\",\"sequence\":2}," + items)).znodes.front().sequence, 2U);
     }
+
     void rejectsInvalidFileWithLocation_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QByteArray>("location");

@@ -13,23 +13,11 @@ using namespace qs::analysis;
 namespace {
 
 /// Three servers with a latency of 10 ms and an fsync time of 2 ms. The client "ann" is connected to a follower.
-struct Ensemble : test::DiagnosedEnsemble {
-    explicit Ensemble(Protocol protocol) : DiagnosedEnsemble(configOf(protocol), View::Whole) {
-        pass(4000);
-        leader = simulator.leader();
-        const std::vector<NodeId> followers = simulator.membership().voters.without(NodeSet::of(leader)).nodes();
-        near = followers.front();
-        far = followers.back();
-
-        run(fmt::format("client ann at {}", near));
-        run("client ann: create /a x");
-        pass(1000);
-    }
-
-    static simulator::SimulatorConfig configOf(Protocol protocol) {
-        simulator::SimulatorConfig out;
-        out.protocol = protocol;
-        return out;
+struct EnsembleWithClient : test::DiagnosedEnsemble {
+    explicit EnsembleWithClient(Protocol protocol) : DiagnosedEnsemble({.protocol = protocol}, 4s) {
+        execute(fmt::format("client ann at {}", near));
+        execute("client ann: create /a x");
+        pass(1s);
     }
 
     std::vector<TracedRequest> requests() {
@@ -41,62 +29,56 @@ struct Ensemble : test::DiagnosedEnsemble {
     }
     RequestTimeline lastTimeline() { return timelineOf(requests().back(), recording()).value(); }
 
-    NodeId leader;
-    NodeId near;
-    NodeId far;
+    const std::vector<NodeId> followers = simulator.membership().voters.without(NodeSet::of(leader())).nodes();
+    const NodeId near = followers.front();  ///< The follower that the client is connected to.
+    const NodeId far = followers.back();
 };
-
-void addProtocols() {
-    QTest::addColumn<Protocol>("protocol");
-    for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft})
-        QTest::newRow(std::string(traitsOf(protocol).keyword).c_str()) << protocol;
-}
 
 }  // namespace
 
 class TstCriticalPath : public QObject {
     Q_OBJECT
 private slots:
-    void writeTakesFourMessagesAndOneFsync_data() { addProtocols(); }
+    void writeTakesFourMessagesAndOneFsync_data() { test::addProtocolRows(); }
     void writeTakesFourMessagesAndOneFsync() {
         QFETCH(Protocol, protocol);
-        Ensemble e(protocol);
-        e.run(fmt::format("delay {}->{} 30ms", e.far, e.leader));
-        e.run("client ann: set /a y");
-        e.pass(1000);
+        EnsembleWithClient ensemble(protocol);
+        ensemble.execute(fmt::format("delay {}->{} 30ms", ensemble.far, ensemble.leader()));
+        ensemble.execute("client ann: set /a y");
+        ensemble.pass(1s);
 
-        const RequestTimeline timeline = e.lastTimeline();
+        const RequestTimeline timeline = ensemble.lastTimeline();
         std::vector<std::pair<StepKind, NodeId>> steps;
         for (const PathStep& step : timeline.steps)
             steps.emplace_back(step.kind, step.node);
-        const decltype(steps) expected{{StepKind::Message, e.near},
-                                       {StepKind::Message, e.leader},
-                                       {StepKind::Fsync, e.near},
-                                       {StepKind::Message, e.near},
-                                       {StepKind::Message, e.leader}};
+        const decltype(steps) expected{{StepKind::Message, ensemble.near},
+                                       {StepKind::Message, ensemble.leader()},
+                                       {StepKind::Fsync, ensemble.near},
+                                       {StepKind::Message, ensemble.near},
+                                       {StepKind::Message, ensemble.leader()}};
         QVERIFY(steps == expected);
 
         QCOMPARE(timeline.request.client.name, std::string("ann"));
         QCOMPARE(timeline.fsyncs.size(), std::size_t{3});
         for (const ReplicaFsync& fsync : timeline.fsyncs) {
-            QCOMPARE(fsync.isCritical, fsync.step.node == e.near);
-            QCOMPARE(fsync.isInQuorum, fsync.step.node != e.far);
+            QCOMPARE(fsync.isCritical, fsync.step.node == ensemble.near);
+            QCOMPARE(fsync.isInQuorum, fsync.step.node != ensemble.far);
         }
     }
 
     /// The second write shares its fsync with the third, whose records the acknowledgment names as its cause.
-    void followsItsOwnWriteThroughABatch_data() { addProtocols(); }
+    void followsItsOwnWriteThroughABatch_data() { test::addProtocolRows(); }
     void followsItsOwnWriteThroughABatch() {
         QFETCH(Protocol, protocol);
-        Ensemble e(protocol);
-        e.run("disk all slow 400ms");
-        for (const int pauseMs : {20, 200, 3000}) {
-            e.run("client ann: set /a y");
-            e.pass(pauseMs);
+        EnsembleWithClient ensemble(protocol);
+        ensemble.execute("disk all slow 400ms");
+        for (const auto pause : {20ms, 200ms, 3000ms}) {
+            ensemble.execute("client ann: set /a y");
+            ensemble.pass(pause);
         }
 
-        const std::vector<TracedRequest> requests = e.requests();
-        const RequestTimeline timeline = timelineOf(requests.at(requests.size() - 2), e.recording()).value();
+        const std::vector<TracedRequest> requests = ensemble.requests();
+        const RequestTimeline timeline = timelineOf(requests.at(requests.size() - 2), ensemble.recording()).value();
         // A Raft leader with an unanswered AppendEntries sends further entries with its next heartbeat.
         VirtualTime otherTime;
         for (const PathStep& step : timeline.steps)
@@ -105,11 +87,11 @@ private slots:
         QVERIFY(otherTime < VirtualTime::ofMs(100));
     }
 
-    void stepsAddUpToTheLatency_data() { addProtocols(); }
+    void stepsAddUpToTheLatency_data() { test::addProtocolRows(); }
     void stepsAddUpToTheLatency() {
         QFETCH(Protocol, protocol);
-        Ensemble e(protocol);
-        e.run("client bob at all");
+        EnsembleWithClient ensemble(protocol);
+        ensemble.execute("client bob at all");
         Rng rng(1);
         const std::array commands{"client ann: set /a y", "client bob: set /a z",  "client bob: get -w /a",
                                   "client ann: sync /a",  "client ann: create /a", "client ann: exists /a",
@@ -126,16 +108,16 @@ private slots:
                                 "heal all",
                                 "reset leader<->follower"};
         for (int i = 0; i < 1500; ++i) {
-            e.tryToRun(i % 40 == 39 ? faults[rng.uniformBelow(faults.size())]
-                                    : commands[rng.uniformBelow(commands.size())]);
-            e.pass(rng.uniformBetween(0, 60));
+            (void)ensemble.tryExecute(i % 40 == 39 ? faults[rng.uniformBelow(faults.size())]
+                                                   : commands[rng.uniformBelow(commands.size())]);
+            ensemble.pass(rng.uniformBetween(0, 60) * 1ms);
         }
 
-        const std::vector<TracedRequest> requests = e.requests();
+        const std::vector<TracedRequest> requests = ensemble.requests();
         QVERIFY(requests.size() > 500);
         for (const TracedRequest& request : requests) {
             VirtualTime reached = request.receivedAt;
-            const RequestTimeline timeline = timelineOf(request, e.recording()).value();
+            const RequestTimeline timeline = timelineOf(request, ensemble.recording()).value();
             for (const PathStep& step : timeline.steps) {
                 QCOMPARE(step.start.us, reached.us);
                 QVERIFY(step.end >= step.start);
@@ -146,42 +128,43 @@ private slots:
     }
 
     void requestWithoutResponseIsPendingOrAborted() {
-        Ensemble e(Protocol::Zab);
-        e.run("disk all hold");
-        e.run("client ann: set /a y");
-        e.pass(700);
-        QVERIFY(e.requests().back().end == RequestEnd::Pending);
-        QVERIFY(e.requests().back().latency > VirtualTime::ofMs(600));
+        EnsembleWithClient ensemble(Protocol::Zab);
+        ensemble.execute("disk all hold");
+        ensemble.execute("client ann: set /a y");
+        ensemble.pass(700ms);
+        QVERIFY(ensemble.requests().back().end == RequestEnd::Pending);
+        QVERIFY(ensemble.requests().back().latency > VirtualTime::ofMs(600));
 
-        e.run(fmt::format("kill {}", e.near));
-        const RequestTimeline timeline = e.lastTimeline();
+        ensemble.execute(fmt::format("kill {}", ensemble.near));
+        const RequestTimeline timeline = ensemble.lastTimeline();
         QVERIFY(timeline.request.end == RequestEnd::Aborted);
         QCOMPARE(timeline.steps.size(), std::size_t{1});
     }
 
     void findsTransactionsAndSessionsInAnySegment() {
-        Ensemble e(Protocol::Zab);
+        EnsembleWithClient ensemble(Protocol::Zab);
         for (int i = 0; i < 3000; ++i) {
-            e.run("client ann: set /a y");
-            e.pass(5);
+            ensemble.execute("client ann: set /a y");
+            ensemble.pass(5ms);
         }
-        e.run("client ann: close");
-        e.pass(1000);
-        QVERIFY(e.recording().lastSegment() >= 2);
+        ensemble.execute("client ann: close");
+        ensemble.pass(1s);
+        QVERIFY(ensemble.recording().lastSegment() >= 2);
 
-        const std::vector<TracedRequest> requests = e.requests();
+        const std::vector<TracedRequest> requests = ensemble.requests();
         for (std::size_t i = 0; i < requests.size(); i += 599) {
-            const std::optional<TracedTxn> found = findTxn(e.recording(), requests[i].zxid).value();
+            const std::optional<TracedTxn> found = findTxn(ensemble.recording(), requests[i].zxid).value();
             QVERIFY(found && found->request);
             QCOMPARE(found->request->callSeq, requests[i].callSeq);
             QCOMPARE(found->client.name, std::string("ann"));
         }
-        QVERIFY(!findTxn(e.recording(), Zxid::of(Epoch{9}, 1)).value());
+        QVERIFY(!findTxn(ensemble.recording(), Zxid::of(Epoch{9}, 1)).value());
 
-        const std::optional<TracedSession> session = findSession(e.recording(), requests.front().session).value();
+        const std::optional<TracedSession> session =
+            findSession(ensemble.recording(), requests.front().session).value();
         QVERIFY(session && session->end == SessionEnd::Closed);
         QCOMPARE(session->requestCount, requests.size());
-        QVERIFY(!findSession(e.recording(), SessionId{77}).value());
+        QVERIFY(!findSession(ensemble.recording(), SessionId{77}).value());
     }
 };
 

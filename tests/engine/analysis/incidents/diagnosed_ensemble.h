@@ -1,25 +1,27 @@
 // A simulated ensemble whose trace is stored in a recording, from which an IncidentLog reads the incidents.
 #pragma once
 
+#include <QTest>
+
 #include "engine/analysis/incidents/incident_log.h"
 #include "engine/base/format.h"
-#include "engine/simulation/simulator/simulator.h"
-#include "engine/trace/recording/recorder.h"
+#include "tests/support/recordings.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace qs::test {
 
 /// Replaces everything that a real server could not know about an outside fault.
 inline trace::Record blinded(trace::Record record, const trace::Record* cause) {
     using namespace trace;
-    const auto isSecret = [](const Record& r) {
-        if (const auto* sent = as<MessageSent>(r)) return sent->kind == MessageKind::End;
-        if (const auto* received = as<MessageReceived>(r)) return received->kind == MessageKind::End;
-        if (const auto* failed = as<DiskFailed>(r)) return failed->unreadable;
+    const auto isSecret = [](const Record& each) {
+        if (const auto* sent = as<MessageSent>(each)) return sent->kind == MessageKind::End;
+        if (const auto* received = as<MessageReceived>(each)) return received->kind == MessageKind::End;
+        if (const auto* failed = as<DiskFailed>(each)) return failed->unreadable;
 
         const auto isRecipeEvent = []<class E>(const E&) { return InFamily<E, RecipeEvents>; };
-        return std::visit(isRecipeEvent, r.event) ||
+        return std::visit(isRecipeEvent, each.event) ||
                isOneOf<CommandIssued, FaultChanged, MessageHeld, MessageReleased, ResponseReceived, RequestAbandoned>(
-                   r.event);
+                   each.event);
     };
 
     if (cause && isSecret(*cause)) record.cause = 0;
@@ -32,33 +34,20 @@ inline trace::Record blinded(trace::Record record, const trace::Record* cause) {
     return record;
 }
 
-class DiagnosedEnsemble {
+class DiagnosedEnsemble : public SimulatedEnsemble {
 public:
-    enum class View : std::uint8_t { Whole, Blind };
-
-    explicit DiagnosedEnsemble(const simulator::SimulatorConfig& config, View view = View::Blind)
-        : simulator(config), m_view(view) {}
-
-    /// Returns false if the simulator rejects the command.
-    bool tryToRun(const std::string& text) {
-        script += fmt::format("at {} {}\n", formatDuration(simulator.now()), text);
-        return simulator.execute(command::parse(text).value(), trace::CommandSource::Scenario).ok();
-    }
-    void run(const std::string& text) {
-        if (!tryToRun(text)) qFatal("rejected: %s", text.c_str());
-    }
-    void pass(std::int64_t ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
+    using SimulatedEnsemble::SimulatedEnsemble;
 
     /// Returns the recording of the run so far.
     trace::Recording& recording() {
         trace::Batch batch = simulator.takeBatch();
         records.insert(records.end(), batch.records.begin(), batch.records.end());
-        if (m_view == View::Blind) {
+        if (isBlind) {
             for (trace::Record& record : batch.records)
                 record = blinded(record, record.cause == 0 ? nullptr : &records[record.cause - 1]);
         }
-        m_recorder.append(batch);
-        return m_recording;
+        m_recorder.recorder.append(batch);
+        return m_recorder.recording;
     }
 
     std::vector<analysis::Incident> incidents() {
@@ -66,15 +55,12 @@ public:
         return log.incidents();
     }
 
-    simulator::Simulator simulator;
+    bool isBlind = false;                ///< If true, the recording contains only what real servers would record.
     std::vector<trace::Record> records;  ///< The whole trace up to the last recording().
-    std::string script;                  ///< The commands so far, as the steps of a scenario.
     analysis::IncidentLog log;
 
 private:
-    const View m_view;
-    trace::Recording m_recording{{simulator.ensembleSettings()}, [] { return trace::makeMemoryFile(); }, UINT64_MAX};
-    trace::Recorder m_recorder{m_recording, trace::Recorder::LongSegmentRecords};
+    MemoryRecorder m_recorder{simulator.ensembleSettings(), trace::Recorder::LongSegmentRecords};
 };
 
 /// Returns one line for each effect, such as "leader-changed 3 5.000 s..6.200 s: stalled 3".
@@ -94,6 +80,13 @@ inline std::string describe(const std::vector<analysis::Incident>& incidents) {
         }
     }
     return out;
+}
+
+/// Adds the column "protocol" to a data-driven test, with a row for each protocol that replicates a tree.
+inline void addProtocolRows() {
+    QTest::addColumn<Protocol>("protocol");
+    for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft})
+        QTest::newRow(std::string(traitsOf(protocol).keyword).c_str()) << protocol;
 }
 
 }  // namespace qs::test

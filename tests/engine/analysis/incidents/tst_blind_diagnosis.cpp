@@ -61,51 +61,61 @@ class Trial {
 public:
     Trial(Protocol protocol, std::uint64_t seed)
         : m_rng(seed),
-          ensemble(randomConfig(protocol, m_rng)),
+          ensemble(randomConfig(protocol, m_rng), 4s),
           m_pauseMs(static_cast<std::uint64_t>(pick({100, 300, 1000, 4000}))) {
-        ensemble.pass(4000);
+        ensemble.isBlind = true;
         for (const char* client : Clients) {
             // A client that knows only one server loses its session when that server fails.
             const bool knowsAll = m_rng.withProbability(1, 2);
-            ensemble.run(fmt::format("client {} at {}", client, knowsAll ? "all" : toString(anyOf(members()))));
-            ensemble.run(fmt::format("client {0}: create -e /{0} x", client));
+            execute(fmt::format("client {} at {}", client, knowsAll ? "all" : toString(anyOf(members()))));
+            execute(fmt::format("client {0}: create -e /{0} x", client));
         }
-        work(m_rng.uniformBetween(2000, 4000));
+        work(m_rng.uniformBetween(2000, 4000) * 1ms);
     }
 
     /// Lets the clients work, and notes each time that the serving leader changes.
-    void work(std::int64_t ms) {
-        constexpr std::int64_t StepMs = 50;
-        for (; ms > 0; ms -= StepMs) {
+    void work(std::chrono::milliseconds span) {
+        constexpr auto Step = 50ms;
+        for (; span > 0ms; span -= Step) {
             const char* client = pick(Clients);
             const char* request = pick({"client {0}: set /{0} y", "client {0}: set /{0} z", "client {0}: get -w /{0}"});
-            if (m_rng.withProbability(StepMs, m_pauseMs)) ensemble.tryToRun(fmt::format(fmt::runtime(request), client));
+            if (m_rng.withProbability(Step.count(), m_pauseMs)) tryExecute(fmt::format(fmt::runtime(request), client));
 
-            const NodeId before = ensemble.simulator.leader();
-            ensemble.pass(std::min(ms, StepMs));
-            if (ensemble.simulator.leader() != before) leaderChanges.push_back(ensemble.simulator.now());
+            const NodeId before = ensemble.leader();
+            ensemble.pass(std::min(span, Step));
+            if (ensemble.leader() != before) leaderChanges.push_back(ensemble.simulator.now());
         }
     }
 
     StagedFault inject() {
         // For example, two ZAB followers have no connection that could be reset.
         StagedFault fault = chooseFault();
-        while (!ensemble.tryToRun(fault.command))
+        while (!tryExecute(fault.command))
             fault = chooseFault();
 
-        work(m_rng.withProbability(1, 4) ? m_rng.uniformBetween(300, 3000) : m_rng.uniformBetween(3000, 14'000));
+        const bool isShort = m_rng.withProbability(1, 4);
+        work((isShort ? m_rng.uniformBetween(300, 3000) : m_rng.uniformBetween(3000, 14'000)) * 1ms);
         return fault;
     }
 
     void repair(const StagedFault& fault) {
-        if (!fault.repair.empty()) ensemble.tryToRun(fault.repair);
+        if (!fault.repair.empty()) tryExecute(fault.repair);
         for (const NodeId node : fault.nodes.nodes())
-            ensemble.tryToRun(fmt::format("restart {}", node));
-        work(12'000);
+            tryExecute(fmt::format("restart {}", node));
+        work(12s);
     }
 
 private:
     static constexpr std::array Clients{"ann", "bob", "cy"};
+
+    /// Adds the command to the script. Returns false if the simulator rejects it.
+    bool tryExecute(const std::string& line) {
+        script += fmt::format("at {} {}\n", formatDuration(ensemble.simulator.now()), line);
+        return ensemble.tryExecute(line, trace::CommandSource::Scenario).ok();
+    }
+    void execute(const std::string& line) {
+        if (!tryExecute(line)) qFatal("rejected: %s", line.c_str());
+    }
 
     template <class T, std::size_t Count>
     T pick(const T (&choices)[Count]) {
@@ -114,7 +124,7 @@ private:
     const char* pick(const decltype(Clients)& choices) { return choices[m_rng.uniformBelow(choices.size())]; }
     NodeSet members() const { return ensemble.simulator.membership().allMembers(); }
     NodeId anyOf(NodeSet nodes) { return nodes.nodes()[m_rng.uniformBelow(nodes.nodes().size())]; }
-    NodeId anyServer() { return m_rng.withProbability(1, 2) ? ensemble.simulator.leader() : anyOf(members()); }
+    NodeId anyServer() { return m_rng.withProbability(1, 2) ? ensemble.leader() : anyOf(members()); }
 
     /// Returns one server, or else a majority of the voters.
     NodeSet chooseServers() {
@@ -202,6 +212,7 @@ private:
 public:
     test::DiagnosedEnsemble ensemble;
     std::vector<VirtualTime> leaderChanges;
+    std::string script;  ///< The commands so far, as the steps of a scenario.
 
 private:
     const std::uint64_t m_pauseMs;  ///< The average time between two requests.
@@ -273,18 +284,12 @@ std::vector<std::uint64_t> seeds() {
     return out;
 }
 
-void addProtocols() {
-    QTest::addColumn<Protocol>("protocol");
-    for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft})
-        QTest::newRow(std::string(traitsOf(protocol).keyword).c_str()) << protocol;
-}
-
 }  // namespace
 
 class TstBlindDiagnosis : public QObject {
     Q_OBJECT
 private slots:
-    void namesTheFault_data() { addProtocols(); }
+    void namesTheFault_data() { test::addProtocolRows(); }
     void namesTheFault() {
         QFETCH(Protocol, protocol);
         int withIncident = 0;
@@ -309,7 +314,7 @@ private slots:
 
             if (grade.mistakes.empty() && !qEnvironmentVariableIsSet("QS_BLIND_SEED")) continue;
             const std::string report = fmt::format("seed {}: {}\n{}{}\n{}", seed, fault.command, grade.mistakes,
-                                                   test::describe(incidents), trial.ensemble.script);
+                                                   test::describe(incidents), trial.script);
             qInfo("%s", report.c_str());
         }
 
@@ -320,12 +325,12 @@ private slots:
         QVERIFY(named * 100 >= withIncident * 95);
     }
 
-    void healthyRunsHaveNoIncident_data() { addProtocols(); }
+    void healthyRunsHaveNoIncident_data() { test::addProtocolRows(); }
     void healthyRunsHaveNoIncident() {
         QFETCH(Protocol, protocol);
         for (const std::uint64_t seed : seeds()) {
             Trial trial(protocol, seed);
-            trial.work(15'000);
+            trial.work(15s);
             const std::string found = test::describe(trial.ensemble.incidents());
             QVERIFY2(found.empty(), fmt::format("seed {}:\n{}", seed, found).c_str());
         }

@@ -5,6 +5,7 @@
 #include "engine/analysis/incidents/symptom_detector.h"
 #include "engine/base/phrases.h"
 #include "tests/engine/analysis/incidents/diagnosed_ensemble.h"
+#include "tests/support/recordings.h"
 #include "tests/support/scripted_ensemble.h"
 
 namespace tst_incidents {
@@ -15,18 +16,17 @@ using namespace qs::analysis;
 namespace {
 
 /// Three ZAB servers, of which server 3 leads. The client "ann" has created /a.
-struct Ensemble : test::DiagnosedEnsemble {
-    explicit Ensemble(const simulator::SimulatorConfig& config = {}) : DiagnosedEnsemble(config, View::Whole) {
-        pass(3000);
-        run("client ann at all");
-        run("client ann: create /a x");
-        pass(1000);
+struct EnsembleWithWriter : test::DiagnosedEnsemble {
+    explicit EnsembleWithWriter(const simulator::SimulatorConfig& config = {}) : DiagnosedEnsemble(config) {
+        execute("client ann at all");
+        execute("client ann: create /a x");
+        pass(1s);
     }
 
-    void write(int count, int pauseMs, const std::string& request = "set /a y") {
+    void write(int count, test::Time pause, const std::string& request = "set /a y") {
         for (int i = 0; i < count; ++i) {
-            run("client ann: " + request);
-            pass(pauseMs);
+            execute("client ann: " + request);
+            pass(pause);
         }
     }
     Incident onlyIncident() {
@@ -43,41 +43,36 @@ struct Script : test::ScriptedEnsemble {
         settings.timeLimits.tick = VirtualTime::ofMs(100'000'000);  // The script has no heartbeats.
     }
 
-    SessionId openSession(std::int64_t processId) {
+    SessionId connectProcess(std::int64_t processId) {
         const ConnectionId connection{++count};
         const SessionId session{count};
-        record(Leader, trace::ClientConnected{connection, true});
+        add(Leader, trace::ClientConnected{connection, true});
         const command::NameClient name{connection, fmt::format("worker-{}", count), processId, "worker.py"};
-        record({}, trace::CommandIssued{trace::CommandSource::ExternalClient, text(command::format(name))});
-        record(Leader, trace::SessionOpened{connection, session, 4000, false});
+        issue(name, trace::CommandSource::ExternalClient);
+        add(Leader, trace::SessionOpened{connection, session, 4000, false});
         return session;
     }
     void refuse(const Text& reason) {
-        record(Leader, trace::ClientConnected{ConnectionId{++count}, true});
-        record(Leader, trace::ClientDisconnected{ConnectionId{count}, {}, phraseText(reason)});
-        pass(500);
+        add(Leader, trace::ClientConnected{ConnectionId{++count}, true});
+        add(Leader, trace::ClientDisconnected{ConnectionId{count}, {}, text(reason)});
+        pass(500ms);
     }
-    std::vector<Incident> incidents() {
-        pass(2000);
-        recorder.append(takeBatch());
-        recording.header().settings = settings;
-        QS_CHECK(log.read(recording).ok());
+    std::vector<Incident> incidents(test::Time after = 2s) {
+        pass(after);
+        stored.recorder.append(takeBatch());
+        stored.recording.header().settings = settings;
+        QS_CHECK(log.read(stored.recording).ok());
         return log.incidents();
     }
 
     std::uint32_t count = 100;
     trace::EnsembleSettings settings;
-    trace::Recording recording{{}, [] { return trace::makeMemoryFile(); }, UINT64_MAX};
-    trace::Recorder recorder{recording};
+    test::MemoryRecorder stored{{}, trace::Recorder::DefaultSegmentRecords};
     IncidentLog log;
 };
 
 /// The timers of Raft reveal even a short stall of a server that does not lead.
-simulator::SimulatorConfig raftConfig() {
-    simulator::SimulatorConfig out;
-    out.protocol = Protocol::Raft;
-    return out;
-}
+const simulator::SimulatorConfig RaftConfig{.protocol = Protocol::Raft};
 
 std::vector<CauseKind> causesOfNoQuorum(const std::vector<Incident>& incidents) {
     std::vector<CauseKind> out;
@@ -100,7 +95,8 @@ trace::Recording reopen(const trace::Recording& recording) {
 
 /// Records a leader's crash and a slow disk in short segments. `store` returns the symptoms for each batch.
 trace::Recording recordFaults(const std::function<std::optional<std::string>(std::string)>& store) {
-    simulator::Simulator simulator({});
+    test::SimulatedEnsemble ensemble({}, 0s);
+    simulator::Simulator& simulator = ensemble.simulator;
     trace::Recording out(
         {simulator.ensembleSettings()}, [] { return trace::makeMemoryFile(); }, UINT64_MAX);
     trace::Recorder recorder(out, 500);
@@ -108,10 +104,10 @@ trace::Recording recordFaults(const std::function<std::optional<std::string>(std
     const std::map<int, const char*> commands{{30, "client ann at all"},    {31, "client ann: create /a"},
                                               {50, "kill leader"},          {90, "restart all"},
                                               {500, "disk all slow 600ms"}, {560, "disk all ok"}};
+
     for (int step = 0; step < 700; ++step) {
-        const char* text = commands.contains(step) ? commands.at(step) : "client ann: set /a x";
-        (void)simulator.execute(command::parse(text).value(), trace::CommandSource::User);
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
+        (void)ensemble.tryExecute(commands.contains(step) ? commands.at(step) : "client ann: set /a x");
+        ensemble.pass(100ms);
 
         trace::Batch batch = simulator.takeBatch();
         for (const trace::Record& record : batch.records)
@@ -139,16 +135,16 @@ class TstIncidents : public QObject {
     Q_OBJECT
 private slots:
     void groupsConsequencesUnderTheirCause() {
-        Ensemble e;
-        e.run("client bob at 3");
-        e.run("client bob: create -e /lock");
-        e.pass(500);
-        e.run("freeze 3");
-        e.write(90, 100);
-        e.run("thaw 3");
-        e.pass(5000);
+        EnsembleWithWriter ensemble;
+        ensemble.execute("client bob at 3");
+        ensemble.execute("client bob: create -e /lock");
+        ensemble.pass(500ms);
+        ensemble.execute("freeze 3");
+        ensemble.write(90, 100ms);
+        ensemble.execute("thaw 3");
+        ensemble.pass(5s);
 
-        const Incident incident = e.onlyIncident();
+        const Incident incident = ensemble.onlyIncident();
         QVERIFY(incident.kind() == IncidentKind::LeaderChanged && !incident.isOngoing());
         std::set<IncidentKind> kinds;
         for (const Effect& effect : incident.effects)
@@ -160,13 +156,13 @@ private slots:
     }
 
     void oldFaultContributesButStaysSeparate() {
-        Ensemble e;
-        e.run("kill 1");
-        e.pass(20'000);
-        e.run("kill 2");
-        e.pass(5000);
+        EnsembleWithWriter ensemble;
+        ensemble.execute("kill 1");
+        ensemble.pass(20s);
+        ensemble.execute("kill 2");
+        ensemble.pass(5s);
 
-        const std::vector<Incident> incidents = e.incidents();
+        const std::vector<Incident> incidents = ensemble.incidents();
         QCOMPARE(incidents.size(), std::size_t{2});
         QVERIFY(incidents[0].kind() == IncidentKind::ServerBehind);
         QVERIFY(incidents[1].kind() == IncidentKind::NoQuorum && incidents[1].isOngoing());
@@ -174,23 +170,23 @@ private slots:
     }
 
     void idStaysWhileTheIncidentGrows() {
-        Ensemble e;
-        e.run("kill 3");
-        e.pass(100);
-        const std::string id = e.onlyIncident().id;
-        e.write(30, 100);
-        e.run("restart 3");
-        e.pass(3000);
-        QCOMPARE(e.onlyIncident().id, id);
+        EnsembleWithWriter ensemble;
+        ensemble.execute("kill 3");
+        ensemble.pass(100ms);
+        const std::string id = ensemble.onlyIncident().id;
+        ensemble.write(30, 100ms);
+        ensemble.execute("restart 3");
+        ensemble.pass(3s);
+        QCOMPARE(ensemble.onlyIncident().id, id);
     }
 
     void fsyncThatHasNotEndedIsAlreadyTheCause() {
         for (const char* disks : {"all", "leader"}) {
-            Ensemble e;
-            e.run(fmt::format("disk {} hold", disks));
-            e.write(1, 12'000);
+            EnsembleWithWriter ensemble;
+            ensemble.execute(fmt::format("disk {} hold", disks));
+            ensemble.write(1, 12s);
 
-            const Cause cause = e.incidents().at(0).mainEffect().causes.at(0);
+            const Cause cause = ensemble.incidents().at(0).mainEffect().causes.at(0);
             QVERIFY(cause.kind == CauseKind::SlowDisk && cause.end.isNever());
             QVERIFY(cause.longest > VirtualTime::ofMs(11'000));
         }
@@ -198,158 +194,151 @@ private slots:
 
     void saysHowAFollowerCaughtUp() {
         for (const auto& [writes, expected] : {std::pair(7, CatchUp::Diff), std::pair(30, CatchUp::Snapshot)}) {
-            simulator::SimulatorConfig config;
-            config.commitLogCount = 20;
-            Ensemble e(config);
-            e.run("stop 2");
-            e.write(writes, 100);
-            e.run("restart 2");
-            e.pass(3000);
+            EnsembleWithWriter ensemble({.commitLogCount = 20});
+            ensemble.execute("stop 2");
+            ensemble.write(writes, 100ms);
+            ensemble.execute("restart 2");
+            ensemble.pass(3s);
 
-            const Lag lag = *e.onlyIncident().mainEffect().symptom.as<Lag>();
+            const Lag lag = *ensemble.onlyIncident().mainEffect().symptom.as<Lag>();
             QVERIFY(lag.catchUp == expected);
             if (expected == CatchUp::Diff) QCOMPARE(lag.missedTxns, 7U);
         }
     }
 
     void resumedLeaderHasOneLagThatEndsWithItsRejoin() {
-        for (int pauseMs = 9000; pauseMs < 9250; pauseMs += 10) {
-            Ensemble e;
-            e.run("freeze 3");
-            e.pass(pauseMs);
-            e.run("thaw 3");
-            e.pass(5000);
+        for (auto pause = 9000ms; pause < 9250ms; pause += 10ms) {
+            EnsembleWithWriter ensemble;
+            ensemble.execute("freeze 3");
+            ensemble.pass(pause);
+            ensemble.execute("thaw 3");
+            ensemble.pass(5s);
 
-            const Incident incident = e.onlyIncident();
+            const Incident incident = ensemble.onlyIncident();
             for (const Effect& effect : incident.effects)
                 QVERIFY(!effect.symptom.as<Lag>() || effect.symptom.as<Lag>()->catchUp != CatchUp::Backlog);
         }
     }
 
     void namesEverySlowLinkThatAWriteNeeds() {
-        Ensemble e;
-        e.run("delay leader<->followers 300ms");
-        e.write(4, 1500);
-        QCOMPARE(e.onlyIncident().mainEffect().causes.size(), std::size_t{4});
+        EnsembleWithWriter ensemble;
+        ensemble.execute("delay leader<->followers 300ms");
+        ensemble.write(4, 1500ms);
+        QCOMPARE(ensemble.onlyIncident().mainEffect().causes.size(), std::size_t{4});
     }
 
     void mentionsOnlyFaultsThatFitTheCause() {
-        Ensemble e;
-        e.run("disk 2 slow 20ms");
-        e.run("freeze client ann");
-        e.pass(9000);
+        EnsembleWithWriter ensemble;
+        ensemble.execute("disk 2 slow 20ms");
+        ensemble.execute("freeze client ann");
+        ensemble.pass(9s);
 
-        const std::vector<Symptom> mentioned = e.onlyIncident().injectedFaults;
+        const std::vector<Symptom> mentioned = ensemble.onlyIncident().injectedFaults;
         QCOMPARE(mentioned.size(), std::size_t{1});
         QCOMPARE(mentioned.front().as<FaultCommand>()->command, std::string("freeze client ann"));
     }
 
     void stoppingTheWholeClusterIsNoIncident() {
-        Ensemble e;
+        EnsembleWithWriter ensemble;
         for (const char* command : {"stop 3", "stop 1", "stop 2"}) {
-            e.run(command);
-            e.pass(300);
+            ensemble.execute(command);
+            ensemble.pass(300ms);
         }
-        QCOMPARE(test::describe(e.incidents()), std::string());
+        QCOMPARE(test::describe(ensemble.incidents()), std::string());
     }
 
     void stoppingServersOneByOneLosesTheQuorum() {
-        Ensemble e;
-        e.run("stop 1,2");
-        e.pass(3000);
-        e.run("stop 3");
-        QVERIFY(e.onlyIncident().kind() == IncidentKind::NoQuorum);
+        EnsembleWithWriter ensemble;
+        ensemble.execute("stop 1,2");
+        ensemble.pass(3s);
+        ensemble.execute("stop 3");
+        QVERIFY(ensemble.onlyIncident().kind() == IncidentKind::NoQuorum);
 
-        e.pass(60'000);
-        QVERIFY(e.onlyIncident().kind() == IncidentKind::NoQuorum && e.onlyIncident().isOngoing());
+        ensemble.pass(60s);
+        QVERIFY(ensemble.onlyIncident().kind() == IncidentKind::NoQuorum && ensemble.onlyIncident().isOngoing());
     }
 
     void endedStallDoesNotExplainLostQuorum() {
-        Ensemble e(raftConfig());
-        e.run("freeze followers");
-        e.pass(700);
-        e.run("thaw all");
-        e.pass(200);
-        e.run("kill followers");
-        e.pass(20'000);
-        QCOMPARE(causesOfNoQuorum(e.incidents()), (std::vector{CauseKind::Crashed, CauseKind::Crashed}));
+        EnsembleWithWriter ensemble(RaftConfig);
+        ensemble.execute("freeze followers");
+        ensemble.pass(700ms);
+        ensemble.execute("thaw all");
+        ensemble.pass(200ms);
+        ensemble.execute("kill followers");
+        ensemble.pass(20s);
+        QCOMPARE(causesOfNoQuorum(ensemble.incidents()), (std::vector{CauseKind::Crashed, CauseKind::Crashed}));
     }
 
     void stallOfTheSurvivorDoesNotExplainLostQuorum() {
-        Ensemble e(raftConfig());
-        e.run("kill 1,2");
-        e.pass(30'000);
-        e.run("freeze 3");
-        e.pass(6000);
-        e.run("thaw 3");
-        e.pass(30'000);
-        QCOMPARE(causesOfNoQuorum(e.incidents()), (std::vector{CauseKind::Crashed, CauseKind::Crashed}));
+        EnsembleWithWriter ensemble(RaftConfig);
+        ensemble.execute("kill 1,2");
+        ensemble.pass(30s);
+        ensemble.execute("freeze 3");
+        ensemble.pass(6s);
+        ensemble.execute("thaw 3");
+        ensemble.pass(30s);
+        QCOMPARE(causesOfNoQuorum(ensemble.incidents()), (std::vector{CauseKind::Crashed, CauseKind::Crashed}));
     }
 
     void crashedServerIsNotRestartedByAShutdown() {
-        Ensemble e;
-        e.run("kill 1");
-        e.pass(20'000);
-        e.run("stop 2,3");
-        QVERIFY(e.onlyIncident().mainEffect().causes.front().end.isNever());
+        EnsembleWithWriter ensemble;
+        ensemble.execute("kill 1");
+        ensemble.pass(20s);
+        ensemble.execute("stop 2,3");
+        QVERIFY(ensemble.onlyIncident().mainEffect().causes.front().end.isNever());
     }
 
     void exhaustedEpochExplainsTheElection() {
-        simulator::SimulatorConfig config;
-        config.zxidCounterAtEpochStart = UINT32_MAX - 20;
-        Ensemble e(config);
-        e.write(25, 100);
-        e.pass(3000);
-        QVERIFY(e.onlyIncident().mainEffect().causes.front().kind == CauseKind::EpochExhausted);
+        EnsembleWithWriter ensemble({.zxidCounterAtEpochStart = UINT32_MAX - 20});
+        ensemble.write(25, 100ms);
+        ensemble.pass(3s);
+        QVERIFY(ensemble.onlyIncident().mainEffect().causes.front().kind == CauseKind::EpochExhausted);
     }
 
     void tellsALateClientFromOneThatLeft() {
-        Ensemble e;
-        e.run("drop client ann");
-        e.run("freeze client ann");
-        e.pass(9000);
-        QVERIFY(e.onlyIncident().mainEffect().causes.front().kind == CauseKind::ClientLeft);
+        EnsembleWithWriter ensemble;
+        ensemble.execute("drop client ann");
+        ensemble.execute("freeze client ann");
+        ensemble.pass(9s);
+        QVERIFY(ensemble.onlyIncident().mainEffect().causes.front().kind == CauseKind::ClientLeft);
 
-        e.run("thaw client ann");
-        e.pass(3000);
-        const Incident incident = e.onlyIncident();
+        ensemble.execute("thaw client ann");
+        ensemble.pass(3s);
+        const Incident incident = ensemble.onlyIncident();
         QVERIFY(incident.mainEffect().causes.front().kind == CauseKind::ClientLate);
         QCOMPARE(incident.mainEffect().symptom.as<Expiry>()->client.name, std::string("ann"));
     }
 
     void blamesTheQueueOrTheSizeForABusyCluster() {
         for (const bool isLarge : {false, true}) {
-            simulator::SimulatorConfig config;
-            config.bandwidth = isLarge ? 20'000'000 : 300'000;
-            config.latency = VirtualTime{200};
-            Ensemble e(config);
-            e.write(isLarge ? 300 : 6000, 0, "set /a " + std::string(isLarge ? 90'000 : 20, 'x'));
-            e.pass(10'000);
+            EnsembleWithWriter ensemble({.latency = VirtualTime{200}, .bandwidth = isLarge ? 20'000'000U : 300'000U});
+            ensemble.write(isLarge ? 300 : 6000, 0ms, "set /a " + std::string(isLarge ? 90'000 : 20, 'x'));
+            ensemble.pass(10s);
 
-            const std::vector<Cause> causes = e.incidents().at(0).mainEffect().causes;
+            const std::vector<Cause> causes = ensemble.incidents().at(0).mainEffect().causes;
             const CauseKind expected = isLarge ? CauseKind::LargeWrites : CauseKind::Queue;
             QVERIFY2(causes.at(0).kind == expected || causes.at(0).alternative == expected,
-                     test::describe(e.incidents()).c_str());
+                     test::describe(ensemble.incidents()).c_str());
         }
     }
 
     void herdNeedsManySessions() {
         for (const std::uint64_t count : {MinHerdSize - 1, 2 * MinHerdSize}) {
-            Ensemble e;
+            EnsembleWithWriter ensemble;
             for (std::uint64_t i = 0; i < count; ++i) {
-                e.run(fmt::format("client w{} at {}", i, i % 3 + 1));
-                e.run(fmt::format("client w{}: ls -w /a", i));
+                ensemble.execute(fmt::format("client w{} at {}", i, i % 3 + 1));
+                ensemble.execute(fmt::format("client w{}: ls -w /a", i));
             }
-            e.pass(1000);
-            QCOMPARE(e.incidents().size(), std::size_t{0});
-            QCOMPARE(e.log.samples().back().watchCount, count);
+            ensemble.pass(1s);
+            QCOMPARE(ensemble.incidents().size(), std::size_t{0});
+            QCOMPARE(ensemble.log.samples().back().watchCount, count);
 
-            e.write(1, 2000, "create /a/job");
-            QCOMPARE(e.incidents().size(), std::size_t{count >= MinHerdSize});
-            QCOMPARE(e.log.samples().back().watchCount, 0U);
+            ensemble.write(1, 2s, "create /a/job");
+            QCOMPARE(ensemble.incidents().size(), std::size_t{count >= MinHerdSize});
+            QCOMPARE(ensemble.log.samples().back().watchCount, 0U);
             if (count < MinHerdSize) continue;
 
-            const Herd herd = *e.onlyIncident().mainEffect().symptom.as<Herd>();
+            const Herd herd = *ensemble.onlyIncident().mainEffect().symptom.as<Herd>();
             QCOMPARE(herd.path, std::string("/a"));
             QCOMPARE(herd.sessionCount, count);
             QCOMPARE(herd.writer.name, std::string("ann"));
@@ -359,10 +348,10 @@ private slots:
     void growthNamesTheProcessThatKeepsAdding() {
         Script script;
         for (int i = 0; i < 40; ++i)
-            script.openSession(11);  // A pool that opens all of its sessions at once.
+            script.connectProcess(11);  // A pool that opens all of its sessions at once.
         for (int i = 0; i < 20; ++i) {
-            script.openSession(22);
-            script.pass(2000);
+            script.connectProcess(22);
+            script.pass(2s);
         }
 
         const std::vector<Incident> incidents = script.incidents();
@@ -375,9 +364,9 @@ private slots:
     void incidentsThatBeginTogetherHaveTheirOwnIds() {
         Script script;
         for (int i = 0; i < 20; ++i) {
-            script.openSession(11);
-            script.openSession(22);
-            script.pass(1000);
+            script.connectProcess(11);
+            script.connectProcess(22);
+            script.pass(1s);
         }
 
         const std::vector<Incident> incidents = script.incidents();
@@ -388,13 +377,13 @@ private slots:
     void znodesGrowOnlyWithoutAConsumer() {
         for (const bool hasConsumer : {true, false}) {
             Script script;
-            const SessionId producer = script.openSession(11);
-            const SessionId consumer = script.openSession(22);
+            const SessionId producer = script.connectProcess(11);
+            const SessionId consumer = script.connectProcess(22);
             for (int i = 0; i < 1500; ++i) {
                 const std::string path = fmt::format("/job-{}", i);
                 script.create(path, {}, tree::ZnodeKind::Persistent, producer);
                 if (hasConsumer) script.apply(tree::DeleteTxn{path}, consumer);
-                script.pass(10);
+                script.pass(10ms);
             }
             QCOMPARE(script.incidents().size(), std::size_t{!hasConsumer});
         }
@@ -418,26 +407,22 @@ private slots:
         script.settings.timeLimits = {};
         for (const bool isOn : {true, false}) {
             for (const NodeId node : {Script::Leader, Script::Follower})
-                script.record(node, trace::TraceGap{isOn});
-            if (isOn) script.pass(60'000);
+                script.add(node, trace::TraceGap{isOn});
+            if (isOn) script.pass(60s);
         }
-        script.recorder.append(script.takeBatch());
-        script.recording.header().settings = script.settings;
-        QVERIFY(script.log.read(script.recording).ok());
 
-        const std::vector<Incident> incidents = script.log.incidents();
+        const std::vector<Incident> incidents = script.incidents(0s);
         QCOMPARE(incidents.size(), std::size_t{1});
         QVERIFY(incidents.front().kind() == IncidentKind::Gap);
     }
 
     void electionInAGapHasNoRecordedCause() {
         Script script;
-        script.record(Script::Leader, trace::TraceGap{true});
-        script.pass(5000);
-        script.record(
-            Script::Follower,
-            trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, Script::Follower, Epoch{2}, {}});
-        script.record(Script::Leader, trace::TraceGap{false});
+        script.add(Script::Leader, trace::TraceGap{true});
+        script.pass(5s);
+        script.add(Script::Follower,
+                   trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, Script::Follower, Epoch{2}, {}});
+        script.add(Script::Leader, trace::TraceGap{false});
 
         const std::vector<Incident> incidents = script.incidents();
         QVERIFY(incidents.at(1).kind() == IncidentKind::LeaderChanged && incidents.at(1).mainEffect().isInGap);
@@ -445,9 +430,9 @@ private slots:
 
     void clockTimesFollowAJump() {
         Script script;
-        script.recording.header().startUnixMs = 1'000'000;
-        script.pass(5000);
-        script.record({}, trace::WallClockChanged{9'000'000});
+        script.stored.recording.header().startUnixMs = 1'000'000;
+        script.pass(5s);
+        script.add(0, trace::WallClockChanged{9'000'000});
         script.incidents();
 
         const WallClock& clock = script.log.wallClock();

@@ -5,9 +5,9 @@
 #include <QTreeView>
 
 #include "app/gui/views/sessions/session_view.h"
-#include "app/model/run/run.h"
 #include "tests/support/fault_events.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/support/scripted_run.h"
+#include "tests/support/widgets.h"
 
 namespace tst_session_view {
 
@@ -19,23 +19,28 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A run with a session that owns an ephemeral znode.
-struct Fixture {
-    test::SmallEnsemble ensemble;
-    Run run{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-    GuiClient client{ensemble, run.clients.requests};
-    SessionView view{run.index, run.clients, run.viewState, client};
-    QTreeView* sessions = view.findChild<QTreeView*>(u"sessionTree"_s);
+struct ShownSessions : test::ScriptedRun {
+    GuiClient client{*this, run.clients.requests};
+    SessionView view{index, run.clients, viewState, client};
+    QTreeView& list = test::child<QTreeView>(view, "sessionTree");
 
-    Fixture() {
-        ensemble.observer = [this](const trace::Batch& batch) { run.append(batch); };
-        ensemble.run("client ada: create -e /e x");
-        ensemble.settle();
-        view.show();
-        select(ensemble.sessionOf("ada"));
+    ShownSessions() {
+        execute("client ada: create -e /e x");
+        test::showWindow(view);
+        select(sessionOf("ada"));
     }
+    /// Delivers the new records, and selects the session.
     void select(SessionId session) {
-        view.refresh(ensemble.Leader);
-        sessions->setCurrentIndex(view.findChild<SessionModel*>()->indexOfKey(session));
+        settle();
+        view.refresh(Leader);
+        list.setCurrentIndex(test::child<SessionModel>(view).indexOfKey(session));
+    }
+    /// Opens the session of an external client on connection 51.
+    SessionId connectProgram() {
+        const SessionId session{0x77};
+        apply(tree::CreateSessionTxn{SessionTimeoutMs}, session);
+        openSession(ConnectionId{51}, session, true);
+        return session;
     }
 };
 
@@ -45,82 +50,71 @@ class TstSessionView : public QObject {
     Q_OBJECT
 
 private slots:
-
     void navigatesFromSessionToZnode() {
-        Fixture b;
-        QSignalSpy chosen(&b.view, &SessionView::znodeSelected);
-        QTest::keyClick(b.sessions, Qt::Key_Return);
+        ShownSessions sessions;
+        QSignalSpy chosen(&sessions.view, &SessionView::znodeSelected);
+        QTest::keyClick(&sessions.list, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(chosen.first().first().value<std::string>(), std::string("/e"));
     }
 
     void hidesColumnsThatDoNotFit() {
-        Fixture b;
-        const int charWidth = b.view.fontMetrics().averageCharWidth();
-        b.view.resize(50 * charWidth, 200);
-        QTRY_VERIFY(b.sessions->isColumnHidden(SessionRow::WatchesColumn));
-        b.view.resize(100 * charWidth, 200);
-        QTRY_VERIFY(!b.sessions->isColumnHidden(SessionRow::WatchesColumn));
+        ShownSessions sessions;
+        const int charWidth = sessions.view.fontMetrics().averageCharWidth();
+        sessions.view.resize(50 * charWidth, 200);
+        EVENTUALLY_VERIFY(sessions.list.isColumnHidden(SessionRow::WatchesColumn));
+        sessions.view.resize(100 * charWidth, 200);
+        EVENTUALLY_VERIFY(!sessions.list.isColumnHidden(SessionRow::WatchesColumn));
 
-        QFont doubled = b.view.font();
-        doubled.setPixelSize(2 * b.view.fontInfo().pixelSize());
-        b.view.setFont(doubled);
-        QVERIFY(b.sessions->isColumnHidden(SessionRow::WatchesColumn));
+        QFont doubled = sessions.view.font();
+        doubled.setPixelSize(2 * sessions.view.fontInfo().pixelSize());
+        sessions.view.setFont(doubled);
+        QVERIFY(sessions.list.isColumnHidden(SessionRow::WatchesColumn));
     }
 
     void breaksConnectionOfSimulatedClient() {
-        Fixture b;
-        b.sessions->setCurrentIndex(b.sessions->model()->index(0, 0));
-        const auto actions = b.sessions->actions();
+        ShownSessions sessions;
+        sessions.list.setCurrentIndex(sessions.list.model()->index(0, 0));
+        const auto actions = sessions.list.actions();
         QCOMPARE(actions.at(1)->toolTip(), u"reset client ada"_s);
         actions.at(1)->trigger();
-        QCOMPARE(b.ensemble.commands.last(), u"reset client ada"_s);
+        QCOMPARE(sessions.submitted.last(), u"reset client ada"_s);
         actions.at(2)->trigger();
-        QCOMPARE(b.ensemble.commands.last(), u"client ada: close"_s);
+        QCOMPARE(sessions.submitted.last(), u"client ada: close"_s);
     }
 
     /// In a local cluster, the server processes own the client connections, so LiveStatus does not list them.
     void listsExternalClientOfLocalClusterWithItsFault() {
-        Fixture b;
-        const SessionId session{0x77};
-        b.ensemble.apply(tree::CreateSessionTxn{4000}, session);
-        b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{ConnectionId{51}, true});
-        b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{ConnectionId{51}, session, 4000, false});
-        b.ensemble.run("name conn 51 billing");
-        b.ensemble.settle();
-        b.select(session);
-        QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
-        const auto stateAfter = [&](std::uint64_t cutFrom, std::int64_t delayMs) {
-            b.ensemble.record({},
-                              test::clientLinkEvent(b.ensemble.text("billing"), cutFrom, VirtualTime::ofMs(delayMs)));
-            b.ensemble.settle();
-            b.select(session);
-            return b.sessions->currentIndex().siblingAtColumn(SessionRow::StateColumn).data().toString();
+        ShownSessions sessions;
+        const SessionId session = sessions.connectProgram();
+        sessions.execute("name conn 51 billing");
+        sessions.select(session);
+        QCOMPARE(sessions.list.currentIndex().data().toString(), u"billing"_s);
+        const auto stateAfter = [&](std::uint64_t cutFrom, test::Time delay) {
+            sessions.add(0, test::clientLinkEvent(sessions.text("billing"), cutFrom, delay));
+            sessions.select(session);
+            return sessions.list.currentIndex().siblingAtColumn(SessionRow::StateColumn).data().toString();
         };
-        QCOMPARE(stateAfter(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"isolated, ~4 s left"_s);
-        QCOMPARE(stateAfter(std::uint64_t{1} << b.ensemble.Follower.value, 0), u"connected"_s);
-        QCOMPARE(stateAfter(0, 500), u"delayed"_s);
-        QCOMPARE(stateAfter(0, 0), u"connected"_s);
+        QCOMPARE(stateAfter(std::uint64_t{1} << sessions.Leader.value, 0ms), u"isolated, ~4 s left"_s);
+        QCOMPARE(stateAfter(std::uint64_t{1} << sessions.Follower.value, 0ms), u"connected"_s);
+        QCOMPARE(stateAfter(0, 500ms), u"delayed"_s);
+        QCOMPARE(stateAfter(0, 0ms), u"connected"_s);
     }
 
     /// Only the external client itself can close its session, and the tooltip explains this.
     void breaksConnectionOfExternalClient() {
-        Fixture b;
-        const SessionId session{0x77};
-        b.ensemble.apply(tree::CreateSessionTxn{4000}, session);
-        b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{ConnectionId{51}, true});
-        b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{ConnectionId{51}, session, 4000, false});
-        b.ensemble.settle();
-        b.select(session);
-        const auto actions = b.sessions->actions();
+        ShownSessions sessions;
+        const SessionId session = sessions.connectProgram();
+        sessions.select(session);
+        const auto actions = sessions.list.actions();
         QVERIFY(actions.at(1)->isEnabled());
+
         actions.at(1)->trigger();
-        QCOMPARE(b.ensemble.commands.last(), u"conn 51 close"_s);
-        b.ensemble.run("name conn 51 billing");
-        b.ensemble.settle();
-        b.select(session);
+        QCOMPARE(sessions.submitted.last(), u"conn 51 close"_s);
+        sessions.execute("name conn 51 billing");
+        sessions.select(session);
         actions.at(1)->trigger();
-        QCOMPARE(b.ensemble.commands.last(), u"reset client billing"_s);
+        QCOMPARE(sessions.submitted.last(), u"reset client billing"_s);
         QVERIFY(!actions.at(2)->isEnabled());
         QVERIFY(actions.at(2)->toolTip().startsWith(u"Only the client"_s));
     }

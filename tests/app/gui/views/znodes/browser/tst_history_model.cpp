@@ -4,7 +4,8 @@
 #include <QTest>
 
 #include "app/gui/views/znodes/browser/history_model.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/support/scripted_ensemble.h"
+#include "tests/support/waiting.h"
 
 namespace tst_history_model {
 
@@ -14,16 +15,26 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void finish(const HistoryModel& model) {
-    QTRY_VERIFY(!model.isScanning());
-}
+/// An ensemble with the history of one of its znodes.
+struct ZnodeHistory : test::ScriptedEnsemble {
+    HistoryModel model{tables()};
+    QAbstractItemModelTester tester{&model};
 
-QStringList zxids(const HistoryModel& model) {
-    QStringList out;
-    for (int row = 0; row < model.rowCount(); ++row)
-        out.append(model.index(row, HistoryModel::ZxidColumn).data().toString());
-    return out;
-}
+    /// Waits for the end of the scan, and returns the zxids of the rows.
+    QStringList zxids() const {
+        if (!test::eventually([this] { return !model.isScanning(); })) qFatal("the scan never ended");
+
+        QStringList out;
+        for (int row = 0; row < model.rowCount(); ++row)
+            out.append(model.index(row, HistoryModel::ZxidColumn).data().toString());
+        return out;
+    }
+    /// Lists the changes of `path` up to the last transaction, and returns their zxids.
+    QStringList list(const std::string& path) {
+        model.setPathAndHead(path, head());
+        return zxids();
+    }
+};
 
 }  // namespace
 
@@ -32,71 +43,49 @@ class TstHistoryModel : public QObject {
 
 private slots:
     void listsChangesNewestFirst() {
-        test::SmallEnsemble e;
-        e.create("/a", "one");
-        e.create("/b");
-        e.set("/a", "two");
-        e.create("/a/child");
-        e.remove("/a/child");
-        e.flush();
-        HistoryModel model(e.index.tables());
-        const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        model.setPathAndHead("/a", e.head());
-        finish(model);
-        QCOMPARE(zxids(model), (QStringList{u"1:3"_s, u"1:1"_s}));
-        QCOMPARE(model.index(0, HistoryModel::Value).data().toString(), u"two"_s);
-        QCOMPARE(model.index(1, HistoryModel::Change).data().toString(), u"created"_s);
-        model.setIncludeChildren(true);
-        finish(model);
-        QCOMPARE(zxids(model), (QStringList{u"1:5"_s, u"1:4"_s, u"1:3"_s, u"1:1"_s}));
-        QCOMPARE(model.rowOf(Zxid::of(Epoch{1}, 3)), 2);
+        ZnodeHistory history;
+        history.create("/a", "one");
+        history.create("/b");
+        history.set("/a", "two");
+        history.create("/a/child");
+        history.remove("/a/child");
+        QCOMPARE(history.list("/a"), (QStringList{u"1:3"_s, u"1:1"_s}));
+        QCOMPARE(history.model.index(0, HistoryModel::Value).data().toString(), u"two"_s);
+        QCOMPARE(history.model.index(1, HistoryModel::Change).data().toString(), u"created"_s);
+
+        history.model.setIncludeChildren(true);
+        QCOMPARE(history.zxids(), (QStringList{u"1:5"_s, u"1:4"_s, u"1:3"_s, u"1:1"_s}));
+        QCOMPARE(history.model.rowOf(Zxid::of(Epoch{1}, 3)), 2);
     }
 
     void prependsNewChangesWithoutReset() {
-        test::SmallEnsemble e;
-        e.create("/a", "one");
-        e.flush();
-        HistoryModel model(e.index.tables());
-        const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        model.setPathAndHead("/a", e.head());
-        finish(model);
-        QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
-        e.set("/a", "two");
-        e.flush();
-        model.setPathAndHead("/a", e.head());
-        finish(model);
-        QCOMPARE(zxids(model), (QStringList{u"1:2"_s, u"1:1"_s}));
+        ZnodeHistory history;
+        history.create("/a", "one");
+        history.list("/a");
+        QSignalSpy reset(&history.model, &QAbstractItemModel::modelReset);
+        history.set("/a", "two");
+        QCOMPARE(history.list("/a"), (QStringList{u"1:2"_s, u"1:1"_s}));
         QCOMPARE(reset.size(), 0);
     }
 
     void earlierCursorOmitsLaterChanges() {
-        test::SmallEnsemble e;
-        e.create("/a", "one");
-        const trace::TxnRef then = e.head();
-        e.set("/a", "two");
-        e.flush();
-        HistoryModel model(e.index.tables());
-        model.setPathAndHead("/a", e.head());
-        finish(model);
-        model.setPathAndHead("/a", then);
-        finish(model);
-        QCOMPARE(zxids(model), QStringList{u"1:1"_s});
+        ZnodeHistory history;
+        history.create("/a", "one");
+        const trace::TxnRef then = history.head();
+        history.set("/a", "two");
+        history.list("/a");
+        history.model.setPathAndHead("/a", then);
+        QCOMPARE(history.zxids(), QStringList{u"1:1"_s});
     }
 
     void includesMultisAndClosedSessions() {
-        test::SmallEnsemble e;
-        e.run("client ada: multi create /a x; create /b y");
-        e.run("client ada: multi create /c x; create /b y");  // fails atomically because /b exists
-        e.apply(tree::CloseSessionTxn{{"/b"}}, e.sessionOf("ada"));
-        e.flush();
-        HistoryModel model(e.index.tables());
-        model.setPathAndHead("/b", e.head());
-        finish(model);
-        QCOMPARE(model.rowCount(), 2);
-        QVERIFY(model.index(0, HistoryModel::Change).data().toString().contains(u"session"_s));
-        model.setPathAndHead("/c", e.head());
-        finish(model);
-        QCOMPARE(model.rowCount(), 0);
+        ZnodeHistory history;
+        history.execute("client ada: multi create /a x; create /b y");
+        history.execute("client ada: multi create /c x; create /b y");  // fails atomically because /b exists
+        history.apply(tree::CloseSessionTxn{{"/b"}}, history.sessionOf("ada"));
+        QCOMPARE(history.list("/b").size(), 2);
+        QVERIFY(history.model.index(0, HistoryModel::Change).data().toString().contains(u"session"_s));
+        QCOMPARE(history.list("/c").size(), 0);
     }
 };
 

@@ -1,4 +1,4 @@
-// Tests the whole Znodes panel with real events, on a small ensemble that serves the panel's requests.
+// Tests the whole Znodes panel with real events, on a scripted ensemble that serves the panel's requests.
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
@@ -15,7 +15,6 @@
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -24,9 +23,9 @@
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "app/gui/views/znodes/browser/znode_tree_model.h"
 #include "app/model/znodes/client_text.h"
-#include "tests/support/run_fixture.h"
-#include "tests/support/small_ensemble.h"
+#include "tests/support/scripted_run.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/widgets.h"
 
 namespace tst_znode_panel {
 
@@ -34,68 +33,96 @@ using namespace qs;
 using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
+using test::child;
+using test::click;
 
 namespace {
 
-struct Fixture {
-    test::SmallEnsemble e;
-    ViewState state;
-    ClientInfo clients{e.index};
-    ZnodePanel panel{e.index, state, clients, e};
-    QSignalSpy notices{&panel, &ZnodePanel::statusMessage};
-    QTreeView* tree = find<QTreeView>("znodeTree");
-    QTabWidget* details = find<QTabWidget>("znodeDetails");
+ZnodePanel panelOf(test::ViewedRun& viewed) {
+    return ZnodePanel(viewed.index, viewed.viewState, viewed.run.clients, viewed);
+}
 
-    Fixture() {
-        e.observer = [this](const trace::Batch&) { clients.finishBatch(); };
-        find<QToolButton>("znodeEdit")->click();
-        panel.resize(300, 760);
-        panel.show();
-        panel.activateWindow();
-        if (!QTest::qWaitForWindowActive(&panel)) qFatal("the window never became active");
+/// Returns an action of the panel's More menu.
+QAction& menuAction(const ZnodePanel& panel, const char* name) {
+    for (QAction* action : child<QToolButton>(panel, "znodeMore").menu()->actions())
+        if (action->objectName() == QLatin1String(name)) return *action;
+    qFatal("the menu has no action %s", name);
+}
+
+QString labelText(const QWidget& parent, const char* name) {
+    return child<QLabel>(parent, name).text();
+}
+
+/// Activates a button, even if it is hidden.
+void press(const QWidget& parent, const char* name) {
+    child<QAbstractButton>(parent, name).click();
+}
+
+void type(const QWidget& parent, const char* name, const QString& keys) {
+    QTest::keyClicks(&child(parent, name), keys);
+}
+
+void typeAcl(const QWidget& dialog, const QString& text) {
+    child<QPlainTextEdit>(dialog, "aclText").setPlainText(text);
+}
+
+/// Fills in the user and the password of the ACL dialog, and activates `button`.
+void submitUser(const QWidget& dialog, const char* button, const QString& user, const QString& password) {
+    child<QLineEdit>(dialog, "aclUser").setText(user);
+    child<QLineEdit>(dialog, "aclPassword").setText(password);
+    press(dialog, button);
+}
+
+/// The panel with its editor open, on an ensemble that serves its requests.
+struct ShownZnodePanel : test::ScriptedRun {
+    ZnodePanel panel = panelOf(*this);
+    QSignalSpy notices{&panel, &ZnodePanel::statusMessage};
+    QTreeView& treeView = child<QTreeView>(panel, "znodeTree");
+    QPlainTextEdit& dataEdit = child<QPlainTextEdit>(panel, "znodeData");
+
+    ShownZnodePanel() {
+        press(panel, "znodeEdit");
+        test::showWindow(panel, {300, 760});
     }
-    template <class T>
-    T* find(const char* name) const {
-        T* found = panel.findChild<T*>(QString::fromLatin1(name));
-        if (!found) qFatal("no %s", name);
-        return found;
-    }
+
+    /// Also refreshes the panel.
     void settle() {
-        e.settle();
+        ScriptedRun::settle();
         panel.refreshNow();
     }
     void select(const std::string& path) {
         panel.revealZnode(path);
-        QCOMPARE(state.selectedZnode().toStdString(), path);
+        QCOMPARE(viewState.selectedZnode().toStdString(), path);
     }
-    QAction* action(const char* name) const {
-        for (QAction* a : panel.findChild<QToolButton*>(u"znodeMore"_s)->menu()->actions()) {
-            if (a->objectName() == QString::fromLatin1(name)) return a;
-        }
-        qFatal("no action %s", name);
+    void createAndSelect(const std::string& path, const std::string& data = {}) {
+        create(path, data);
+        settle();
+        select(path);
     }
+    void showStat() const { child<QTabWidget>(panel, "znodeDetails").setCurrentIndex(1); }
+    /// Opens the history of the selected znode, and selects its second row.
+    void selectOlderOfTwoVersions() const {
+        trigger("znodeHistoryAction");
+        auto& history = child<QTreeView>(panel, "znodeHistory");
+        EVENTUALLY_COMPARE(history.model()->rowCount(), 2);
+        history.setCurrentIndex(history.model()->index(1, 0));
+    }
+
+    QAction& action(const char* name) const { return menuAction(panel, name); }
+    void trigger(const char* name) const { action(name).trigger(); }
     /// Triggers the action, and calls `act` with the dialog that opens.
-    void inDialog(const char* name, const std::function<void(QWidget&)>& act) {
-        action(name)->trigger();
+    void inDialog(const char* name, const std::function<void(QWidget&)>& act) const {
+        trigger(name);
         QWidget* dialog = QApplication::activeModalWidget();
         QVERIFY(dialog);
+
         act(*dialog);
         if (QApplication::activeModalWidget() == dialog) dialog->close();
     }
-    QString last() const { return e.commands.isEmpty() ? QString() : e.commands.last(); }
+
+    QString lastCommand() const { return submitted.value(submitted.size() - 1); }
     QString lastNotice() const { return notices.isEmpty() ? QString() : notices.last().first().toString(); }
 };
-
-template <class T>
-T* in(QWidget& dialog, const char* name) {
-    T* found = dialog.findChild<T*>(QString::fromLatin1(name));
-    if (!found) qFatal("no %s in the dialog", name);
-    return found;
-}
-
-void typeAcl(QWidget& dialog, const QString& text) {
-    in<QPlainTextEdit>(dialog, "aclText")->setPlainText(text);
-}
 
 }  // namespace
 
@@ -104,61 +131,61 @@ class TstZnodePanel : public QObject {
 
 private slots:
     void showsEarlierStateWhenCreatedLate() {
-        Fixture b;
-        b.e.run("client ada: create /a x");
-        b.e.run("client ada: get -w /a");
-        b.settle();
+        ShownZnodePanel znodes;
+        znodes.execute("client ada: create /a x");
+        znodes.execute("client ada: get -w /a");
+        znodes.settle();
         const auto holders = [](ZnodePanel& panel) {
             panel.revealZnode("/a");
             panel.refreshNow();
-            return panel.findChild<QTableView*>(u"activeWatches"_s)
-                ->model()
+            return child<QTableView>(panel, "activeWatches")
+                .model()
                 ->index(0, ActiveWatchModel::Client)
                 .data()
                 .toString();
         };
-        ZnodePanel late(b.e.index, b.state, b.clients, b.e);
+        ZnodePanel late = panelOf(znodes);
         QVERIFY(holders(late).contains(u"ada"_s));
-        QCOMPARE(holders(late), holders(b.panel));
+        QCOMPARE(holders(late), holders(znodes.panel));
     }
 
     void createsChildAndSelectsIt() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeCreate", [](QWidget& d) {
-            QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"kid"_s);
-            QTest::keyClicks(in<QPlainTextEdit>(d, "newZnodeData"), u"00 ff"_s);
-            QTest::mouseClick(in<QAbstractButton>(d, "newZnodeHex"), Qt::LeftButton, {}, QPoint(5, 8));
-            QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+
+        znodes.inDialog("znodeCreate", [](QWidget& dialog) {
+            type(dialog, "newZnodeName", u"kid"_s);
+            type(dialog, "newZnodeData", u"00 ff"_s);
+            click(child<QAbstractButton>(dialog, "newZnodeHex"), QPoint(5, 8));
+            QTest::keyClick(&child<QLineEdit>(dialog, "newZnodeName"), Qt::Key_Return);
         });
-        QCOMPARE(b.e.commands.first(), u"client you at all"_s);
-        QCOMPARE(b.last(), u"client you: create /a/kid \"\\x00\\xff\""_s);
-        b.settle();
-        QCOMPARE(b.state.selectedZnode(), u"/a/kid"_s);
+        QCOMPARE(znodes.submitted.first(), u"client you at all"_s);
+        QCOMPARE(znodes.lastCommand(), u"client you: create /a/kid \"\\x00\\xff\""_s);
+
+        znodes.settle();
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/a/kid"_s);
     }
 
     void rejectedCreateReopensDialogWithInput() {
-        Fixture b;
-        b.e.create("/a");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeCreate", [&b](QWidget& d) {
-            QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"x"_s);
-            QTest::keyClicks(in<QPlainTextEdit>(d, "newZnodeData"), u"long text"_s);
-            b.e.create("/a/x");  // another client creates it first
-            QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a");
+
+        znodes.inDialog("znodeCreate", [&](QWidget& dialog) {
+            type(dialog, "newZnodeName", u"x"_s);
+            type(dialog, "newZnodeData", u"long text"_s);
+            znodes.create("/a/x");  // another client creates it first
+            QTest::keyClick(&child<QLineEdit>(dialog, "newZnodeName"), Qt::Key_Return);
         });
-        b.settle();
-        QTRY_VERIFY(QApplication::activeModalWidget());
+        znodes.settle();
+        EVENTUALLY_VERIFY(QApplication::activeModalWidget());
         QWidget* again = QApplication::activeModalWidget();
-        QVERIFY(again);
-        QCOMPARE(in<QPlainTextEdit>(*again, "newZnodeData")->toPlainText(), u"long text"_s);
-        QVERIFY(in<QLabel>(*again, "newZnodeHint")->text().contains(u"already"_s));
+        QCOMPARE(child<QPlainTextEdit>(*again, "newZnodeData").toPlainText(), u"long text"_s);
+        QVERIFY(labelText(*again, "newZnodeHint").contains(u"already"_s));
+
         again->close();
         auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
         QVERIFY(question && again->isVisible());  // a keystroke must not discard the input
+
         question->button(QMessageBox::Discard)->click();
         QVERIFY(!again->isVisible());
     }
@@ -170,179 +197,181 @@ private slots:
     }
     void lateResponseDoesNotInterruptEditing() {
         QFETCH(bool, isRefused);
-        Fixture b;
-        b.e.create("/a");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeCreate", [&](QWidget& d) {
-            QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"x"_s);
-            if (isRefused) b.e.create("/a/x");
-            QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a");
+        znodes.inDialog("znodeCreate", [&](QWidget& dialog) {
+            type(dialog, "newZnodeName", u"x"_s);
+            if (isRefused) znodes.create("/a/x");
+            QTest::keyClick(&child<QLineEdit>(dialog, "newZnodeName"), Qt::Key_Return);
         });
-        QCOMPARE(b.panel.unsavedChangesText(), u"/a/x"_s);
-        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"the quick"_s);
-        b.settle();
+        QCOMPARE(znodes.panel.unsavedChangesText(), u"/a/x"_s);
+        QTest::keyClicks(&znodes.dataEdit, u"the quick"_s);
+        znodes.settle();
         QCoreApplication::processEvents();
-        QCOMPARE(b.state.selectedZnode(), u"/a"_s);
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/a"_s);
         QVERIFY(!QApplication::activeModalWidget());
-        QCOMPARE(b.panel.unsavedChangesText(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
+        QCOMPARE(znodes.panel.unsavedChangesText(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
         if (!isRefused) return;
 
-        ZnodePanel next(b.e.index, b.state, b.clients, b.e);  // as after a language change
-        next.takeUnsavedEditsFrom(b.panel);
-        emit in<QLabel>(next, "znodeUnsaved")->linkActivated(u"/a/x"_s);
+        ZnodePanel next = panelOf(znodes);  // as after a language change
+        next.takeUnsavedEditsFrom(znodes.panel);
+        emit child<QLabel>(next, "znodeUnsaved").linkActivated(u"/a/x"_s);
         QWidget* again = QApplication::activeModalWidget();
         QVERIFY(again && again->parent() == &next);
-        in<QLineEdit>(*again, "newZnodeName")->setFocus();
-        QTest::keyClicks(in<QLineEdit>(*again, "newZnodeName"), u"2\r"_s);
-        b.settle();
-        QVERIFY(b.e.tree().find("/a/x2"));
+        child<QLineEdit>(*again, "newZnodeName").setFocus();
+        type(*again, "newZnodeName", u"2\r"_s);
+        znodes.settle();
+        QVERIFY(znodes.tree().find("/a/x2"));
         QCOMPARE(next.unsavedChangesText(), u"/a"_s);
     }
 
     void rejectedAclReopensDialogAndShowsCurrentAcl() {
-        Fixture b;
-        b.e.create("/a");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [&b](QWidget& d) {
-            typeAcl(d, u"world:anyone:cdra"_s);
-            b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{17, "world", "anyone"}}), 1});
-            in<QPushButton>(d, "aclSave")->click();
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a");
+
+        znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
+            typeAcl(dialog, u"world:anyone:cdra"_s);
+            znodes.apply(tree::SetAclTxn{"/a", tree::makeAcl({{17, "world", "anyone"}}), 1});
+            press(dialog, "aclSave");
         });
-        b.settle();
-        QTRY_VERIFY(QApplication::activeModalWidget());
+        znodes.settle();
+        EVENTUALLY_VERIFY(QApplication::activeModalWidget());
         QWidget& again = *QApplication::activeModalWidget();
-        QVERIFY(in<QLabel>(again, "aclRefusal")->text().endsWith(u"world:anyone:ra"_s));
+        QVERIFY(labelText(again, "aclRefusal").endsWith(u"world:anyone:ra"_s));
+
         QTest::keyClick(again.focusWidget(), Qt::Key_Return);  // a keystroke intended for the earlier dialog
         QVERIFY(again.isVisible());
-        in<QPushButton>(again, "aclSave")->click();
-        QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdra 1"_s);
-        b.settle();
-        QCOMPARE(b.panel.unsavedChangesText(), QString());
+        press(again, "aclSave");
+        QCOMPARE(znodes.lastCommand(), u"client you: setacl /a world:anyone:cdra 1"_s);
+
+        znodes.settle();
+        QCOMPARE(znodes.panel.unsavedChangesText(), QString());
     }
 
     void aclIsNotAppliedToRecreatedZnode() {
-        Fixture b;
-        b.e.create("/a");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [&b](QWidget& d) {
-            typeAcl(d, u"world:anyone:cdra"_s);
-            b.e.remove("/a");
-            b.e.create("/a");
-            b.settle();
-            in<QPushButton>(d, "aclSave")->click();
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a");
+
+        znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
+            typeAcl(dialog, u"world:anyone:cdra"_s);
+            znodes.remove("/a");
+            znodes.create("/a");
+            znodes.settle();
+            press(dialog, "aclSave");
         });
-        QVERIFY(b.e.commands.filter(u"setacl"_s).isEmpty());
-        QVERIFY(b.find<QLabel>("aclRefusal")->text().contains(u"recreated"_s));
+        QVERIFY(znodes.submitted.filter(u"setacl"_s).isEmpty());
+        QVERIFY(labelText(znodes.panel, "aclRefusal").contains(u"recreated"_s));
     }
 
     void recreatesZnodeWithLastAcl() {
-        Fixture b;
-        b.e.create("/a");
-        b.settle();
-        b.select("/a");
-        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"secret"_s);
-        b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{31, "ip", "127.0.0.1"}}), 1});
-        b.settle();
-        b.e.remove("/a");
-        b.settle();
-        b.find<QPushButton>("znodeCreateAgain")->click();
-        QVERIFY2(b.last().contains(u"ip:127.0.0.1:cdrwa"_s), qPrintable(b.last()));
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a");
+        QTest::keyClicks(&znodes.dataEdit, u"secret"_s);
+        znodes.apply(tree::SetAclTxn{"/a", tree::makeAcl({{31, "ip", "127.0.0.1"}}), 1});
+        znodes.settle();
+        znodes.remove("/a");
+        znodes.settle();
+        press(znodes.panel, "znodeCreateAgain");
+        QVERIFY2(znodes.lastCommand().contains(u"ip:127.0.0.1:cdrwa"_s), qPrintable(znodes.lastCommand()));
     }
 
     void recreateWarnsOfInvalidJsonAndDiscardHasNoShortcut() {
-        Fixture b;
-        b.e.create("/a", "{}");
-        b.settle();
-        b.select("/a");
-        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"oops"_s);
-        b.e.remove("/a");
-        b.settle();
-        b.find<QPushButton>("znodeCreateAgain")->click();
-        QVERIFY(b.e.commands.filter(u"create"_s).isEmpty());
-        QVERIFY(b.find<QPushButton>("znodeCreateAgain")->isVisible());
-        b.find<QPushButton>("znodeDiscard")->click();
-        for (const QAbstractButton* button : b.panel.findChild<QMessageBox*>()->buttons())
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "{}");
+
+        QTest::keyClicks(&znodes.dataEdit, u"oops"_s);
+        znodes.remove("/a");
+        znodes.settle();
+        press(znodes.panel, "znodeCreateAgain");
+        QVERIFY(znodes.submitted.filter(u"create"_s).isEmpty());
+        QVERIFY(child<QPushButton>(znodes.panel, "znodeCreateAgain").isVisible());
+
+        press(znodes.panel, "znodeDiscard");
+        for (const QAbstractButton* button : child<QMessageBox>(znodes.panel).buttons())
             QVERIFY(button->shortcut().isEmpty());
     }
 
     void matchInLargeCollapsedParentStaysVisible() {
-        Fixture b;
+        ShownZnodePanel znodes;
         const auto path = [](int number) { return "/queue/item-" + std::to_string(100'000 + number); };
-        b.e.create("/queue");
+        znodes.create("/queue");
         for (int i = 0; i < 12'000; ++i)
-            b.e.create(path(i));
-        b.settle();
-        b.action("znodeSearchAll")->trigger();
-        auto* query = b.find<QLineEdit>("znodeFind");
-        QTest::keyClicks(query, u"111000"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(b.find<QLabel>("znodeFindState")->text().endsWith(u"searched."_s), 60'000);
-        QTest::keyClick(query, Qt::Key_Return);
-        b.find<QToolButton>("znodeFindStop")->click();
-        QTRY_VERIFY(!static_cast<const ZnodeTreeModel*>(b.tree->model())->isLoadingPages());
+            znodes.create(path(i));
+        znodes.settle();
+        znodes.trigger("znodeSearchAll");
+        auto& query = child<QLineEdit>(znodes.panel, "znodeFind");
+        QTest::keyClicks(&query, u"111000"_s);
+        EVENTUALLY_VERIFY(labelText(znodes.panel, "znodeFindState").endsWith(u"searched."_s));
+
+        QTest::keyClick(&query, Qt::Key_Return);
+        press(znodes.panel, "znodeFindStop");
+        EVENTUALLY_VERIFY(!static_cast<const ZnodeTreeModel*>(znodes.treeView.model())->isLoadingPages());
+
         QCoreApplication::processEvents();
-        QCOMPARE(b.tree->currentIndex().data().toString(), u"item-111000"_s);
-        QVERIFY(b.tree->viewport()->rect().intersects(b.tree->visualRect(b.tree->currentIndex())));
+        QCOMPARE(znodes.treeView.currentIndex().data().toString(), u"item-111000"_s);
+        QVERIFY(
+            znodes.treeView.viewport()->rect().intersects(znodes.treeView.visualRect(znodes.treeView.currentIndex())));
     }
 
     void appliesAclRecursivelyOnRequest() {
-        Fixture b;
+        ShownZnodePanel znodes;
         for (const char* path : {"/a", "/a/b", "/a/b/c", "/a-b"})
-            b.e.create(path);
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [](QWidget& d) {
-            typeAcl(d, u"world:anyone:cdra"_s);
-            in<QAbstractButton>(d, "aclBelow")->click();
-            in<QPushButton>(d, "aclSave")->click();
-            const auto* question = d.findChild<QMessageBox*>();
+            znodes.create(path);
+        znodes.settle();
+        znodes.select("/a");
+
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) {
+            typeAcl(dialog, u"world:anyone:cdra"_s);
+            press(dialog, "aclBelow");
+            press(dialog, "aclSave");
+            const auto* question = dialog.findChild<QMessageBox*>();
             QVERIFY(question && question->text().contains(u"ACL of 2 descendant"_s));
             question->button(QMessageBox::Save)->click();
         });
-        b.e.flush();
-        QVERIFY(b.panel.unsavedChangesText().contains(u"the rest of"_s));
-        b.settle();
+        znodes.flush();
+        QVERIFY(znodes.panel.unsavedChangesText().contains(u"the rest of"_s));
+
+        znodes.settle();
         const auto set = [](const QString& path) { return u"client you: setacl %1 world:anyone:cdra 0"_s.arg(path); };
-        QCOMPARE(b.e.commands.filter(u"setacl"_s), (QStringList{set(u"/a"_s), set(u"/a/b/c"_s), set(u"/a/b"_s)}));
+        QCOMPARE(znodes.submitted.filter(u"setacl"_s), (QStringList{set(u"/a"_s), set(u"/a/b/c"_s), set(u"/a/b"_s)}));
     }
 
     void visibleRowsStayWhenQueueHeadIsDeleted() {
-        Fixture b;
+        ShownZnodePanel znodes;
         const auto path = [](int number) { return "/item-" + std::to_string(1000 + number); };
         for (int i = 0; i < 300; ++i)
-            b.e.create(path(i));
-        b.settle();
-        b.select(path(150));
-        const QRect before = b.tree->visualRect(b.tree->currentIndex());
+            znodes.create(path(i));
+        znodes.settle();
+        znodes.select(path(150));
+
+        const QRect before = znodes.treeView.visualRect(znodes.treeView.currentIndex());
         for (int i = 0; i < 40; ++i)
-            b.e.remove(path(i));
-        b.settle();
+            znodes.remove(path(i));
+        znodes.settle();
         QCoreApplication::processEvents();
-        QCOMPARE(b.tree->visualRect(b.tree->currentIndex()), before);
+        QCOMPARE(znodes.treeView.visualRect(znodes.treeView.currentIndex()), before);
     }
 
     void selectAllIsLimited() {
-        Fixture b;
+        ShownZnodePanel znodes;
         for (const int count : {500, 1500}) {
             for (int i = count == 500 ? 0 : 500; i < count; ++i)
-                b.e.create("/" + std::to_string(i));
-            b.settle();
-            b.tree->clearSelection();
-            b.tree->selectAll();
-            QCOMPARE(b.tree->selectionModel()->selectedRows().size(), count == 500 ? 502 : 0);
-            QCOMPARE(b.lastNotice().startsWith(u"You can select at most"_s), count > 500);
+                znodes.create("/" + std::to_string(i));
+            znodes.settle();
+            znodes.treeView.clearSelection();
+            znodes.treeView.selectAll();
+            QCOMPARE(znodes.treeView.selectionModel()->selectedRows().size(), count == 500 ? 502 : 0);
+            QCOMPARE(znodes.lastNotice().startsWith(u"You can select at most"_s), count > 500);
         }
     }
 
     void menuActionRevealsHiddenPanel() {
-        Fixture b;
-        b.settle();
-        b.panel.hide();
-        connect(&b.panel, &ZnodePanel::showRequested, &b.panel, &QWidget::show);
-        b.action("znodeSearchAll")->trigger();
-        QVERIFY(b.find<QLineEdit>("znodeFind")->isVisible());
+        ShownZnodePanel znodes;
+        znodes.settle();
+        znodes.panel.hide();
+        connect(&znodes.panel, &ZnodePanel::showRequested, &znodes.panel, &QWidget::show);
+        znodes.trigger("znodeSearchAll");
+        QVERIFY(child<QLineEdit>(znodes.panel, "znodeFind").isVisible());
     }
 
     void everyCreateModeHasCommand_data() {
@@ -359,545 +388,552 @@ private slots:
     void everyCreateModeHasCommand() {
         QFETCH(int, row);
         QFETCH(QString, flags);
-        Fixture b;
-        b.settle();
-        b.select("/");
-        b.inDialog("znodeCreate", [row](QWidget& d) {
-            in<QComboBox>(d, "newZnodeMode")->setCurrentIndex(row);
-            QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"n"_s);
-            QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
+        ShownZnodePanel znodes;
+        znodes.settle();
+        znodes.select("/");
+
+        znodes.inDialog("znodeCreate", [row](QWidget& dialog) {
+            child<QComboBox>(dialog, "newZnodeMode").setCurrentIndex(row);
+            test::enter(child<QLineEdit>(dialog, "newZnodeName"), u"n"_s);
         });
-        QVERIFY2(b.last().startsWith(u"client you: create %1/n"_s.arg(flags)), qPrintable(b.last()));
+        QVERIFY2(znodes.lastCommand().startsWith(u"client you: create %1/n"_s.arg(flags)),
+                 qPrintable(znodes.lastCommand()));
     }
 
     /// Servers that ran in the background replay their whole trace when the GUI reattaches.
     void replayedResponsesProduceNoNotices() {
-        Fixture b;
-        b.e.create("/a", "old");
-        b.e.run("client you: get -w /a");
-        b.e.run("client you: set /a mine 7");
-        b.e.run("client you: set /a mine 0");
-        b.settle();
-        QCOMPARE(b.lastNotice(), QString());
+        ShownZnodePanel znodes;
+        znodes.create("/a", "old");
+        znodes.execute("client you: get -w /a");
+        znodes.execute("client you: set /a mine 7");
+        znodes.execute("client you: set /a mine 0");
+        znodes.settle();
+        QCOMPARE(znodes.lastNotice(), QString());
     }
 
     void savesThroughEnsembleAndReportsRejection() {
-        Fixture b;
-        b.e.create("/a", "old");
-        b.settle();
-        b.select("/a");
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        text->setFocus();
-        QTest::keyClicks(text, u"my "_s);
-        b.e.set("/a", "theirs");  // the panel has not received this write yet
-        QTest::mouseClick(b.find<QPushButton>("znodeSave"), Qt::LeftButton);
-        QCOMPARE(b.last(), u"client you: set /a \"my old\" 0"_s);
-        b.settle();
-        QCOMPARE(b.lastNotice(), u"/a was not saved: another client has modified the znode."_s);
-        QCOMPARE(text->toPlainText(), u"my old"_s);
-        QVERIFY(b.find<QPushButton>("znodeOverwrite")->isVisible());
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "old");
+
+        znodes.dataEdit.setFocus();
+        QTest::keyClicks(&znodes.dataEdit, u"my "_s);
+        znodes.set("/a", "theirs");  // the panel has not received this write yet
+        click(child<QPushButton>(znodes.panel, "znodeSave"));
+        QCOMPARE(znodes.lastCommand(), u"client you: set /a \"my old\" 0"_s);
+
+        znodes.settle();
+        QCOMPARE(znodes.lastNotice(), u"/a was not saved: another client has modified the znode."_s);
+        QCOMPARE(znodes.dataEdit.toPlainText(), u"my old"_s);
+        QVERIFY(child<QPushButton>(znodes.panel, "znodeOverwrite").isVisible());
     }
 
     void saveRejectedAfterNavigationKeepsText() {
-        Fixture b;
-        b.e.create("/a", "old");
-        b.e.create("/b", "words");
-        b.settle();
-        b.select("/a");
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        QTest::keyClicks(text, u"my "_s);
-        b.e.set("/a", "theirs");  // the panel has not received this write yet
-        QTest::mouseClick(b.find<QPushButton>("znodeSave"), Qt::LeftButton);
-        b.select("/b");
-        b.settle();
-        b.select("/a");
-        QCOMPARE(text->toPlainText(), u"my old"_s);
-        QVERIFY(b.find<QPushButton>("znodeOverwrite")->isVisible());
+        ShownZnodePanel znodes;
+        znodes.create("/a", "old");
+        znodes.create("/b", "words");
+        znodes.settle();
+        znodes.select("/a");
+
+        QTest::keyClicks(&znodes.dataEdit, u"my "_s);
+        znodes.set("/a", "theirs");  // the panel has not received this write yet
+        click(child<QPushButton>(znodes.panel, "znodeSave"));
+        znodes.select("/b");
+        znodes.settle();
+        znodes.select("/a");
+        QCOMPARE(znodes.dataEdit.toPlainText(), u"my old"_s);
+        QVERIFY(child<QPushButton>(znodes.panel, "znodeOverwrite").isVisible());
     }
 
     /// A language change recreates the window, including the panel.
     void unsavedTextSurvivesPanelReplacement() {
-        Fixture b;
-        b.e.create("/a", "old");
-        b.e.create("/b", "words");
-        b.settle();
+        ShownZnodePanel znodes;
+        znodes.create("/a", "old");
+        znodes.create("/b", "words");
+        znodes.settle();
         for (const char* path : {"/b", "/a"}) {
-            b.select(path);
-            QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"my "_s);
+            znodes.select(path);
+            QTest::keyClicks(&znodes.dataEdit, u"my "_s);
         }
-        ZnodePanel next(b.e.index, b.state, b.clients, b.e);
-        in<QToolButton>(next, "znodeEdit")->click();
+        ZnodePanel next = panelOf(znodes);
+        press(next, "znodeEdit");
         next.revealZnode("/a");
-        const auto* text = next.findChild<QPlainTextEdit*>(u"znodeData"_s);
-        QCOMPARE(text->toPlainText(), u"old"_s);
-        next.takeUnsavedEditsFrom(b.panel);
-        QCOMPARE(text->toPlainText(), u"my old"_s);
+        const auto& text = child<QPlainTextEdit>(next, "znodeData");
+        QCOMPARE(text.toPlainText(), u"old"_s);
+
+        next.takeUnsavedEditsFrom(znodes.panel);
+        QCOMPARE(text.toPlainText(), u"my old"_s);
         next.revealZnode("/b");
-        QCOMPARE(text->toPlainText(), u"my words"_s);
+        QCOMPARE(text.toPlainText(), u"my words"_s);
     }
 
     void treeOfNextLeaderDoesNotReplaceUnsavedText() {
-        RunFixture simulator;
-        simulator.submit(*command::parse("client ada at all"));
-        simulator.submit(*command::parse("client ada: create /a \"old\""));
-        simulator.pass(3000);
-        ZnodePanel before(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
-        in<QToolButton>(before, "znodeEdit")->click();
+        test::SimulatedRun ensemble;
+        ensemble.execute("client ada at all");
+        ensemble.execute("client ada: create /a \"old\"");
+        ensemble.pass(3s);
+        ZnodePanel before = panelOf(ensemble);
+        press(before, "znodeEdit");
         before.revealZnode("/a");
-        QTest::keyClicks(before.findChild<QWidget*>(u"znodeData"_s), u"my "_s);
-        simulator.submit(*command::parse("kill all"));
-        simulator.pass(100);
-        ZnodePanel next(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
+        type(before, "znodeData", u"my "_s);
+        ensemble.execute("kill all");
+        ensemble.pass(100ms);
+        ZnodePanel next = panelOf(ensemble);
         next.takeUnsavedEditsFrom(before);
         next.refreshNow();
-        QCOMPARE(next.findChild<QLabel*>(u"znodePosition"_s)->text(),
-                 u"No leader. Showing the last state of node 1."_s);
-        auto* path = next.findChild<QLineEdit*>(u"znodePath"_s);
-        path->setText(u"/a"_s);
-        QTest::keyClick(path, Qt::Key_Return);
-        const auto* text = next.findChild<QPlainTextEdit*>(u"znodeData"_s);
-        QCOMPARE(text->toPlainText(), u"my old"_s);
-        simulator.submit(*command::parse("restart all"));
-        simulator.pass(5000);
+        QCOMPARE(labelText(next, "znodePosition"), u"No leader. Showing the last state of node 1."_s);
+
+        auto& path = child<QLineEdit>(next, "znodePath");
+        path.setText(u"/a"_s);
+        QTest::keyClick(&path, Qt::Key_Return);
+        const auto& text = child<QPlainTextEdit>(next, "znodeData");
+        QCOMPARE(text.toPlainText(), u"my old"_s);
+
+        ensemble.execute("restart all");
+        ensemble.pass(5s);
         next.refreshNow();
-        QCOMPARE(text->toPlainText(), u"my old"_s);
-        QVERIFY(next.findChild<QPushButton*>(u"znodeSave"_s)->isEnabled());
+        QCOMPARE(text.toPlainText(), u"my old"_s);
+        QVERIFY(child<QPushButton>(next, "znodeSave").isEnabled());
     }
 
     /// The GUI's client outlives the window, which is recreated after a language change, for example.
     void doesNotRestartRunningGuiClient() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.e.run("client you at all");
-        b.settle();
-        b.select("/a");
-        b.find<QToolButton>("addWatch")->menu()->actions().at(1)->trigger();
-        QCOMPARE(b.last(), u"client you: get -w /a"_s);
-        QCOMPARE(b.e.commands.count(u"client you at all"_s), 1);
+        ShownZnodePanel znodes;
+        znodes.create("/a", "x");
+        znodes.execute("client you at all");
+        znodes.settle();
+        znodes.select("/a");
+        child<QToolButton>(znodes.panel, "addWatch").menu()->actions().at(1)->trigger();
+        QCOMPARE(znodes.lastCommand(), u"client you: get -w /a"_s);
+        QVERIFY(!znodes.submitted.contains(u"client you at all"_s));
     }
 
     void comparisonCountsAndNavigatesDifferences() {
-        Fixture b;
-        b.e.create("/same");
-        b.e.followed = false;
-        b.e.create("/deep");
-        b.e.create("/deep/er");
-        b.settle();
-        auto* other = b.find<QComboBox>("znodeOther");
-        auto* count = b.find<QLabel>("znodeDifferences");
-        QVERIFY(!count->isVisible());
-        other->setFocus();
-        QTest::keyClick(other, Qt::Key_Down);
-        QTest::keyClick(other, Qt::Key_Down);
-        QVERIFY(count->isVisible());
-        QVERIFY2(count->text().contains(u'2'), qPrintable(count->text()));
-        b.tree->setFocus();
-        QTest::keyClick(b.tree, Qt::Key_F8);
-        QCOMPARE(b.state.selectedZnode(), u"/deep"_s);
-        QTest::mouseClick(b.find<QToolButton>("znodeNextDifference"), Qt::LeftButton);
-        QCOMPARE(b.state.selectedZnode(), u"/deep/er"_s);
-        QVERIFY2(count->text().contains(u"2 of 2"_s), qPrintable(count->text()));
-        QTest::keyClick(b.tree, Qt::Key_F8, Qt::ShiftModifier);
-        QCOMPARE(b.state.selectedZnode(), u"/deep"_s);
+        ShownZnodePanel znodes;
+        znodes.create("/same");
+        znodes.followed = false;
+        znodes.create("/deep");
+        znodes.create("/deep/er");
+        znodes.settle();
+        auto& other = child<QComboBox>(znodes.panel, "znodeOther");
+        auto& count = child<QLabel>(znodes.panel, "znodeDifferences");
+        QVERIFY(!count.isVisible());
+
+        other.setFocus();
+        QTest::keyClick(&other, Qt::Key_Down);
+        QTest::keyClick(&other, Qt::Key_Down);
+        QVERIFY(count.isVisible());
+        QVERIFY2(count.text().contains(u'2'), qPrintable(count.text()));
+
+        znodes.treeView.setFocus();
+        QTest::keyClick(&znodes.treeView, Qt::Key_F8);
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/deep"_s);
+
+        click(child<QToolButton>(znodes.panel, "znodeNextDifference"));
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/deep/er"_s);
+        QVERIFY2(count.text().contains(u"2 of 2"_s), qPrintable(count.text()));
+
+        QTest::keyClick(&znodes.treeView, Qt::Key_F8, Qt::ShiftModifier);
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/deep"_s);
     }
 
     void comparesWithLastStateOfCrashedNode() {
-        RunFixture simulator;
+        test::SimulatedRun ensemble;
         for (const char* line :
              {"client ada at 1", "client ada: create /before", "kill 2", "client ada: create /after"}) {
-            simulator.executeCommand(line);
-            simulator.pass(3000);
+            ensemble.execute(line);
+            ensemble.pass(3s);
         }
 
-        ZnodePanel panel(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
+        ZnodePanel panel = panelOf(ensemble);
         panel.refreshNow();
-        auto* other = in<QComboBox>(panel, "znodeOther");
-        QTest::keyClick(other, Qt::Key_Down);
-        QTest::keyClick(other, Qt::Key_Down);
-        QCOMPARE(other->currentText(), u"Node 2 (down)"_s);
+        auto& other = child<QComboBox>(panel, "znodeOther");
+        QTest::keyClick(&other, Qt::Key_Down);
+        QTest::keyClick(&other, Qt::Key_Down);
+        QCOMPARE(other.currentText(), u"Node 2 (down)"_s);
         panel.refreshNow();
-        QCOMPARE(in<QLabel>(panel, "znodeDifferences")->text(), u"≠ 1"_s);
+        QCOMPARE(labelText(panel, "znodeDifferences"), u"≠ 1"_s);
     }
 
     void enterShowsDataOfTwoNodesSideBySide() {
-        Fixture b;
-        b.e.create("/a", "old");
-        b.e.followed = false;
-        b.e.set("/a", "new");
-        b.settle();
-        QTest::keyClick(b.find<QComboBox>("znodeOther"), Qt::Key_Down);
-        QTest::keyClick(b.find<QComboBox>("znodeOther"), Qt::Key_Down);
-        b.select("/a");
-        QTest::keyClick(b.tree, Qt::Key_Return);
-        const auto* panes = b.panel.findChild<QDialog*>()->findChild<QSplitter*>();
-        QCOMPARE(panes->widget(0)->findChild<QPlainTextEdit*>()->toPlainText(), u"old"_s);
-        QCOMPARE(panes->widget(1)->findChild<QPlainTextEdit*>()->toPlainText(), u"new"_s);
+        ShownZnodePanel znodes;
+        znodes.create("/a", "old");
+        znodes.followed = false;
+        znodes.set("/a", "new");
+        znodes.settle();
+        QTest::keyClick(&child<QComboBox>(znodes.panel, "znodeOther"), Qt::Key_Down);
+        QTest::keyClick(&child<QComboBox>(znodes.panel, "znodeOther"), Qt::Key_Down);
+        znodes.select("/a");
+
+        QTest::keyClick(&znodes.treeView, Qt::Key_Return);
+        QCOMPARE(child<QPlainTextEdit>(znodes.panel, "comparedLeft").toPlainText(), u"old"_s);
+        QCOMPARE(child<QPlainTextEdit>(znodes.panel, "comparedRight").toPlainText(), u"new"_s);
     }
 
     void filterSearchAndPathHaveShortcuts() {
-        Fixture b;
+        ShownZnodePanel znodes;
         for (const char* path : {"/apple", "/apple/needle", "/banana"})
-            b.e.create(path, "x");
-        b.settle();
-        b.select("/banana");
-        b.tree->setFocus();
-        QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier);
-        auto* find = b.find<QLineEdit>("znodeFind");
-        QCOMPARE(QApplication::focusWidget(), find);
-        QTest::keyClicks(find, u"app"_s);
-        QCOMPARE(b.tree->model()->rowCount(b.tree->model()->index(0, 0)), 1);
-        QTest::keyClick(find, Qt::Key_Escape);
-        QCOMPARE(b.tree->model()->rowCount(b.tree->model()->index(0, 0)), 3);
-        b.select("/");
-        QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
-        QTest::keyClicks(find, u"needle"_s);
-        auto* results = b.find<QTreeView>("znodeResults");
-        QTRY_COMPARE(results->model()->rowCount(), 1);
-        const QRect row = results->visualRect(results->model()->index(0, 0));
-        QTest::mouseClick(results->viewport(), Qt::LeftButton, {}, row.center());
-        QCOMPARE(b.state.selectedZnode(), u"/apple/needle"_s);
-        QVERIFY(results->isVisible());  // the list stays, and the znode is shown beside it
-        QTest::keyClick(find, Qt::Key_Return);
-        QTest::keyClick(results, Qt::Key_Return);
-        QCOMPARE(b.state.selectedZnode(), u"/apple/needle"_s);
-        QTest::keyClick(b.tree, Qt::Key_L, Qt::ControlModifier);
-        auto* path = b.find<QLineEdit>("znodePath");
-        QCOMPARE(QApplication::focusWidget(), path);
-        QTest::keyClicks(path, u"/banana"_s);
-        QTest::keyClick(path, Qt::Key_Return);
-        QCOMPARE(b.state.selectedZnode(), u"/banana"_s);
-        QCOMPARE(QApplication::focusWidget(), b.tree);
+            znodes.create(path, "x");
+        znodes.settle();
+        znodes.select("/banana");
+
+        znodes.treeView.setFocus();
+        QTest::keyClick(&znodes.treeView, Qt::Key_F, Qt::ControlModifier);
+        auto& find = child<QLineEdit>(znodes.panel, "znodeFind");
+        QCOMPARE(QApplication::focusWidget(), &find);
+
+        QTest::keyClicks(&find, u"app"_s);
+        QCOMPARE(znodes.treeView.model()->rowCount(znodes.treeView.model()->index(0, 0)), 1);
+        QTest::keyClick(&find, Qt::Key_Escape);
+        QCOMPARE(znodes.treeView.model()->rowCount(znodes.treeView.model()->index(0, 0)), 3);
+
+        znodes.select("/");
+        QTest::keyClick(&znodes.treeView, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
+        QTest::keyClicks(&find, u"needle"_s);
+        auto& results = child<QTreeView>(znodes.panel, "znodeResults");
+        EVENTUALLY_COMPARE(results.model()->rowCount(), 1);
+
+        const QRect row = results.visualRect(results.model()->index(0, 0));
+        click(*results.viewport(), row.center());
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/apple/needle"_s);
+        QVERIFY(results.isVisible());  // the list stays, and the znode is shown beside it
+
+        QTest::keyClick(&find, Qt::Key_Return);
+        QTest::keyClick(&results, Qt::Key_Return);
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/apple/needle"_s);
+
+        QTest::keyClick(&znodes.treeView, Qt::Key_L, Qt::ControlModifier);
+        auto& path = child<QLineEdit>(znodes.panel, "znodePath");
+        QCOMPARE(QApplication::focusWidget(), &path);
+
+        QTest::keyClicks(&path, u"/banana"_s);
+        QTest::keyClick(&path, Qt::Key_Return);
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/banana"_s);
+        QCOMPARE(QApplication::focusWidget(), &znodes.treeView);
     }
 
     void deleteInResultsTargetsSelectedMatch() {
-        Fixture b;
+        ShownZnodePanel znodes;
         for (const char* path : {"/needle1", "/needle2", "/other"})
-            b.e.create(path);
-        b.settle();
-        b.select("/other");
-        b.tree->setFocus();
-        QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
-        QTest::keyClicks(b.find<QLineEdit>("znodeFind"), u"needle"_s);
-        auto* results = b.find<QTreeView>("znodeResults");
-        QTRY_COMPARE(results->model()->rowCount(), 2);
-        const QRect row = results->visualRect(results->model()->index(0, 0));
-        QTest::mouseClick(results->viewport(), Qt::LeftButton, {}, row.center());
-        QTest::keyClick(results, Qt::Key_Down);
-        b.inDialog("znodeDelete", [](QWidget& d) {
-            QVERIFY(in<QLabel>(d, "deleteQuestion")->text().contains(u"/needle2"_s));
-            QTest::mouseClick(in<QPushButton>(d, "deleteConfirm"), Qt::LeftButton);
+            znodes.create(path);
+        znodes.settle();
+        znodes.select("/other");
+
+        znodes.treeView.setFocus();
+        QTest::keyClick(&znodes.treeView, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
+        type(znodes.panel, "znodeFind", u"needle"_s);
+        auto& results = child<QTreeView>(znodes.panel, "znodeResults");
+        EVENTUALLY_COMPARE(results.model()->rowCount(), 2);
+
+        const QRect row = results.visualRect(results.model()->index(0, 0));
+        click(*results.viewport(), row.center());
+        QTest::keyClick(&results, Qt::Key_Down);
+        znodes.inDialog("znodeDelete", [](QWidget& dialog) {
+            QVERIFY(labelText(dialog, "deleteQuestion").contains(u"/needle2"_s));
+            click(child<QPushButton>(dialog, "deleteConfirm"));
         });
-        b.settle();
-        QVERIFY(b.e.tree().find("/needle1") && !b.e.tree().find("/needle2") && b.e.tree().find("/other"));
+        znodes.settle();
+        QVERIFY(znodes.tree().find("/needle1") && !znodes.tree().find("/needle2") && znodes.tree().find("/other"));
     }
 
     void recursiveDeleteConfirmsCountAndUsesOneMulti() {
-        Fixture b;
-        b.e.create("/a");
+        ShownZnodePanel znodes;
+        znodes.create("/a");
         for (int i = 0; i < 25; ++i)
-            b.e.create("/a/n" + std::to_string(i));
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeDelete", [](QWidget& d) {
-            auto* yes = in<QPushButton>(d, "deleteConfirm");
-            auto* count = in<QLineEdit>(d, "deleteCount");
-            QVERIFY(!yes->isEnabled());
-            QTest::keyClicks(count, u"2"_s);
-            QTest::keyClick(count, Qt::Key_Return);
-            QVERIFY(d.isVisible());
-            QTest::keyClicks(count, u"6"_s);
-            QVERIFY(yes->isEnabled());
-            QTest::keyClick(count, Qt::Key_Return);
+            znodes.create("/a/n" + std::to_string(i));
+        znodes.settle();
+        znodes.select("/a");
+
+        znodes.inDialog("znodeDelete", [](QWidget& dialog) {
+            auto& yes = child<QPushButton>(dialog, "deleteConfirm");
+            auto& count = child<QLineEdit>(dialog, "deleteCount");
+            QVERIFY(!yes.isEnabled());
+            QTest::keyClicks(&count, u"2"_s);
+            QTest::keyClick(&count, Qt::Key_Return);
+            QVERIFY(dialog.isVisible());
+            QTest::keyClicks(&count, u"6"_s);
+            QVERIFY(yes.isEnabled());
+            QTest::keyClick(&count, Qt::Key_Return);
         });
-        QVERIFY(b.last().startsWith(u"client you: multi delete /a/n"_s));
-        b.settle();
-        QVERIFY(!b.e.tree().find("/a"));
-        QVERIFY2(b.lastNotice().contains(u"done"_s), qPrintable(b.lastNotice()));
+        QVERIFY(znodes.lastCommand().startsWith(u"client you: multi delete /a/n"_s));
+
+        znodes.settle();
+        QVERIFY(!znodes.tree().find("/a"));
+        QVERIFY2(znodes.lastNotice().contains(u"done"_s), qPrintable(znodes.lastNotice()));
     }
 
     void copiesAndDeletesMultipleSelectedZnodes() {
-        Fixture b;
+        ShownZnodePanel znodes;
         for (const char* path : {"/a", "/b", "/b/x", "/c"})
-            b.e.create(path);
-        b.settle();
-        b.select("/a");
-        b.tree->setFocus();
-        QTest::keyClick(b.tree, Qt::Key_Down, Qt::ShiftModifier);
-        QTest::keyClick(b.tree, Qt::Key_C, Qt::ControlModifier);
+            znodes.create(path);
+        znodes.settle();
+        znodes.select("/a");
+
+        znodes.treeView.setFocus();
+        QTest::keyClick(&znodes.treeView, Qt::Key_Down, Qt::ShiftModifier);
+        QTest::keyClick(&znodes.treeView, Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QGuiApplication::clipboard()->text(), u"/a\n/b"_s);
-        b.inDialog("znodeDelete", [](QWidget& d) {
-            QCOMPARE(in<QLabel>(d, "deleteQuestion")->text(), u"Delete /a, /b and 1 descendant(s)?"_s);
-            QTest::mouseClick(in<QPushButton>(d, "deleteConfirm"), Qt::LeftButton);
+
+        znodes.inDialog("znodeDelete", [](QWidget& dialog) {
+            QCOMPARE(labelText(dialog, "deleteQuestion"), u"Delete /a, /b and 1 descendant(s)?"_s);
+            click(child<QPushButton>(dialog, "deleteConfirm"));
         });
-        b.settle();
-        QVERIFY(!b.e.tree().find("/a") && !b.e.tree().find("/b") && b.e.tree().find("/c"));
+        znodes.settle();
+        QVERIFY(!znodes.tree().find("/a") && !znodes.tree().find("/b") && znodes.tree().find("/c"));
     }
 
     /// If the znode has unsaved text, the text stays visible and the selection does not move.
     void remoteDeleteSelectsParentUnlessTextIsUnsaved() {
-        Fixture b;
+        ShownZnodePanel znodes;
         for (const char* path : {"/p", "/p/a", "/p/b", "/p/c"})
-            b.e.create(path, "x");
-        b.settle();
-        b.select("/p/a");
-        b.e.remove("/p/a");
-        b.settle();
-        QCOMPARE(b.state.selectedZnode(), u"/p"_s);
-        b.select("/p/b");
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        QTest::keyClicks(text, u"mine "_s);
-        b.e.remove("/p/b");
-        b.settle();
-        QCOMPARE(text->toPlainText(), u"mine x"_s);
-        QCOMPARE(b.find<QLineEdit>("znodePath")->text(), u"/p/b"_s);
-        QVERIFY(b.find<QPushButton>("znodeCreateAgain")->isVisibleTo(&b.panel));
+            znodes.create(path, "x");
+        znodes.settle();
+        znodes.select("/p/a");
+
+        znodes.remove("/p/a");
+        znodes.settle();
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/p"_s);
+
+        znodes.select("/p/b");
+        QTest::keyClicks(&znodes.dataEdit, u"mine "_s);
+        znodes.remove("/p/b");
+        znodes.settle();
+        QCOMPARE(znodes.dataEdit.toPlainText(), u"mine x"_s);
+        QCOMPARE(child<QLineEdit>(znodes.panel, "znodePath").text(), u"/p/b"_s);
+        QVERIFY(child<QPushButton>(znodes.panel, "znodeCreateAgain").isVisibleTo(&znodes.panel));
     }
 
     void longBatchShowsProgressAndCanBeStopped() {
-        Fixture b;
-        b.e.create("/a");
+        ShownZnodePanel znodes;
+        znodes.create("/a");
         for (int i = 0; i < 1100; ++i)
-            b.e.create("/a/n" + std::to_string(i));
-        b.settle();
-        b.select("/a");
-        b.e.responds = false;
-        b.inDialog("znodeDelete", [](QWidget& d) {
-            QTest::keyClicks(in<QLineEdit>(d, "deleteCount"), u"1101"_s);
-            QTest::mouseClick(in<QPushButton>(d, "deleteConfirm"), Qt::LeftButton);
+            znodes.create("/a/n" + std::to_string(i));
+        znodes.settle();
+        znodes.select("/a");
+
+        znodes.responds = false;
+        znodes.inDialog("znodeDelete", [](QWidget& dialog) {
+            type(dialog, "deleteCount", u"1101"_s);
+            click(child<QPushButton>(dialog, "deleteConfirm"));
         });
-        auto* stop = b.find<QPushButton>("runStop");
-        QVERIFY(stop->isVisible());
-        QVERIFY(!b.action("znodeDelete")->isEnabled());  // only one batch of writes can run at a time
-        const qsizetype sent = b.e.commands.size();
-        QTest::mouseClick(stop, Qt::LeftButton);
-        QVERIFY(!stop->isVisible());
-        QCOMPARE(b.e.commands.size(), sent);
-        QVERIFY2(b.lastNotice().contains(u"stopped"_s), qPrintable(b.lastNotice()));
-        QVERIFY(b.action("znodeDelete")->isEnabled());
+        auto& stop = child<QPushButton>(znodes.panel, "runStop");
+        QVERIFY(stop.isVisible());
+        QVERIFY(!znodes.action("znodeDelete").isEnabled());  // only one batch of writes can run at a time
+
+        const qsizetype sent = znodes.submitted.size();
+        click(stop);
+        QVERIFY(!stop.isVisible());
+        QCOMPARE(znodes.submitted.size(), sent);
+        QVERIFY2(znodes.lastNotice().contains(u"stopped"_s), qPrintable(znodes.lastNotice()));
+        QVERIFY(znodes.action("znodeDelete").isEnabled());
     }
 
     void exportsSubtreeToPrivateFile() {
-        Fixture b;
-        b.e.create("/a");
-        b.e.create("/a/b", "text");
-        b.settle();
-        b.select("/a");
+        ShownZnodePanel znodes;
+        znodes.create("/a");
+        znodes.create("/a/b", "text");
+        znodes.settle();
+        znodes.select("/a");
+
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"znodes.json"_s);
-        b.panel.findChild<ZnodeActions*>()->exportTo(file);
-        QVERIFY2(b.lastNotice().contains(u"2 znode"_s), qPrintable(b.lastNotice()));
+        child<ZnodeActions>(znodes.panel).exportTo(file);
+        QVERIFY2(znodes.lastNotice().contains(u"2 znode"_s), qPrintable(znodes.lastNotice()));
         QVERIFY(!(QFile::permissions(file) & (QFile::ReadGroup | QFile::ReadOther)));
     }
 
     void pastesCopiedSubtreeOnce() {
-        Fixture b;
-        b.e.create("/a", std::string("\0\xff", 2));
-        b.e.create("/a/b", "text");
-        b.e.create("/copy");
-        b.settle();
-        b.select("/a");
-        b.action("znodeCopyTree")->trigger();
-        b.select("/copy");
-        b.action("znodePasteTree")->trigger();
-        b.settle();
-        QCOMPARE(*b.e.tree().find("/copy/a")->data, std::string("\0\xff", 2));
-        QCOMPARE(*b.e.tree().find("/copy/a/b")->data, std::string("text"));
+        ShownZnodePanel znodes;
+        znodes.create("/a", std::string("\0\xff", 2));
+        znodes.create("/a/b", "text");
+        znodes.create("/copy");
+        znodes.settle();
+        znodes.select("/a");
+        znodes.trigger("znodeCopyTree");
+        znodes.select("/copy");
+        znodes.trigger("znodePasteTree");
+        znodes.settle();
+        QCOMPARE(*znodes.tree().find("/copy/a")->data, std::string("\0\xff", 2));
+        QCOMPARE(*znodes.tree().find("/copy/a/b")->data, std::string("text"));
 
-        b.select("/copy");
-        b.action("znodePasteTree")->trigger();
-        QVERIFY2(b.lastNotice().startsWith(u"Nothing was pasted"_s), qPrintable(b.lastNotice()));
+        znodes.select("/copy");
+        znodes.trigger("znodePasteTree");
+        QVERIFY2(znodes.lastNotice().startsWith(u"Nothing was pasted"_s), qPrintable(znodes.lastNotice()));
     }
 
     void pasteKeepsExistingZnodesAndListsDifferences() {
-        Fixture b;
+        ShownZnodePanel znodes;
         for (const char* path : {"/a", "/a/kept", "/a/other"})
-            b.e.create(path, "copied");
-        b.settle();
-        b.select("/a");
-        b.action("znodeCopyTree")->trigger();
-        b.e.set("/a/kept", "changed");
-        b.e.remove("/a/other");
-        b.settle();
+            znodes.create(path, "copied");
+        znodes.settle();
+        znodes.select("/a");
+        znodes.trigger("znodeCopyTree");
+        znodes.set("/a/kept", "changed");
+        znodes.remove("/a/other");
+        znodes.settle();
 
-        b.select("/");
-        b.action("znodePasteTree")->trigger();
-        b.settle();
-        QCOMPARE(*b.e.tree().find("/a/kept")->data, std::string("changed"));
-        QVERIFY(b.e.tree().find("/a/other"));
-        QVERIFY(b.find<QMessageBox>("pasteResult")->detailedText().startsWith(u"/a/kept "));
+        znodes.select("/");
+        znodes.trigger("znodePasteTree");
+        znodes.settle();
+        QCOMPARE(*znodes.tree().find("/a/kept")->data, std::string("changed"));
+        QVERIFY(znodes.tree().find("/a/other"));
+        QVERIFY(child<QMessageBox>(znodes.panel, "pasteResult").detailedText().startsWith(u"/a/kept "));
     }
 
     void dataRoundTripsThroughFile() {
         const test::TemporarySettings settings;
-        Fixture b;
+        ShownZnodePanel znodes;
         const std::string bytes("\0\xff\r", 3);
-        b.e.create("/a", bytes);
-        b.e.create("/b", "text");
-        b.settle();
+        znodes.create("/a", bytes);
+        znodes.create("/b", "text");
+        znodes.settle();
         const QTemporaryDir folder;
-        const auto name = [&folder](QWidget& d) {
-            in<QLineEdit>(d, "fileNameEdit")->setText(folder.filePath(u"value.bin"_s));
-            static_cast<QDialog&>(d).accept();
+        const auto chooseFile = [&folder](QWidget& dialog) {
+            child<QLineEdit>(dialog, "fileNameEdit").setText(folder.filePath(u"value.bin"_s));
+            static_cast<QDialog&>(dialog).accept();
         };
-        b.select("/a");
-        b.inDialog("znodeToFile", name);
-        b.select("/b");
-        b.inDialog("znodeFromFile", name);
-        b.action("znodeSaveAction")->trigger();
-        QCOMPARE(*b.e.tree().find("/b")->data, bytes);
+        znodes.select("/a");
+
+        znodes.inDialog("znodeToFile", chooseFile);
+        znodes.select("/b");
+        znodes.inDialog("znodeFromFile", chooseFile);
+        znodes.trigger("znodeSaveAction");
+        QCOMPARE(*znodes.tree().find("/b")->data, bytes);
     }
 
     void editsAclAsTextAndSavesWithVersion() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [&b](QWidget& d) {
-            auto* save = in<QPushButton>(d, "aclSave");
-            QVERIFY(!save->isEnabled());
-            QTest::keyClick(d.focusWidget(), Qt::Key_Backspace);
-            QVERIFY(save->isEnabled());
-            QCOMPARE(save->toolTip(), u"client you: setacl /a world:anyone:cdrw 0"_s);
-            auto* password = in<QLineEdit>(d, "aclPassword");
-            QTest::keyClicks(in<QLineEdit>(d, "aclUser"), u"ada"_s);
-            QTest::keyClicks(password, u"secret"_s);
-            QVERIFY(password->displayText() != u"secret"_s);
-            QTest::keyClick(password, Qt::Key_Return);
-            QCOMPARE(b.last(), u"client you: auth digest \"ada:secret\""_s);
-            QVERIFY(password->text().isEmpty());
-            QTest::mouseClick(save, Qt::LeftButton);
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+
+        znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
+            auto& save = child<QPushButton>(dialog, "aclSave");
+            QVERIFY(!save.isEnabled());
+            QTest::keyClick(dialog.focusWidget(), Qt::Key_Backspace);
+            QVERIFY(save.isEnabled());
+            QCOMPARE(save.toolTip(), u"client you: setacl /a world:anyone:cdrw 0"_s);
+            auto& password = child<QLineEdit>(dialog, "aclPassword");
+            type(dialog, "aclUser", u"ada"_s);
+            QTest::keyClicks(&password, u"secret"_s);
+            QVERIFY(password.displayText() != u"secret"_s);
+            QTest::keyClick(&password, Qt::Key_Return);
+            QCOMPARE(znodes.lastCommand(), u"client you: auth digest \"ada:secret\""_s);
+            QVERIFY(password.text().isEmpty());
+            click(save);
         });
-        QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdrw 0"_s);
+        QCOMPARE(znodes.lastCommand(), u"client you: setacl /a world:anyone:cdrw 0"_s);
     }
 
     void namesInvalidAclEntryAndKeepsText() {
-        Fixture b;
-        b.settle();
-        b.select("/");
-        b.inDialog("znodeAcl", [](QWidget& d) {
+        ShownZnodePanel znodes;
+        znodes.settle();
+        znodes.select("/");
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) {
             for (const QString& entry :
                  {u"world:anyone"_s, u"world:anyone:rx"_s, u"world:all:r"_s, u"ip::r"_s, u"digest:bob:pw:r"_s}) {
                 const QString text = u"world:anyone:a,%1\nauth::r"_s.arg(entry);
-                typeAcl(d, text);
-                QVERIFY2(in<QLabel>(d, "aclHint")->text().contains(u"\"%1\""_s.arg(entry)), qPrintable(entry));
-                QVERIFY(!in<QPushButton>(d, "aclSave")->isEnabled());
-                QCOMPARE(in<QPlainTextEdit>(d, "aclText")->toPlainText(), text);
+                typeAcl(dialog, text);
+                QVERIFY2(labelText(dialog, "aclHint").contains(u"\"%1\""_s.arg(entry)), qPrintable(entry));
+                QVERIFY(!child<QPushButton>(dialog, "aclSave").isEnabled());
+                QCOMPARE(child<QPlainTextEdit>(dialog, "aclText").toPlainText(), text);
             }
 
-            d.close();
-            QVERIFY(d.isVisible());
-            d.findChild<QMessageBox*>()->button(QMessageBox::Cancel)->click();
+            dialog.close();
+            QVERIFY(dialog.isVisible());
+            child<QMessageBox>(dialog).button(QMessageBox::Cancel)->click();
 
             // A server can have a plug-in for this scheme.
-            typeAcl(d, u" world:anyone:ar ,\n\nwrold:anyone:r\n"_s);
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"\"wrold:anyone:r\""_s));
-            in<QPushButton>(d, "aclSave")->click();
+            typeAcl(dialog, u" world:anyone:ar ,\n\nwrold:anyone:r\n"_s);
+            QVERIFY(labelText(dialog, "aclHint").contains(u"\"wrold:anyone:r\""_s));
+            press(dialog, "aclSave");
         });
-        QCOMPARE(b.last(), u"client you: setacl / world:anyone:ra,wrold:anyone:r 0"_s);
+        QCOMPARE(znodes.lastCommand(), u"client you: setacl / world:anyone:ra,wrold:anyone:r 0"_s);
     }
 
     void savesAclPasswordAsHash() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [](QWidget& d) {
-            const auto submit = [&d](const char* button, const QString& password) {
-                in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
-                in<QLineEdit>(d, "aclPassword")->setText(password);
-                in<QPushButton>(d, button)->click();
-            };
-            submit("aclAddUser", u"replaced"_s);
-            submit("aclAddUser", u"pw"_s);
-            submit("aclAddUser", {});
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) {
+            submitUser(dialog, "aclAddUser", u"bob"_s, u"replaced"_s);
+            submitUser(dialog, "aclAddUser", u"bob"_s, u"pw"_s);
+            submitUser(dialog, "aclAddUser", u"bob"_s, {});
 
-            auto* hint = in<QLabel>(d, "aclHint");
-            submit("aclSignIn", u"wrong"_s);
-            QVERIFY2(hint->text().contains(u"The password for bob does not match"_s), qPrintable(hint->text()));
-            submit("aclSignIn", u"pw"_s);
-            QVERIFY2(hint->text().contains(u"matches the ACL"_s), qPrintable(hint->text()));
-            in<QPushButton>(d, "aclSave")->click();
+            auto& hint = child<QLabel>(dialog, "aclHint");
+            submitUser(dialog, "aclSignIn", u"bob"_s, u"wrong"_s);
+            QVERIFY2(hint.text().contains(u"The password for bob does not match"_s), qPrintable(hint.text()));
+            submitUser(dialog, "aclSignIn", u"bob"_s, u"pw"_s);
+            QVERIFY2(hint.text().contains(u"matches the ACL"_s), qPrintable(hint.text()));
+            press(dialog, "aclSave");
         });
-        QCOMPARE(b.last(),
+        QCOMPARE(znodes.lastCommand(),
                  u"client you: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
     }
 
     void warnsThatAuthSchemeIncludesMistypedPassword() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+
         for (const QString& password : {u"wrong"_s, u"pw"_s}) {
-            b.inDialog("znodeAcl", [&password](QWidget& d) {
-                in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
-                in<QLineEdit>(d, "aclPassword")->setText(password);
-                in<QPushButton>(d, "aclSignIn")->click();
-            });
+            znodes.inDialog("znodeAcl",
+                            [&password](QWidget& dialog) { submitUser(dialog, "aclSignIn", u"bob"_s, password); });
         }
-        b.inDialog("znodeAcl", [](QWidget& d) {
-            typeAcl(d, u"auth::cdrwa"_s);
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"several passwords"_s));
-            in<QPushButton>(d, "aclSave")->click();
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) {
+            typeAcl(dialog, u"auth::cdrwa"_s);
+            QVERIFY(labelText(dialog, "aclHint").contains(u"several passwords"_s));
+            press(dialog, "aclSave");
         });
     }
 
     void warnsOfOpenAclAndLockout() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [](QWidget& d) {
-            in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
-            in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
-            in<QPushButton>(d, "aclAddUser")->click();
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Anyone can still access"_s));
-            typeAcl(d, in<QPlainTextEdit>(d, "aclText")->toPlainText().section(u'\n', 1));
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"You may lose access"_s));
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) {
+            submitUser(dialog, "aclAddUser", u"bob"_s, u"pw"_s);
+            QVERIFY(labelText(dialog, "aclHint").contains(u"Anyone can still access"_s));
+            typeAcl(dialog, child<QPlainTextEdit>(dialog, "aclText").toPlainText().section(u'\n', 1));
+            QVERIFY(labelText(dialog, "aclHint").contains(u"You may lose access"_s));
 
-            const QString onlyBob = in<QPlainTextEdit>(d, "aclText")->toPlainText();
-            typeAcl(d, onlyBob + u",world:anyone:r"_s);
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"unable to change this ACL"_s));
-            typeAcl(d, onlyBob);
-            in<QPushButton>(d, "aclSave")->click();
-            QVERIFY(d.isVisible());
-            d.findChild<QMessageBox*>()->button(QMessageBox::Save)->click();
+            const QString onlyBob = child<QPlainTextEdit>(dialog, "aclText").toPlainText();
+            typeAcl(dialog, onlyBob + u",world:anyone:r"_s);
+            QVERIFY(labelText(dialog, "aclHint").contains(u"unable to change this ACL"_s));
+            typeAcl(dialog, onlyBob);
+            press(dialog, "aclSave");
+            QVERIFY(dialog.isVisible());
+            child<QMessageBox>(dialog).button(QMessageBox::Save)->click();
         });
-        QVERIFY(b.last().startsWith(u"client you: setacl /a digest:bob:"_s));
-        b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "bob:x"}}), 2});
-        b.settle();
-        QVERIFY(b.tree->currentIndex().data(Qt::DecorationRole).isValid());
-        QCOMPARE(b.tree->currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)\nx"_s);
+        QVERIFY(znodes.lastCommand().startsWith(u"client you: setacl /a digest:bob:"_s));
+        znodes.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "bob:x"}}), 2});
+        znodes.settle();
+        QVERIFY(znodes.treeView.currentIndex().data(Qt::DecorationRole).isValid());
+        QCOMPARE(znodes.treeView.currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)\nx"_s);
     }
 
     void undoShortcutsDoNotReachWindow() {
-        Fixture b;
-        b.settle();
+        ShownZnodePanel znodes;
+        znodes.settle();
         int reached = 0;
         for (const auto keys : {QKeySequence::Undo, QKeySequence::Redo})
-            b.panel.addAction(QString(), keys, &b.panel, [&reached] { ++reached; });
-        b.tree->setFocus();
-        QTest::keyClick(b.tree, Qt::Key_Z, Qt::ControlModifier);
-        QTest::keyClick(b.tree, Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+            znodes.panel.addAction(QString(), keys, &znodes.panel, [&reached] { ++reached; });
+        znodes.treeView.setFocus();
+        QTest::keyClick(&znodes.treeView, Qt::Key_Z, Qt::ControlModifier);
+        QTest::keyClick(&znodes.treeView, Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(reached, 0);
-        QVERIFY(b.lastNotice().contains(u"History"_s));
+        QVERIFY(znodes.lastNotice().contains(u"History"_s));
     }
 
     void deletedZnodeKeepsFocusAndTextCanBeDiscarded() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        text->setFocus();
-        b.e.remove("/a");
-        b.settle();
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+
+        znodes.dataEdit.setFocus();
+        znodes.remove("/a");
+        znodes.settle();
         QTest::keyClicks(QApplication::focusWidget(), u"my "_s);
-        b.settle();
-        QCOMPARE(text->toPlainText(), u"my x"_s);
-        QVERIFY(text->hasFocus() && b.find<QPushButton>("znodeCreateAgain")->isVisible());
-        b.find<QPushButton>("znodeDiscard")->click();
-        b.panel.findChild<QMessageBox*>()->button(QMessageBox::Discard)->click();
-        QCOMPARE(b.panel.unsavedChangesText(), QString());
+        znodes.settle();
+        QCOMPARE(znodes.dataEdit.toPlainText(), u"my x"_s);
+        QVERIFY(znodes.dataEdit.hasFocus() && child<QPushButton>(znodes.panel, "znodeCreateAgain").isVisible());
+
+        press(znodes.panel, "znodeDiscard");
+        child<QMessageBox>(znodes.panel).button(QMessageBox::Discard)->click();
+        QCOMPARE(znodes.panel.unsavedChangesText(), QString());
     }
 
     void errorNamesMissingParent() {
@@ -907,250 +943,243 @@ private slots:
 
     /// The first match spans two segments of the long line.
     void showsMatchInLargeValueAndFindsNext() {
-        Fixture b;
-        b.e.create("/a", std::string(49'997, 'x') + "needle" + std::string(5000, 'x') + "NEEDLE");
-        b.settle();
-        b.tree->setFocus();
-        QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
-        b.find<QAbstractButton>("znodeFindData")->click();
+        ShownZnodePanel znodes;
+        znodes.create("/a", std::string(49'997, 'x') + "needle" + std::string(5000, 'x') + "NEEDLE");
+        znodes.settle();
+        znodes.treeView.setFocus();
+        QTest::keyClick(&znodes.treeView, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
+        press(znodes.panel, "znodeFindData");
         QTest::keyClicks(QApplication::focusWidget(), u"needle"_s);
-        QTRY_COMPARE(b.find<QTreeView>("znodeResults")->model()->rowCount(), 1);
+        EVENTUALLY_COMPARE(child<QTreeView>(znodes.panel, "znodeResults").model()->rowCount(), 1);
+
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        text->setFocus();
-        QVERIFY(text->textCursor().selectedText().startsWith(u"nee"_s));
-        QVERIFY(text->textCursor().selectedText().endsWith(u"dle"_s));
-        QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
+        znodes.dataEdit.setFocus();
+        QVERIFY(znodes.dataEdit.textCursor().selectedText().startsWith(u"nee"_s));
+        QVERIFY(znodes.dataEdit.textCursor().selectedText().endsWith(u"dle"_s));
+
+        QTest::keyClick(&znodes.dataEdit, Qt::Key_F, Qt::ControlModifier);
         QTest::keyClicks(QApplication::focusWidget(), u"needle"_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
-        QCOMPARE(text->textCursor().selectedText(), u"NEEDLE"_s);
+        QCOMPARE(znodes.dataEdit.textCursor().selectedText(), u"NEEDLE"_s);
+
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
-        QVERIFY(text->hasFocus());
+        QVERIFY(znodes.dataEdit.hasFocus());
     }
 
     void shortPanelShowsHistoryButtonsAndWidePanelShowsNames() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.panel.resize(360, 420);
-        b.action("znodeHistoryAction")->trigger();
-        auto* restore = b.find<QPushButton>("historyTake");
-        QTRY_COMPARE(restore->visibleRegion().boundingRect(), restore->rect());
-        b.panel.resize(1000, 600);
-        b.find<QSplitter>("znodeSplitter")->setSizes({1, 1000});
-        QVERIFY(b.tree->width() >= 200);
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+        znodes.panel.resize(360, 420);
+        znodes.trigger("znodeHistoryAction");
+        auto& restore = child<QPushButton>(znodes.panel, "historyTake");
+        EVENTUALLY_COMPARE(restore.visibleRegion().boundingRect(), restore.rect());
+        znodes.panel.resize(1000, 600);
+        child<QSplitter>(znodes.panel, "znodeSplitter").setSizes({1, 1000});
+        QVERIFY(znodes.treeView.width() >= 200);
     }
 
     void signedInUserSurvivesNewPanelButNotSessionClose() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.inDialog("znodeAcl", [](QWidget& d) {
-            in<QLineEdit>(d, "aclUser")->setText(u"ada"_s);
-            in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
-            in<QPushButton>(d, "aclSignIn")->click();
-        });
-        b.settle();
-        const auto who = [](ZnodePanel& panel) {
-            for (QAction* action : panel.findChild<QToolButton*>(u"znodeMore"_s)->menu()->actions())
-                if (action->objectName() == u"znodeAcl"_s) action->trigger();
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) { submitUser(dialog, "aclSignIn", u"ada"_s, u"pw"_s); });
+        znodes.settle();
+        const auto signedInUser = [](ZnodePanel& panel) {
+            menuAction(panel, "znodeAcl").trigger();
             QWidget* dialog = QApplication::activeModalWidget();
-            QString out = in<QLabel>(*dialog, "aclWho")->text();
+            QString out = labelText(*dialog, "aclWho");
             dialog->close();
             return out;
         };
-        ZnodePanel next(b.e.index, b.state, b.clients, b.e);
-        next.takeUnsavedEditsFrom(b.panel);
+        ZnodePanel next = panelOf(znodes);
+        next.takeUnsavedEditsFrom(znodes.panel);
         next.show();
         next.revealZnode("/a");
-        QVERIFY2(who(next).contains(u"ada"_s), qPrintable(who(next)));
-        b.e.run("client you: close");
-        b.settle();
-        QVERIFY2(!who(next).contains(u"ada"_s), qPrintable(who(next)));
+        QVERIFY2(signedInUser(next).contains(u"ada"_s), qPrintable(signedInUser(next)));
+
+        znodes.execute("client you: close");
+        znodes.settle();
+        QVERIFY2(!signedInUser(next).contains(u"ada"_s), qPrintable(signedInUser(next)));
     }
 
     void setsWatchAndShowsItFiring() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.find<QToolButton>("addWatch")->menu()->actions().at(1)->trigger();
-        QCOMPARE(b.last(), u"client you: get -w /a"_s);
-        b.settle();
-        auto* holders = b.find<QTableView>("activeWatches");
-        QVERIFY(holders->isVisible());
-        QVERIFY(holders->model()->index(0, ActiveWatchModel::Client).data().toString().contains(u"you"_s));
-        b.e.run("client other: set /a y");
-        b.settle();
-        QVERIFY2(b.lastNotice().contains(u"NodeDataChanged"_s), qPrintable(b.lastNotice()));
-        auto* fired = b.find<QTableView>("firedWatches");
-        QCOMPARE(fired->model()->rowCount(), 1);
-        fired->setCurrentIndex(fired->model()->index(0, 0));
-        fired->setFocus();
-        QTest::keyClick(fired, Qt::Key_Return);
-        QVERIFY(b.state.selectedRecord() != 0);
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+
+        child<QToolButton>(znodes.panel, "addWatch").menu()->actions().at(1)->trigger();
+        QCOMPARE(znodes.lastCommand(), u"client you: get -w /a"_s);
+        znodes.settle();
+        auto& holders = child<QTableView>(znodes.panel, "activeWatches");
+        QVERIFY(holders.isVisible());
+        QVERIFY(holders.model()->index(0, ActiveWatchModel::Client).data().toString().contains(u"you"_s));
+
+        znodes.execute("client other: set /a y");
+        znodes.settle();
+        QVERIFY2(znodes.lastNotice().contains(u"NodeDataChanged"_s), qPrintable(znodes.lastNotice()));
+        auto& fired = child<QTableView>(znodes.panel, "firedWatches");
+        QCOMPARE(fired.model()->rowCount(), 1);
+
+        fired.setCurrentIndex(fired.model()->index(0, 0));
+        fired.setFocus();
+        QTest::keyClick(&fired, Qt::Key_Return);
+        QVERIFY(znodes.viewState.selectedRecord() != 0);
     }
 
     void historyEntryJumpsToProposal() {
-        Fixture b;
-        b.e.create("/a", "one");
-        b.e.set("/a", "two");
-        b.settle();
-        b.select("/a");
-        b.action("znodeHistoryAction")->trigger();
-        auto* history = b.find<QTreeView>("znodeHistory");
-        QTRY_COMPARE(history->model()->rowCount(), 2);
-        history->setCurrentIndex(history->model()->index(1, 0));
-        QTest::mouseClick(b.find<QPushButton>("historyGo"), Qt::LeftButton);
-        QCOMPARE(b.state.selectedRecord(), b.e.proposedAt(Zxid::of(Epoch{1}, 1)));
+        ShownZnodePanel znodes;
+        znodes.create("/a", "one");
+        znodes.set("/a", "two");
+        znodes.settle();
+        znodes.select("/a");
+        znodes.selectOlderOfTwoVersions();
+        click(child<QPushButton>(znodes.panel, "historyGo"));
+        QCOMPARE(znodes.viewState.selectedRecord(), znodes.proposedAt(Zxid::of(Epoch{1}, 1)));
     }
 
     void historyRemainsWhileNodesAreDown() {
-        RunFixture simulator;
+        test::SimulatedRun ensemble;
         for (const char* line : {"client ada at all", "client ada: create /a one", "client ada: set /a two"})
-            simulator.submit(*command::parse(line));
-        simulator.pass(3000);
-        simulator.submit(*command::parse("kill all"));
-        simulator.pass(100);
-        ZnodePanel panel(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
-        in<QToolButton>(panel, "znodeEdit")->click();
+            ensemble.execute(line);
+        ensemble.pass(3s);
+        ensemble.execute("kill all");
+        ensemble.pass(100ms);
+        ZnodePanel panel = panelOf(ensemble);
+        press(panel, "znodeEdit");
         panel.refreshNow();
         panel.revealZnode("/a");
-        panel.findChild<QAction*>(u"znodeHistoryAction"_s)->trigger();
-        const QAbstractItemModel* history = in<QTreeView>(panel, "znodeHistory")->model();
-        QTRY_COMPARE(history->rowCount(), 2);
+        child<QAction>(panel, "znodeHistoryAction").trigger();
+        const QAbstractItemModel* history = child<QTreeView>(panel, "znodeHistory").model();
+        EVENTUALLY_COMPARE(history->rowCount(), 2);
         QCOMPARE(history->index(0, HistoryModel::Author).data().toString(), u"ada"_s);
     }
 
     void restoresEarlierVersionThroughEditor() {
-        Fixture b;
-        b.e.create("/a", "one");
-        b.e.set("/a", "two");
-        b.settle();
-        b.select("/a");
-        b.action("znodeHistoryAction")->trigger();
-        auto* history = b.find<QTreeView>("znodeHistory");
-        QTRY_COMPARE(history->model()->rowCount(), 2);
-        history->setCurrentIndex(history->model()->index(1, 0));
-        QTest::mouseClick(b.find<QPushButton>("historyTake"), Qt::LeftButton);
-        auto* text = b.find<QPlainTextEdit>("znodeData");
-        QVERIFY(text->isVisible());
-        QCOMPARE(text->toPlainText(), u"one"_s);
-        text->undo();
-        QCOMPARE(text->toPlainText(), u"two"_s);
-        text->redo();
-        b.action("znodeSaveAction")->trigger();
-        QCOMPARE(b.last(), u"client you: set /a \"one\" 1"_s);
+        ShownZnodePanel znodes;
+        znodes.create("/a", "one");
+        znodes.set("/a", "two");
+        znodes.settle();
+        znodes.select("/a");
+
+        znodes.selectOlderOfTwoVersions();
+        click(child<QPushButton>(znodes.panel, "historyTake"));
+        QVERIFY(znodes.dataEdit.isVisible());
+        QCOMPARE(znodes.dataEdit.toPlainText(), u"one"_s);
+
+        znodes.dataEdit.undo();
+        QCOMPARE(znodes.dataEdit.toPlainText(), u"two"_s);
+        znodes.dataEdit.redo();
+        znodes.trigger("znodeSaveAction");
+        QCOMPARE(znodes.lastCommand(), u"client you: set /a \"one\" 1"_s);
     }
 
     void comparesEarlierVersionWithCurrent() {
-        Fixture b;
-        b.e.create("/a", "{\"host\":\"a\",\"port\":1}");
-        b.e.set("/a", "{\"host\":\"b\",\"port\":1}");
-        b.settle();
-        b.select("/a");
-        b.action("znodeHistoryAction")->trigger();
-        auto* history = b.find<QTreeView>("znodeHistory");
-        QTRY_COMPARE(history->model()->rowCount(), 2);
-        history->setCurrentIndex(history->model()->index(1, 0));
-        b.find<QPushButton>("historyCompare")->click();
-        QVERIFY(b.find<QPlainTextEdit>("comparedLeft")->toPlainText().contains(u"\n  \"host\": \"a\",\n"_s));
-        QVERIFY(b.find<QPlainTextEdit>("comparedRight")->toPlainText().contains(u"\n  \"host\": \"b\",\n"_s));
-        QVERIFY(b.panel.unsavedChangesText().isEmpty());
+        ShownZnodePanel znodes;
+        znodes.create("/a", "{\"host\":\"a\",\"port\":1}");
+        znodes.set("/a", "{\"host\":\"b\",\"port\":1}");
+        znodes.settle();
+        znodes.select("/a");
+
+        znodes.selectOlderOfTwoVersions();
+        press(znodes.panel, "historyCompare");
+        QVERIFY(
+            child<QPlainTextEdit>(znodes.panel, "comparedLeft").toPlainText().contains(u"\n  \"host\": \"a\",\n"_s));
+        QVERIFY(
+            child<QPlainTextEdit>(znodes.panel, "comparedRight").toPlainText().contains(u"\n  \"host\": \"b\",\n"_s));
+        QVERIFY(znodes.panel.unsavedChangesText().isEmpty());
     }
 
     void statLinksToHistoryAndSession() {
-        Fixture b;
-        b.e.run("client ada: create -e /e x");
-        b.settle();
-        b.select("/e");
-        b.details->setCurrentIndex(1);
-        QVERIFY(b.find<QLabel>("stat5")->text().endsWith(u" of client ada ends (ephemeral)"_s));
-        auto* created = b.find<QLabel>("stat1");
-        const Zxid czxid = b.e.tree().find("/e")->czxid;
-        emit created->linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(czxid))));
-        QTRY_COMPARE(b.state.selectedRecord(), b.e.proposedAt(czxid));
-        QSignalSpy asked(&b.panel, &ZnodePanel::showSessionRequested);
-        emit created->linkActivated(u"session:0x1001"_s);
+        ShownZnodePanel znodes;
+        znodes.execute("client ada: create -e /e x");
+        znodes.settle();
+        znodes.select("/e");
+
+        znodes.showStat();
+        QVERIFY(labelText(znodes.panel, "stat5").endsWith(u" of client ada ends (ephemeral)"_s));
+        auto& created = child<QLabel>(znodes.panel, "stat1");
+        const Zxid czxid = znodes.tree().find("/e")->czxid;
+        emit created.linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(czxid))));
+        EVENTUALLY_COMPARE(znodes.viewState.selectedRecord(), znodes.proposedAt(czxid));
+
+        QSignalSpy asked(&znodes.panel, &ZnodePanel::showSessionRequested);
+        emit created.linkActivated(u"session:0x1001"_s);
         QCOMPARE(asked.size(), 1);
-        QVERIFY(asked.first().first().value<SessionId>() == b.e.tree().find("/e")->owner);
+        QVERIFY(asked.first().first().value<SessionId>() == znodes.tree().find("/e")->owner);
     }
 
     void statUpdatesForZnodeFromSameTransaction() {
-        Fixture b;
-        b.e.run("client ada: multi create /a x; create /b longer");
-        b.settle();
-        b.select("/a");
-        b.details->setCurrentIndex(1);
-        QVERIFY(b.find<QLabel>("stat0")->text().startsWith(u"1 "_s));
-        b.select("/b");
-        QVERIFY2(b.find<QLabel>("stat0")->text().startsWith(u"6 "_s), qPrintable(b.find<QLabel>("stat0")->text()));
+        ShownZnodePanel znodes;
+        znodes.execute("client ada: multi create /a x; create /b longer");
+        znodes.settle();
+        znodes.select("/a");
+        znodes.showStat();
+        QVERIFY(labelText(znodes.panel, "stat0").startsWith(u"1 "_s));
+        znodes.select("/b");
+        QVERIFY2(labelText(znodes.panel, "stat0").startsWith(u"6 "_s), qPrintable(labelText(znodes.panel, "stat0")));
     }
 
     /// The history omits child changes by default. Following the pzxid link turns them on.
     void statLinksToLastChildChange() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.e.create("/a/b", "y");
-        b.e.set("/a", "z");
-        b.settle();
-        b.select("/a");
-        b.details->setCurrentIndex(1);
-        const Zxid pzxid = b.e.tree().find("/a")->pzxid;
-        emit b.find<QLabel>("stat3")->linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(pzxid))));
-        QTRY_COMPARE(b.state.selectedRecord(), b.e.proposedAt(pzxid));
+        ShownZnodePanel znodes;
+        znodes.create("/a", "x");
+        znodes.create("/a/b", "y");
+        znodes.set("/a", "z");
+        znodes.settle();
+        znodes.select("/a");
+
+        znodes.showStat();
+        const Zxid pzxid = znodes.tree().find("/a")->pzxid;
+        emit child<QLabel>(znodes.panel, "stat3")
+            .linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(pzxid))));
+        EVENTUALLY_COMPARE(znodes.viewState.selectedRecord(), znodes.proposedAt(pzxid));
     }
 
     void copiesPathAndDataToClipboard() {
-        Fixture b;
-        b.e.create("/a", "hello");
-        b.settle();
-        b.select("/a");
-        b.action("znodeCopyPath")->trigger();
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "hello");
+        znodes.trigger("znodeCopyPath");
         QCOMPARE(QApplication::clipboard()->text(), u"/a"_s);
-        b.action("znodeCopyData")->trigger();
+        znodes.trigger("znodeCopyData");
         QCOMPARE(QApplication::clipboard()->text(), u"hello"_s);
     }
 
     void disablesWritesWithReasonWhenReadOnly() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.select("/a");
-        b.panel.setReadOnly(u"You are viewing history."_s);
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+
+        znodes.panel.setReadOnly(u"You are viewing history."_s);
         for (const char* name :
              {"znodeCreate", "znodeSaveAction", "znodePasteTree", "znodeWatch", "znodeAcl", "znodeDelete"}) {
-            QVERIFY2(!b.action(name)->isEnabled(), name);
-            QCOMPARE(b.action(name)->toolTip(), u"You are viewing history."_s);
+            QVERIFY2(!znodes.action(name).isEnabled(), name);
+            QCOMPARE(znodes.action(name).toolTip(), u"You are viewing history."_s);
         }
         for (const char* name : {"znodeCopyPath", "znodeCopyData", "znodeExport", "znodeHistoryAction"})
-            QVERIFY2(b.action(name)->isEnabled(), name);
-        QVERIFY(!b.find<QToolButton>("addWatch")->isEnabled());
-        b.panel.setReadOnly({});
-        QVERIFY(b.action("znodeCreate")->isEnabled());
+            QVERIFY2(znodes.action(name).isEnabled(), name);
+        QVERIFY(!child<QToolButton>(znodes.panel, "addWatch").isEnabled());
+
+        znodes.panel.setReadOnly({});
+        QVERIFY(znodes.action("znodeCreate").isEnabled());
     }
 
     void noteStaysShortInHistory() {
-        Fixture b;
-        b.e.create("/a", "x");
-        b.settle();
-        b.e.index.seekToRecord(1);
-        b.panel.setReadOnly(u"You are viewing history."_s);
-        b.panel.refreshNow();
-        QVERIFY(!b.find<QLabel>("znodePosition")->text().contains(u"history"_s));
+        ShownZnodePanel znodes;
+        znodes.create("/a", "x");
+        znodes.settle();
+        znodes.index.seekToRecord(1);
+        znodes.panel.setReadOnly(u"You are viewing history."_s);
+        znodes.panel.refreshNow();
+        QVERIFY(!labelText(znodes.panel, "znodePosition").contains(u"history"_s));
     }
 
     void layoutAdaptsToWidth() {
-        Fixture b;
-        b.settle();
-        auto* splitter = b.find<QSplitter>("znodeSplitter");
-        QCOMPARE(splitter->orientation(), Qt::Vertical);
-        QVERIFY2(b.panel.minimumSizeHint().width() <= 300,
-                 qPrintable(QString::number(b.panel.minimumSizeHint().width())));
-        b.panel.resize(1000, 600);
-        QTRY_COMPARE(splitter->orientation(), Qt::Horizontal);
+        ShownZnodePanel znodes;
+        znodes.settle();
+        auto& splitter = child<QSplitter>(znodes.panel, "znodeSplitter");
+        QCOMPARE(splitter.orientation(), Qt::Vertical);
+        QVERIFY2(znodes.panel.minimumSizeHint().width() <= 300,
+                 qPrintable(QString::number(znodes.panel.minimumSizeHint().width())));
+        znodes.panel.resize(1000, 600);
+        EVENTUALLY_COMPARE(splitter.orientation(), Qt::Horizontal);
     }
 };
 
