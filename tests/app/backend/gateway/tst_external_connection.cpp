@@ -23,11 +23,11 @@ std::string bigEndian(std::uint64_t value, int bytes) {
         out.push_back(static_cast<char>(value >> shift));
     return out;
 }
-std::string int32(std::int32_t v) {
-    return bigEndian(static_cast<std::uint32_t>(v), 4);
+std::string int32(std::int32_t value) {
+    return bigEndian(static_cast<std::uint32_t>(value), 4);
 }
-std::string int64(std::int64_t v) {
-    return bigEndian(static_cast<std::uint64_t>(v), 8);
+std::string int64(std::int64_t value) {
+    return bigEndian(static_cast<std::uint64_t>(value), 8);
 }
 std::string frame(const std::string& payload) {
     return int32(static_cast<std::int32_t>(payload.size())) + payload;
@@ -44,6 +44,13 @@ std::string pingReply(std::int64_t zxid) {
 }
 std::string request(std::int32_t xid) {
     return frame(int32(xid) + int32(3) + int32(2) + "/a" + std::string(1, '\0'));
+}
+/// Returns the requests whose xids are 1 to `count`.
+std::string requests(int count) {
+    std::string out;
+    for (int xid = 1; xid <= count; ++xid)
+        out += request(xid);
+    return out;
 }
 std::string reply(std::int32_t xid, std::int64_t zxid) {
     return frame(int32(xid) + int64(zxid) + int32(0));
@@ -64,12 +71,12 @@ std::string forwarded(ExternalConnection& connection) {
 }
 
 ExternalConnection established() {
-    ExternalConnection c(Id, Node, Start);
-    c.onClientBytes(ConnectRequest, Start);
-    c.takeCommands();
-    c.onReplicaBytes(connectResponse(TimeoutMs, 0x1234), false, Start, {});
-    c.takeOutput();
-    return c;
+    ExternalConnection connection(Id, Node, Start);
+    connection.onClientBytes(ConnectRequest, Start);
+    connection.takeCommands();
+    connection.onReplicaBytes(connectResponse(TimeoutMs, 0x1234), false, Start, {});
+    connection.takeOutput();
+    return connection;
 }
 
 }  // namespace
@@ -78,12 +85,13 @@ class ExternalConnectionTest : public QObject {
     Q_OBJECT
 private slots:
     void opensAfterFirstCompleteFrame() {
-        ExternalConnection c(Id, Node, Start);
+        ExternalConnection connection(Id, Node, Start);
         for (const char byte : ConnectRequest) {
-            QVERIFY(!c.hasCommands());
-            c.onClientBytes({&byte, 1}, Start);
+            QVERIFY(!connection.hasCommands());
+            connection.onClientBytes({&byte, 1}, Start);
         }
-        const auto commands = c.takeCommands();
+
+        const auto commands = connection.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
         QVERIFY(std::get<command::OpenClientConnection>(commands[0].command) ==
                 (command::OpenClientConnection{Id, Node}));
@@ -92,184 +100,194 @@ private slots:
     }
 
     void fourLetterWordPassesAsFourBytes() {
-        ExternalConnection c(Id, Node, Start);
-        c.onClientBytes("ruok\n", Start);
-        QVERIFY(forwarded(c) == "<open>ruok");
-        c.onReplicaBytes("imok", false, Start, {});
-        c.onReplicaBytes("", true, Start, {});
-        QVERIFY(c.takeOutput() == "imok");
-        QVERIFY(c.isFinished());
-        QVERIFY(!c.isAbortiveClose());
-        QVERIFY(!c.hasCommands());  // no CloseClientConnection: the replica has closed the connection already
+        ExternalConnection connection(Id, Node, Start);
+        connection.onClientBytes("ruok\n", Start);
+        QVERIFY(forwarded(connection) == "<open>ruok");
+
+        connection.onReplicaBytes("imok", false, Start, {});
+        connection.onReplicaBytes("", true, Start, {});
+        QVERIFY(connection.takeOutput() == "imok");
+        QVERIFY(connection.isFinished());
+        QVERIFY(!connection.isAbortiveClose());
+        QVERIFY(!connection.hasCommands());  // no CloseClientConnection: the replica has closed the connection already
     }
 
     /// The simulator stores every byte in the run, so it gets a hash instead of the password.
     void replacesPasswordWithHash() {
         const auto auth = [](const std::string& scheme, const std::string& who) {
-            const auto text = [](const std::string& t) { return int32(static_cast<std::int32_t>(t.size())) + t; };
-            return frame(int32(-4) + int32(100) + int32(0) + text(scheme) + text(who));
+            return frame(int32(-4) + int32(100) + int32(0) + frame(scheme) + frame(who));
         };
-        ExternalConnection c = established();
-        c.onClientBytes(auth("digest", "ada:secret") + request(1), Start);
-        QVERIFY(forwarded(c) == auth("hashed", tree::digestIdentity("ada:secret")) + request(1));
-        c.onClientBytes(auth("ip", "10.0.0.1"), Start);
-        QVERIFY(forwarded(c) == auth("ip", "10.0.0.1"));
-        c.onClientBytes(auth("ldap", "ada:secret"), Start);
-        QVERIFY(forwarded(c) == auth("ldap", ""));
-        c.onClientBytes(auth("hashed", tree::digestIdentity("ada:secret")), Start);
-        QVERIFY(forwarded(c) == auth("unknown", ""));
-        c.onClientBytes(frame(int32(2) + int32(102) + int32(6) + "secret"), Start);  // SASL
-        QVERIFY(forwarded(c) == frame(int32(2) + int32(102) + int32(0)));
-        c.onClientBytes(frame(int32(3) + int32(102) + int32(7) + "secret"), Start);
-        QVERIFY(forwarded(c) == frame(int32(3) + int32(102)));
+
+        ExternalConnection connection = established();
+        connection.onClientBytes(auth("digest", "ada:secret") + request(1), Start);
+        QVERIFY(forwarded(connection) == auth("hashed", tree::digestIdentity("ada:secret")) + request(1));
+        connection.onClientBytes(auth("ip", "10.0.0.1"), Start);
+        QVERIFY(forwarded(connection) == auth("ip", "10.0.0.1"));
+        connection.onClientBytes(auth("ldap", "ada:secret"), Start);
+        QVERIFY(forwarded(connection) == auth("ldap", ""));
+        connection.onClientBytes(auth("hashed", tree::digestIdentity("ada:secret")), Start);
+        QVERIFY(forwarded(connection) == auth("unknown", ""));
+
+        connection.onClientBytes(frame(int32(2) + int32(102) + int32(6) + "secret"), Start);  // SASL
+        QVERIFY(forwarded(connection) == frame(int32(2) + int32(102) + int32(0)));
+        connection.onClientBytes(frame(int32(3) + int32(102) + int32(7) + "secret"), Start);
+        QVERIFY(forwarded(connection) == frame(int32(3) + int32(102)));
     }
 
     void queuesRequestsUntilSessionOpens() {
-        ExternalConnection c(Id, Node, Start);
-        c.onClientBytes(ConnectRequest + request(1) + request(2), Start);
-        QVERIFY(forwarded(c) == "<open>" + ConnectRequest);
-        c.onReplicaBytes(connectResponse(TimeoutMs, 5), false, Start, {});
-        QVERIFY(forwarded(c) == request(1) + request(2));
-        QVERIFY(c.session() == SessionId{5});
-        QCOMPARE(c.timeoutMs(), TimeoutMs);
+        ExternalConnection connection(Id, Node, Start);
+        connection.onClientBytes(ConnectRequest + request(1) + request(2), Start);
+        QVERIFY(forwarded(connection) == "<open>" + ConnectRequest);
+
+        connection.onReplicaBytes(connectResponse(TimeoutMs, 5), false, Start, {});
+        QVERIFY(forwarded(connection) == request(1) + request(2));
+        QVERIFY(connection.session() == SessionId{5});
+        QCOMPARE(connection.timeoutMs(), TimeoutMs);
     }
 
     void forwardsSessionRejection() {
-        ExternalConnection c(Id, Node, Start);
-        c.onClientBytes(ConnectRequest, Start);
-        c.takeCommands();
-        c.onReplicaBytes(connectResponse(0, 0), true, Start, {});
-        QVERIFY(c.takeOutput() == connectResponse(0, 0));
-        QVERIFY(c.isFinished());
-        QVERIFY(c.closeReason().empty());
+        ExternalConnection connection(Id, Node, Start);
+        connection.onClientBytes(ConnectRequest, Start);
+        connection.takeCommands();
+
+        connection.onReplicaBytes(connectResponse(0, 0), true, Start, {});
+        QVERIFY(connection.takeOutput() == connectResponse(0, 0));
+        QVERIFY(connection.isFinished());
+        QVERIFY(connection.closeReason().empty());
     }
 
     void repliesToPingLocallyWithLastZxid() {
-        ExternalConnection c = established();
-        c.onClientBytes(request(1), Start);
-        c.onReplicaBytes(reply(1, 0x100000007), false, Start, {});
-        c.takeOutput();
-        c.takeCommands();
-        c.onClientBytes(Ping, Start);
-        QVERIFY(c.takeOutput() == pingReply(0x100000007));
-        QVERIFY(!c.hasCommands());
+        ExternalConnection connection = established();
+        connection.onClientBytes(request(1), Start);
+        connection.onReplicaBytes(reply(1, 0x100000007), false, Start, {});
+        connection.takeOutput();
+        connection.takeCommands();
+
+        connection.onClientBytes(Ping, Start);
+        QVERIFY(connection.takeOutput() == pingReply(0x100000007));
+        QVERIFY(!connection.hasCommands());
     }
 
     void notificationZxidIsNotRemembered() {
-        ExternalConnection c = established();
-        c.onReplicaBytes(reply(-1, -1), false, Start, {});
-        QVERIFY(c.takeOutput() == reply(-1, -1));
-        c.onClientBytes(Ping, Start);
-        QVERIFY(c.takeOutput() == pingReply(0));
+        ExternalConnection connection = established();
+        connection.onReplicaBytes(reply(-1, -1), false, Start, {});
+        QVERIFY(connection.takeOutput() == reply(-1, -1));
+        connection.onClientBytes(Ping, Start);
+        QVERIFY(connection.takeOutput() == pingReply(0));
     }
 
     void defersPingRepliesWhileReplicaIsFrozen() {
-        ExternalConnection c = established();
-        c.setFrozen(true);
-        c.onClientBytes(Ping + Ping, Start);
-        QVERIFY(c.takeOutput().empty());
-        c.setFrozen(false);
-        QVERIFY(c.takeOutput() == pingReply(0) + pingReply(0));
+        ExternalConnection connection = established();
+        connection.setFrozen(true);
+        connection.onClientBytes(Ping + Ping, Start);
+        QVERIFY(connection.takeOutput().empty());
+
+        connection.setFrozen(false);
+        QVERIFY(connection.takeOutput() == pingReply(0) + pingReply(0));
     }
 
     void pingsInVirtualTimeEveryThirdOfTheTimeout() {
-        ExternalConnection c = established();
-        // immediately, because the reply contains the server's last zxid.
-        QCOMPARE(c.nextPingAt().ms(), std::int64_t{0});
-        c.tick(Start, {});
-        QVERIFY(forwarded(c) == "<ping>");
-        QCOMPARE(c.nextPingAt().ms(), std::int64_t{2000});
-        c.tick(Start, VirtualTime::ofMs(1999));
-        QVERIFY(!c.hasCommands());
-        c.tick(Start, VirtualTime::ofMs(2000));
-        QVERIFY(forwarded(c) == "<ping>");
-        QCOMPARE(c.nextPingAt().ms(), std::int64_t{4000});
+        ExternalConnection connection = established();
+        // The first ping is due at once, because the reply contains the server's last zxid.
+        QCOMPARE(connection.nextPingAt().ms(), 0);
+
+        connection.tick(Start, {});
+        QVERIFY(forwarded(connection) == "<ping>");
+        QCOMPARE(connection.nextPingAt().ms(), 2000);
+        connection.tick(Start, VirtualTime::ofMs(1999));
+        QVERIFY(!connection.hasCommands());
+
+        connection.tick(Start, VirtualTime::ofMs(2000));
+        QVERIFY(forwarded(connection) == "<ping>");
+        QCOMPARE(connection.nextPingAt().ms(), 4000);
     }
 
     void requestsReplaceTheNextPing() {
-        ExternalConnection c = established();
-        c.onClientBytes(request(1), Start);
-        c.takeCommands();
-        c.tick(Start, VirtualTime::ofMs(2000));
-        QVERIFY(!c.hasCommands());
-        c.tick(Start, VirtualTime::ofMs(4000));
-        QVERIFY(forwarded(c) == "<ping>");
+        ExternalConnection connection = established();
+        connection.onClientBytes(request(1), Start);
+        connection.takeCommands();
+        connection.tick(Start, VirtualTime::ofMs(2000));
+        QVERIFY(!connection.hasCommands());
+
+        connection.tick(Start, VirtualTime::ofMs(4000));
+        QVERIFY(forwarded(connection) == "<ping>");
     }
 
     void discardsRepliesToInjectedPings() {
-        ExternalConnection c = established();
-        c.onReplicaBytes(pingReply(9) + reply(3, 9), false, Start, {});
-        QVERIFY(c.takeOutput() == reply(3, 9));
+        ExternalConnection connection = established();
+        connection.onReplicaBytes(pingReply(9) + reply(3, 9), false, Start, {});
+        QVERIFY(connection.takeOutput() == reply(3, 9));
     }
 
     void reassemblesFragmentedReplies() {
-        ExternalConnection c = established();
+        ExternalConnection connection = established();
         const std::string bytes = reply(1, 2);
-        c.onReplicaBytes(bytes.substr(0, 3), false, Start, {});
-        QVERIFY(c.takeOutput().empty());
-        c.onReplicaBytes(bytes.substr(3), false, Start, {});
-        QVERIFY(c.takeOutput() == bytes);
+        connection.onReplicaBytes(bytes.substr(0, 3), false, Start, {});
+        QVERIFY(connection.takeOutput().empty());
+        connection.onReplicaBytes(bytes.substr(3), false, Start, {});
+        QVERIFY(connection.takeOutput() == bytes);
     }
 
     void closesAfterSessionTimeout() {
-        ExternalConnection c = established();
-        c.tick(Start + TimeoutMs, {});
-        QVERIFY(!c.isFinished());
-        c.takeCommands();
-        c.tick(Start + TimeoutMs + 1, {});
-        QVERIFY(c.isFinished());
-        QVERIFY(c.isAbortiveClose());
-        QVERIFY(forwarded(c) == "<close>");
-        QVERIFY(c.closeReason().english.find("no data received") != std::string::npos);
+        ExternalConnection connection = established();
+        connection.tick(Start + TimeoutMs, {});
+        QVERIFY(!connection.isFinished());
+        connection.takeCommands();
+
+        connection.tick(Start + TimeoutMs + 1, {});
+        QVERIFY(connection.isFinished());
+        QVERIFY(connection.isAbortiveClose());
+        QVERIFY(forwarded(connection) == "<close>");
+        QVERIFY(connection.closeReason().english.find("no data received") != std::string::npos);
     }
 
     void clientPingsKeepItAlive() {
-        ExternalConnection c = established();
+        ExternalConnection connection = established();
         for (WallMs now = Start; now < Start + 5 * TimeoutMs; now += 2000) {
-            c.onClientBytes(Ping, now);
-            c.tick(now, {});
+            connection.onClientBytes(Ping, now);
+            connection.tick(now, {});
         }
-        QVERIFY(!c.isFinished());
+        QVERIFY(!connection.isFinished());
     }
 
     void doesNotTimeOutWhileWaitingForSession() {
-        ExternalConnection c(Id, Node, Start);
-        c.onClientBytes(ConnectRequest, Start);
-        c.takeCommands();
+        ExternalConnection connection(Id, Node, Start);
+        connection.onClientBytes(ConnectRequest, Start);
+        connection.takeCommands();
         const WallMs later = Start + 100 * TimeoutMs;
-        c.tick(later, {});
-        c.onReplicaBytes(connectResponse(TimeoutMs, 1), false, later, {});
-        c.tick(later + 1, {});
-        QVERIFY(!c.isFinished());
+        connection.tick(later, {});
+        connection.onReplicaBytes(connectResponse(TimeoutMs, 1), false, later, {});
+        connection.tick(later + 1, {});
+        QVERIFY(!connection.isFinished());
     }
 
     void gatewayStallDoesNotCountTowardTimeout() {
-        ExternalConnection c = established();
-        c.extendTimeout(10 * TimeoutMs);
-        c.tick(Start + 10 * TimeoutMs, {});
-        QVERIFY(!c.isFinished());
+        ExternalConnection connection = established();
+        connection.extendTimeout(10 * TimeoutMs);
+        connection.tick(Start + 10 * TimeoutMs, {});
+        QVERIFY(!connection.isFinished());
     }
 
     void disconnectSendsClose() {
-        ExternalConnection c = established();
-        c.onSocketClosed();
-        QVERIFY(forwarded(c) == "<close>");
-        QVERIFY(c.closeReason().empty());
+        ExternalConnection connection = established();
+        connection.onSocketClosed();
+        QVERIFY(forwarded(connection) == "<close>");
+        QVERIFY(connection.closeReason().empty());
     }
 
     void disconnectBeforeOpenSendsNoCommands() {
-        ExternalConnection c(Id, Node, Start);
-        c.onClientBytes(ConnectRequest, Start);  // the simulator is paused and takes no commands
-        c.onSocketClosed();
-        QVERIFY(!c.hasCommands());
+        ExternalConnection connection(Id, Node, Start);
+        connection.onClientBytes(ConnectRequest, Start);  // the simulator is paused and takes no commands
+        connection.onSocketClosed();
+        QVERIFY(!connection.hasCommands());
     }
 
     void reportsDisconnectInMiddleOfFrame() {
-        ExternalConnection c = established();
-        c.onClientBytes(request(1).substr(0, 9), Start);
-        c.onSocketClosed();
-        QVERIFY(c.closeReason().english.find("middle of a frame") != std::string::npos);
-        QVERIFY(forwarded(c) == "<close>");
+        ExternalConnection connection = established();
+        connection.onClientBytes(request(1).substr(0, 9), Start);
+        connection.onSocketClosed();
+        QVERIFY(connection.closeReason().english.find("middle of a frame") != std::string::npos);
+        QVERIFY(forwarded(connection) == "<close>");
     }
 
     void rejectsInvalidFirstBytes_data() {
@@ -282,12 +300,12 @@ private slots:
     }
     void rejectsInvalidFirstBytes() {
         QFETCH(QByteArray, bytes);
-        ExternalConnection c(Id, Node, Start);
-        c.onClientBytes({bytes.constData(), static_cast<std::size_t>(bytes.size())}, Start);
-        QVERIFY(c.isFinished());
-        QVERIFY(c.isAbortiveClose());
-        QVERIFY(!c.hasCommands());
-        QVERIFY(!c.closeReason().empty());
+        ExternalConnection connection(Id, Node, Start);
+        connection.onClientBytes({bytes.constData(), static_cast<std::size_t>(bytes.size())}, Start);
+        QVERIFY(connection.isFinished());
+        QVERIFY(connection.isAbortiveClose());
+        QVERIFY(!connection.hasCommands());
+        QVERIFY(!connection.closeReason().empty());
     }
 
     void rejectsInvalidFrameLengthInSession_data() {
@@ -298,103 +316,96 @@ private slots:
     }
     void rejectsInvalidFrameLengthInSession() {
         QFETCH(int, length);
-        ExternalConnection c = established();
-        c.onClientBytes(request(1) + int32(length) + std::string(7, 'x'), Start);
-        QVERIFY(c.isFinished());
-        QVERIFY(forwarded(c) == request(1) + "<close>");
+        ExternalConnection connection = established();
+        connection.onClientBytes(request(1) + int32(length) + std::string(7, 'x'), Start);
+        QVERIFY(connection.isFinished());
+        QVERIFY(forwarded(connection) == request(1) + "<close>");
     }
 
     void acceptsMaxSizeFrame() {
-        ExternalConnection c = established();
+        ExternalConnection connection = established();
         const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxRequestFrameBytes - 8, 'x'));
-        c.onClientBytes(longest, Start);
-        QVERIFY(!c.isFinished());
-        QVERIFY(forwarded(c) == longest);
+        connection.onClientBytes(longest, Start);
+        QVERIFY(!connection.isFinished());
+        QVERIFY(forwarded(connection) == longest);
     }
 
     void handshakeTimesOut() {
-        ExternalConnection c(Id, Node, Start);
-        c.onClientBytes(ConnectRequest.substr(0, 20), Start + 9000);
-        c.tick(Start + ExternalConnection::HandshakeTimeoutMs, {});
-        QVERIFY(!c.isFinished());
-        c.tick(Start + ExternalConnection::HandshakeTimeoutMs + 1, {});
-        QVERIFY(c.isFinished());
-        QVERIFY(!c.hasCommands());
+        ExternalConnection connection(Id, Node, Start);
+        connection.onClientBytes(ConnectRequest.substr(0, 20), Start + 9000);
+        connection.tick(Start + ExternalConnection::HandshakeTimeoutMs, {});
+        QVERIFY(!connection.isFinished());
+        connection.tick(Start + ExternalConnection::HandshakeTimeoutMs + 1, {});
+        QVERIFY(connection.isFinished());
+        QVERIFY(!connection.hasCommands());
     }
 
     void limitsOutstandingRequests() {
-        ExternalConnection c = established();
-        for (int i = 1; i <= 100;
-             ++i) {  // with short replies, only MaxOutstandingRequests limits the requests in flight
-            c.onClientBytes(request(i), Start);
-            forwarded(c);
-            c.onReplicaBytes(reply(i, 1), false, Start, {});
+        ExternalConnection connection = established();
+        // With short replies, only MaxOutstandingRequests limits the requests in flight.
+        for (int i = 1; i <= 100; ++i) {
+            connection.onClientBytes(request(i), Start);
+            forwarded(connection);
+            connection.onReplicaBytes(reply(i, 1), false, Start, {});
         }
+
         constexpr int Limit = ExternalConnection::MaxOutstandingRequests;
-        std::string sent;
-        std::string expected;
-        for (int i = 0; i < Limit + 2; ++i) {
-            sent += request(i + 1);
-            if (i < Limit) expected += request(i + 1);
-        }
-        c.onClientBytes(sent, Start);
-        QVERIFY(forwarded(c) == expected);
-        c.tick(Start + 10 * TimeoutMs, {});
-        QVERIFY(!c.isFinished());  // the client is throttled, so it does not time out
-        c.onReplicaBytes(reply(1, 1), false, Start, {});
-        QVERIFY(forwarded(c) == request(Limit + 1));
+        connection.onClientBytes(requests(Limit + 2), Start);
+        QVERIFY(forwarded(connection) == requests(Limit));
+
+        connection.tick(Start + 10 * TimeoutMs, {});
+        QVERIFY(!connection.isFinished());  // the client is throttled, so it does not time out
+
+        connection.onReplicaBytes(reply(1, 1), false, Start, {});
+        QVERIFY(forwarded(connection) == request(Limit + 1));
     }
 
     void throttlesRequestsAfterLargeReplies() {
-        ExternalConnection c = established();
-        std::string sent;
-        for (int i = 1; i <= 20; ++i)
-            sent += request(i);
-        c.onClientBytes(sent, Start);
-        std::string first;
-        for (int i = 1; i <= 16; ++i)
-            first += request(i);
+        ExternalConnection connection = established();
+        connection.onClientBytes(requests(20), Start);
         // Until the first reply arrives, each is assumed to use 1/16 of ResponseBudgetBytes.
-        QVERIFY(forwarded(c) == first);
+        QVERIFY(forwarded(connection) == requests(16));
+
         const std::string longReply =
             frame(int32(1) + int64(1) + int32(0) + std::string(ExternalConnection::ResponseBudgetBytes - 100, 'x'));
         for (int i = 1; i < 16; ++i) {
-            c.onReplicaBytes(longReply, false, Start, {});
-            QVERIFY(!c.hasCommands());
+            connection.onReplicaBytes(longReply, false, Start, {});
+            QVERIFY(!connection.hasCommands());
         }
+
         for (int i = 17; i <= 20; ++i) {
-            c.onReplicaBytes(longReply, false, Start, {});
-            QVERIFY(forwarded(c) == request(i));
+            connection.onReplicaBytes(longReply, false, Start, {});
+            QVERIFY(forwarded(connection) == request(i));
         }
     }
 
     void throttlesClientThatDoesNotRead() {
-        ExternalConnection c = established();
-        c.setOutputFull(true);
-        c.onClientBytes(request(1), Start);
-        QVERIFY(!c.hasCommands());
-        c.setOutputFull(false);
-        QVERIFY(forwarded(c) == request(1));
+        ExternalConnection connection = established();
+        connection.setOutputFull(true);
+        connection.onClientBytes(request(1), Start);
+        QVERIFY(!connection.hasCommands());
+        connection.setOutputFull(false);
+        QVERIFY(forwarded(connection) == request(1));
     }
 
     void readingStopsAtTheByteLimit() {
-        ExternalConnection c = established();
+        ExternalConnection connection = established();
         const std::string large = frame(int32(1) + int32(1) + std::string(1000000, 'x'));
         for (int i = 0; i < 3; ++i)
-            c.onClientBytes(large, Start);
-        QVERIFY(!c.wantsInput());
-        c.takeCommands();
-        QVERIFY(c.wantsInput());
+            connection.onClientBytes(large, Start);
+        QVERIFY(!connection.wantsInput());
+        connection.takeCommands();
+        QVERIFY(connection.wantsInput());
     }
 
     void replicaCrashAbortsConnection() {
-        ExternalConnection c = established();
-        c.onClientBytes(request(1), Start);
-        c.abort({});
-        QVERIFY(c.isFinished());
-        QVERIFY(c.isAbortiveClose());
-        QVERIFY(!c.hasCommands());
-        QVERIFY(c.nextPingAt().isNever());
+        ExternalConnection connection = established();
+        connection.onClientBytes(request(1), Start);
+        connection.abort({});
+        QVERIFY(connection.isFinished());
+        QVERIFY(connection.isAbortiveClose());
+        QVERIFY(!connection.hasCommands());
+        QVERIFY(connection.nextPingAt().isNever());
     }
 };
 

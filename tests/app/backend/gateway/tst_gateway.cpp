@@ -8,6 +8,7 @@
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/common/net/listen_address.h"
 #include "tests/support/ports.h"
+#include "tests/support/waiting.h"
 
 namespace tst_gateway {
 
@@ -25,8 +26,9 @@ quint16 listening(Gateway& gateway) {
 }
 
 void connectTo(QTcpSocket& socket, quint16 port) {
-    socket.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
-    QTRY_COMPARE(socket.state(), QAbstractSocket::ConnectedState);  // runs the event loop, so that the gateway accepts
+    socket.connectToHost(QHostAddress::LocalHost, port);
+    // Runs the event loop, so that the gateway accepts.
+    EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::ConnectedState);
 }
 
 }  // namespace
@@ -72,7 +74,8 @@ private slots:
             Gateway probe(Replicas);
             first = listening(probe);
         }
-        QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost), static_cast<quint16>(first + 1)));
+        QVERIFY(other.listen(QHostAddress::LocalHost, static_cast<quint16>(first + 1)));
+
         Gateway gateway(Replicas);
         const PortBlockResult block = gateway.listen(first, static_cast<BusyPortPolicy>(whenBusy));
         QCOMPARE(block.busyPort, static_cast<quint16>(first + 1));
@@ -109,15 +112,18 @@ private slots:
         QSignalSpy waiting(&gateway, &Gateway::commandsAvailable);
         QTcpSocket socket;
         connectTo(socket, static_cast<quint16>(listening(gateway) + 1));
+
         socket.write("ruok");
-        QTRY_VERIFY(!waiting.isEmpty());
+        EVENTUALLY_VERIFY(!waiting.isEmpty());
         QCOMPARE(gateway.pendingConnectionCount(), 1);
+
         const auto commands = gateway.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
         const auto open = std::get<command::OpenClientConnection>(commands[0].command);
         QVERIFY(open.node == NodeId{2});
+
         gateway.deliver({{open.connection, "imok", true}}, {});
-        QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
+        EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
 
@@ -125,11 +131,12 @@ private slots:
         Gateway gateway(Replicas);
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
-        QTRY_COMPARE(gateway.clients().size(), 1);
+        EVENTUALLY_COMPARE(gateway.clients().size(), 1);
         QVERIFY(gateway.clients().first().node == NodeId{1});
         QCOMPARE(gateway.clients().first().address, QStringLiteral("127.0.0.1:%1").arg(socket.localPort()));
+
         socket.abort();
-        QTRY_COMPARE(gateway.clients().size(), 0);
+        EVENTUALLY_COMPARE(gateway.clients().size(), 0);
     }
 
     void deadReplicaRefusesAndResets() {
@@ -137,14 +144,17 @@ private slots:
         const quint16 port = listening(gateway);
         QTcpSocket socket;
         connectTo(socket, port);
-        QTRY_COMPARE(gateway.clients().size(), 1);
+        EVENTUALLY_COMPARE(gateway.clients().size(), 1);
+
         gateway.setNodeState(NodeId{1}, false, false);
-        QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
+        EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(gateway.endpoints().first().port, quint16{0});
+
         QTcpSocket late;
-        late.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
+        late.connectToHost(QHostAddress::LocalHost, port);
         QVERIFY(!late.waitForConnected());
         QCOMPARE(late.error(), QAbstractSocket::ConnectionRefusedError);
+
         gateway.setNodeState(NodeId{1}, true, false);
         QCOMPARE(gateway.endpoints().first().port, port);
         connectTo(late, port);
@@ -154,11 +164,12 @@ private slots:
         Gateway gateway(Replicas);
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
-        QTRY_COMPARE(gateway.clients().size(), 1);
+        EVENTUALLY_COMPARE(gateway.clients().size(), 1);
         gateway.setNodeState(NodeId{1}, false, true);
         QCOMPARE(gateway.clients().size(), 1);
+
         gateway.setNodeState(NodeId{1}, true, false);
-        QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
+        EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
     }
 
     void garbageClosesOnlySendersConnection() {
@@ -169,11 +180,13 @@ private slots:
         connectTo(good, port);
         QTcpSocket bad;
         connectTo(bad, port);
+
         bad.write("GET / HTTP/1.1\r\n\r\n");
-        QTRY_COMPARE(bad.state(), QAbstractSocket::UnconnectedState);
+        EVENTUALLY_COMPARE(bad.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(logged.size(), 1);
         const auto line = logged.first().first().value<Text>();
         QVERIFY(line.english.find("to node 1 closed") != std::string::npos);
+
         QVERIFY(gateway.takeCommands().empty());
         QCOMPARE(gateway.clients().size(), 1);
         QCOMPARE(good.state(), QAbstractSocket::ConnectedState);
@@ -187,16 +200,18 @@ private slots:
             sockets.push_back(std::make_unique<QTcpSocket>());
             connectTo(*sockets.back(), port);
         }
-        QTRY_COMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica);
+        EVENTUALLY_COMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica);
+
         QSignalSpy logged(&gateway, &Gateway::messageLogged);
         QTcpSocket oneTooMany;
-        oneTooMany.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
-        QTRY_COMPARE(logged.size(), 1);
-        QTRY_COMPARE(oneTooMany.state(), QAbstractSocket::UnconnectedState);
+        oneTooMany.connectToHost(QHostAddress::LocalHost, port);
+        EVENTUALLY_COMPARE(logged.size(), 1);
+        EVENTUALLY_COMPARE(oneTooMany.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica);
+
         QTcpSocket elsewhere;
         connectTo(elsewhere, static_cast<quint16>(port + 1));
-        QTRY_COMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica + 1);
+        EVENTUALLY_COMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica + 1);
     }
 
     void refusedOpenClosesTheSocket() {
@@ -204,11 +219,12 @@ private slots:
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
         socket.write("srvr");
-        QTRY_COMPARE(gateway.pendingConnectionCount(), 1);
+        EVENTUALLY_COMPARE(gateway.pendingConnectionCount(), 1);
+
         const auto commands = gateway.takeCommands();
         gateway.rejectConnection(std::get<command::OpenClientConnection>(commands[0].command).connection,
                                  "node 2 is down");
-        QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
+        EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QVERIFY(gateway.takeCommands().empty());
     }
 };

@@ -7,6 +7,7 @@
 #include "app/backend/local/external_client_names.h"
 
 #include "app/common/net/peer_program.h"
+#include "tests/support/handwritten_trace.h"
 
 namespace tst_external_client_names {
 
@@ -16,44 +17,34 @@ using namespace qs::net;
 
 namespace {
 
-struct Fixture {
+struct NamedPrograms : test::HandwrittenTrace {
     std::set<qint64> exited;  ///< IDs of processes that have exited
     std::map<std::string, ClientFault> faults;
     ExternalClientNames names{ProgramNames([this](qint64 process) { return !exited.contains(process); })};
-    const ProgramNames::NameStatusLookup useOf = [this](const std::string& name) {
+    const ProgramNames::NameStatusLookup statusOf = [this](const std::string& name) {
         return command::ClientNameStatus{false, names.contains(name), faults[name]};
     };
-    trace::Tables tables;
-    std::uint32_t last = 0;
+    std::uint32_t connectionCount = 0;
 
+    void flush() { names.update(takeBatch(), tables()); }
     ConnectionId open(SessionId session) {
-        const ConnectionId connection{++last};
-        trace::Batch batch;
-        add(batch, trace::ClientConnected{connection, true});
-        add(batch, trace::SessionOpened{connection, session, 4000, false});
-        names.update(batch, tables);
+        const ConnectionId connection{++connectionCount};
+        add(1, trace::ClientConnected{connection, true});
+        add(1, trace::SessionOpened{connection, session, 4000, false});
+        flush();
         return connection;
     }
     std::string connectProgram(SessionId session, qint64 process, const QByteArray& start = {}) {
-        std::string name = names.programs().chooseName({"python3", process, start}, useOf);
+        std::string name = names.programs().chooseName({"python3", process, start}, statusOf);
         names.assignName(open(session), name);
         return name;
     }
     void closeSession(SessionId session) {
-        trace::Batch batch;
-        tree::Txn txn;
-        txn.session = session;
-        txn.body = tree::CloseSessionTxn{};
-        batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
-        tables.append(batch.texts, batch.txns);
-        add(batch, trace::Committed{trace::TxnRef{static_cast<std::uint32_t>(tables.txnCount() - 1)}, {}, 0});
-        names.update(batch, tables);
-    }
-    static void add(trace::Batch& batch, const trace::Event& event) {
-        trace::Record record;
-        record.node = NodeId{1};
-        record.event = event;
-        batch.records.push_back(record);
+        tree::Txn close;
+        close.session = session;
+        close.body = tree::CloseSessionTxn{};
+        add(1, trace::Committed{txn(close), {}, 0});
+        flush();
     }
 };
 
@@ -63,114 +54,119 @@ class TstExternalClientNames : public QObject {
     Q_OBJECT
 private slots:
     void assignsDistinctNames() {
-        Fixture b;
-        QCOMPARE(b.connectProgram(SessionId{1}, 100), std::string("python3"));
-        QCOMPARE(b.connectProgram(SessionId{2}, 200), std::string("python3-2"));
+        NamedPrograms cluster;
+        QCOMPARE(cluster.connectProgram(SessionId{1}, 100), "python3");
+        QCOMPARE(cluster.connectProgram(SessionId{2}, 200), "python3-2");
     }
 
     /// Faults are stored by client name, so a new session must not change the name.
     void keepsNameAcrossSessions() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 100);
-        b.connectProgram(SessionId{2}, 200);
-        b.closeSession(SessionId{1});
-        b.closeSession(SessionId{2});
-        QCOMPARE(b.connectProgram(SessionId{3}, 200), std::string("python3-2"));
-        QCOMPARE(b.connectProgram(SessionId{4}, 300), std::string("python3-3"));
-        QCOMPARE(b.connectProgram(SessionId{5}, 100), std::string("python3"));
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 100);
+        cluster.connectProgram(SessionId{2}, 200);
+        cluster.closeSession(SessionId{1});
+        cluster.closeSession(SessionId{2});
+        QCOMPARE(cluster.connectProgram(SessionId{3}, 200), "python3-2");
+        QCOMPARE(cluster.connectProgram(SessionId{4}, 300), "python3-3");
+        QCOMPARE(cluster.connectProgram(SessionId{5}, 100), "python3");
     }
 
     void keepsUserAssignedName() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 100);
-        b.names.rename(ConnectionId{1}, "billing");
-        b.closeSession(SessionId{1});
-        QCOMPARE(b.connectProgram(SessionId{2}, 100), std::string("billing"));
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 100);
+        cluster.names.rename(ConnectionId{1}, "billing");
+        cluster.closeSession(SessionId{1});
+        QCOMPARE(cluster.connectProgram(SessionId{2}, 100), "billing");
     }
 
     void doesNotReuseNameWithActiveFault() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 100);
-        b.faults["python3"].delay = VirtualTime::ofMs(1);
-        b.closeSession(SessionId{1});
-        QCOMPARE(b.connectProgram(SessionId{2}, 200), std::string("python3-2"));
-        QCOMPARE(b.connectProgram(SessionId{3}, 100), std::string("python3"));
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 100);
+        cluster.faults["python3"].delay = VirtualTime::ofMs(1);
+        cluster.closeSession(SessionId{1});
+        QCOMPARE(cluster.connectProgram(SessionId{2}, 200), "python3-2");
+        QCOMPARE(cluster.connectProgram(SessionId{3}, 100), "python3");
     }
 
     void restartedProgramKeepsName() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 100);
-        b.exited.insert(100);
-        QCOMPARE(b.connectProgram(SessionId{2}, 200), std::string("python3"));
-        b.closeSession(SessionId{1});
-        QVERIFY(b.names.sessionOf("python3") == SessionId{2});
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 100);
+        cluster.exited.insert(100);
+        QCOMPARE(cluster.connectProgram(SessionId{2}, 200), "python3");
+        cluster.closeSession(SessionId{1});
+        QVERIFY(cluster.names.sessionOf("python3") == SessionId{2});
     }
 
     void restartedProgramKeepsNumberedName() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 100);
-        b.connectProgram(SessionId{2}, 200);
-        b.exited.insert(200);
-        QCOMPARE(b.connectProgram(SessionId{3}, 300), std::string("python3-2"));
-        b.closeSession(SessionId{3});
-        QCOMPARE(b.connectProgram(SessionId{4}, 400), std::string("python3-3"));
-        QCOMPARE(b.connectProgram(SessionId{5}, 300), std::string("python3-2"));
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 100);
+        cluster.connectProgram(SessionId{2}, 200);
+        cluster.exited.insert(200);
+        QCOMPARE(cluster.connectProgram(SessionId{3}, 300), "python3-2");
+        cluster.closeSession(SessionId{3});
+        QCOMPARE(cluster.connectProgram(SessionId{4}, 400), "python3-3");
+        QCOMPARE(cluster.connectProgram(SessionId{5}, 300), "python3-2");
     }
 
     void keepsNamesWhenRestartedInDifferentOrder() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 100, "a");
-        b.connectProgram(SessionId{2}, 200, "b");
-        b.names.rename(ConnectionId{2}, "bob");
-        b.exited = {100, 200};
-        b.closeSession(SessionId{1});
-        b.closeSession(SessionId{2});
-        QVERIFY(b.names.isReserved("python3") && b.names.isReserved("bob") && !b.names.isReserved("python3-2"));
-        QCOMPARE(b.connectProgram(SessionId{3}, 300, "c"), std::string("python3-3"));
-        QCOMPARE(b.connectProgram(SessionId{4}, 400, "b"), std::string("bob"));
-        QCOMPARE(b.connectProgram(SessionId{5}, 500, "b"), std::string("python3-4"));
-        QCOMPARE(b.connectProgram(SessionId{6}, 600, "a"), std::string("python3"));
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 100, "a");
+        cluster.connectProgram(SessionId{2}, 200, "b");
+        cluster.names.rename(ConnectionId{2}, "bob");
+        cluster.exited = {100, 200};
+        cluster.closeSession(SessionId{1});
+        cluster.closeSession(SessionId{2});
+
+        QVERIFY(cluster.names.isReserved("python3") && cluster.names.isReserved("bob") &&
+                !cluster.names.isReserved("python3-2"));
+        QCOMPARE(cluster.connectProgram(SessionId{3}, 300, "c"), "python3-3");
+        QCOMPARE(cluster.connectProgram(SessionId{4}, 400, "b"), "bob");
+        QCOMPARE(cluster.connectProgram(SessionId{5}, 500, "b"), "python3-4");
+        QCOMPARE(cluster.connectProgram(SessionId{6}, 600, "a"), "python3");
     }
 
     void newSessionDoesNotBypassPartition() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 100);
-        QCOMPARE(b.connectProgram(SessionId{2}, 100), std::string("python3-2"));
-        b.closeSession(SessionId{2});
-        b.faults["python3"].unreachableNodes.insert(NodeId{1});
-        QCOMPARE(b.connectProgram(SessionId{4}, 100), std::string("python3"));
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 100);
+        QCOMPARE(cluster.connectProgram(SessionId{2}, 100), "python3-2");
+        cluster.closeSession(SessionId{2});
+        cluster.faults["python3"].unreachableNodes.insert(NodeId{1});
+        QCOMPARE(cluster.connectProgram(SessionId{4}, 100), "python3");
     }
 
     void numbersOpenSessionsOfProgramUnderTest() {
-        Fixture b;
+        NamedPrograms cluster;
         const qint64 self = processKeyOf(QCoreApplication::applicationPid());
-        b.names.programs().setProgramUnderTest({self, self});
-        QCOMPARE(b.connectProgram(SessionId{1}, self), std::string("program"));
-        QCOMPARE(b.connectProgram(SessionId{2}, self), std::string("program#2"));
-        QCOMPARE(b.connectProgram(SessionId{3}, 0), std::string("python3"));
-        b.closeSession(SessionId{1});
-        QCOMPARE(b.connectProgram(SessionId{4}, self), std::string("program"));
-        b.faults["program#2"].unreachableNodes.insert(NodeId{1});
-        QCOMPARE(b.connectProgram(SessionId{5}, self), std::string("program#2"));
-        b.names.programs().setProgramUnderTest({.root = self, .run = self, .isTestRunner = true});
-        QCOMPARE(b.connectProgram(SessionId{6}, self), std::string("program#3"));
-        QCOMPARE(b.names.programSessions().size(), 4U);
+        cluster.names.programs().setProgramUnderTest({self, self});
+        QCOMPARE(cluster.connectProgram(SessionId{1}, self), "program");
+        QCOMPARE(cluster.connectProgram(SessionId{2}, self), "program#2");
+        QCOMPARE(cluster.connectProgram(SessionId{3}, 0), "python3");
+        cluster.closeSession(SessionId{1});
+        QCOMPARE(cluster.connectProgram(SessionId{4}, self), "program");
+
+        cluster.faults["program#2"].unreachableNodes.insert(NodeId{1});
+        QCOMPARE(cluster.connectProgram(SessionId{5}, self), "program#2");
+
+        cluster.names.programs().setProgramUnderTest({.root = self, .run = self, .isTestRunner = true});
+        QCOMPARE(cluster.connectProgram(SessionId{6}, self), "program#3");
+        QCOMPARE(cluster.names.programSessions().size(), 4U);
+
         for (const SessionId session : {SessionId{2}, SessionId{4}, SessionId{5}})
-            b.closeSession(session);
-        QCOMPARE(b.connectProgram(SessionId{7}, self), std::string("program#2"));
+            cluster.closeSession(session);
+        QCOMPARE(cluster.connectProgram(SessionId{7}, self), "program#2");
     }
 
     /// The parent of this process stands for a daemon that was running before the test.
     void privateClusterTestsEverySession() {
-        Fixture b;
+        NamedPrograms cluster;
         const qint64 self = processKeyOf(QCoreApplication::applicationPid());
         const qint64 daemon = processKeyOf(getppid());
-        b.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
-        QCOMPARE(b.connectProgram(SessionId{1}, daemon), std::string("program"));
-        QCOMPARE(b.connectProgram(SessionId{2}, 0), std::string("program#2"));
+        cluster.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
+        QCOMPARE(cluster.connectProgram(SessionId{1}, daemon), "program");
+        QCOMPARE(cluster.connectProgram(SessionId{2}, 0), "program#2");
 
-        b.names.programs().setProgramUnderTest({.root = self, .run = self});
-        QCOMPARE(b.connectProgram(SessionId{3}, daemon), std::string("python3"));
+        cluster.names.programs().setProgramUnderTest({.root = self, .run = self});
+        QCOMPARE(cluster.connectProgram(SessionId{3}, daemon), "python3");
     }
 
     void probeAndItsDescendantsAreNotUnderTest() {
@@ -179,11 +175,11 @@ private slots:
         QVERIFY(probe.waitForReadyRead());
         const qint64 child = processKeyOf(probe.readLine().trimmed().toLongLong());
 
-        Fixture b;
+        NamedPrograms cluster;
         const qint64 self = processKeyOf(QCoreApplication::applicationPid());
-        b.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
-        QCOMPARE(b.connectProgram(SessionId{1}, processKeyOf(probe.processId())), std::string("python3"));
-        QCOMPARE(b.connectProgram(SessionId{2}, child), std::string("python3-2"));
+        cluster.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
+        QCOMPARE(cluster.connectProgram(SessionId{1}, processKeyOf(probe.processId())), "python3");
+        QCOMPARE(cluster.connectProgram(SessionId{2}, child), "python3-2");
 
         probe.closeWriteChannel();
         QVERIFY(probe.waitForFinished());
@@ -191,12 +187,12 @@ private slots:
 
     /// Programs on other machines have no local process ID.
     void neverReusesNameOfUnknownProcess() {
-        Fixture b;
-        b.connectProgram(SessionId{1}, 0);
-        b.connectProgram(SessionId{2}, 0);
-        b.closeSession(SessionId{1});
-        b.closeSession(SessionId{2});
-        QCOMPARE(b.connectProgram(SessionId{3}, 0), std::string("python3-3"));
+        NamedPrograms cluster;
+        cluster.connectProgram(SessionId{1}, 0);
+        cluster.connectProgram(SessionId{2}, 0);
+        cluster.closeSession(SessionId{1});
+        cluster.closeSession(SessionId{2});
+        QCOMPARE(cluster.connectProgram(SessionId{3}, 0), "python3-3");
     }
 };
 

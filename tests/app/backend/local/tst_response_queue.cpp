@@ -14,11 +14,11 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-struct Fixture {
+struct Responder {
     ResponseQueue queue;
     Texts responses;
 
-    explicit Fixture(std::chrono::milliseconds timeout) : queue(timeout) {}
+    explicit Responder(std::chrono::milliseconds timeout = 1h) : queue(timeout) {}
     void respond(const std::string& text) {
         queue.enqueue(
             [this, text] { responses.push_back(text); },
@@ -33,81 +33,81 @@ class TstResponseQueue : public QObject {
     Q_OBJECT
 private slots:
     void respondsImmediatelyWhenNothingIsPending() {
-        Fixture b(1h);
-        b.respond("a");
-        QCOMPARE(b.takeResponses(), Texts{"a"});
+        Responder responder;
+        responder.respond("a");
+        QCOMPARE(responder.takeResponses(), Texts{"a"});
     }
 
     void respondsAfterAllAcks() {
-        Fixture b(1h);
-        b.queue.expectAck(NodeId{1}, 1);
-        b.queue.expectAck(NodeId{1}, 2);
-        b.queue.expectAck(NodeId{2}, 1);
-        b.respond("a");
-        b.queue.acknowledge(NodeId{1}, 1);
-        b.queue.acknowledge(NodeId{2}, 1);
-        QCOMPARE(b.takeResponses(), Texts());
-        b.queue.acknowledge(NodeId{1}, 2);
-        QCOMPARE(b.takeResponses(), Texts{"a"});
+        Responder responder;
+        responder.queue.expectAck(NodeId{1}, 1);
+        responder.queue.expectAck(NodeId{1}, 2);
+        responder.queue.expectAck(NodeId{2}, 1);
+        responder.respond("a");
+        responder.queue.acknowledge(NodeId{1}, 1);
+        responder.queue.acknowledge(NodeId{2}, 1);
+        QCOMPARE(responder.takeResponses(), Texts());
+        responder.queue.acknowledge(NodeId{1}, 2);
+        QCOMPARE(responder.takeResponses(), Texts{"a"});
     }
 
     void respondsInCommandOrder() {
-        Fixture b(1h);
-        b.queue.expectAck(NodeId{1}, 1);
-        b.respond("a");
-        b.queue.expectAck(NodeId{2}, 1);
-        b.respond("b");
-        b.respond("c");
-        b.queue.acknowledge(NodeId{2}, 1);
-        QCOMPARE(b.takeResponses(), Texts());
-        b.queue.acknowledge(NodeId{1}, 1);
-        QCOMPARE(b.takeResponses(), (Texts{"a", "b", "c"}));
+        Responder responder;
+        responder.queue.expectAck(NodeId{1}, 1);
+        responder.respond("a");
+        responder.queue.expectAck(NodeId{2}, 1);
+        responder.respond("b");
+        responder.respond("c");
+        responder.queue.acknowledge(NodeId{2}, 1);
+        QCOMPARE(responder.takeResponses(), Texts());
+        responder.queue.acknowledge(NodeId{1}, 1);
+        QCOMPARE(responder.takeResponses(), (Texts{"a", "b", "c"}));
     }
 
     void doesNotWaitForDeadProcess() {
-        Fixture b(1h);
-        b.queue.expectAck(NodeId{1}, 1);
-        b.queue.expectAck(NodeId{2}, 1);
-        b.respond("a");
-        b.queue.stopWaitingFor(NodeId{1});
-        QCOMPARE(b.takeResponses(), Texts());
-        b.queue.stopWaitingFor(NodeId{2});
-        QCOMPARE(b.takeResponses(), Texts{"a"});
+        Responder responder;
+        responder.queue.expectAck(NodeId{1}, 1);
+        responder.queue.expectAck(NodeId{2}, 1);
+        responder.respond("a");
+        responder.queue.stopWaitingFor(NodeId{1});
+        QCOMPARE(responder.takeResponses(), Texts());
+        responder.queue.stopWaitingFor(NodeId{2});
+        QCOMPARE(responder.takeResponses(), Texts{"a"});
     }
 
     /// Control commands may be sent between two user commands. The next command does not wait for processes that have
     /// already acknowledged them or exited.
     void doesNotWaitForCompletedControlCommands() {
-        Fixture b(0ms);
-        b.queue.expectAck(NodeId{1}, 1);
-        b.queue.expectAck(NodeId{2}, 1);
-        b.queue.acknowledge(NodeId{1}, 1);
-        b.queue.stopWaitingFor(NodeId{2});
-        b.respond("a");
-        QCOMPARE(b.takeResponses(), Texts{"a"});
+        Responder responder(0ms);
+        responder.queue.expectAck(NodeId{1}, 1);
+        responder.queue.expectAck(NodeId{2}, 1);
+        responder.queue.acknowledge(NodeId{1}, 1);
+        responder.queue.stopWaitingFor(NodeId{2});
+        responder.respond("a");
+        QCOMPARE(responder.takeResponses(), Texts{"a"});
     }
 
     void reportsServerThatTimedOut() {
-        Fixture b(0ms);
-        b.queue.expectAck(NodeId{3}, 1);
-        b.respond("a");
-        QCOMPARE(b.takeResponses(), Texts{"a: 3 is late"});
-        b.queue.acknowledge(NodeId{3}, 1);
-        b.respond("b");
-        QCOMPARE(b.takeResponses(), Texts{"b"});
+        Responder responder(0ms);
+        responder.queue.expectAck(NodeId{3}, 1);
+        responder.respond("a");
+        QCOMPARE(responder.takeResponses(), Texts{"a: 3 is late"});
+        responder.queue.acknowledge(NodeId{3}, 1);
+        responder.respond("b");
+        QCOMPARE(responder.takeResponses(), Texts{"b"});
     }
 
     /// A response callback may enqueue another response, which goes after those already queued.
     void callbackCanEnqueueResponse() {
-        Fixture b(1h);
-        b.queue.expectAck(NodeId{1}, 1);
-        b.queue.enqueue([&b] {
-            b.responses.push_back("a");
-            b.respond("c");
+        Responder responder;
+        responder.queue.expectAck(NodeId{1}, 1);
+        responder.queue.enqueue([&responder] {
+            responder.responses.push_back("a");
+            responder.respond("c");
         });
-        b.respond("b");
-        b.queue.acknowledge(NodeId{1}, 1);
-        QCOMPARE(b.takeResponses(), (Texts{"a", "b", "c"}));
+        responder.respond("b");
+        responder.queue.acknowledge(NodeId{1}, 1);
+        QCOMPARE(responder.takeResponses(), (Texts{"a", "b", "c"}));
     }
 };
 

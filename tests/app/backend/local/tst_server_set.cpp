@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include "app/backend/local/server_set.h"
+#include "tests/support/results.h"
 
 namespace tst_server_set {
 
@@ -38,8 +39,10 @@ private slots:
         server(u"seven/conf/mine.cfg"_s, 7, Three, "clientPort=2183\npeerType=observer\n");
         file(u"conf/zoo_sample.cfg"_s, "dataDir=/tmp/zookeeper\nclientPort=2181\n");
         file(u"setup.cfg"_s, "[metadata]\nname = something else\n");
+
         const auto found = findServerSet(m_home->path());
-        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(test::messageOf(found), "");
+
         const ServerSet& set = *found;
         QCOMPARE(set.directory, m_home->path());
         QCOMPARE(set.servers.size(), std::size_t{3});
@@ -47,6 +50,7 @@ private slots:
         QVERIFY(set.membership.observers.contains(NodeId{7}));
         QCOMPARE(set.limits.tick.ms(), 2000);
         QCOMPARE(set.limits.initLimit, 5);
+
         const ServerEntry& seven = set.servers.at(NodeId{7});
         QCOMPARE(seven.configPath, m_home->filePath(u"seven/conf/mine.cfg"_s));
         QCOMPARE(seven.dataDir, m_home->filePath(u"data7"_s));
@@ -68,7 +72,7 @@ private slots:
         server(u"1/zoo.cfg"_s, 1, servers, "");
         server(u"2/zoo.cfg"_s, 2, servers, "");
         const auto found = findServerSet(m_home->path());
-        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(test::messageOf(found), "");
         QCOMPARE(int(found->servers.at(NodeId{2}).ports.clientPort), 2182);
     }
 
@@ -77,7 +81,7 @@ private slots:
         for (int id : {1, 2, 7})
             server(u"%1/zoo.cfg"_s.arg(id), id, servers, "clientPort=" + QByteArray::number(2180 + id) + '\n');
         const auto found = findServerSet(m_home->path());
-        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(test::messageOf(found), "");
         QCOMPARE(found->membership.groups.size(), std::size_t{2});
         QCOMPARE(found->membership.weightOf(NodeId{2}), std::uint64_t{0});
     }
@@ -96,7 +100,7 @@ private slots:
         file(u"data/version-2/snapshot.0"_s, "");
         file(u"instructions"_s, "Create a file like this one:\n" + config);
         const auto found = findServerSet(m_home->path());
-        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(test::messageOf(found), "");
         QCOMPARE(found->configPaths(), QStringList{m_home->filePath(u"config/zookeeper.properties"_s)});
         QCOMPARE(found->servers.at(NodeId{1}).dataDir, m_home->filePath(u"data"_s));
         QCOMPARE(found->listenAddress, QHostAddress(QHostAddress::AnyIPv4));
@@ -135,6 +139,7 @@ private slots:
         server(u"1/zoo.cfg"_s, 1, Three, "clientPort=2181\n");
         server(u"2/zoo.cfg"_s, secondId, second, "");
         server(u"7/zoo.cfg"_s, 7, Three, "clientPort=2187\npeerType=observer\n");
+
         const auto found = findServerSet(m_home->path());
         QVERIFY(!found.ok());
         const QString message = QString::fromStdString(found.error().message());

@@ -5,7 +5,7 @@
 
 #include "app/backend/recording_files/recording_files.h"
 #include "app/backend/recording_files/trace_file.h"
-#include "tests/support/batches.h"
+#include "tests/support/handwritten_trace.h"
 #include "tests/support/recordings.h"
 
 namespace tst_trace_file {
@@ -23,15 +23,18 @@ private slots:
         const QString path = directory.filePath(QStringLiteral("run.qsrec"));
         TraceFile file(path, Limit);
         test::MemoryRecorder run({Membership::ofSize(3, 0)}, 10, file.retainedBytes());
-        test::Batches batches;
+        test::HandwrittenTrace history;
+
         for (std::uint64_t seq = 1; seq <= 1000; ++seq) {
-            batches.add(VirtualTime::ofMs(static_cast<std::int64_t>(seq)), 1, trace::ServingStopped{});
-            run.recorder.append(batches.take());
+            history.pass(1ms);
+            history.add(1, trace::ServingStopped{});
+            run.recorder.append(history.takeBatch());
             QVERIFY(file.write(run.recording));
             QVERIFY(QFileInfo(path).size() <= Limit);
             const trace::Recording saved = openTrace(path).value();
             QCOMPARE(saved.summary(saved.lastSegment()).lastSeq, seq);
         }
+
         QVERIFY(file.close(run.recording));
         const trace::Recording saved = openTrace(path).value();
         QVERIFY(!saved.problem() && saved.summary(0).firstSeq > 1 && saved.lastSegment() > 5);

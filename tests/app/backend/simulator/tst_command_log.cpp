@@ -4,6 +4,7 @@
 
 #include "app/backend/simulator/simulator_run.h"
 #include "engine/trace/stream/stream_hash.h"
+#include "tests/support/driven_run.h"
 
 namespace tst_command_log {
 
@@ -13,35 +14,21 @@ using namespace qs::backend;
 namespace {
 
 /// A run and its full trace as a single batch.
-struct LiveRun {
-    SimulatorRun run;
+struct LiveRun : test::DrivenRun {
     trace::Batch all;
 
-    explicit LiveRun(SimulatorRun initial) : run(std::move(initial)) {}
-    void executeAsUser(const std::string& text) {
-        const auto command = command::parse(text);
-        if (!command) qFatal("%s", text.c_str());
-        const auto response = run.execute(*command, trace::CommandSource::User, false);
-        if (!response) qFatal("%s: %s", text.c_str(), response.error().message().c_str());
-    }
-    void pass(int millis) { run.runUntil(run.simulator().now() + VirtualTime::ofMs(millis)); }
-    std::string text() { return run.commandLog().toScenarioText({"saved"}, run.currentPosition()); }
-    void collect() { append(all, run.takeBatch()); }
+    using DrivenRun::DrivenRun;
+    LiveRun() : DrivenRun(simulator::SimulatorConfig{.voterCount = 5, .observerCount = 1, .seed = 77}) {}
+
+    std::string text() { return commandLog().toScenarioText({"saved"}, currentPosition()); }
+    void collect() { append(all, takeBatch()); }
     std::uint64_t hash() {
         collect();
-        trace::StreamHash out(run.simulator().ensembleSettings());
+        trace::StreamHash out(simulator().ensembleSettings());
         out.add(all);
         return out.value();
     }
 };
-
-simulator::SimulatorConfig testConfig() {
-    simulator::SimulatorConfig config;
-    config.voterCount = 5;
-    config.observerCount = 1;
-    config.seed = 77;
-    return config;
-}
 
 scenario::Scenario read(const std::string& text) {
     auto parsed = scenario::parse(text, "saved.scenario");
@@ -58,8 +45,8 @@ void verifyReplay(LiveRun& live) {
     scenario::ScenarioRunner runner(saved);
     runner.run();
     QVERIFY2(!runner.failure(), (runner.failure() ? runner.failure()->message() + "\n" + text : "").c_str());
-    QCOMPARE(runner.simulator().now().us, live.run.simulator().now().us);
-    QCOMPARE(runner.simulator().handledEventCount(), live.run.simulator().handledEventCount());
+    QCOMPARE(runner.simulator().now().us, live.simulator().now().us);
+    QCOMPARE(runner.simulator().handledEventCount(), live.simulator().handledEventCount());
     trace::StreamHash hash(runner.simulator().ensembleSettings());
     hash.add(runner.takeBatch());
     QCOMPARE(hash.value(), live.hash());
@@ -73,89 +60,94 @@ class TstCommandLog : public QObject {
 private slots:
     /// Narration is saved at the right position and does not affect the run.
     void savesNarration() {
-        LiveRun live{SimulatorRun(testConfig())};
-        live.pass(3000);
-        live.executeAsUser("kill leader");
-        live.run.logCaption("Who \"leads\" now?");
-        live.pass(2000);
+        LiveRun live;
+        live.pass(3s);
+        live.execute("kill leader");
+        live.logCaption("Who \"leads\" now?");
+        live.pass(2s);
         QVERIFY2(live.text().find("say \"Who \\\"leads\\\" now?\"\n") != std::string::npos, live.text().c_str());
         verifyReplay(live);
     }
 
     void replaysRunWithoutCommands() {
-        LiveRun live{SimulatorRun(testConfig())};
+        LiveRun live;
         verifyReplay(live);
-        live.pass(2500);
+        live.pass(2500ms);
         verifyReplay(live);
     }
 
     void replaysCommandsIssuedWhileRunning() {
-        LiveRun live{SimulatorRun(testConfig())};
-        live.pass(3000);
-        live.executeAsUser("kill leader");
-        live.pass(123);
-        live.executeAsUser("client x at all");
-        live.executeAsUser("client x: create /a \"two words\"");
-        live.pass(4000);
-        live.executeAsUser("restart all");
-        live.executeAsUser("cut 1,2<->3");
-        live.pass(1);
+        LiveRun live;
+        live.pass(3s);
+        live.execute("kill leader");
+        live.pass(123ms);
+        live.execute("client x at all");
+        live.execute("client x: create /a \"two words\"");
+        live.pass(4s);
+        live.execute("restart all");
+        live.execute("cut 1,2<->3");
+        live.pass(1ms);
+
         verifyReplay(live);
         QVERIFY(live.text().find("by user\nkill leader\n") != std::string::npos);
     }
 
     void replaysCommandsBetweenSimultaneousEvents() {
-        LiveRun live{SimulatorRun(testConfig())};
-        live.executeAsUser("hold all<->all");
-        live.executeAsUser("hold timers all");
-        live.pass(50);
+        LiveRun live;
+        live.execute("hold all<->all");
+        live.execute("hold timers all");
+        live.pass(50ms);
+
         for (int i = 0; i < 40; ++i) {
             for (int from = 1; from <= 5; ++from) {
                 for (int to = 1; to <= 5; ++to) {
-                    const auto deliver = command::parse("deliver " + std::to_string(from) + "->" + std::to_string(to));
-                    if (from == to || !live.run.execute(*deliver, trace::CommandSource::User, false)) continue;
-                    if ((from + to + i) % 3 == 0) QVERIFY(live.run.step());
+                    const std::string deliver = "deliver " + std::to_string(from) + "->" + std::to_string(to);
+                    if (from == to || !live.tryExecute(deliver)) continue;
+                    if ((from + to + i) % 3 == 0) QVERIFY(live.step());
                 }
             }
-            if (i % 7 == 0) live.pass(3);
+            if (i % 7 == 0) live.pass(3ms);
         }
+
         verifyReplay(live);
         QVERIFY(live.text().find("\nstep") != std::string::npos);
     }
 
     void omitsRejectedCommand() {
-        LiveRun live{SimulatorRun(testConfig())};
-        live.pass(3000);
-        QVERIFY(!live.run.execute(command::parse("thaw 1").value(), trace::CommandSource::User, false));
+        LiveRun live;
+        live.pass(3s);
+        QVERIFY(!live.tryExecute("thaw 1"));
         QVERIFY(live.text().find("thaw") == std::string::npos);
         verifyReplay(live);
     }
 
     void replaysExternalClientBytesAndKeepAlives() {
-        LiveRun live{SimulatorRun(testConfig())};
-        live.pass(3000);
-        const ConnectionId c{1};
+        LiveRun live;
+        live.pass(3s);
+
+        const ConnectionId connection{1};
         const auto executeExternal = [&](const command::Command& command, bool keepAlive) {
-            QVERIFY(live.run.execute(command, trace::CommandSource::ExternalClient, keepAlive).ok());
-            live.run.runUntil(live.run.simulator().now());
+            QVERIFY(live.execute(command, trace::CommandSource::ExternalClient, keepAlive).ok());
+            live.pass(0s);
         };
-        executeExternal(command::OpenClientConnection{c, NodeId{1}}, false);
-        executeExternal(command::SendClientBytes{c, "ruok"}, false);
-        live.pass(200);
-        executeExternal(command::CloseClientConnection{c}, true);
-        live.executeAsUser("kill 1");
+
+        executeExternal(command::OpenClientConnection{connection, NodeId{1}}, false);
+        executeExternal(command::SendClientBytes{connection, "ruok"}, false);
+        live.pass(200ms);
+        executeExternal(command::CloseClientConnection{connection}, true);
+        live.execute("kill 1");
+
         verifyReplay(live);
         QVERIFY(live.text().find("close  # keep-alive\n") != std::string::npos);
     }
 
     /// A replay starts the GUI's client, but the user may already have started it.
     void replayContinuesIfGuiClientAlreadyExists() {
-        LiveRun live{
-            SimulatorRun(read("after 5s client you at all\nclient you: create /run 1\nexpect response you ok\n"))};
-        live.pass(3000);
-        live.executeAsUser("client you at all");
-        live.pass(5000);
-        QVERIFY(live.run.simulator().treeOf(live.run.simulator().leader())->find("/run"));
+        LiveRun live(read("after 5s client you at all\nclient you: create /run 1\nexpect response you ok\n"));
+        live.pass(3s);
+        live.execute("client you at all");
+        live.pass(5s);
+        QVERIFY(live.simulator().treeOf(live.simulator().leader())->find("/run"));
     }
 
     /// The window title and menu entry of an unnamed run use the file name.
@@ -167,67 +159,73 @@ private slots:
     }
 
     void replaysScenarioMixedWithUserCommands() {
-        LiveRun live{
-            SimulatorRun(read("scenario \"s\"\n"
-                              "expect leader as A\n"
-                              "client x at A\n"
-                              "client x: create /x 1\n"
-                              "on A logged path=/x\n"
-                              "  kill A\n"
-                              "  say \"Only A has it.\"\n"
-                              "wait 5s\n"
-                              "restart A\n"
-                              "wait 2s\n"))};
-        QVERIFY(live.run.isPlayingScenario());
+        LiveRun live(
+            read("scenario \"s\"\n"
+                 "expect leader as A\n"
+                 "client x at A\n"
+                 "client x: create /x 1\n"
+                 "on A logged path=/x\n"
+                 "  kill A\n"
+                 "  say \"Only A has it.\"\n"
+                 "wait 5s\n"
+                 "restart A\n"
+                 "wait 2s\n"));
+
+        QVERIFY(live.isPlayingScenario());
         for (int i = 0; i < 300; ++i)
-            live.run.step();
-        live.executeAsUser("client y at 2");
-        live.pass(20'000);
-        QVERIFY(!live.run.isPlayingScenario());
+            live.step();
+        live.execute("client y at 2");
+        live.pass(20s);
+        QVERIFY(!live.isPlayingScenario());
+
         live.collect();
         const auto& narrations = live.all.narrations;
         QCOMPARE(narrations.size(), std::size_t{1});
-        QCOMPARE(narrations[0].message.text, std::string("Only A has it."));
-        live.executeAsUser("kill 2");
-        live.pass(700);
+        QCOMPARE(narrations[0].message.text, "Only A has it.");
+
+        live.execute("kill 2");
+        live.pass(700ms);
         verifyReplay(live);
         QVERIFY(live.text().find("by scenario\n") != std::string::npos);
     }
 
     void reportsFailedExpectationAndKeepsRunning() {
-        LiveRun live{SimulatorRun(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"))};
-        live.pass(10'000);
-        QVERIFY(!live.run.isPlayingScenario());
+        LiveRun live(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"));
+        live.pass(10s);
+        QVERIFY(!live.isPlayingScenario());
         live.collect();
         const auto& narrations = live.all.narrations;
         QCOMPARE(narrations.size(), std::size_t{1});
         QVERIFY2(narrations[0].message.text.find("saved.scenario:2") != std::string::npos,
                  narrations[0].message.text.c_str());
-        QVERIFY(live.run.simulator().isAlive(NodeId{2}));
-        QCOMPARE(live.run.simulator().now().ms(), 10'000);
+        QVERIFY(live.simulator().isAlive(NodeId{2}));
+        QCOMPARE(live.simulator().now().ms(), 10'000);
     }
 
     /// The question and the narration are saved in both languages, even if the run is saved a second time.
     void savesScenarioTextWithRun() {
-        LiveRun live{
-            SimulatorRun(read("question \"Who leads?\" zh_CN \"谁是领导者？\"\n"
-                              "expect leader as A\nsay \"One leads.\" zh_CN \"有一个领导者。\"\n"
-                              "on A looking within 1s\n  kill 1\n"))};
-        live.pass(9000);
+        LiveRun live(
+            read("question \"Who leads?\" zh_CN \"谁是领导者？\"\n"
+                 "expect leader as A\nsay \"One leads.\" zh_CN \"有一个领导者。\"\n"
+                 "on A looking within 1s\n  kill 1\n"));
+        live.pass(9s);
+
         live.collect();
         QCOMPARE(live.all.narrations.size(), std::size_t{2});  // the second one explains why the scenario ended
+
         for (std::string text = live.text(); const int times : {1, 2}) {
             const scenario::Scenario saved = read(text);
             QCOMPARE(saved.name.chinese, std::string(times == 1 ? "" : "再来"));
-            QCOMPARE(saved.question.chinese, std::string("谁是领导者？"));
-            SimulatorRun again(saved);
-            again.runUntil(VirtualTime::ofMs(9000));
+            QCOMPARE(saved.question.chinese, "谁是领导者？");
+            test::DrivenRun again(saved);
+            again.pass(9s);
             const auto narrations = again.takeBatch().narrations;
             QCOMPARE(narrations.size(), std::size_t{1});  // The window does not show the error as a caption either.
             QVERIFY2(narrations[0].message == live.all.narrations[0].message, std::to_string(times).c_str());
             QCOMPARE(narrations[0].at.us, live.all.narrations[0].at.us);
             text = again.commandLog().toScenarioText({"again", "再来"}, again.currentPosition());
         }
+
         verifyReplay(live);
     }
 

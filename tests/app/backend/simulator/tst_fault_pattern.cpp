@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "app/backend/simulator/fault_pattern.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_fault_pattern {
 
@@ -10,31 +11,25 @@ using namespace qs::backend;
 
 namespace {
 
-simulator::SimulatorConfig nineNodesOf(Protocol protocol) {
-    simulator::SimulatorConfig out;
-    out.protocol = protocol;
-    out.voterCount = 9;
-    return out;
-}
+/// Executes each command in a ZAB ensemble, and its equivalent in a Raft ensemble.
+struct PairedEnsembles {
+    static constexpr test::Time SettlingTime = 12s;
 
-struct Fixture {
-    simulator::Simulator zab{nineNodesOf(Protocol::Zab)};
-    simulator::Simulator raft{nineNodesOf(Protocol::Raft)};
+    test::SimulatedEnsemble zab{{.protocol = Protocol::Zab, .voterCount = 9}, SettlingTime};
+    test::SimulatedEnsemble raft{{.protocol = Protocol::Raft, .voterCount = 9}, SettlingTime};
     FaultPattern pattern;
 
-    Fixture() { settle(); }
-
     void settle() {
-        for (simulator::Simulator* each : {&zab, &raft})
-            each->runUntil(each->now() + VirtualTime::ofMs(12'000));
+        zab.pass(SettlingTime);
+        raft.pass(SettlingTime);
     }
 
     void execute(const std::string& text, trace::CommandSource source = trace::CommandSource::User) {
-        for (const trace::Record& record : zab.takeBatch().records)
-            pattern.apply(record, zab.tables());
+        for (const trace::Record& record : zab.simulator.takeBatch().records)
+            pattern.apply(record, zab.simulator.tables());
         const command::Command parsed = command::parse(text).value();
-        QVERIFY(zab.execute(parsed, source).ok());
-        QVERIFY(raft.execute(pattern.equivalentIn(raft, parsed, source), source).ok());
+        zab.execute(parsed, source);
+        raft.execute(pattern.equivalentIn(raft.simulator, parsed, source), source);
     }
 };
 
@@ -44,27 +39,27 @@ class TestFaultPattern : public QObject {
     Q_OBJECT
 private slots:
     void partitionAfterCrashLeavesQuorumInBothRuns() {
-        Fixture f;
-        f.execute("kill leader");
-        f.settle();
-        f.execute("cut minority<->majority");
-        f.settle();
+        PairedEnsembles both;
+        both.execute("kill leader");
+        both.settle();
+        both.execute("cut minority<->majority");
+        both.settle();
 
-        for (const simulator::Simulator* run : {&f.zab, &f.raft}) {
+        for (const simulator::Simulator* run : {&both.zab.simulator, &both.raft.simulator}) {
             const auto isServing = [run](NodeId node) { return run->isServing(node); };
             QCOMPARE(std::ranges::count_if(run->membership().voters.nodes(), isServing), 5);
         }
     }
 
     void secondCrashReachesRunThatIsStillElecting() {
-        Fixture f;
-        f.execute("kill leader");
-        f.zab.runUntil(f.zab.now() + VirtualTime::ofMs(5000));
-        QVERIFY(f.zab.leader() && !f.raft.leader());
-        f.execute("kill leader");
+        PairedEnsembles both;
+        both.execute("kill leader");
+        both.zab.pass(5s);
+        QVERIFY(both.zab.leader() && !both.raft.leader());
+        both.execute("kill leader");
 
-        const auto isAlive = [&f](NodeId node) { return f.raft.isAlive(node); };
-        QCOMPARE(std::ranges::count_if(f.raft.membership().voters.nodes(), isAlive), 7);
+        const auto isAlive = [&both](NodeId node) { return both.raft.simulator.isAlive(node); };
+        QCOMPARE(std::ranges::count_if(both.raft.simulator.membership().voters.nodes(), isAlive), 7);
     }
 
     void faultAndRecoveryReachTheOtherLeader_data() {
@@ -83,33 +78,33 @@ private slots:
     void faultAndRecoveryReachTheOtherLeader() {
         QFETCH(QString, fault);
         QFETCH(QString, recovery);
-        Fixture f;
-        const NodeId leader = f.raft.leader();
-        QVERIFY(f.zab.leader() == NodeId{9} && leader != NodeId{9});
+        PairedEnsembles both;
+        const NodeId leader = both.raft.leader();
+        QVERIFY(both.zab.leader() == NodeId{9} && leader != NodeId{9});
 
-        f.execute("disk 9 slow 4ms");
-        f.execute(fault.toStdString());
-        f.settle();
-        QVERIFY(f.raft.leader() != leader);
+        both.execute("disk 9 slow 4ms");
+        both.execute(fault.toStdString());
+        both.settle();
+        QVERIFY(both.raft.leader() != leader);
 
-        f.execute(recovery.toStdString());
-        f.execute("disk 9 ok");
-        f.settle();
-        QVERIFY(f.raft.isServing(leader));
-        QVERIFY(f.raft.faults().empty());
+        both.execute(recovery.toStdString());
+        both.execute("disk 9 ok");
+        both.settle();
+        QVERIFY(both.raft.simulator.isServing(leader));
+        QVERIFY(both.raft.simulator.faults().empty());
     }
 
     void crashOfFollowerSparesTheOtherLeader() {
-        Fixture f;
-        const NodeId leader = f.raft.leader();
-        f.execute("kill " + toString(leader));
-        QVERIFY(f.raft.isAlive(leader));
+        PairedEnsembles both;
+        const NodeId leader = both.raft.leader();
+        both.execute("kill " + toString(leader));
+        QVERIFY(both.raft.simulator.isAlive(leader));
     }
 
     void scenarioKeepsItsNumbers() {
-        Fixture f;
-        f.execute("kill 9", trace::CommandSource::Scenario);
-        QVERIFY(!f.raft.isAlive(NodeId{9}));
+        PairedEnsembles both;
+        both.execute("kill 9", trace::CommandSource::Scenario);
+        QVERIFY(!both.raft.simulator.isAlive(NodeId{9}));
     }
 };
 

@@ -4,7 +4,7 @@
 
 #include <QTest>
 
-#include "app/backend/simulator/simulator_run.h"
+#include "tests/support/driven_run.h"
 #include "tests/support/random_run.h"
 
 namespace tst_flat_memory {
@@ -29,35 +29,34 @@ class TestFlatMemory : public QObject {
     Q_OBJECT
 private slots:
     void writesRetainNoMemory() {
-        SimulatorRun run{simulator::SimulatorConfig{}};
-        const auto command = [&run](const std::string& text) {
-            const auto parsed = command::parse(text);
-            QVERIFY(parsed.ok() && run.execute(*parsed, trace::CommandSource::User, false).ok());
-        };
+        test::DrivenRun run;
         int answered = 0;
         const auto write = [&](int count) {
             for (int wanted = answered + count; answered < wanted;) {
                 for (int i = 0; i < 100; ++i)
-                    command("client a: set /x hello");
-                run.runUntil(run.simulator().now() + VirtualTime::ofMs(100));
+                    run.execute("client a: set /x hello");
+                run.pass(100ms);
                 QVERIFY(run.takeBatch().violations.empty());
                 for (const client::ResponseWithClientName& answer : run.takeResponses())
                     answered += answer.error == tree::ErrorCode::Ok ? 1 : 0;
             }
         };
-        run.runUntil(VirtualTime::ofMs(3000));
-        command("client a at all");
-        command("client a: create /x 1");
-        const double each = retainedBytes(15'000, write);
-        QVERIFY2(each < 20, qPrintable(QStringLiteral("%1 bytes per write").arg(each)));
+
+        run.pass(3s);
+        run.execute("client a at all");
+        run.execute("client a: create /x 1");
+
+        const double bytes = retainedBytes(15'000, write);
+        QVERIFY2(bytes < 20, qPrintable(QStringLiteral("%1 bytes per write").arg(bytes)));
     }
 
     /// Models clients such as health checks, which connect and disconnect without sending requests.
     void sessionsRetainNoMemory() {
         const std::string closeSession = test::frame(test::bigEndian(1, 4) + test::bigEndian(0xfffffff5, 4));
-        SimulatorRun run{simulator::SimulatorConfig{}};
-        run.runUntil(VirtualTime::ofMs(3000));
+        test::DrivenRun run;
+        run.pass(3s);
         const ConnectionId connection{1};
+
         const auto visit = [&](int count) {
             for (int i = 0; i < count; ++i) {
                 const NodeId server{static_cast<std::uint8_t>(1 + i % 3)};
@@ -67,20 +66,21 @@ private slots:
                                                      command::SendClientBytes{connection, closeSession}};
                 for (const command::Command& each : commands) {
                     QVERIFY(run.execute(each, trace::CommandSource::ExternalClient, false).ok());
-                    run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
+                    run.pass(60ms);
                 }
                 // The server may have closed the connection already.
                 (void)run.execute(command::CloseClientConnection{connection}, trace::CommandSource::ExternalClient,
                                   false);
-                run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
+                run.pass(60ms);
                 QVERIFY(run.takeBatch().violations.empty());
                 run.simulator().takeClientOutput();
             }
         };
+
         // Each session has two transactions and the tables evict 4096 at a time, so both rounds end at the same fill
         // level.
-        const double each = retainedBytes(6'144, visit);
-        QVERIFY2(each < 40, qPrintable(QStringLiteral("%1 bytes per session").arg(each)));
+        const double bytes = retainedBytes(6'144, visit);
+        QVERIFY2(bytes < 40, qPrintable(QStringLiteral("%1 bytes per session").arg(bytes)));
     }
 };
 

@@ -11,6 +11,7 @@
 #include "engine/trace/recording/trace_window.h"
 #include "engine/trace/stream/stream_hash.h"
 #include "engine/trace/stream/stream_writer.h"
+#include "tests/support/driven_run.h"
 #include "tests/support/random_run.h"
 
 namespace tst_saved_runs {
@@ -212,14 +213,15 @@ private slots:
     /// A client that authenticated still has access in the replay, although neither the trace nor the file contains the
     /// password.
     void savedRunContainsNoPassword() {
-        SimulatorRun run{simulator::SimulatorConfig()};
+        test::DrivenRun run;
         for (const char* line : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",
                                  "client ada: create /diary Monday auth::cdrwa", "client eve: get /diary",
                                  "client eve: auth digest ada:secret", "client eve: get /diary"}) {
-            run.runUntil(run.simulator().now() + VirtualTime::ofMs(2000));
-            QVERIFY2(run.execute(*command::parse(line), trace::CommandSource::User, false).ok(), line);
+            run.pass(2s);
+            run.execute(line);
         }
-        run.runUntil(run.simulator().now() + VirtualTime::ofMs(2000));
+        run.pass(2s);
+
         const trace::Batch all = run.takeBatch();
         std::vector<tree::ErrorCode> reads;
         for (const trace::Record& each : all.records) {
@@ -227,8 +229,10 @@ private slots:
             if (response && response->opcode == 4) reads.push_back(response->error);
         }
         QVERIFY((reads == std::vector{tree::ErrorCode::NoAuth, tree::ErrorCode::Ok}));
+
         for (const Text& text : all.texts)
             QVERIFY2(text.english.find("secret") == std::string::npos, text.english.c_str());
+
         const QString difference = replayDifference(run, digest(all, run.simulator().ensembleSettings()));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         QFile saved(m_directory.filePath(u"run.scenario"_s));
@@ -265,9 +269,11 @@ private slots:
                     times.push_back(each.at);
                 checkpoints.update(run);
             };
+
             for (int fork = 0; fork < 3; ++fork) {
                 while (const auto batch = live->advance())
                     record(*batch, live->run);
+
                 const std::size_t seq = times.size() - rng.uniformBelow(times.size() / 2);
                 const Cursor end{times[seq - 1], seq};
                 const scenario::Scenario parent = live->run.toScenario().value();
@@ -288,9 +294,11 @@ private slots:
                     expected.step();
                 MemoryStore expectedStore(settings);
                 expectedStore.append(expected.takeBatch());
+
                 const QString where = u"seed %1, fork %2"_s.arg(seed).arg(fork);
                 QVERIFY2(store.contents() == expectedStore.contents(), qPrintable(where));
                 QVERIFY2(child.toScenario()->steps == expected.toScenario()->steps, qPrintable(where));
+
                 live.emplace(rng.next() % 1'000'000);
                 std::destroy_at(&live->run);
                 std::construct_at(&live->run, std::move(child));
@@ -325,6 +333,7 @@ private slots:
             const QString trace = digest(live.all, live.random.run.simulator().ensembleSettings());
             QString difference = replayDifference(live.random.run, trace);
             QVERIFY2(difference.isEmpty(), qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1: %2"_s.arg(seed).arg(difference)));
+
             SimulatorRun again(*readScenario(m_directory.filePath(u"run.scenario"_s)));
             while (again.isPlayingScenario())
                 again.step();

@@ -11,28 +11,42 @@
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "engine/trace/stream/stream_hash.h"
+#include "tests/support/durations.h"
 #include "tests/support/ports.h"
+#include "tests/support/results.h"
 #include "tests/support/timers.h"
+#include "tests/support/waiting.h"
 
 namespace tst_simulator_backend {
 
 using namespace qs;
 using namespace qs::backend;
+using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int WaitTimeoutMs = 20'000;
+constexpr SpeedSettings Paused{.paused = true};
+constexpr SpeedSettings SlowMotion{};
+
+constexpr SpeedSettings fixedSpeed(double factor) {
+    return {.autoSlowMotion = false, .factor = factor};
+}
 
 SimulatorBackendOptions quick() {
-    SimulatorBackendOptions options;
-    options.clientPort = 0;
-    options.speed = SpeedSettings{false, false, 20.0};
-    return options;
+    return {.config = {}, .clientPort = 0, .speed = fixedSpeed(20)};
 }
 
 SimulatorBackendOptions paused() {
-    SimulatorBackendOptions options = quick();
-    options.speed = SpeedSettings{true, true, 1.0};
+    return {.config = {}, .clientPort = 0, .speed = Paused};
+}
+
+SimulatorBackendOptions withClientPorts(SimulatorBackendOptions options) {
+    options.clientPort = test::firstOwnPort();
+    return options;
+}
+
+SimulatorBackendOptions withScenario(SimulatorBackendOptions options, const std::string& text) {
+    options.scenario = scenario::parse(text, "s").value();
     return options;
 }
 
@@ -41,9 +55,10 @@ QString english(const Text& text) {
 }
 
 /// Runs a backend and stores everything it emits. The signals are received on the test thread.
-class Consumer : public QObject {
+class ThreadedEnsemble : public QObject {
 public:
-    explicit Consumer(const SimulatorBackendOptions& options) : handle(std::make_unique<SimulatorBackend>(options)) {
+    explicit ThreadedEnsemble(const SimulatorBackendOptions& options)
+        : handle(std::make_unique<SimulatorBackend>(options)) {
         Backend* backend = &handle.backend();
         connect(backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
             batches.push_back(batch);
@@ -52,16 +67,18 @@ public:
             if (acknowledging) handle.backend().acknowledge();
         });
         connect(backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
-            responses.append(command + (ok ? QStringLiteral(" ok ") : QStringLiteral(" error ")) + english(text));
+            responses.append(command + (ok ? u" ok "_s : u" error "_s) + english(text));
         });
-        connect(backend, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
+        connect(backend, &Backend::leaderChanged, this, [this](NodeId node) { leader = node; });
         connect(&backend->timeSignals, &TimeSignals::speedChanged, this,
                 [this](double, const Text& why) { speeds.append(english(why)); });
         connect(backend, &Backend::endpointsChanged, this,
-                [this](const QList<ReplicaEndpoint>& now) { endpoints = now; });
-        connect(backend, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& now) { clients = now; });
+                [this](const QList<ReplicaEndpoint>& latest) { endpoints = latest; });
+        connect(backend, &Backend::clientsChanged, this,
+                [this](const QList<ExternalClient>& latest) { clients = latest; });
         connect(backend, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
-        connect(backend, &Backend::startFailed, this, [this](const Text& text) { busy.append(english(text)); });
+        connect(backend, &Backend::startFailed, this,
+                [this](const Text& text) { startFailures.append(english(text)); });
         connect(backend, &Backend::messageLogged, this, [this](const Text& line) { log.append(english(line)); });
         connect(backend, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
         connect(&backend->timeSignals, &TimeSignals::goalReached, this,
@@ -70,54 +87,61 @@ public:
                 [this](const QString& text) { runs.append(text); });
         connect(backend, &Backend::rateMeasured, this, [this](double records) { rates.append(records); });
         connect(&backend->scenarioSignals, &ScenarioSignals::lessonAdvanced, this,
-                [this](const LessonPosition& now) { lesson = now; });
+                [this](const LessonPosition& latest) { lesson = latest; });
         connect(&backend->timeSignals, &TimeSignals::externalClientDelayed, this,
-                [this](bool on) { waits.append(on); });
+                [this](bool on) { clientDelays.append(on); });
         connect(&test::timerOf(*backend, "tickTimer"), &QTimer::timeout, this, [this] { ++ticks; });
         handle.start();
     }
 
-    VirtualTime upTo() const { return batches.empty() ? VirtualTime{} : batches.back()->endTime; }
-    std::size_t records() const {
-        std::size_t out = 0;
-        for (const auto& batch : batches)
-            out += batch->records.size();
-        return out;
-    }
-    const trace::Record& last() const { return batches.back()->records.back(); }
-    /// Hash of the whole trace so far.
-    std::uint64_t hash(const SimulatorBackendOptions& options) const {
+    VirtualTime now() const { return batches.empty() ? VirtualTime{} : batches.back()->endTime; }
+    /// Returns the whole trace so far.
+    trace::Batch wholeTrace() const {
         trace::Batch all;
         for (const auto& batch : batches)
             append(all, *batch);
-        trace::StreamHash out(settingsOf(options));
-        out.add(all);
-        return out.value();
+        return all;
     }
+    /// Returns the records whose event is of type E.
     template <class E>
-    int count() const {
-        int out = 0;
-        for (const auto& batch : batches)
-            for (const trace::Record& record : batch->records)
-                out += trace::as<E>(record) ? 1 : 0;
+    std::vector<trace::Record> recordsOf() const {
+        std::vector<trace::Record> out = wholeTrace().records;
+        std::erase_if(out, [](const trace::Record& record) { return !trace::as<E>(record); });
         return out;
+    }
+    trace::Record lastRecord() const { return wholeTrace().records.back(); }
+    std::uint64_t hash(const SimulatorBackendOptions& options) const {
+        trace::StreamHash out(settingsOf(options));
+        out.add(wholeTrace());
+        return out.value();
     }
     /// Returns the command that delivers the oldest in-flight message, or an empty string if only heartbeats are in
     /// flight.
     std::string nextDelivery() const {
         std::map<std::uint64_t, std::string> inFlight;
-        for (const auto& batch : batches) {
-            for (const trace::Record& r : batch->records) {
-                if (const auto* sent = trace::as<trace::MessageSent>(r); sent && !trace::isHeartbeat(sent->kind))
-                    inFlight[r.seq] =
-                        "deliver " + toString(r.node) + "->" + toString(sent->to) + " sent=" + std::to_string(r.seq);
-                if (const auto* received = trace::as<trace::MessageReceived>(r)) inFlight.erase(received->sent);
-                if (const auto* dropped = trace::as<trace::MessageDropped>(r)) inFlight.erase(dropped->sent);
-            }
+        for (const trace::Record& record : wholeTrace().records) {
+            if (const auto* sent = trace::as<trace::MessageSent>(record); sent && !trace::isHeartbeat(sent->kind))
+                inFlight[record.seq] = "deliver " + toString(record.node) + "->" + toString(sent->to) +
+                                       " sent=" + std::to_string(record.seq);
+            if (const auto* received = trace::as<trace::MessageReceived>(record)) inFlight.erase(received->sent);
+            if (const auto* dropped = trace::as<trace::MessageDropped>(record)) inFlight.erase(dropped->sent);
         }
         return inFlight.empty() ? std::string() : inFlight.begin()->second;
     }
-    void executeAsUser(const char* text) { handle.execute(command::parse(text).value(), trace::CommandSource::User); }
+
+    void execute(const std::string& line) { handle.execute(command::parse(line).value(), trace::CommandSource::User); }
+    void setSpeed(const SpeedSettings& speed) { handle.call(&TimeControl::setSpeed, speed); }
+    /// Waits until the backend reports that it has reached the goal.
+    void runUntil(const StopCondition& goal) {
+        const qsizetype reached = goals.size();
+        handle.call(&TimeControl::runUntil, goal);
+        EVENTUALLY_COMPARE(goals.size(), reached + 1);
+    }
+    /// Waits until more than `span` of virtual time has passed. Requires: the backend is not paused.
+    void pass(test::Time span) {
+        const VirtualTime end = now() + span;
+        EVENTUALLY_VERIFY(now() > end);
+    }
     /// Waits for the backend thread to finish its current work, then receives everything it has emitted.
     void catchUp() {
         QMetaObject::invokeMethod(
@@ -128,7 +152,7 @@ public:
     void waitForTicks(int wanted) {
         catchUp();
         ticks = 0;
-        QTRY_VERIFY_WITH_TIMEOUT(ticks >= wanted, WaitTimeoutMs);
+        EVENTUALLY_VERIFY(ticks >= wanted);
         catchUp();
     }
     /// Lets the backend run for a whole tick interval, then receives any progress that it has made.
@@ -145,14 +169,14 @@ public:
     QStringList responses;
     QStringList speeds;
     QStringList failures;
-    QStringList busy;
+    QStringList startFailures;
     QStringList log;
     QStringList statuses;
     QList<quint64> goals;
     QStringList runs;
     QStringList narrations;
     QList<double> rates;
-    QList<bool> waits;
+    QList<bool> clientDelays;
     LessonPosition lesson;
     QList<ReplicaEndpoint> endpoints;
     QList<ExternalClient> clients;
@@ -165,13 +189,14 @@ class SimulatorBackendTest : public QObject {
     Q_OBJECT
 private slots:
     void electsALeaderAndSendsEveryRecordOnce() {
-        Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.stop();
+        ThreadedEnsemble ensemble(quick());
+        EVENTUALLY_VERIFY(ensemble.leader);
+        ensemble.handle.stop();
         QCoreApplication::sendPostedEvents();
+
         std::uint64_t seq = 0;
         VirtualTime at;
-        for (const auto& batch : consumer.batches) {
+        for (const auto& batch : ensemble.batches) {
             QVERIFY(batch->endTime >= at);
             at = batch->endTime;
             for (const trace::Record& record : batch->records)
@@ -181,117 +206,116 @@ private slots:
     }
 
     void batchesIncludeInvariantStatus() {
-        Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        QVERIFY(std::any_of(consumer.batches.begin(), consumer.batches.end(),
-                            [](const auto& batch) { return !batch->checkerStatuses.empty(); }));
+        ThreadedEnsemble ensemble(quick());
+        EVENTUALLY_VERIFY(ensemble.leader);
+        QVERIFY(
+            std::ranges::any_of(ensemble.batches, [](const auto& batch) { return !batch->checkerStatuses.empty(); }));
     }
 
     void waitsForAConsumerThatIsBehind() {
-        Consumer consumer(quick());
-        consumer.acknowledging = false;
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Backend::MaxUnackedBatches, WaitTimeoutMs);
-        consumer.catchUp();
-        const std::size_t received = consumer.batches.size();
-        consumer.waitForTicks(60);  // Even an idle ensemble publishes a batch within 50 ticks.
-        QCOMPARE(consumer.batches.size(), received);
+        ThreadedEnsemble ensemble(quick());
+        ensemble.acknowledging = false;
+        EVENTUALLY_VERIFY(ensemble.batches.size() > Backend::MaxUnackedBatches);
+        ensemble.catchUp();
+        const std::size_t received = ensemble.batches.size();
+
+        ensemble.waitForTicks(60);  // Even an idle ensemble publishes a batch within 50 ticks.
+        QCOMPARE(ensemble.batches.size(), received);
         QVERIFY(received <= Backend::MaxUnackedBatches + 2);
-        const VirtualTime stoppedAt = consumer.upTo();
-        consumer.acknowledging = true;
+
+        const VirtualTime stoppedAt = ensemble.now();
+        ensemble.acknowledging = true;
         for (std::size_t i = 0; i < received; ++i)
-            consumer.handle.backend().acknowledge();
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, WaitTimeoutMs);
+            ensemble.handle.backend().acknowledge();
+        EVENTUALLY_VERIFY(ensemble.batches.size() > received + 1);
         // The backend does not make up for those ticks, which would be at least 6 s of virtual time at 20x.
-        QVERIFY(consumer.batches[received]->endTime - stoppedAt < VirtualTime::ofMs(3000));
+        QVERIFY(ensemble.batches[received]->endTime - stoppedAt < test::Time(3s));
     }
 
     void pauseStopsTime() {
-        Consumer consumer(paused());
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
-        consumer.tickAndFlush();
-        QCOMPARE(consumer.batches.size(), std::size_t{1});
-        QCOMPARE(consumer.upTo().us, std::int64_t{0});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 2.0});
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("2x"), WaitTimeoutMs);
+        ThreadedEnsemble ensemble(paused());
+        EVENTUALLY_COMPARE(ensemble.batches.size(), 1U);
+        ensemble.tickAndFlush();
+        QCOMPARE(ensemble.batches.size(), 1U);
+        QCOMPARE(ensemble.now().us, 0);
+        EVENTUALLY_COMPARE(ensemble.speeds, QStringList{u"paused"_s});
+
+        ensemble.setSpeed(fixedSpeed(2));
+        EVENTUALLY_VERIFY(ensemble.leader);
+        EVENTUALLY_COMPARE(ensemble.speeds.last(), u"2x"_s);
     }
 
     /// The GUI sees a crash before its consequences are simulated, so it can pause in between.
     void waitsForGuiAfterNotableEvent() {
-        Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        connect(&consumer.handle.backend(), &Backend::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
+        ThreadedEnsemble ensemble(quick());
+        EVENTUALLY_VERIFY(ensemble.leader);
+
+        connect(&ensemble.handle.backend(), &Backend::batchReady, &ensemble, [&](const trace::BatchPtr& batch) {
             const bool crash = std::ranges::any_of(
                 batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
-            if (crash) consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, false, 20.0});
-            if (!batch->records.empty()) consumer.handle.call(&TimeControl::resumeAfter, batch->records.back().seq);
+            if (crash) ensemble.setSpeed({.paused = true, .autoSlowMotion = false, .factor = 20});
+            if (!batch->records.empty()) ensemble.handle.call(&TimeControl::resumeAfter, batch->records.back().seq);
         });
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 20.0, false, true});
-        const VirtualTime before = consumer.upTo();
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time advances
-        consumer.executeAsUser("kill leader");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.count<trace::NodeKilled>(), 1, WaitTimeoutMs);
-        consumer.tickAndFlush();
-        std::vector<trace::Record> records;
-        for (const auto& batch : consumer.batches)
-            records.insert(records.end(), batch->records.begin(), batch->records.end());
-        const auto crash = std::ranges::find_if(
-            records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
-        QCOMPARE(records.back().at.us, crash->at.us);
+
+        ensemble.setSpeed({.autoSlowMotion = false, .factor = 20, .pausesAtCaptions = true});
+        ensemble.pass(2s);
+
+        ensemble.execute("kill leader");
+        EVENTUALLY_COMPARE(ensemble.recordsOf<trace::NodeKilled>().size(), 1U);
+        ensemble.tickAndFlush();
+
+        QCOMPARE(ensemble.lastRecord().at.us, ensemble.recordsOf<trace::NodeKilled>().front().at.us);
     }
 
     void automaticSpeedReportsReason() {
         SimulatorBackendOptions options = quick();
-        options.speed = SpeedSettings{};
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.speeds.contains(QStringLiteral("slow motion: messages in flight")),
-                                 WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, 2 * WaitTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("1x"), WaitTimeoutMs);
+        options.speed = SlowMotion;
+        ThreadedEnsemble ensemble(options);
+        EVENTUALLY_VERIFY(ensemble.speeds.contains(u"slow motion: messages in flight"_s));
+        EVENTUALLY_VERIFY(ensemble.leader);
+        EVENTUALLY_COMPARE(ensemble.speeds.last(), u"1x"_s);
     }
 
     void stepEventHandlesOneEvent() {
-        Consumer consumer(paused());
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(paused());
+        EVENTUALLY_COMPARE(ensemble.batches.size(), 1U);
         for (std::size_t i = 2; i < 20; ++i) {
-            consumer.handle.call(&TimeControl::stepEvent);
-            QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() >= i, WaitTimeoutMs);
+            ensemble.handle.call(&TimeControl::stepEvent);
+            EVENTUALLY_VERIFY(ensemble.batches.size() >= i);
         }
-        QVERIFY(consumer.upTo() > VirtualTime{});
-        QVERIFY(consumer.upTo() < VirtualTime::ofMs(1000));
+        QVERIFY(ensemble.now() > VirtualTime{});
+        QVERIFY(ensemble.now() < test::Time(1s));
     }
 
     void stepMessageEndsWithADelivery() {
-        Consumer consumer(paused());
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(paused());
+        EVENTUALLY_COMPARE(ensemble.batches.size(), 1U);
         for (std::size_t i = 2; i < 12; ++i) {
-            consumer.handle.call(&TimeControl::stepMessage);
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), i, WaitTimeoutMs);
-            const auto& records = consumer.batches.back()->records;
-            const auto delivered = std::count_if(records.begin(), records.end(), [](const trace::Record& record) {
-                const auto* received = trace::as<trace::MessageReceived>(record);
-                return received && !trace::isHeartbeat(received->kind);
-            });
+            ensemble.handle.call(&TimeControl::stepMessage);
+            EVENTUALLY_COMPARE(ensemble.batches.size(), i);
+            const auto delivered =
+                std::ranges::count_if(ensemble.batches.back()->records, [](const trace::Record& record) {
+                    const auto* received = trace::as<trace::MessageReceived>(record);
+                    return received && !trace::isHeartbeat(received->kind);
+                });
             QCOMPARE(delivered, 1);
         }
     }
 
     void stepMessageReportsNoMessagesInFlight() {
-        Consumer consumer(paused());
-        StopCondition settled;
-        settled.time = VirtualTime::ofMs(10'000);
-        consumer.handle.call(&TimeControl::runUntil, settled);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::stepMessage);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no messages are in flight")},
-                                  WaitTimeoutMs);
-        consumer.catchUp();
-        QCOMPARE(consumer.upTo().us, settled.time.us);
-        consumer.executeAsUser("kill leader");
-        consumer.handle.call(&TimeControl::stepMessage);  // the next message belongs to an election
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time, WaitTimeoutMs);
-        QCOMPARE(consumer.log.size(), 1);
+        ThreadedEnsemble ensemble(paused());
+        const test::Time settled = 10s;
+        ensemble.runUntil({.time = settled});
+
+        ensemble.handle.call(&TimeControl::stepMessage);
+        EVENTUALLY_COMPARE(ensemble.log, QStringList{u"no messages are in flight"_s});
+        ensemble.catchUp();
+        QCOMPARE(ensemble.now().us, settled.us);
+
+        ensemble.execute("kill leader");
+        ensemble.handle.call(&TimeControl::stepMessage);  // the next message belongs to an election
+        EVENTUALLY_VERIFY(ensemble.now() > settled);
+        QCOMPARE(ensemble.log.size(), 1);
     }
 
     /// Holds both while a scenario is playing and when the next message is far in the future.
@@ -303,71 +327,65 @@ private slots:
     }
     void stepNeverSkipsAhead() {
         QFETCH(QByteArray, scenario);
-        SimulatorBackendOptions options = paused();
-        const std::string text = "ensemble zab replicas=5 seed=3\n" + scenario.toStdString();
-        const auto parsed = scenario::parse(text, "s");
-        QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().message().c_str());
-        options.scenario = *parsed;
-        Consumer consumer(options);
-        StopCondition later;
-        later.time = VirtualTime::ofMs(45'000);
-        if (scenario.contains("30s")) later.time = VirtualTime::ofMs(10'000);
-        consumer.handle.call(&TimeControl::runUntil, later);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(withScenario(paused(), "ensemble zab replicas=5 seed=3\n" + scenario.toStdString()));
+        const test::Time later = scenario.contains("30s") ? 10s : 45s;
+        ensemble.runUntil({.time = later});
+
         for (int i = 0; i < 3; ++i) {
-            const VirtualTime before = consumer.upTo();
-            consumer.handle.call(&TimeControl::stepMessage);
-            consumer.handle.call(&Backend::reportStatus);
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), i + 1, WaitTimeoutMs);
-            QVERIFY2(consumer.upTo() - before <= VirtualTime::ofMs(1000),
-                     qPrintable(QString::number((consumer.upTo() - before).ms())));
+            const VirtualTime before = ensemble.now();
+            ensemble.handle.call(&TimeControl::stepMessage);
+            ensemble.handle.call(&Backend::reportStatus);
+            EVENTUALLY_COMPARE(ensemble.statuses.size(), i + 1);
+            QVERIFY2(ensemble.now() - before <= test::Time(1s),
+                     qPrintable(QString::number((ensemble.now() - before).ms())));
         }
-        QCOMPARE(consumer.log.last(), QStringLiteral("no messages are in flight"));
-        QCOMPARE(consumer.upTo().us, later.time.us);
+
+        QCOMPARE(ensemble.log.last(), u"no messages are in flight"_s);
+        QCOMPARE(ensemble.now().us, later.us);
     }
 
     /// With manual delivery, a write advances one message at a time and no time passes. No heartbeat is missed
     /// afterward.
     void manualDeliveryDoesNotAdvanceTime() {
-        SimulatorBackendOptions options = paused();
-        Consumer consumer(options);
-        StopCondition settled;
-        settled.time = VirtualTime::ofMs(10'000);
-        consumer.handle.call(&TimeControl::runUntil, settled);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0, true});
-        consumer.executeAsUser("client x at all");
-        consumer.executeAsUser("client x: create /x");
+        ThreadedEnsemble ensemble(paused());
+        const test::Time settled = 10s;
+        ensemble.runUntil({.time = settled});
+
+        ensemble.setSpeed({.paused = true, .manualDelivery = true});
+        ensemble.execute("client x at all");
+        ensemble.execute("client x: create /x");
+
         int delivered = 0;
         for (; delivered < 100; ++delivered) {
-            consumer.handle.call(&Backend::reportStatus);
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), delivered + 1, WaitTimeoutMs);
-            const std::string next = consumer.nextDelivery();
+            ensemble.handle.call(&Backend::reportStatus);
+            EVENTUALLY_COMPARE(ensemble.statuses.size(), delivered + 1);
+            const std::string next = ensemble.nextDelivery();
             if (next.empty()) break;
-            consumer.executeAsUser(next.c_str());
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), delivered + 3, WaitTimeoutMs);
-            QVERIFY2(consumer.responses.last().contains(QStringLiteral(" ok ")), qPrintable(consumer.responses.last()));
+            ensemble.execute(next);
+            EVENTUALLY_COMPARE(ensemble.responses.size(), delivered + 3);
+            QVERIFY2(ensemble.responses.last().contains(u" ok "_s), qPrintable(ensemble.responses.last()));
         }
+
         // One request, and two each of proposals, ACKs and commits; the session opens automatically.
         QCOMPARE(delivered, 7);
-        QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
-        QCOMPARE(consumer.upTo().us, settled.time.us);
-        const NodeId leader = consumer.leader;
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 20.0});
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time + VirtualTime::ofMs(20'000), WaitTimeoutMs);
-        QCOMPARE(consumer.leader.value, leader.value);
-        QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
+        QVERIFY2(ensemble.log.last().startsWith(u"x #1: ok"_s), qPrintable(ensemble.log.last()));
+        QCOMPARE(ensemble.now().us, settled.us);
+
+        const NodeId leader = ensemble.leader;
+        ensemble.setSpeed(fixedSpeed(20));
+        EVENTUALLY_VERIFY(ensemble.now() > settled + test::Time(20s));
+        QCOMPARE(ensemble.leader.value, leader.value);
+        QCOMPARE(ensemble.recordsOf<trace::EpochEstablished>().size(), 1U);
     }
 
     /// An external client runs in real time, so the user is notified when a low speed delays it.
     void reportsExternalClientDelayedByLowSpeed() {
-        SimulatorBackendOptions options = quick();
-        options.clientPort = test::firstOwnPort();
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 0.01});
+        ThreadedEnsemble ensemble(withClientPorts(quick()));
+        EVENTUALLY_VERIFY(ensemble.leader);
+
+        ensemble.setSpeed(fixedSpeed(0.01));
         QTcpSocket socket;
-        socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
+        socket.connectToHost(QHostAddress::LocalHost, ensemble.endpoints[0].port);
         socket.write(
             QByteArray::fromHex("0000002d"
                                 "00000000"
@@ -377,96 +395,98 @@ private slots:
                                 "00000010"
                                 "00000000000000000000000000000000"
                                 "00"));
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{false, false, 1});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(ensemble.clientDelays, QList<bool>{true});
+
+        ensemble.setSpeed(fixedSpeed(1));
+        EVENTUALLY_COMPARE(ensemble.clientDelays, (QList<bool>{true, false}));
     }
 
     /// While only heartbeats are in flight, a few batches per second are enough.
     void idleEnsembleSendsFewBatches() {
-        Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("1x"), WaitTimeoutMs);
-        const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(quick());
+        EVENTUALLY_VERIFY(ensemble.leader);
+        ensemble.setSpeed(SlowMotion);
+        EVENTUALLY_COMPARE(ensemble.speeds.last(), u"1x"_s);
+        ensemble.pass(300ms);
+
         QElapsedTimer wall;
         wall.start();
-        consumer.catchUp();
-        const std::size_t before = consumer.batches.size();
-        const VirtualTime end = consumer.upTo() + VirtualTime::ofMs(2000);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() >= end, WaitTimeoutMs);
-        const auto sent = static_cast<qint64>(consumer.batches.size() - before);
+        ensemble.catchUp();
+        const std::size_t before = ensemble.batches.size();
+        ensemble.pass(2s);
+        const auto sent = static_cast<qint64>(ensemble.batches.size() - before);
         QVERIFY2(sent >= 2 && sent <= 1 + 5 * wall.elapsed() / 1000, qPrintable(QString::number(sent)));
-        consumer.executeAsUser("client x at all");
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.count<trace::SessionOpened>() == 1, WaitTimeoutMs);
+
+        ensemble.execute("client x at all");
+        EVENTUALLY_VERIFY(ensemble.recordsOf<trace::SessionOpened>().size() == 1U);
     }
 
     void respondsToCommandsInOrder() {
-        Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.executeAsUser("kill 2");
-        consumer.executeAsUser("kill 2");
-        consumer.handle.call(&Backend::reportStatus);
-        consumer.executeAsUser("restart 2");
-        consumer.executeAsUser("conn 5 open 1");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 4, WaitTimeoutMs);
-        QVERIFY(consumer.responses[0].startsWith(QStringLiteral("kill 2 ok")));
-        QVERIFY(consumer.responses[1].startsWith(QStringLiteral("kill 2 error")));
-        QVERIFY(consumer.responses[2].startsWith(QStringLiteral("restart 2 ok")));
-        QVERIFY(consumer.responses[3].contains(QStringLiteral("error conn is reserved")));
-        QCOMPARE(consumer.statuses.size(), 1);
-        QVERIFY(consumer.statuses[0].contains(QStringLiteral("2 down")));
+        ThreadedEnsemble ensemble(quick());
+        EVENTUALLY_VERIFY(ensemble.leader);
+
+        ensemble.execute("kill 2");
+        ensemble.execute("kill 2");
+        ensemble.handle.call(&Backend::reportStatus);
+        ensemble.execute("restart 2");
+        ensemble.execute("conn 5 open 1");
+
+        EVENTUALLY_COMPARE(ensemble.responses.size(), 4);
+        QVERIFY(ensemble.responses[0].startsWith(u"kill 2 ok"_s));
+        QVERIFY(ensemble.responses[1].startsWith(u"kill 2 error"_s));
+        QVERIFY(ensemble.responses[2].startsWith(u"restart 2 ok"_s));
+        QVERIFY(ensemble.responses[3].contains(u"error conn is reserved"_s));
+        QCOMPARE(ensemble.statuses.size(), 1);
+        QVERIFY(ensemble.statuses[0].contains(u"2 down"_s));
     }
 
     void connectionMadeWhilePausedWaits() {
-        SimulatorBackendOptions options = paused();
-        options.clientPort = test::firstOwnPort();
-        Consumer consumer(options);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints.size(), 3, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(withClientPorts(paused()));
+        EVENTUALLY_COMPARE(ensemble.endpoints.size(), 3);
+
         QTcpSocket socket;
-        socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
+        socket.connectToHost(QHostAddress::LocalHost, ensemble.endpoints[0].port);
         socket.write("ruok");
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.isEmpty(), WaitTimeoutMs);
-        QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 external connection is waiting")));
-        consumer.tickAndFlush();
+        EVENTUALLY_VERIFY(!ensemble.log.isEmpty());
+        QVERIFY(ensemble.log.last().startsWith(u"paused: 1 external connection is waiting"_s));
+
+        ensemble.tickAndFlush();
         QCoreApplication::processEvents();  // The socket would read a response here.
         QCOMPARE(socket.bytesAvailable(), 0);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{});
-        QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, WaitTimeoutMs);
+
+        ensemble.setSpeed(SlowMotion);
+        EVENTUALLY_COMPARE(socket.bytesAvailable(), qint64{4});
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
 
     void closesExternalConnectionOnCommand() {
-        SimulatorBackendOptions options = quick();
-        options.clientPort = test::firstOwnPort();
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(withClientPorts(quick()));
+        EVENTUALLY_VERIFY(ensemble.leader);
         QTcpSocket socket;
-        socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
-        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::ConnectedState, WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.clients.isEmpty(), WaitTimeoutMs);
-        consumer.executeAsUser(
-            ("conn " + std::to_string(consumer.clients.first().connection.value) + " close").c_str());
-        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::UnconnectedState, WaitTimeoutMs);
+        socket.connectToHost(QHostAddress::LocalHost, ensemble.endpoints[0].port);
+        EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::ConnectedState);
+        EVENTUALLY_VERIFY(!ensemble.clients.isEmpty());
+
+        ensemble.execute("conn " + std::to_string(ensemble.clients.first().connection.value) + " close");
+        EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(socket.error(), QAbstractSocket::RemoteHostClosedError);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.clients.isEmpty(), WaitTimeoutMs);
-        consumer.executeAsUser("conn 999 close");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 2, WaitTimeoutMs);
-        QVERIFY(consumer.responses.last().contains(QStringLiteral("error that connection does not exist")));
+        EVENTUALLY_VERIFY(ensemble.clients.isEmpty());
+
+        ensemble.execute("conn 999 close");
+        EVENTUALLY_COMPARE(ensemble.responses.size(), 2);
+        QVERIFY(ensemble.responses.last().contains(u"error that connection does not exist"_s));
     }
 
     void killedNodeClosesItsPort() {
-        SimulatorBackendOptions options = quick();
-        options.clientPort = test::firstOwnPort();
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        const quint16 port = consumer.endpoints[1].port;
+        ThreadedEnsemble ensemble(withClientPorts(quick()));
+        EVENTUALLY_VERIFY(ensemble.leader);
+        const quint16 port = ensemble.endpoints[1].port;
         QVERIFY(port != 0);
-        consumer.executeAsUser("kill 2");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, quint16{0}, WaitTimeoutMs);
-        consumer.executeAsUser("restart 2");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, port, WaitTimeoutMs);
+
+        ensemble.execute("kill 2");
+        EVENTUALLY_COMPARE(ensemble.endpoints[1].port, quint16{0});
+        ensemble.execute("restart 2");
+        EVENTUALLY_COMPARE(ensemble.endpoints[1].port, port);
     }
 
     void busyPortFailsOrUsesNextRange() {
@@ -474,14 +494,16 @@ private slots:
         QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost), test::firstOwnPort()));
         SimulatorBackendOptions options = quick();
         options.clientPort = other.serverPort();
-        Consumer gui(options);
-        QTRY_VERIFY_WITH_TIMEOUT(gui.leader, WaitTimeoutMs);
+
+        ThreadedEnsemble gui(options);
+        EVENTUALLY_VERIFY(gui.leader);
         QVERIFY(gui.endpoints[0].port > other.serverPort());
-        QVERIFY(gui.log.first().startsWith(QStringLiteral("port %1 is in use").arg(other.serverPort())));
+        QVERIFY(gui.log.first().startsWith(u"port %1 is in use"_s.arg(other.serverPort())));
+
         options.busyPortPolicy = BusyPortPolicy::Fail;
-        Consumer headless(options);
-        QTRY_COMPARE_WITH_TIMEOUT(headless.busy.size(), 1, WaitTimeoutMs);
-        QVERIFY(headless.busy[0].contains(QStringLiteral("the next free range is")));
+        ThreadedEnsemble headless(options);
+        EVENTUALLY_COMPARE(headless.startFailures.size(), 1);
+        QVERIFY(headless.startFailures[0].contains(u"the next free range is"_s));
         QVERIFY(headless.batches.empty());
     }
 
@@ -489,71 +511,63 @@ private slots:
         SimulatorBackendOptions impossible = quick();
         impossible.config.voterCount = 12;  // the engine supports at most 9
         impossible.config.seed = 4711;
-        Consumer healthy(quick());
-        Consumer consumer(impossible);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.failures.size(), 1, WaitTimeoutMs);
-        const auto name =
-            QRegularExpression(QStringLiteral("commands were saved to (\\S+)")).match(consumer.failures[0]);
-        QVERIFY2(name.hasMatch(), qPrintable(consumer.failures[0]));
+        ThreadedEnsemble healthy(quick());
+        ThreadedEnsemble ensemble(impossible);
+        EVENTUALLY_COMPARE(ensemble.failures.size(), 1);
+
+        const auto name = QRegularExpression(u"commands were saved to (\\S+)"_s).match(ensemble.failures[0]);
+        QVERIFY2(name.hasMatch(), qPrintable(ensemble.failures[0]));
         QFile report(name.captured(1));
         QVERIFY(report.open(QIODevice::ReadOnly));
         QVERIFY(report.readAll().contains("seed=4711"));
         report.remove();
-        consumer.executeAsUser("kill 1");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 1, WaitTimeoutMs);
-        QVERIFY(consumer.responses[0].contains(QStringLiteral(" error ")));
-        QTRY_VERIFY_WITH_TIMEOUT(healthy.leader, WaitTimeoutMs);
+
+        ensemble.execute("kill 1");
+        EVENTUALLY_COMPARE(ensemble.responses.size(), 1);
+        QVERIFY(ensemble.responses[0].contains(u" error "_s));
+
+        EVENTUALLY_VERIFY(healthy.leader);
         QVERIFY(healthy.failures.isEmpty());
     }
 
     void runsUntilAnEventAndNoFurther() {
-        Consumer consumer(paused());
-        StopCondition goal;
-        goal.kind = StopCondition::Kind::Event;
-        goal.eventTypeIndex = trace::Event(trace::EpochEstablished{}).index();
-        consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        QCOMPARE(consumer.speeds.last(), QStringLiteral("paused"));
-        std::size_t found = 0;
-        const trace::Record* met = nullptr;
-        for (const auto& batch : consumer.batches) {
-            for (const trace::Record& record : batch->records) {
-                if (!trace::as<trace::EpochEstablished>(record)) continue;
-                met = &record;
-                ++found;
-            }
-        }
-        QCOMPARE(found, std::size_t{1});
-        QCOMPARE(consumer.goals.first(), quint64{met->seq});
-        QCOMPARE(consumer.upTo().us, met->at.us);
+        ThreadedEnsemble ensemble(paused());
+        ensemble.runUntil(
+            {.kind = StopCondition::Kind::Event, .eventTypeIndex = trace::Event(trace::EpochEstablished{}).index()});
+        QCOMPARE(ensemble.speeds.last(), u"paused"_s);
+
+        const auto found = ensemble.recordsOf<trace::EpochEstablished>();
+        QCOMPARE(found.size(), 1U);
+        const trace::Record& met = found.front();
+        QCOMPARE(ensemble.goals.first(), quint64{met.seq});
+        QCOMPARE(ensemble.now().us, met.at.us);
         // Records after `met` come from the same simulation event, so they have the same time.
-        QCOMPARE(consumer.last().at.us, met->at.us);
-        consumer.handle.call(&TimeControl::stepEvent);  // steps still work after the goal
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > met->at || consumer.last().seq > met->seq, WaitTimeoutMs);
+        QCOMPARE(ensemble.lastRecord().at.us, met.at.us);
+
+        ensemble.handle.call(&TimeControl::stepEvent);  // steps still work after the goal
+        EVENTUALLY_VERIFY(ensemble.now() > met.at || ensemble.lastRecord().seq > met.seq);
     }
 
     void runsUntilTimeCommitAndRoleChange() {
-        Consumer consumer(paused());
-        StopCondition goal;
-        goal.time = VirtualTime::ofMs(40'123);
-        consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
-        consumer.handle.call(&TimeControl::runUntil, goal);  // this time has already passed
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 2, WaitTimeoutMs);
-        QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
-        consumer.executeAsUser("client x at all");
-        consumer.executeAsUser("client x: create /x");
+        ThreadedEnsemble ensemble(paused());
+        StopCondition goal{.time = test::Time(40'123ms)};
+        ensemble.runUntil(goal);
+        QCOMPARE(ensemble.now().us, 40'123'000);
+
+        ensemble.runUntil(goal);  // this time has already passed
+        QCOMPARE(ensemble.now().us, 40'123'000);
+
+        ensemble.execute("client x at all");
+        ensemble.execute("client x: create /x");
         goal.kind = StopCondition::Kind::Committed;
         goal.zxid = Zxid::of(Epoch{1}, 2);
-        consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, WaitTimeoutMs);
-        QVERIFY(consumer.goals.last() != 0);
-        consumer.executeAsUser("kill leader");
+        ensemble.runUntil(goal);
+        QVERIFY(ensemble.goals.last() != 0);
+
+        ensemble.execute("kill leader");
         goal.kind = StopCondition::Kind::RoleChange;
-        consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, WaitTimeoutMs);
-        QVERIFY(consumer.goals.last() > consumer.goals.at(2));
+        ensemble.runUntil(goal);
+        QVERIFY(ensemble.goals.last() > ensemble.goals.at(2));
     }
 
     void phaseChangeIsNotRoleChange() {
@@ -570,140 +584,138 @@ private slots:
     /// The records of an external request come after the last event of a time slice, but must still be checked against
     /// the goal.
     void externalRequestMeetsGoal() {
-        SimulatorBackendOptions options = quick();
-        options.clientPort = test::firstOwnPort();
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(withClientPorts(quick()));
+        EVENTUALLY_VERIFY(ensemble.leader);
         for (int i = 1; i <= 20; ++i) {
             StopCondition goal = stopAtNextEvent<trace::ClientConnected>();
             goal.runAtFullSpeed = false;
-            consumer.handle.call(&TimeControl::runUntil, goal);
+            ensemble.handle.call(&TimeControl::runUntil, goal);
             QTcpSocket socket;
-            socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
+            socket.connectToHost(QHostAddress::LocalHost, ensemble.endpoints[0].port);
             socket.write("ruok");
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), i, WaitTimeoutMs);
-            QCOMPARE(consumer.speeds.last(), QStringLiteral("paused"));
+            EVENTUALLY_COMPARE(ensemble.goals.size(), i);
+            QCOMPARE(ensemble.speeds.last(), u"paused"_s);
         }
     }
 
     void pausesImmediatelyForGoalInPast() {
-        Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime::ofMs(10), WaitTimeoutMs);
-        StopCondition goal;
-        goal.time = VirtualTime::ofMs(1);
-        consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        QCOMPARE(consumer.speeds.last(), QStringLiteral("paused"));
+        ThreadedEnsemble ensemble(quick());
+        EVENTUALLY_VERIFY(ensemble.now() > test::Time(10ms));
+        ensemble.runUntil({.time = test::Time(1ms)});
+        QCOMPARE(ensemble.speeds.last(), u"paused"_s);
     }
 
     void speedChangeCancelsGoal() {
-        Consumer consumer(paused());
+        ThreadedEnsemble ensemble(paused());
         StopCondition goal;
         goal.kind = StopCondition::Kind::Violation;  // this run has no violations
         goal.runAtFullSpeed = false;
-        consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("paused"), WaitTimeoutMs);
-        const VirtualTime stoppedAt = consumer.upTo();
-        consumer.tickAndFlush();
-        QCOMPARE(consumer.upTo().us, stoppedAt.us);
-        QVERIFY(consumer.goals.isEmpty());
+        ensemble.handle.call(&TimeControl::runUntil, goal);
+        EVENTUALLY_VERIFY(ensemble.now() > VirtualTime{});
+
+        ensemble.setSpeed(Paused);
+        EVENTUALLY_COMPARE(ensemble.speeds.last(), u"paused"_s);
+        const VirtualTime stoppedAt = ensemble.now();
+        ensemble.tickAndFlush();
+        QCOMPARE(ensemble.now().us, stoppedAt.us);
+        QVERIFY(ensemble.goals.isEmpty());
     }
 
     void reportsRecordRate() {
-        Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.rates.isEmpty() && consumer.rates.first() > 0, WaitTimeoutMs);
+        ThreadedEnsemble ensemble(quick());
+        EVENTUALLY_VERIFY(!ensemble.rates.isEmpty() && ensemble.rates.first() > 0);
     }
 
     /// The simulation is paused while the lesson waits. A user command completes the task.
     void lessonWaitsForStudent() {
         using Stage = LessonPosition::Stage;
-        SimulatorBackendOptions options = quick();
-        options.scenario = *scenario::parse(
+        SimulatorBackendOptions options = withScenario(
+            quick(),
             "expect leader\nask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\ntask \"T\"\n  kill leader\n"
-            "expect leader not 3\nexplain \"E\"\n",
-            "s");
+            "expect leader not 3\nexplain \"E\"\n");
         options.lessonPage = 1;
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Question}), WaitTimeoutMs);
-        consumer.tickAndFlush();
-        const VirtualTime asked = consumer.upTo();
-        consumer.tickAndFlush();
-        QVERIFY(consumer.upTo() == asked);
-        consumer.handle.call(&LessonControl::continueLesson);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
-        consumer.executeAsUser("kill 3");
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Explanation}), WaitTimeoutMs);
-        QVERIFY(consumer.upTo() > asked);
-        consumer.handle.call(&LessonControl::continueLesson);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Finished}), WaitTimeoutMs);
+        ThreadedEnsemble ensemble(options);
+        EVENTUALLY_VERIFY(ensemble.lesson == (LessonPosition{1, Stage::Question}));
+
+        ensemble.tickAndFlush();
+        const VirtualTime asked = ensemble.now();
+        ensemble.tickAndFlush();
+        QVERIFY(ensemble.now() == asked);
+
+        ensemble.handle.call(&LessonControl::continueLesson);
+        EVENTUALLY_VERIFY(ensemble.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}));
+
+        ensemble.execute("kill 3");
+        EVENTUALLY_VERIFY(ensemble.lesson == (LessonPosition{1, Stage::Explanation}));
+        QVERIFY(ensemble.now() > asked);
+
+        ensemble.handle.call(&LessonControl::continueLesson);
+        EVENTUALLY_VERIFY(ensemble.lesson == (LessonPosition{1, Stage::Finished}));
     }
 
     void stoppingCancelsALongStep() {
         std::string text = "client x at 1\n";
         for (int i = 0; i < 100; ++i)
             text += "repeat 10000 client x: get /\n";
-        SimulatorBackendOptions options = quick();
-        options.scenario = scenario::parse(text +
-                                               "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n"
-                                               "expect leader\nexplain \"E\"\n",
-                                           "s")
-                               .value();
+        SimulatorBackendOptions options =
+            withScenario(quick(), text +
+                                      "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n"
+                                      "expect leader\nexplain \"E\"\n");
         options.lessonPage = 1;
-        Consumer consumer(options);
-        consumer.handle.stop();
+        ThreadedEnsemble ensemble(options);
+        ensemble.handle.stop();
         QCoreApplication::processEvents();
         // Without cancellation the lesson would reach its question or fail at its limit.
-        QVERIFY(consumer.lesson == LessonPosition{});
-        QCOMPARE(consumer.log, QStringList());
+        QVERIFY(ensemble.lesson == LessonPosition{});
+        QCOMPARE(ensemble.log, QStringList());
     }
 
     /// A saved run reproduces the original trace, both in a scenario::Runner and in a backend that replays it.
     void savedRunReproducesTrace() {
         SimulatorBackendOptions options = quick();
         options.config.seed = 5;
-        Consumer live(options);
-        QTRY_VERIFY_WITH_TIMEOUT(live.leader, WaitTimeoutMs);
-        live.executeAsUser("kill leader");
-        live.executeAsUser("client x at all");
-        live.executeAsUser("client x: create /x \"1\"");
-        live.executeAsUser("kill 9");  // rejected because there is no node 9
-        QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, WaitTimeoutMs);
-        const VirtualTime then = live.upTo();
-        QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
-        live.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
-        live.executeAsUser("hold all<->all");
+        ThreadedEnsemble live(options);
+        EVENTUALLY_VERIFY(live.leader);
+
+        live.execute("kill leader");
+        live.execute("client x at all");
+        live.execute("client x: create /x \"1\"");
+        live.execute("kill 9");  // rejected because there is no node 9
+        EVENTUALLY_COMPARE(live.responses.size(), 4);
+        live.pass(3s);
+
+        live.setSpeed(Paused);
+        live.execute("hold all<->all");
         live.handle.call(&TimeControl::stepEvent);
-        live.executeAsUser("hold timers all");
+        live.execute("hold timers all");
         live.handle.call(&TimeControl::stepMessage);
-        live.executeAsUser("restart all");
+        live.execute("restart all");
         live.handle.call(&RunRecorder::requestRunScenario, {{"saved \"here\""}});
         live.handle.stop();
         QCoreApplication::sendPostedEvents();
         QCOMPARE(live.runs.size(), 1);
 
         const auto saved = scenario::parse(live.runs[0].toStdString(), "saved");
-        QVERIFY2(saved.ok(), saved.ok() ? "" : saved.error().message().c_str());
-        QCOMPARE(saved->name.text, std::string("saved \"here\""));
+        QCOMPARE(test::messageOf(saved), "");
+        QCOMPARE(saved->name.text, "saved \"here\"");
         scenario::ScenarioRunner runner(*saved);
         runner.run();
         QVERIFY(!runner.failure());
         trace::StreamHash played(runner.simulator().ensembleSettings());
         played.add(runner.takeBatch());
         QCOMPARE(played.value(), live.hash(options));
-        QCOMPARE(runner.simulator().now().us, live.upTo().us);
+        QCOMPARE(runner.simulator().now().us, live.now().us);
 
         SimulatorBackendOptions again = quick();
         again.scenario = *saved;
         again.isReplay = true;
-        Consumer repeated(again);
-        repeated.executeAsUser("kill 1");  // rejected during a replay
-        QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, WaitTimeoutMs);
-        QCOMPARE(repeated.upTo().us, live.upTo().us);
-        QCOMPARE(repeated.speeds.last(), QStringLiteral("paused"));
+        ThreadedEnsemble repeated(again);
+        repeated.execute("kill 1");  // rejected during a replay
+        EVENTUALLY_COMPARE(repeated.goals.size(), 1);
+        QCOMPARE(repeated.now().us, live.now().us);
+        QCOMPARE(repeated.speeds.last(), u"paused"_s);
         QCOMPARE(repeated.hash(again), live.hash(options));
-        QTRY_COMPARE_WITH_TIMEOUT(repeated.responses.size(), 1, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(repeated.responses.size(), 1);
     }
 
     /// Paxos nodes do not serve clients.
@@ -711,24 +723,19 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.config.protocol = Protocol::Paxos;
         options.clientPort = test::firstOwnPort();
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
-        QVERIFY(std::ranges::none_of(consumer.endpoints, [](const ReplicaEndpoint& each) { return each.port != 0; }));
-        QVERIFY2(consumer.log.isEmpty(), qPrintable(consumer.log.join(u'\n')));
+        ThreadedEnsemble ensemble(options);
+        EVENTUALLY_VERIFY(ensemble.now() > VirtualTime{});
+        QVERIFY(std::ranges::none_of(ensemble.endpoints, [](const ReplicaEndpoint& each) { return each.port != 0; }));
+        QVERIFY2(ensemble.log.isEmpty(), qPrintable(ensemble.log.join(u'\n')));
     }
 
     void playsScenarioOnItsTimeline() {
-        SimulatorBackendOptions options = quick();
-        const auto scenario = scenario::parse(
-            "scenario \"s\"\nensemble zab replicas=5 seed=3\nexpect leader as A\nsay \"There is one.\"\n"
-            "at 4s kill A\nsay \"It is dead.\"\n",
-            "s");
-        options.scenario = *scenario;
-        Consumer consumer(options);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.narrations,
-                                  (QStringList{QStringLiteral("There is one."), QStringLiteral("It is dead.")}),
-                                  WaitTimeoutMs);
-        QVERIFY(consumer.upTo() >= VirtualTime::ofMs(4000));
+        ThreadedEnsemble ensemble(
+            withScenario(quick(),
+                         "scenario \"s\"\nensemble zab replicas=5 seed=3\nexpect leader as A\nsay \"There is one.\"\n"
+                         "at 4s kill A\nsay \"It is dead.\"\n"));
+        EVENTUALLY_COMPARE(ensemble.narrations, (QStringList{u"There is one."_s, u"It is dead."_s}));
+        QVERIFY(ensemble.now() >= test::Time(4s));
     }
 
     /// In slow motion an election takes about ten seconds.
@@ -736,23 +743,23 @@ private slots:
         SimulatorBackendOptions options;
         options.clientPort = 0;
         options.scenario = *scenario::parse("expect leader\nwait 1s\nsay \"There is one.\"\n", "s");
-        Consumer late(options);
-        QTRY_VERIFY_WITH_TIMEOUT(!late.batches.empty() && late.leader, WaitTimeoutMs);
-        QVERIFY(late.batches.front()->endTime > VirtualTime::ofMs(100));
+        ThreadedEnsemble late(options);
+        EVENTUALLY_VERIFY(!late.batches.empty() && late.leader);
+        QVERIFY(late.batches.front()->endTime > test::Time(100ms));
+
         options.scenario = *scenario::parse("say \"Three nodes start.\"\nexpect leader\n", "s");
-        Consumer early(options);
-        QTRY_COMPARE_WITH_TIMEOUT(early.narrations, QStringList{QStringLiteral("Three nodes start.")}, WaitTimeoutMs);
+        ThreadedEnsemble early(options);
+        EVENTUALLY_COMPARE(early.narrations, QStringList{u"Three nodes start."_s});
         QVERIFY(early.batches.front()->endTime == VirtualTime{});
         QVERIFY(!early.leader);
     }
 
     /// The last narration stays visible, and the failure is logged separately.
     void failedStepDoesNotReplaceNarration() {
-        SimulatorBackendOptions options = quick();
-        options.scenario = *scenario::parse("say \"Three nodes.\"\nkill 1\nexpect role 1 leading within 1s\n", "s");
-        Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.filter(QStringLiteral("s:3")).isEmpty(), WaitTimeoutMs);
-        QCOMPARE(consumer.narrations, QStringList{QStringLiteral("Three nodes.")});
+        ThreadedEnsemble ensemble(
+            withScenario(quick(), "say \"Three nodes.\"\nkill 1\nexpect role 1 leading within 1s\n"));
+        EVENTUALLY_VERIFY(!ensemble.log.filter(u"s:3"_s).isEmpty());
+        QCOMPARE(ensemble.narrations, QStringList{u"Three nodes."_s});
     }
 
     /// A manual fault ends the scenario because its steps no longer apply. After a manual write the scenario continues,
@@ -760,72 +767,76 @@ private slots:
     void scenarioEndsWhenUserTakesOver_data() {
         QTest::addColumn<QString>("command");
         QTest::addColumn<QString>("scenario");
-        QTest::newRow("fault") << QStringLiteral("kill 1") << QStringLiteral("wait 600s\nsay late\n");
+        QTest::newRow("fault") << u"kill 1"_s << u"wait 600s\nsay late\n"_s;
         QTest::newRow("write followed by a failing step")
-            << QStringLiteral("client ada at 1") << QStringLiteral("expect role 1 leading within 4s\n");
+            << u"client ada at 1"_s << u"expect role 1 leading within 4s\n"_s;
     }
     void scenarioEndsWhenUserTakesOver() {
         QFETCH(QString, command);
         QFETCH(QString, scenario);
-        SimulatorBackendOptions options = quick();
-        options.scenario = *scenario::parse(scenario.toStdString(), "s");
-        Consumer consumer(options);
+        ThreadedEnsemble ensemble(withScenario(quick(), scenario.toStdString()));
+
         int ends = 0;
-        connect(&consumer.handle.backend().scenarioSignals, &ScenarioSignals::scenarioInterrupted, &consumer,
+        connect(&ensemble.handle.backend().scenarioSignals, &ScenarioSignals::scenarioInterrupted, &ensemble,
                 [&ends] { ++ends; });
-        consumer.executeAsUser(qPrintable(command));
-        QTRY_COMPARE_WITH_TIMEOUT(ends, 1, WaitTimeoutMs);
-        QVERIFY(consumer.narrations.isEmpty());
-        QVERIFY(consumer.log.filter(QStringLiteral("s:")).isEmpty());
+
+        ensemble.execute(command.toStdString());
+        EVENTUALLY_COMPARE(ends, 1);
+        QVERIFY(ensemble.narrations.isEmpty());
+        QVERIFY(ensemble.log.filter(u"s:"_s).isEmpty());
     }
 
     /// In slow motion, each caption stays long enough to be read. Issuing a command, pausing and resuming, or stepping
     /// skips the wait.
     void showsCaptionLongEnoughToRead() {
         SimulatorBackendOptions options = quick();
-        options.speed = SpeedSettings{};
+        options.speed = SlowMotion;
         std::string text;
         for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
             text += std::string("say ") + words + "\n";
         options.scenario = *scenario::parse(text, "s");
+
         // The timer starts before the first caption can appear, so a busy machine can only increase the measured time.
         QElapsedTimer since;
         since.start();
         const qint64 readingMs = SimulatorClock::readingTimeUs({"A", {}}) / 1000;
-        Consumer consumer(options);
+        ThreadedEnsemble ensemble(options);
+
         const auto reaches = [&](int number) {
-            const auto hasEnough = [&] { return consumer.narrations.size() >= number; };
-            return QTest::qWaitFor(hasEnough, WaitTimeoutMs) && consumer.narrations.size() == number;
+            const auto hasEnough = [&] { return ensemble.narrations.size() >= number; };
+            return test::eventually(hasEnough) && ensemble.narrations.size() == number;
         };
+
         QVERIFY(reaches(1));
         QVERIFY(reaches(2));
         QVERIFY(since.elapsed() >= readingMs);
-        QVERIFY(consumer.speeds.contains(QStringLiteral("pausing so that you can read the caption")));
-        consumer.executeAsUser("client ada at 1");
+        QVERIFY(ensemble.speeds.contains(u"pausing so that you can read the caption"_s));
+
+        ensemble.execute("client ada at 1");
         QVERIFY(reaches(3));
+
         since.start();
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{});
+        ensemble.setSpeed(Paused);
+        ensemble.setSpeed(SlowMotion);
         QVERIFY(reaches(4));
         QVERIFY(reaches(5));
         QVERIFY(since.elapsed() >= readingMs);
-        consumer.handle.call(&TimeControl::setSpeed, SpeedSettings{true, true, 1.0});
-        consumer.handle.call(&TimeControl::stepEvent);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.narrations.size(), 7, WaitTimeoutMs);
+
+        ensemble.setSpeed(Paused);
+        ensemble.handle.call(&TimeControl::stepEvent);
+        EVENTUALLY_COMPARE(ensemble.narrations.size(), 7);
     }
 
     void pausedScenarioWaitsAtStart() {
-        SimulatorBackendOptions options = paused();
-        options.scenario = *scenario::parse("kill 1\n", "s");
-        Consumer consumer(options);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
-        QCOMPARE(consumer.upTo().us, std::int64_t{0});
+        ThreadedEnsemble ensemble(withScenario(paused(), "kill 1\n"));
+        EVENTUALLY_COMPARE(ensemble.batches.size(), 1U);
+        QCOMPARE(ensemble.now().us, 0);
     }
 
     void handleJoinsItsThread() {
         for (int i = 0; i < 20; ++i) {
-            Consumer consumer(quick());
-            if (i % 2 == 0) QTRY_VERIFY_WITH_TIMEOUT(!consumer.batches.empty(), WaitTimeoutMs);
+            ThreadedEnsemble ensemble(quick());
+            if (i % 2 == 0) EVENTUALLY_VERIFY(!ensemble.batches.empty());
         }
     }
 };

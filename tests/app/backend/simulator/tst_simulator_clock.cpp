@@ -5,6 +5,7 @@
 
 #include "app/backend/simulator/simulator_clock.h"
 #include "app/common/slow_motion.h"
+#include "tests/support/simulated_ensemble.h"
 #include "tests/support/slow_motion_player.h"
 
 namespace tst_simulator_clock {
@@ -24,23 +25,10 @@ SimulatorClock slowMotionClock() {
     return clock;
 }
 
-simulator::Simulator settled(int voters) {
-    simulator::SimulatorConfig config;
-    config.voterCount = voters;
-    simulator::Simulator simulator(config);
-    simulator.runUntil(VirtualTime::ofMs(5000));
-    return simulator;
-}
-
-void execute(simulator::Simulator& simulator, const char* text) {
-    const auto response = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
-    QVERIFY2(response.ok(), text);
-}
-
 /// Runs the simulator in slow motion until `done` returns true. Returns the elapsed wall time in seconds.
 template <class Done>
-double secondsUntil(simulator::Simulator& simulator, Done done) {
-    return test::SlowMotionPlayer{simulator}.secondsUntil(done, [](const trace::Batch&) {});
+double secondsUntil(test::SimulatedEnsemble& ensemble, Done done) {
+    return test::SlowMotionPlayer{ensemble.simulator}.secondsUntil(done, [](const trace::Batch&) {});
 }
 
 }  // namespace
@@ -54,7 +42,7 @@ private slots:
         clock.addBudget(4000);
         for (const simulator::SimulatorActivity& activity : {Nothing, Write, Election}) {
             clock.updateSpeed(activity, {});
-            QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{10000});
+            QCOMPARE(clock.budgetEndTime({}).us, 10000);
         }
     }
 
@@ -62,11 +50,11 @@ private slots:
         SimulatorClock clock = slowMotionClock();
         clock.addBudget(4000);
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{4000});
+        QCOMPARE(clock.budgetEndTime({}).us, 4000);
         clock.updateSpeed(Write, {});
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{50});  // 10 ms of latency takes 0.8 s
+        QCOMPARE(clock.budgetEndTime({}).us, 50);  // 10 ms of latency takes 0.8 s
         clock.updateSpeed(Election, {});
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{33});  // 1.2 s during an election
+        QCOMPARE(clock.budgetEndTime({}).us, 33);  // 1.2 s during an election
     }
 
     /// The first thing shown in a class, with three and five nodes: a write through a follower, then through the
@@ -78,43 +66,42 @@ private slots:
     }
     void writeTakesFiveSeconds() {
         QFETCH(int, voters);
-        simulator::Simulator simulator = settled(voters);
-        execute(simulator, "client you at all");  // the session opens during the first write
+        test::SimulatedEnsemble ensemble({.voterCount = voters}, 5s);
+        ensemble.execute("client you at all");  // the session opens during the first write
         for (int i = 0; i < 5; ++i) {
-            execute(simulator, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
-            const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequestCount() == 0; });
+            ensemble.execute(i == 0 ? "client you: create /hello a" : "client you: set /hello b");
+            const double seconds =
+                secondsUntil(ensemble, [&] { return ensemble.simulator.pendingClientRequestCount() == 0; });
             QVERIFY2(seconds >= 4 && seconds <= 6, qPrintable(QString::number(seconds)));
-            simulator.runUntil(simulator.now() + VirtualTime::ofMs(300));
+            ensemble.pass(300ms);
         }
     }
 
     /// The round trip is 240 times the latency within a site.
     void showsLocalAndDistantMessagesAtSamePace() {
-        simulator::SimulatorConfig config;
-        config.voterCount = 5;
-        config.latency = VirtualTime{250};
-        simulator::Simulator simulator(config);
-        execute(simulator, "sites East=4,5 West=1,2 North=3 East<->West=60ms East<->North=20ms");
-        simulator.runUntil(VirtualTime::ofMs(5000));
-        execute(simulator, "client you at site:West");
-        simulator.runUntil(VirtualTime::ofMs(6000));
-        simulator.takeBatch();
+        test::SimulatedEnsemble ensemble({.voterCount = 5, .latency = test::Time(250us)}, 0s);
+        ensemble.execute("sites East=4,5 West=1,2 North=3 East<->West=60ms East<->North=20ms");
+        ensemble.pass(5s);
+        ensemble.execute("client you at site:West");
+        ensemble.pass(1s);
+        ensemble.simulator.takeBatch();
 
-        test::SlowMotionPlayer player{simulator};
+        test::SlowMotionPlayer player{ensemble.simulator};
         std::map<std::uint64_t, qint64> sentAtUs;
         qint64 shortestUs = std::numeric_limits<qint64>::max();
         const auto timeProposals = [&](const trace::Batch& batch) {
-            for (const trace::Record& r : batch.records) {
-                const auto* sent = trace::as<trace::MessageSent>(r);
-                if (sent && typeOf(sent->kind).purpose == MessagePurpose::Proposal) sentAtUs[r.seq] = player.wallUs;
-                const auto* received = trace::as<trace::MessageReceived>(r);
+            for (const trace::Record& record : batch.records) {
+                const auto* sent = trace::as<trace::MessageSent>(record);
+                if (sent && typeOf(sent->kind).purpose == MessagePurpose::Proposal)
+                    sentAtUs[record.seq] = player.wallUs;
+                const auto* received = trace::as<trace::MessageReceived>(record);
                 if (received && sentAtUs.contains(received->sent))
                     shortestUs = std::min(shortestUs, player.wallUs - sentAtUs.at(received->sent));
             }
         };
-        execute(simulator, "client you: create /hello a");
+        ensemble.execute("client you: create /hello a");
         const double seconds =
-            player.secondsUntil([&] { return simulator.pendingClientRequestCount() == 0; }, timeProposals);
+            player.secondsUntil([&] { return ensemble.simulator.pendingClientRequestCount() == 0; }, timeProposals);
 
         QVERIFY2(seconds >= 4 && seconds <= 10, qPrintable(QString::number(seconds)));
         QCOMPARE(sentAtUs.size(), std::size_t{4});
@@ -124,41 +111,41 @@ private slots:
     void firstElectionTakesAtMostFiveSeconds_data() { writeTakesFiveSeconds_data(); }
     void firstElectionTakesAtMostFiveSeconds() {
         QFETCH(int, voters);
-        simulator::SimulatorConfig config;
-        config.voterCount = voters;
-        simulator::Simulator simulator(config);
-        const double seconds = secondsUntil(simulator, [&] { return bool(simulator.leader()); });
+        test::SimulatedEnsemble ensemble({.voterCount = voters}, 0s);
+        const double seconds = secondsUntil(ensemble, [&] { return bool(ensemble.leader()); });
         QVERIFY2(seconds >= 2 && seconds <= 5, qPrintable(QString::number(seconds)));
     }
 
     void electionTakesFifteenSeconds_data() { writeTakesFiveSeconds_data(); }
     void electionTakesFifteenSeconds() {
         QFETCH(int, voters);
-        simulator::Simulator simulator = settled(voters);
-        execute(simulator, "kill leader");
-        const double seconds = secondsUntil(simulator, [&] { return bool(simulator.leader()); });
+        test::SimulatedEnsemble ensemble({.voterCount = voters}, 5s);
+        ensemble.execute("kill leader");
+        const double seconds = secondsUntil(ensemble, [&] { return bool(ensemble.leader()); });
         QVERIFY2(seconds >= 10 && seconds <= 18, qPrintable(QString::number(seconds)));
     }
 
     /// A minority that stays in LOOKING keeps resending its votes.
     void minorityVotesDoNotTriggerSlowMotion() {
-        simulator::Simulator simulator = settled(5);
-        execute(simulator, "cut 1,2<->3,4,5");
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(10'000));
-        QVERIFY(simulator.leader());
-        const VirtualTime until = simulator.now() + VirtualTime::ofMs(10'000);
-        const double seconds = secondsUntil(simulator, [&] { return simulator.now() >= until; });
+        test::SimulatedEnsemble ensemble({.voterCount = 5}, 5s);
+        ensemble.execute("cut 1,2<->3,4,5");
+        ensemble.pass(10s);
+        QVERIFY(ensemble.leader());
+        const VirtualTime until = ensemble.simulator.now() + VirtualTime::ofMs(10'000);
+        const double seconds = secondsUntil(ensemble, [&] { return ensemble.simulator.now() >= until; });
         QVERIFY2(seconds < 10.5, qPrintable(QString::number(seconds)));
     }
 
     /// A link that is 50 times slower adds a few seconds rather than 40, and its message moves without jumps.
     void speedsUpSmoothlyForDelayedMessage() {
-        simulator::Simulator simulator = settled(3);
-        execute(simulator, "delay leader->all 500ms");
-        execute(simulator, "client x at leader");
-        execute(simulator, "client x: create /a");
-        const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequestCount() == 0; });
+        test::SimulatedEnsemble ensemble({.voterCount = 3}, 5s);
+        ensemble.execute("delay leader->all 500ms");
+        ensemble.execute("client x at leader");
+        ensemble.execute("client x: create /a");
+        const double seconds =
+            secondsUntil(ensemble, [&] { return ensemble.simulator.pendingClientRequestCount() == 0; });
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
+
         SimulatorClock clock = slowMotionClock();
         clock.updateSpeed(Write, {});
         double before = clock.speedFactor();
@@ -188,22 +175,26 @@ private slots:
     void rateLimitsPausesAtCommits() {
         const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
         SimulatorClock clock = slowMotionClock();
+
         clock.updateSpeed(Write, {});
         clock.observe({&commit, 1});
         clock.addBudget(slow_motion::CommitPauseUs);
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
+        QCOMPARE(clock.budgetEndTime({}).us, 0);
         clock.addBudget(8000);
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{100});
+        QCOMPARE(clock.budgetEndTime({}).us, 100);
+
         clock.observe({&commit, 1});
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{100});
+        QCOMPARE(clock.budgetEndTime({}).us, 100);
+
         clock.addBudget(SimulatorClock::MinAutoPauseIntervalUs);
         clock.observe({&commit, 1});
         clock.addBudget(8000);
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
+        QCOMPARE(clock.budgetEndTime({}).us, 0);
+
         clock.setSpeed(SpeedSettings{false, false, 1.0});
         clock.observe({&commit, 1});
         clock.addBudget(8000);
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{8000});
+        QCOMPARE(clock.budgetEndTime({}).us, 8000);
     }
 
     /// Without a pause, the next messages would immediately replace the caption that explains Paxos.
@@ -212,15 +203,17 @@ private slots:
         const trace::Record own{1, {}, 0, NodeId{2}, proposed};
         proposed.reporter = NodeId{4};
         const trace::Record adopted{2, {}, 0, NodeId{2}, proposed};
+
         SimulatorClock clock = slowMotionClock();
         clock.observe({&own, 1});
         clock.addBudget(4000);
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{4000});
+        QCOMPARE(clock.budgetEndTime({}).us, 4000);
+
         clock.observe({&adopted, 1});
         clock.addBudget(slow_motion::ValueAdoptedPauseUs);
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
+        QCOMPARE(clock.budgetEndTime({}).us, 0);
         clock.addBudget(4000);
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{4000});
+        QCOMPARE(clock.budgetEndTime({}).us, 4000);
     }
 
     void spendsBudgetAcrossSpeedChange() {
@@ -229,7 +222,7 @@ private slots:
         clock.updateSpeed(Write, {});
         clock.spendBudget(VirtualTime{25});  // costs 2000 us of wall time
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{2000});
+        QCOMPARE(clock.budgetEndTime({}).us, 2000);
     }
 
     void carriesOverRemainders() {
@@ -250,20 +243,20 @@ private slots:
         clock.addBudget(60'000'000);
         QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{SimulatorClock::MaxBudgetUs});
         clock.discardBudget();
-        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
+        QCOMPARE(clock.budgetEndTime({}).us, 0);
     }
 
     void reportsSpeedAndReason() {
         SimulatorClock clock = slowMotionClock();
-        QCOMPARE(clock.speedReport(16'000).reason.english, std::string("1x"));
+        QCOMPARE(clock.speedReport(16'000).reason.english, "1x");
         clock.updateSpeed(Write, {});
-        QCOMPARE(clock.speedReport(16'000).reason.english, std::string("slow motion: messages in flight"));
+        QCOMPARE(clock.speedReport(16'000).reason.english, "slow motion: messages in flight");
         QCOMPARE(clock.speedReport(0).speed, 1.0 / 80);
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.speedReport(16'000).reason.english, std::string("slow motion: messages in flight"));
-        QCOMPARE(clock.speedReport(SimulatorClock::IdleDelayUs).reason.english, std::string("1x"));
+        QCOMPARE(clock.speedReport(16'000).reason.english, "slow motion: messages in flight");
+        QCOMPARE(clock.speedReport(SimulatorClock::IdleDelayUs).reason.english, "1x");
         clock.setSpeed(SpeedSettings{true, true, 1.0});
-        QCOMPARE(clock.speedReport(0).reason.english, std::string("paused"));
+        QCOMPARE(clock.speedReport(0).reason.english, "paused");
         QCOMPARE(clock.speedReport(0).speed, 0.0);
     }
 };
