@@ -8,8 +8,8 @@
 #include "app/cli/arguments.h"
 #include "app/cli/history_actions.h"
 #include "app/cluster/directory/cluster_history.h"
-#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/recordings.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_history {
 
@@ -70,16 +70,12 @@ struct Trace {
 
 /// Executes one command per second, starting at 3 s. An empty command only waits.
 Trace simulate(const std::vector<std::string>& commands, Protocol protocol = Protocol::Zab) {
-    simulator::SimulatorConfig config;
-    config.protocol = protocol;
-    simulator::Simulator simulator(config);
-    simulator.runUntil(VirtualTime::ofMs(3000));
-    for (const std::string& text : commands) {
-        if (!text.empty() && !simulator.execute(command::parse(text).value(), trace::CommandSource::User))
-            qFatal("rejected: %s", text.c_str());
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(1000));
+    test::SimulatedEnsemble ensemble({.protocol = protocol});
+    for (const std::string& line : commands) {
+        if (!line.empty()) ensemble.execute(line);
+        ensemble.pass(1s);
     }
-    return {simulator.ensembleSettings(), simulator.takeBatch()};
+    return {ensemble.simulator.ensembleSettings(), ensemble.simulator.takeBatch()};
 }
 
 /// Writes at 5, 6 and 7 s, of which the last fails. A slow write at 9 s. An expiry at 12 s.

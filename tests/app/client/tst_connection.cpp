@@ -19,16 +19,20 @@ private slots:
         saveConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red, tls});
         for (int i = 0; i < 20; ++i)
             saveConnection({u"host:%1"_s.arg(i + 1)});
+
         const QList<SavedConnection> saved = savedConnections();
         QCOMPARE(saved.size(), 11);
         QCOMPARE(saved.first().address, u"host:20"_s);
+
         const SavedConnection found = connectionFor(u"a:1"_s);
         QCOMPARE(found.title(), u"Production"_s);
         QVERIFY(found.color == SavedConnection::Color::Red);
         QVERIFY(found.tls == tls);
+
         saveConnection({u"a:1"_s, u"Test"_s});
         QCOMPARE(savedConnections().size(), 11);
         QCOMPARE(savedConnections().first().title(), u"Test"_s);
+
         forgetConnection(u"a:1"_s);
         QCOMPARE(connectionFor(u"a:1"_s).title(), u"a:1"_s);
     }

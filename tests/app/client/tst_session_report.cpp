@@ -24,6 +24,7 @@ private slots:
         QCOMPARE(client.requestCount, qint64{24});
         QCOMPARE(client.lastOperation, u"SETD"_s);
         QCOMPARE(client.meanLatencyMs, 7.0);
+
         const EphemeralsBySession owners = parseEphemerals(
             "SessionTracker dump:\nGlobal Sessions(2):\n0x100019db9f00000\t10000ms\n0x200019db9ea0000\t10000ms\n"
             "ephemeral nodes dump:\nSessions with Ephemerals (1):\n0x200019db9ea0000:\n\t/app/x1\n\t/app/s1\n"

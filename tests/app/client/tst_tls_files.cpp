@@ -8,6 +8,7 @@
 
 #include "app/client/four_letter_word.h"
 #include "app/client/tls_files.h"
+#include "tests/support/waiting.h"
 
 namespace tst_tls_files {
 
@@ -17,8 +18,6 @@ using namespace qs::net;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int WaitTimeoutMs = 30'000;
 
 constexpr const char* Certificate = R"(-----BEGIN CERTIFICATE-----
 MIIBbzCCARWgAwIBAgIUUdAPDkQp6nYn6vFl/hXHh20z8k8wCgYIKoZIzj0EAwIw
@@ -88,6 +87,7 @@ private slots:
             });
         });
         QVERIFY(server.listen(QHostAddress::LocalHost));
+
         const ServerEndpoint at{u"127.0.0.1"_s, server.serverPort()};
         QByteArray response;
         QString error;
@@ -95,12 +95,14 @@ private slots:
             response = received;
             error = why;
         };
+
         sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingResponseBytes, this, take);
-        QTRY_VERIFY_WITH_TIMEOUT(!error.isEmpty(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!error.isEmpty());
         QVERIFY2(error.contains(u"host name"_s), qPrintable(error));
+
         files.verifyHostname = false;
         sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingResponseBytes, this, take);
-        QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(response, QByteArray("received srvr"));
     }
 
 private:

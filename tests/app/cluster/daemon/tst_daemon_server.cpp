@@ -10,15 +10,17 @@
 #include "app/cluster/daemon/daemon_server.h"
 #include "app/cluster/directory/cluster_history.h"
 #include "engine/trace/recording/trace_window.h"
-#include "tests/support/batches.h"
+#include "tests/support/handwritten_trace.h"
 #include "tests/support/results.h"
 #include "tests/support/timers.h"
+#include "tests/support/waiting.h"
 
 namespace tst_daemon_server {
 
 using namespace qs;
 using namespace qs::backend;
 using namespace qs::cluster;
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -43,7 +45,7 @@ public:
         emit commandFinished(QString::fromStdString(command::format(command)), true,
                              "done: " + command::format(command));
     }
-    void reportStatus() override { emit statusReported(QStringLiteral("idle")); }
+    void reportStatus() override { emit statusReported(u"idle"_s); }
     std::atomic<int> executed = 0;
     std::atomic<bool> isArmed = false;
 };
@@ -64,6 +66,8 @@ public:
         });
         backend.start();
     }
+    void execute(const char* line) { backend.execute(command::parse(line).value(), trace::CommandSource::User); }
+
     DaemonBackend backend;
     std::vector<std::uint64_t> records;
     std::size_t texts = 0;
@@ -95,7 +99,8 @@ class TstDaemonServer : public QObject {
     std::unique_ptr<CommandDispatcher> m_dispatcher;
     std::unique_ptr<HistoryWriter> m_history;
     std::unique_ptr<DaemonServer> m_server;
-    std::unique_ptr<test::Batches> m_batches;
+    std::optional<test::HandwrittenTrace> m_trace;
+    std::int64_t m_startUnixMs = 0;
 
     void startDaemon(std::uint64_t maxBytes = 1U << 24U) {
         m_handle = std::make_unique<BackendHandle>(std::make_unique<IdleBackend>());
@@ -105,27 +110,24 @@ class TstDaemonServer : public QObject {
             std::make_unique<HistoryWriter>(m_options.cluster.historyDirectory(),
                                             trace::RecordingHeader{settingsOf(m_options), ++m_startUnixMs}, maxBytes);
         m_server = std::make_unique<DaemonServer>(m_options.cluster, m_history->recording(), *m_handle, *m_dispatcher);
-        m_batches = std::make_unique<test::Batches>();
+        m_trace.emplace();
         QVERIFY(test::messageOf(m_server->listen()).empty());
     }
     void feedRecords(int count) {
-        for (int i = 0; i < count; ++i)
-            m_batches->add(VirtualTime{++m_now}, 1, trace::ServingStopped{});
-        feed(m_batches->take());
+        for (int i = 0; i < count; ++i) {
+            m_trace->pass(1us);
+            m_trace->add(1, trace::ServingStopped{});
+        }
+        flush();
     }
-    void feed(const trace::Batch& batch) {
-        m_history->append(batch);
+    void flush() {
+        m_history->append(m_trace->takeBatch());
         m_server->publishTrace();
     }
-    std::int64_t m_startUnixMs = 0;
-    std::int64_t m_now = 0;
 
 private slots:
     void initTestCase() { m_options.servers.membership = Membership::ofSize(3, 0); }
-    void init() {
-        m_now = 0;
-        startDaemon();
-    }
+    void init() { startDaemon(); }
     void cleanup() {
         m_server.reset();
         m_dispatcher.reset();
@@ -138,23 +140,27 @@ private slots:
         QFile left(m_address.path());
         QVERIFY(left.open(QIODevice::WriteOnly));
         QVERIFY(m_options.cluster.state() == Cluster::State::Crashed);
+
         startDaemon();
         feedRecords(1);
         const DaemonClient client(m_options);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        EVENTUALLY_COMPARE(client.records.size(), 1U);
     }
+
     /// A frozen daemon accepts connections but sends nothing. The GUI keeps waiting and logs a message.
     void reportsUnresponsiveDaemon() {
         m_server.reset();
         QLocalServer silent;
         QVERIFY(silent.listen(m_address.path()));
+
         DaemonClient client(m_options);
         QSignalSpy logged(&client.backend, &Backend::messageLogged);
         QSignalSpy failed(&client.backend, &Backend::failed);
-        QVERIFY(logged.wait(10'000));
-        QVERIFY(english(logged.first().first()).contains(QStringLiteral("is not responding")));
+        EVENTUALLY_VERIFY(!logged.isEmpty());
+        QVERIFY(english(logged.first().first()).contains(u"is not responding"_s));
         QCOMPARE(failed.count(), 0);
     }
+
     void doesNotReconnectAfterMalformedMessage() {
         m_server.reset();
         QLocalServer malformedServer;
@@ -164,9 +170,11 @@ private slots:
             ++connections;
             malformedServer.nextPendingConnection()->write(QByteArray(8, '\0'));
         });
+
         DaemonClient client(m_options);
         QSignalSpy failed(&client.backend, &Backend::failed);
-        QVERIFY(failed.wait(10'000));
+        EVENTUALLY_VERIFY(!failed.isEmpty());
+
         QCoreApplication::processEvents();
         test::fireTimer(client.backend, "retryTimer");
         QCoreApplication::processEvents();  // The server would accept a second connection here.
@@ -176,25 +184,27 @@ private slots:
 
     /// A GUI receives the records from before it connected, and all later ones.
     void sendsFullTraceToEveryClient() {
-        feed({VirtualTime{}, {}, {"a text without records"}, {}, {}, {}, {}});
+        m_trace->text("a text without records");
+        flush();
         feedRecords(3);
         feedRecords(100'000);
         DaemonClient first(m_options);
-        QTRY_COMPARE(first.records.size(), std::size_t{100'003});
+        EVENTUALLY_COMPARE(first.records.size(), 100'003U);
+
         feedRecords(2);
         DaemonClient second(m_options);
-        QTRY_COMPARE(first.records.size(), std::size_t{100'005});
-        QTRY_COMPARE(second.records.size(), std::size_t{100'005});
+        EVENTUALLY_COMPARE(first.records.size(), 100'005U);
+        EVENTUALLY_COMPARE(second.records.size(), 100'005U);
         for (const DaemonClient* each : {&first, &second}) {
-            QCOMPARE(each->texts, std::size_t{1});
+            QCOMPARE(each->texts, 1U);
             for (std::size_t i = 0; i < each->records.size(); ++i)
                 QCOMPARE(each->records[i], std::uint64_t{i + 1});
         }
-        trace::Batch nothing;
-        nothing.endTime = VirtualTime{m_now + 5'000};
-        feed(nothing);
-        QTRY_VERIFY(first.upTo == nothing.endTime);
-        QTRY_VERIFY(second.upTo == nothing.endTime);
+
+        m_trace->pass(5ms);
+        flush();
+        EVENTUALLY_VERIFY(first.upTo == m_trace->now());
+        EVENTUALLY_VERIFY(second.upTo == m_trace->now());
     }
 
     void routesResponsesToRequester() {
@@ -204,20 +214,23 @@ private slots:
         QSignalSpy secondResponses(&second.backend, &Backend::commandFinished);
         QSignalSpy status(&second.backend, &Backend::statusReported);
         feedRecords(1);
-        QTRY_COMPARE(first.records.size(), std::size_t{1});
-        QTRY_COMPARE(second.records.size(), std::size_t{1});
-        first.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
-        second.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        EVENTUALLY_COMPARE(first.records.size(), 1U);
+        EVENTUALLY_COMPARE(second.records.size(), 1U);
+
+        first.execute("kill 1");
+        second.execute("kill 2");
         second.backend.reportStatus();
-        first.backend.execute(command::parse("restart 3").value(), trace::CommandSource::User);
-        QTRY_COMPARE(firstResponses.size(), 2);
-        QTRY_COMPARE(secondResponses.size(), 1);
-        QTRY_COMPARE(status.size(), 1);
-        QCOMPARE(english(firstResponses.at(0).at(2)), QStringLiteral("done: kill 1"));
-        QCOMPARE(firstResponses.at(1).at(0).toString(), QStringLiteral("restart 3"));
-        QCOMPARE(english(secondResponses.at(0).at(2)), QStringLiteral("done: kill 2"));
-        QCOMPARE(status.at(0).at(0).toString(), QStringLiteral("idle"));
+        first.execute("restart 3");
+
+        EVENTUALLY_COMPARE(firstResponses.size(), 2);
+        EVENTUALLY_COMPARE(secondResponses.size(), 1);
+        EVENTUALLY_COMPARE(status.size(), 1);
+        QCOMPARE(english(firstResponses.at(0).at(2)), u"done: kill 1"_s);
+        QCOMPARE(firstResponses.at(1).at(0).toString(), u"restart 3"_s);
+        QCOMPARE(english(secondResponses.at(0).at(2)), u"done: kill 2"_s);
+        QCOMPARE(status.at(0).at(0).toString(), u"idle"_s);
     }
+
     /// The servers need the password, but it must not appear in the GUI's logs.
     void forwardsPasswordButRedactsIt() {
         DaemonClient client(m_options);
@@ -226,25 +239,28 @@ private slots:
         QStringList given;
         connect(&m_handle->backend(), &Backend::commandFinished, &client.backend,
                 [&given](const QString& command) { given.append(command); });
-        client.backend.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
-        QTRY_COMPARE(answered.count(), 1);
-        QTRY_COMPARE(given.count(), 1);
-        QVERIFY(given.first().contains(QStringLiteral("secret")));
-        QVERIFY(answered.first().first().toString().startsWith(QStringLiteral("client a: auth hashed \"a:")));
+
+        client.execute("client a: auth digest a:secret");
+        EVENTUALLY_COMPARE(answered.count(), 1);
+        EVENTUALLY_COMPARE(given.count(), 1);
+        QVERIFY(given.first().contains(u"secret"_s));
+        QVERIFY(answered.first().first().toString().startsWith(u"client a: auth hashed \"a:"_s));
     }
+
     void dropsResponseForDisconnectedClient() {
         auto first = std::make_unique<DaemonClient>(m_options);
         DaemonClient second(m_options);
         QSignalSpy secondResponses(&second.backend, &Backend::commandFinished);
         feedRecords(1);
-        QTRY_COMPARE(first->records.size(), std::size_t{1});
-        QTRY_COMPARE(second.records.size(), std::size_t{1});
-        first->backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        EVENTUALLY_COMPARE(first->records.size(), 1U);
+        EVENTUALLY_COMPARE(second.records.size(), 1U);
+
+        first->execute("kill 1");
         first->backend.stop();
         first.reset();
-        second.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
-        QTRY_COMPARE(secondResponses.size(), 1);
-        QCOMPARE(english(secondResponses.at(0).at(2)), QStringLiteral("done: kill 2"));
+        second.execute("kill 2");
+        EVENTUALLY_COMPARE(secondResponses.size(), 1);
+        QCOMPARE(english(secondResponses.at(0).at(2)), u"done: kill 2"_s);
         QCOMPARE(static_cast<IdleBackend&>(m_handle->backend()).executed.load(), 2);
     }
 
@@ -252,11 +268,12 @@ private slots:
         DaemonClient client(m_options);
         QSignalSpy answered(&client.backend, &Backend::commandFinished);
         feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
-        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        EVENTUALLY_COMPARE(client.records.size(), 1U);
+
+        client.execute("kill 1");
         client.backend.stop();
         QCOMPARE(answered.size(), 1);
-        QCOMPARE(answered.at(0).at(0).toString(), QStringLiteral("kill 1"));
+        QCOMPARE(answered.at(0).at(0).toString(), u"kill 1"_s);
         QVERIFY(!answered.at(0).at(1).toBool());
     }
 
@@ -264,24 +281,28 @@ private slots:
         const std::atomic<bool>& isArmed = static_cast<IdleBackend&>(m_handle->backend()).isArmed;
         DaemonClient owner(m_options);
         owner.backend.setTrigger({"Applied", {}, {}});
-        QTRY_VERIFY(isArmed);
+        EVENTUALLY_VERIFY(isArmed);
+
         DaemonClient other(m_options);
         QSignalSpy responses(&other.backend, &Backend::commandFinished);
         other.backend.setTrigger({});
-        QTRY_COMPARE(responses.size(), 1);
+        EVENTUALLY_COMPARE(responses.size(), 1);
         QVERIFY(!responses.first().at(1).toBool() && isArmed);
+
         owner.backend.stop();
-        QTRY_VERIFY(!isArmed);
+        EVENTUALLY_VERIFY(!isArmed);
     }
+
     void clientDetectsDaemonExit() {
         DaemonClient client(m_options);
         QSignalSpy ended(&client.backend, &Backend::failed);
         QSignalSpy answered(&client.backend, &Backend::commandFinished);
         feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        EVENTUALLY_COMPARE(client.records.size(), 1U);
+
         m_server.reset();
-        QTRY_COMPARE(ended.size(), 1);
-        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        EVENTUALLY_COMPARE(ended.size(), 1);
+        client.execute("kill 1");
         QCOMPARE(answered.size(), 1);
         QVERIFY(!answered.at(0).at(1).toBool());
     }
@@ -295,16 +316,19 @@ private slots:
         DaemonClient client(m_options);
         for (std::size_t count = Segment; count <= 12 * Segment; count += Segment) {
             feedRecords(Segment);
-            QTRY_COMPARE(client.records.size(), count);
+            EVENTUALLY_COMPARE(client.records.size(), count);
         }
+
         qint64 bytes = 0;
         for (const QString& file : historyFiles(m_options.cluster.historyDirectory()))
             bytes += QFileInfo(file).size();
         QVERIFY2(bytes > Limit / 2 && bytes <= Limit, QByteArray::number(bytes));
+
         DaemonClient late(m_options);
-        QTRY_VERIFY(!late.records.empty() && late.records.back() == 12 * Segment);
+        EVENTUALLY_VERIFY(!late.records.empty() && late.records.back() == 12 * Segment);
         QVERIFY(late.records.front() > 1 && late.records.size() > Segment);
     }
+
     /// Without any history, a GUI that has not read for a long time continues at the latest checkpoint.
     void slowClientSkipsToThePresent() {
         constexpr std::size_t Total = 12 * trace::Recorder::LongSegmentRecords;
@@ -312,34 +336,39 @@ private slots:
         startDaemon(0);
         DaemonClient client(m_options);
         feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        EVENTUALLY_COMPARE(client.records.size(), 1U);
+
         feedRecords(Total - 1);
-        QTRY_COMPARE(client.records.back(), Total);
+        EVENTUALLY_COMPARE(client.records.back(), Total);
         QVERIFY(client.records.size() < Total / 2);
         QVERIFY(historyFiles(m_options.cluster.historyDirectory()).isEmpty());
     }
+
     void sharesReadTracingBetweenGuis() {
         DaemonClient first(m_options);
         QSignalSpy changes(&first.backend.serverSignals, &ServerSignals::readTracingChanged);
-        QTRY_COMPARE(changes.size(), 1);
+        EVENTUALLY_COMPARE(changes.size(), 1);
         first.backend.setReadTracing(true);
-        QTRY_COMPARE(changes.last(), QVariantList{true});
+        EVENTUALLY_COMPARE(changes.last(), QVariantList{true});
+
         DaemonClient second(m_options);
         QSignalSpy initial(&second.backend.serverSignals, &ServerSignals::readTracingChanged);
-        QTRY_COMPARE(initial.size(), 1);
+        EVENTUALLY_COMPARE(initial.size(), 1);
         QCOMPARE(initial.last(), QVariantList{true});
     }
+
     /// The last records explain why a cluster stopped, so they must reach the GUI before the failure message.
     void deliversLastRecordsBeforeFailure() {
         DaemonClient client(m_options);
         QSignalSpy over(&client.backend, &Backend::failed);
         feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        EVENTUALLY_COMPARE(client.records.size(), 1U);
+
         feedRecords(30'000);
         m_server->announceStop("why");
-        QTRY_COMPARE(over.size(), 1);
-        QCOMPARE(english(over.at(0).at(0)), QStringLiteral("why"));
-        QCOMPARE(client.records.size(), std::size_t{30'001});
+        EVENTUALLY_COMPARE(over.size(), 1);
+        QCOMPARE(english(over.at(0).at(0)), u"why"_s);
+        QCOMPARE(client.records.size(), 30'001U);
     }
 
     void rejectsDifferentMembership() {
@@ -348,9 +377,10 @@ private slots:
         other.servers.membership = Membership::ofSize(5, 0);
         DaemonClient client(other);
         QSignalSpy refused(&client.backend, &Backend::failed);
-        QTRY_COMPARE(refused.size(), 1);
-        QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("different members")));
+        EVENTUALLY_COMPARE(refused.size(), 1);
+        QVERIFY(english(refused.at(0).at(0)).contains(u"different members"_s));
     }
+
     /// Other clients stay connected.
     void disconnectsClientThatSendsGarbage() {
         DaemonClient client(m_options);
@@ -359,9 +389,10 @@ private slots:
         QVERIFY(malformedClient.waitForConnected());
         QSignalSpy gone(&malformedClient, &QLocalSocket::disconnected);
         malformedClient.write("GET / HTTP/1.1\r\n\r\n");
-        QTRY_COMPARE(gone.size(), 1);
+        EVENTUALLY_COMPARE(gone.size(), 1);
+
         feedRecords(1);
-        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        EVENTUALLY_COMPARE(client.records.size(), 1U);
     }
 };
 

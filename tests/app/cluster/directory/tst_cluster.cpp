@@ -92,12 +92,14 @@ private slots:
         const QString path = set.configPaths().first();
         append(path, "# \xe9t\xe9\n");
         const QByteArray before = contentOf(path);
+
         for (const char* setting :
              {"tickTime=0", "tiktime=5", "clientPort=5", "server.4=h:1:2", "tickTime", "snapCount=5\\",
               "snapCount=5\ndataDir=/", "consensus=multipaxos", "reconfigEnabled=maybe"})
             QVERIFY2(!changeConfig(set, {{u"snapCount=50"_s, QString::fromLatin1(setting)}}).ok(), setting);
         QVERIFY(!test::onFullDisk([&] { return changeConfig(set, {{u"snapCount=50"_s}}).ok(); }));
         QCOMPARE(contentOf(path), before);
+
         QVERIFY(*changeConfig(set, {{u"snapCount=50"_s}}));
         QCOMPARE(contentOf(path), before + "snapCount=50\n");
         QVERIFY(!*changeConfig(set, {{u"snapCount=50"_s}}));
@@ -107,6 +109,7 @@ private slots:
         const Cluster cluster = *Cluster::create(u"a"_s, {});
         append(cluster.serverLogPath(NodeId{2}), "2020-01-01 00:00:02,000 WARN  b\n2020-01-01 00:00:04,000 INFO  par");
         append(cluster.logPath(), "2020-01-01 00:00:01,000 INFO  a\n2020-01-01 00:00:03,000 ERROR c\n");
+
         ClusterLogReader reader(cluster);
         const auto messages = [&] {
             QStringList out;
@@ -115,6 +118,7 @@ private slots:
             return out.join(u',');
         };
         QCOMPARE(messages(), u"INFO a,WARN b,ERROR c"_s);
+
         append(cluster.serverLogPath(NodeId{2}), "tial\ncannot start\n");
         QCOMPARE(messages(), u"INFO partial,ERROR cannot start"_s);
         QCOMPARE(messages(), QString());
@@ -125,6 +129,7 @@ private slots:
         ClusterPlan plan;
         plan.existingConfigs = original.directory();
         QVERIFY(Cluster::create(u"b"_s, plan).error().message().ends_with("belongs to another cluster"));
+
         const Cluster copy(Cluster::rootDirectory() + u"/b"_s);
         std::filesystem::copy(original.directory().toStdString(), copy.directory().toStdString(),
                               std::filesystem::copy_options::recursive);
@@ -143,11 +148,13 @@ private slots:
         QVERIFY(here.mkpath(u"10/data"_s) && here.mkpath(u"1/data/backup"_s));
         QVERIFY(QFile::copy(here.filePath(u"1/zoo.cfg"_s), here.filePath(u"10/zoo.cfg"_s)));
         QVERIFY(QFile::link(outside.path(), here.filePath(u"2/data/version-2"_s)));
+
         QVERIFY(cluster.remove().ok());
         QCOMPARE(here.entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  (QStringList{u"1"_s, u"10"_s, u"notes.txt"_s}));
         QVERIFY(here.exists(u"10/zoo.cfg"_s) && here.exists(u"1/data/backup"_s) && !here.exists(u"1/data/myid"_s));
         QVERIFY(here.exists(u"1/zoo.cfg.mine"_s) && QFileInfo::exists(outside.filePath(u"precious"_s)));
+
         QVERIFY(Cluster::names().isEmpty());
         QVERIFY(!Cluster::create(u"a"_s, {}).ok());
         QVERIFY(here.exists(u"notes.txt"_s));

@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include "app/common/process/async_line_reader.h"
+#include "tests/support/waiting.h"
 
 namespace tst_line_input {
 
@@ -40,7 +41,7 @@ private slots:
         AsyncLineReader input(m_pipe[0]);
         QSignalSpy lines(&input, &AsyncLineReader::lineRead);
         write("kill 1\r\n\nstatus\n");
-        QTRY_COMPARE(lines.size(), 3);
+        EVENTUALLY_COMPARE(lines.size(), 3);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("kill 1"));
         QCOMPARE(lines[1][0].toByteArray(), QByteArray(""));
         QCOMPARE(lines[2][0].toByteArray(), QByteArray("status"));
@@ -50,10 +51,10 @@ private slots:
         AsyncLineReader input(m_pipe[0]);
         QSignalSpy lines(&input, &AsyncLineReader::lineRead);
         write("sta");
-        QTRY_VERIFY(isDrained());
+        EVENTUALLY_VERIFY(isDrained());
         QVERIFY(lines.isEmpty());
         write("tus\nki");
-        QTRY_COMPARE(lines.size(), 1);
+        EVENTUALLY_COMPARE(lines.size(), 1);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("status"));
     }
 
@@ -63,7 +64,7 @@ private slots:
         QSignalSpy ended(&input, &AsyncLineReader::inputEnded);
         write("quit");
         closeWriter();
-        QTRY_COMPARE(ended.size(), 1);
+        EVENTUALLY_COMPARE(ended.size(), 1);
         QCOMPARE(lines.size(), 1);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("quit"));
         input.setEnabled(true);             // does not emit ended() again
@@ -78,10 +79,10 @@ private slots:
         const QByteArray piece(AsyncLineReader::MaxLineBytes / 2, 'x');
         for (int i = 0; i < 6; ++i) {
             write(piece);
-            QTRY_VERIFY(isDrained());  // Writing to a full pipe would block forever.
+            EVENTUALLY_VERIFY(isDrained());  // Writing to a full pipe would block forever.
         }
         write("\nstatus\n");
-        QTRY_COMPARE(lines.size(), 1);
+        EVENTUALLY_COMPARE(lines.size(), 1);
         QCOMPARE(overlong.size(), 1);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("status"));
     }
@@ -94,7 +95,7 @@ private slots:
         QCoreApplication::processEvents();  // The pipe is readable, so an enabled reader would run here.
         QVERIFY(lines.isEmpty());
         input.setEnabled(true);
-        QTRY_COMPARE(lines.size(), 1);
+        EVENTUALLY_COMPARE(lines.size(), 1);
     }
 };
 
