@@ -2,15 +2,15 @@
 // QS_SERVERS lists their TLS addresses, and QS_FOLDER is the certificate directory. Server 3 allows only the srvr
 // four-letter word.
 #include <QPlainTextEdit>
-#include <QPushButton>
+#include <QTest>
 
 #include "app/client/tls_files.h"
 #include "app/gui/tabs/clusters/remote/server_table.h"
 #include "app/gui/tabs/clusters/remote/session_table.h"
 #include "app/gui/views/charts/time_chart.h"
-#include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::client;
@@ -27,15 +27,13 @@ private slots:
             loadTls({true, folder + u"/ca.pem"_s, folder + u"/client.pem"_s, folder + u"/client.key"_s}, {});
         QCOMPARE(loaded.error, QString());
         open(SavedConnection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"many"_s), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"many"_s));
     }
     void cleanup() { delete m_window; }
 
     void showsRoleAndMetricsOfEachServer() {
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTableModel::Role).count(u"follower"_s), 2,
-                                  WaitTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTableModel::Role).count(u"leader"_s), 1,
-                                  WaitTimeoutMs);
+        EVENTUALLY_COMPARE(columnOf("attachServers", ServerTableModel::Role).count(u"follower"_s), 2);
+        EVENTUALLY_COMPARE(columnOf("attachServers", ServerTableModel::Role).count(u"leader"_s), 1);
         for (const QString& znodes : columnOf("attachServers", ServerTableModel::Znodes))
             QVERIFY2(QLocale().toInt(znodes) > Many, qPrintable(znodes));
         for (const auto column : {ServerTableModel::Zxid, ServerTableModel::Latency, ServerTableModel::Connections})
@@ -51,57 +49,56 @@ private slots:
                     out += curve.points.size() > 1 && curve.points.at(1).y() > Many;
             return out;
         };
-        QTRY_COMPARE_WITH_TIMEOUT(curves(), 3, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(curves(), 3);
     }
 
     /// The names total more than 1 MB, which the Java client would reject.
     void listsHundredThousandChildren() {
-        type(u"/many/service-099999"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/many/service-099999"), WaitTimeoutMs);
+        goTo("/many/service-099999");
         QCOMPARE(childNamesOf("/many").size(), Many);
-        QCOMPARE(text()->toPlainText(), u"99999"_s);
+        QCOMPARE(dataField()->toPlainText(), u"99999"_s);
     }
 
     /// The script copies each value of /config to /echo, and creates a znode named after the value.
     void savesOnlyWhenAllowedAndFollowsWatches() {
         selectZnode("/config");
-        QTest::keyClicks(text(), u"early"_s);
+        QTest::keyClicks(dataField(), u"early"_s);
         QVERIFY(!editor().canSave());
+
         allowChanges();
-        QTest::keyClicks(text(), u"blue"_s);
+        QTest::keyClicks(dataField(), u"blue"_s);
         editor().save();
+
         selectZnode("/echo");
-        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"blue"_s, WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"blue"_s), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(dataField()->toPlainText(), u"blue"_s);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"blue"_s));
         QVERIFY(editor().unsavedPaths().empty());
     }
 
     void authenticatedUserCanReadAndChangeAcl() {
         m_tree->setCurrentIndex(rowOf("/secret"));
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachUnread")->text().startsWith(u"Cannot read /secret"_s),
-                                 WaitTimeoutMs);
+        EVENTUALLY_VERIFY(labelText("attachUnread").startsWith(u"Cannot read /secret"_s));
+
         signIn(u"bob"_s, u"secret"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"hidden"_s, WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachAcl")->text().startsWith(u"digest:bob:"_s), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(dataField()->toPlainText(), u"hidden"_s);
+        EVENTUALLY_VERIFY(labelText("attachAcl").startsWith(u"digest:bob:"_s));
+
         allowChanges();
-        part<QAction>("attachChangeAcl")->trigger();
-        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
-        part<QPushButton>("aclSave")->click();
-        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
+        editAcl(u"world:anyone:r"_s);
+        clickButton("aclSave");
+        EVENTUALLY_COMPARE(labelText("attachAcl"), u"world:anyone:r"_s);
     }
 
     void showsEphemeralsAndWhitelistHint() {
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            columnOf("attachSessions", views::SessionRow::EphemeralsColumn).join(u' ').contains(u'/'), WaitTimeoutMs);
-        const QString hint = part<QLabel>("sessionSilent")->text();
+        EVENTUALLY_VERIFY(columnOf("attachSessions", views::SessionRow::EphemeralsColumn).join(u' ').contains(u'/'));
+        const QString hint = labelText("sessionSilent");
         QVERIFY2(hint.contains(u"4lw.commands.whitelist="_s), qPrintable(hint));
         QVERIFY2(hint.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(hint));
     }
 
 private:
     static constexpr int Many = 100'000;
-    QPlainTextEdit* text() const { return part<QPlainTextEdit>("znodeData"); }
 
     test::TemporarySettings m_settings;
 };

@@ -1,9 +1,8 @@
 // Operates the page for a remote ensemble against the Apache servers that test_sasl.py starts. QS_SERVERS lists them.
-#include <QComboBox>
 #include <QMessageBox>
 #include <QPlainTextEdit>
-#include <QPushButton>
 #include <QTemporaryDir>
+#include <QTest>
 
 #include "app/client/remote_client.h"
 #include "app/gui/tabs/clusters/remote/server_table.h"
@@ -12,6 +11,8 @@
 #include "app/gui/views/znodes/actions/subtree_actions.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 using namespace qs;
 using namespace qs::client;
@@ -22,11 +23,7 @@ using namespace Qt::StringLiterals;
 class TestRemoteWithSasl : public QObject, test::AttachDriver {
     Q_OBJECT
 
-    QString state() const { return part<QLabel>("attachState")->text(); }
-    void goTo(const QString& path) {
-        type(path);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path.toStdString(), WaitTimeoutMs);
-    }
+    QString state() const { return labelText("attachState"); }
 
     test::TemporarySettings m_settings;
 
@@ -35,21 +32,20 @@ private slots:
     void cleanupTestCase() { delete m_window; }
 
     void refusalIsExplainedAndFinal() {
-        QTRY_VERIFY_WITH_TIMEOUT(state().contains(u"requires SASL"), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(state().contains(u"requires SASL"));
         signIn(u"bob"_s, u"wrong"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(state().contains(u"rejected the SASL user name or password"), qPrintable(state()),
-                                  WaitTimeoutMs);
+        EVENTUALLY_VERIFY2(state().contains(u"rejected the SASL user name or password"), qPrintable(state()));
         const QString refused = state();
 
         // The closed client rejects further requests with the reason for the refusal.
-        auto* remote = m_window->findChild<RemoteClient*>();
+        auto* remote = part<RemoteClient>();
         client::Request request;
         request.verb = client::Verb::Get;
         request.path = "/";
         std::optional<qs::tree::ErrorCode> error;
         QObject context;
         remote->sendRequest(request, &context, [&error](const client::Response& response) { error = response.error; });
-        QTRY_VERIFY_WITH_TIMEOUT(error.has_value(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(error.has_value());
         QVERIFY(error == qs::tree::ErrorCode::AuthFailed);
         QCOMPARE(state(), refused);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
@@ -57,22 +53,22 @@ private slots:
 
     void signsIn() {
         signIn(u"bob"_s, u"p\"ä ss"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(childNamesOf("/").contains(u"app"_s), qPrintable(state()), WaitTimeoutMs);
-        goTo(u"/app/secret"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(part<QPlainTextEdit>("znodeData")->toPlainText(), u"three"_s, WaitTimeoutMs);
+        EVENTUALLY_VERIFY2(childNamesOf("/").contains(u"app"_s), qPrintable(state()));
+        goTo("/app/secret");
+        EVENTUALLY_COMPARE(dataField()->toPlainText(), u"three"_s);
     }
 
     void drawsOneLeaderAndItsFollowers() {
-        const auto* topology = m_window->findChild<TopologyView*>();
-        QTRY_COMPARE_WITH_TIMEOUT(topology->scene().links.size(), std::size_t{2}, WaitTimeoutMs);
+        const auto* topology = part<TopologyView>();
+        EVENTUALLY_COMPARE(topology->scene().links.size(), std::size_t{2});
         QCOMPARE(std::ranges::count(topology->scene().nodes, trace::Role::Leading, &NodeItem::role), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTableModel::Lag).count(u"0"_s), 2, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(columnOf("attachServers", ServerTableModel::Lag).count(u"0"_s), 2);
     }
 
     void listsWatchesOnRequest() {
         QCOMPARE(columnOf("attachWatches", 0), QStringList());
-        part<QPushButton>("listWatches")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("watchStatus")->text().endsWith(u" listed."), WaitTimeoutMs);
+        clickButton("listWatches");
+        EVENTUALLY_VERIFY(labelText("watchStatus").endsWith(u" listed."));
         // The page itself watches the znodes that have been selected.
         QStringList paths = columnOf("attachWatches", 0);
         paths.sort();
@@ -80,39 +76,37 @@ private slots:
     }
 
     void exportsCopiesAndPastes() {
-        goTo(u"/app"_s);
+        goTo("/app");
         QVERIFY(!part<QAction>("znodePasteTree")->isEnabled());
+
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"app.json"_s);
-        auto* actions = m_window->findChild<SubtreeActions*>();
+        auto* actions = part<SubtreeActions>();
         actions->exportTo(file);
-        QTRY_VERIFY2_WITH_TIMEOUT(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()),
-                                  WaitTimeoutMs);
+        EVENTUALLY_VERIFY2(statusMessage().startsWith(u"3 znode(s) exported"), qPrintable(statusMessage()));
 
-        part<QAction>("znodeCopyTree")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().startsWith(u"Copied 3 znode(s)"), WaitTimeoutMs);
+        triggerAction("znodeCopyTree");
+        EVENTUALLY_VERIFY(statusMessage().startsWith(u"Copied 3 znode(s)"));
+
         allowChanges();
-        for (const QString& parent : {u"/copy"_s, u"/pasted"_s}) {
+        for (const std::string parent : {"/copy", "/pasted"}) {
             goTo(parent);
-            QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("znodePasteTree")->isEnabled(), WaitTimeoutMs);
-            part<QAction>("znodePasteTree")->trigger();
-            QTRY_COMPARE_WITH_TIMEOUT(editor().path(), parent.toStdString() + "/app", WaitTimeoutMs);
+            EVENTUALLY_VERIFY(part<QAction>("znodePasteTree")->isEnabled());
+            triggerAction("znodePasteTree");
+            EVENTUALLY_COMPARE(editor().path(), parent + "/app");
         }
     }
 
     void setsAclsRecursively() {
-        goTo(u"/pasted"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
-        part<QAction>("attachChangeAcl")->trigger();
-        auto* dialog = m_window->findChild<AclDialog*>();
-        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
+        goTo("/pasted");
+        editAcl(u"world:anyone:r"_s);
         part<QAbstractButton>("aclBelow")->setChecked(true);
-        part<QPushButton>("aclSave")->click();
-        auto* question = dialog->findChild<QMessageBox*>();
-        QVERIFY(question);
-        for (QAbstractButton* button : question->buttons())
-            if (question->buttonRole(button) != QMessageBox::RejectRole) button->click();
-        QTRY_COMPARE_WITH_TIMEOUT(statusMessage(), u"Setting ACLs under /pasted: done."_s, WaitTimeoutMs);
+        clickButton("aclSave");
+
+        const auto& question = test::child<QMessageBox>(*part<AclDialog>());
+        for (QAbstractButton* button : question.buttons())
+            if (question.buttonRole(button) != QMessageBox::RejectRole) button->click();
+        EVENTUALLY_COMPARE(statusMessage(), u"Setting ACLs under /pasted: done."_s);
     }
 };
 

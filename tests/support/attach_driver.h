@@ -1,9 +1,12 @@
 // Operates a RemoteEnsemblePage like a user and reads what it displays.
 #pragma once
 
+#include <QAbstractButton>
 #include <QAction>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPointer>
 #include <QTabWidget>
 #include <QTableView>
 #include <QTest>
@@ -12,6 +15,8 @@
 #include "app/gui/tabs/clusters/remote/remote_ensemble_page.h"
 #include "app/gui/views/znodes/browser/znode_tree_model.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace qs::test {
 
@@ -23,39 +28,55 @@ inline QStringList textsOf(const QAbstractItemModel& model, const QModelIndex& p
     return out;
 }
 
-/// Base class for tests. The test opens and deletes m_window.
+/// Base class for tests. The test deletes the last m_window that it has opened.
 class AttachDriver {
 protected:
-    static constexpr int WaitTimeoutMs = 30'000;
     enum Tab { TopologyTab, ZnodesTab, ChartsTab, SessionsTab, WatchesTab };
 
+    /// Opens a page on its Znodes tab, in place of the previous page.
     void open(const client::SavedConnection& connection, const std::optional<net::TlsOptions>& tls = {}) {
+        delete m_window;
         m_window = new tabs::RemoteEnsemblePage(connection, tls);
-        m_window->resize(1100, 720);
-        showTab(ZnodesTab);
-        m_window->show();
         m_tree = part<QTreeView>("attachTree");
+
+        showTab(ZnodesTab);
+        showWindow(*m_window, {1100, 720});
         m_tree->setFocus();
     }
+    /// Like child(), for the page. Never returns null.
     template <class Part>
-    Part* part(const char* name) const {
-        return m_window->findChild<Part*>(QLatin1String(name));
+    Part* part(const char* name = nullptr) const {
+        return &child<Part>(*m_window, name);
     }
-    void allowChanges() { part<QAction>("attachAllow")->trigger(); }
-    void type(const QString& path) {
+
+    void triggerAction(const char* name) { part<QAction>(name)->trigger(); }
+    void clickButton(const char* name) { part<QAbstractButton>(name)->click(); }
+    void allowChanges() { triggerAction("attachAllow"); }
+    void enterPath(const QString& path) {
         part<QLineEdit>("attachPath")->setText(path);
         QTest::keyClick(part<QLineEdit>("attachPath"), Qt::Key_Return);
     }
+    /// Enters the path, and waits until the editor shows the znode.
+    void goTo(const std::string& path) {
+        enterPath(QString::fromStdString(path));
+        EVENTUALLY_COMPARE(editor().path(), path);
+    }
     void signIn(const QString& user, const QString& password) {
-        part<QAction>("attachWho")->trigger();
+        triggerAction("attachWho");
         part<QLineEdit>("signInUser")->setText(user);
         part<QLineEdit>("signInPassword")->setText(password);
         QTest::keyClick(part<QLineEdit>("signInPassword"), Qt::Key_Return);
     }
+    /// Opens the ACL dialog of the selected znode, and types `acl` without saving it.
+    void editAcl(const QString& acl) {
+        EVENTUALLY_VERIFY(part<QAction>("attachChangeAcl")->isEnabled());
+        triggerAction("attachChangeAcl");
+        part<QPlainTextEdit>("aclText")->setPlainText(acl);
+    }
     void selectZnode(const std::string& path) {
         if (!rowOf(path).isValid()) return;
         m_tree->setCurrentIndex(rowOf(path));
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(editor().path(), path);
     }
     void showTab(Tab tab) { part<QTabWidget>("attachPages")->setCurrentIndex(tab); }
     void showSessions() { showTab(SessionsTab); }
@@ -67,10 +88,12 @@ protected:
     QStringList columnOf(const char* table, int column) const {
         return textsOf(*part<QAbstractItemView>(table)->model(), {}, column);
     }
-    views::ZnodeEditor& editor() const { return *m_window->findChild<views::ZnodeEditor*>(); }
-    QString statusMessage() const { return part<QLabel>("attachSaid")->text(); }
+    views::ZnodeEditor& editor() const { return *part<views::ZnodeEditor>(); }
+    QPlainTextEdit* dataField() const { return part<QPlainTextEdit>("znodeData"); }
+    QString labelText(const char* name) const { return part<QLabel>(name)->text(); }
+    QString statusMessage() const { return labelText("attachSaid"); }
 
-    tabs::RemoteEnsemblePage* m_window = nullptr;
+    QPointer<tabs::RemoteEnsemblePage> m_window;
     QTreeView* m_tree = nullptr;
 };
 

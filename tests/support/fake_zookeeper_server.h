@@ -56,18 +56,18 @@ private:
 
     void accept() {
         QTcpSocket* socket = m_server->nextPendingConnection();
-        QObject::connect(socket, &QTcpSocket::readyRead, socket,
-                         [this, socket, frames = codec::FrameReader(), hasSession = false]() mutable {
-                             frames.feed(socket->readAll().toStdString());
-                             while (const auto payload = frames.next()) {
-                                 const std::string frame =
-                                     std::exchange(hasSession, true)
-                                         ? reply(*socket, codec::decodeRequest(*payload).value())
-                                         : codec::encodeConnectResponse({30'000, SessionId{1}, {}});
-                                 if (!stallsChildRequests || childRequests == 0) send(*socket, frame);
-                             }
-                             if (frames.isBroken()) respondToFourLetterWord(*socket);
-                         });
+        auto respond = [this, socket, frames = codec::FrameReader(), hasSession = false]() mutable {
+            frames.feed(socket->readAll().toStdString());
+            while (const auto payload = frames.next()) {
+                const std::string frame = std::exchange(hasSession, true)
+                                              ? reply(*socket, codec::decodeRequest(*payload).value())
+                                              : codec::encodeConnectResponse({30'000, SessionId{1}, {}});
+                const bool isStalled = stallsChildRequests && childRequests > 0;
+                if (!isStalled) send(*socket, frame);
+            }
+            if (frames.isBroken()) respondToFourLetterWord(*socket);
+        };
+        QObject::connect(socket, &QTcpSocket::readyRead, socket, respond);
     }
 
     /// Sends one response that is valid for both srvr and cons.
@@ -87,12 +87,14 @@ private:
             body.acl = {{tree::AllPermissions, "world", "anyone"}, {tree::AllPermissions, m_text, m_text}};
         }
         if (std::holds_alternative<tree::CloseSessionRequest>(frame.request)) ++closedSessions;
-        const auto* exists = std::get_if<codec::ExistsRequest>(&frame.request);
-        const auto* get = std::get_if<codec::GetDataRequest>(&frame.request);
-        const std::string path = exists ? exists->path : get ? get->path : std::string();
+
+        std::string path;
+        if (const auto* exists = std::get_if<codec::ExistsRequest>(&frame.request)) path = exists->path;
+        if (const auto* get = std::get_if<codec::GetDataRequest>(&frame.request)) path = get->path;
         if (path == "/" || path == "/folder" || isEndless)
             body.stat.numChildren = path == "/" ? 1 : static_cast<int>(m_names.size());
         if (path.starts_with("/folder/")) ++childRequests;
+
         if (const auto* list = std::get_if<codec::GetChildrenRequest>(&frame.request)) {
             if (list->path == "/") body.children = {"folder"};
             if (list->path == "/folder" || isEndless) {

@@ -7,9 +7,7 @@
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPlainTextEdit>
-#include <QPushButton>
 #include <QTest>
-#include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -17,7 +15,6 @@
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/client/four_letter_word.h"
 #include "app/client/subtree_walk.h"
-#include "app/gui/tabs/clusters/remote/connect_dialog.h"
 #include "app/gui/tabs/clusters/remote/remote_ensemble_page.h"
 #include "app/gui/tabs/clusters/remote/session_table.h"
 #include "app/gui/views/znodes/actions/acl_dialog.h"
@@ -29,6 +26,8 @@
 #include "tests/support/fake_zookeeper_server.h"
 #include "tests/support/ports.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace tst_attach_window {
 
@@ -41,11 +40,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-SimulatorBackendOptions simulatorOptions() {
-    SimulatorBackendOptions out;
-    out.clientPort = test::firstOwnPort();
-    out.speed = SpeedSettings{false, false, 5.0};
-    return out;
+/// Returns the numbers from `first` up to `end`, which is excluded, as names of znodes.
+std::vector<std::string> numberedNames(int first, int end) {
+    std::vector<std::string> names;
+    for (int number = first; number < end; ++number)
+        names.push_back(std::to_string(number));
+    return names;
 }
 
 }  // namespace
@@ -55,22 +55,20 @@ class TstAttachWindow : public QObject, test::AttachDriver {
 
 private slots:
     void init() {
-        m_simulator = std::make_unique<BackendHandle>(std::make_unique<SimulatorBackend>(simulatorOptions()));
-        connect(&m_simulator->backend(), &Backend::batchReady, this, [this] { m_simulator->backend().acknowledge(); });
-        connect(&m_simulator->backend(), &Backend::endpointsChanged, this,
-                [this](const QList<ReplicaEndpoint>& now) { m_endpoints = now; });
-        m_simulator->start();
+        startSimulator(test::firstOwnPort());
+
         execute("client ada at 1,2,3");
         execute("client ada: create /app \"one\"");
         execute("client ada: create /app/child \"two\"");
         execute("client ada: create /secret \"three\"");
         execute("client ada: setacl /secret digest:bob:x:cdrwa");
-        QTRY_VERIFY_WITH_TIMEOUT(m_endpoints.size() == 3 && m_endpoints[0].port != 0, WaitTimeoutMs);
+
+        EVENTUALLY_VERIFY(m_endpoints.size() == 3 && m_endpoints[0].port != 0);
         QStringList addresses;
         for (const ReplicaEndpoint& each : std::as_const(m_endpoints))
             addresses << u"127.0.0.1:%1"_s.arg(each.port);
         open(SavedConnection{addresses.join(u',')});
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"secret"_s), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"secret"_s));
     }
     void cleanup() {
         delete m_window;
@@ -80,89 +78,92 @@ private slots:
     void loadsChildrenOnExpand() {
         QCOMPARE(childNamesOf("/app"), QStringList());
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(childNamesOf("/app"), QStringList{u"child"_s});
+
         execute("client ada: create /app/second \"\"");
-        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), (QStringList{u"child"_s, u"second"_s}), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(childNamesOf("/app"), (QStringList{u"child"_s, u"second"_s}));
+
         execute("client ada: delete /app/child");
-        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"second"_s}, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(childNamesOf("/app"), QStringList{u"second"_s});
     }
 
     void recreatedZnodeIsListedAgain() {
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(childNamesOf("/app"), QStringList{u"child"_s});
+
         execute("client ada: delete /app/child");
         execute("client ada: delete /app");
-        QTRY_VERIFY_WITH_TIMEOUT(!rowOf("/app").isValid(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!rowOf("/app").isValid());
+
         execute("client ada: create /app \"\"");
         execute("client ada: create /app/other \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/app").isValid(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(rowOf("/app").isValid());
         QCOMPARE(rowOf("/app").siblingAtColumn(1).data().toString(), QString());
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"other"_s}, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(childNamesOf("/app"), QStringList{u"other"_s});
     }
 
     void navigatesToTypedPath() {
-        type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
-        type(u"/app/none"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().contains(u"/app/none"_s), WaitTimeoutMs);
-        QCOMPARE(editor().path(), std::string("/app/child"));
-        QCOMPARE(m_window->findChild<QLineEdit*>(u"attachPath"_s)->text(), u"/app/none"_s);
+        goTo("/app/child");
+
+        enterPath(u"/app/none"_s);
+        EVENTUALLY_VERIFY(statusMessage().contains(u"/app/none"_s));
+        QCOMPARE(editor().path(), "/app/child");
+        QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app/none"_s);
     }
 
     void navigatesToPathWhileChildrenAreLoading() {
         test::FakeZooKeeperServer server;
-        std::vector<std::string> names;
-        for (int i = 60'000; i > 10'000; --i)
-            names.push_back(std::to_string(i));
-        server.setNames(names);
-        delete m_window;
-        open(SavedConnection{server.address()});
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
+        std::vector<std::string> names = numberedNames(10'001, 60'001);
+        std::ranges::reverse(names);
+        openFolder(server, names);
+
         connect(
             m_tree->model(), &QAbstractItemModel::rowsInserted, this,
             [this] {
                 QVERIFY(!rowOf("/folder/60000").isValid());
-                type(u"/folder/60000"_s);
+                enterPath(u"/folder/60000"_s);
             },
             Qt::SingleShotConnection);
         m_tree->expand(rowOf("/folder"));
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/folder/60000"), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(editor().path(), "/folder/60000");
         QCOMPARE(m_tree->model()->rowCount(rowOf("/folder")), 50'000);
     }
 
     void isReadOnlyUntilChangesAreAllowed() {
         selectZnode("/app");
-        auto* create = m_window->findChild<QAction*>(u"attachCreate"_s);
+        auto* create = part<QAction>("attachCreate");
         QVERIFY(!create->isEnabled());
-        auto* text = editor().findChild<QPlainTextEdit*>(u"znodeData"_s);
-        QTest::keyClicks(text, u"new"_s);
+        QTest::keyClicks(dataField(), u"new"_s);
         QVERIFY(!editor().canSave());
+
         allowChanges();
         QVERIFY(create->isEnabled());
-        QTest::keyClicks(text, u"new"_s);
+        QTest::keyClicks(dataField(), u"new"_s);
         QVERIFY(editor().canSave());
         editor().save();
-        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedPaths().empty(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(editor().unsavedPaths().empty());
     }
 
     void shortcutsSaveOrExplainReadOnly() {
-        QVERIFY(QTest::qWaitForWindowActive(m_window));
         selectZnode("/app");
-        auto* text = part<QPlainTextEdit>("znodeData");
-        text->setFocus();
-        QTest::keyClick(text, Qt::Key_A);
-        QVERIFY(part<QLabel>("znodeNotice")->text().contains(u"Allow changes"_s));
-        QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
+        dataField()->setFocus();
+
+        QTest::keyClick(dataField(), Qt::Key_A);
+        QVERIFY(labelText("znodeNotice").contains(u"Allow changes"_s));
+        QTest::keyClick(dataField(), Qt::Key_S, Qt::ControlModifier);
         QVERIFY(statusMessage().contains(u"Allow changes"_s));
+
         allowChanges();
         QVERIFY(!part<QLabel>("znodeNotice")->isVisible());
         QVERIFY(part<QLabel>("attachLock")->isVisible());
-        QTest::keyClick(text, Qt::Key_A);
-        QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
-        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedPaths().empty(), WaitTimeoutMs);
-        QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
-        QVERIFY(editor().findChild<QLineEdit*>(u"znodeFind"_s)->hasFocus());
+        QTest::keyClick(dataField(), Qt::Key_A);
+        QTest::keyClick(dataField(), Qt::Key_S, Qt::ControlModifier);
+        EVENTUALLY_VERIFY(editor().unsavedPaths().empty());
+
+        QTest::keyClick(dataField(), Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(test::child(editor(), "znodeFind").hasFocus());
+
         m_tree->setFocus();
         QTest::keyClick(m_tree, Qt::Key_F, Qt::ControlModifier);
         QVERIFY(inSearch<QLineEdit>("znodeFind")->hasFocus());
@@ -170,61 +171,69 @@ private slots:
 
     void searchesNamesAndDataInSelectedSubtree() {
         execute("client ada: create /twofold \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"twofold"_s), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"twofold"_s));
         auto* hits = part<QTreeView>("znodeResults");
+
         search(u"TWO"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!isSearching());
         QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/twofold"_s});
+
         inSearch<QCheckBox>("znodeFindData")->click();
         inSearch<QToolButton>("znodeFindStart")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!isSearching());
         QCOMPARE(test::textsOf(*hits->model()), (QStringList{u"/twofold"_s, u"/app/child"_s}));
         QVERIFY(inSearch<QLabel>("znodeFindState")->text().contains(u"1 skipped (access denied)"_s));  // /secret
+
         hits->setCurrentIndex(hits->model()->index(1, 0));
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
-        QCOMPARE(part<QPlainTextEdit>("znodeData")->textCursor().selectedText(), u"two"_s);
+        EVENTUALLY_COMPARE(editor().path(), "/app/child");
+        QCOMPARE(dataField()->textCursor().selectedText(), u"two"_s);
         QVERIFY(hits->isVisible());
+
         QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Escape);
-        QTRY_VERIFY_WITH_TIMEOUT(m_tree->currentIndex().isValid(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(m_tree->currentIndex().isValid());
         QVERIFY(m_tree->isVisible() && m_tree->currentIndex() == rowOf("/app/child"));
+
         selectZnode("/app");
         search(u"two"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!isSearching());
         QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/app/child"_s});
     }
 
     /// The request that closes the session is sent last, so the count is final once it arrives.
     void searchStartsOnEnterAndLimitsRequestsInFlight_data() {
-        QTest::addColumn<bool>("isAsked");
+        QTest::addColumn<bool>("pressesEnter");
         QTest::newRow("typed without Enter") << false;
         QTest::newRow("stalled server") << true;
     }
     void searchStartsOnEnterAndLimitsRequestsInFlight() {
-        QFETCH(bool, isAsked);
+        QFETCH(bool, pressesEnter);
         test::FakeZooKeeperServer server;
         server.stallsChildRequests = true;
         openFolder(server);
-        part<QAction>("attachSearch")->trigger();
+
+        triggerAction("attachSearch");
         QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), u"7"_s);
-        if (isAsked) QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
-        QCOMPARE(isSearching(), isAsked);
-        if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childRequests > 0, WaitTimeoutMs);
-        delete std::exchange(m_window, nullptr);
-        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
-        QCOMPARE(server.childRequests.load(), isAsked ? SubtreeWalk::MaxInFlight : 0);
+        if (pressesEnter) QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
+        QCOMPARE(isSearching(), pressesEnter);
+        if (pressesEnter) EVENTUALLY_VERIFY(server.childRequests > 0);
+
+        delete m_window;
+        EVENTUALLY_COMPARE(server.closedSessions.load(), 1);
+        QCOMPARE(server.childRequests.load(), pressesEnter ? SubtreeWalk::MaxInFlight : 0);
     }
 
     void stoppedSearchKeepsResultsAndSendsNoRequests() {
         test::FakeZooKeeperServer server;
         openFolder(server);
         search(u"1"_s);
-        connect(m_window->findChild<SubtreeWalk*>(), &SubtreeWalk::znodeVisited, this, [this](const std::string& path) {
+        connect(part<SubtreeWalk>(), &SubtreeWalk::znodeVisited, this, [this](const std::string& path) {
             if (path == "/folder/1099") inSearch<QToolButton>("znodeFindStop")->click();
         });
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!isSearching());
         QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 searched."_s);
-        delete std::exchange(m_window, nullptr);
-        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
+
+        delete m_window;
+        EVENTUALLY_COMPARE(server.closedSessions.load(), 1);
         QVERIFY(server.childRequests < 100 + SubtreeWalk::MaxInFlight);
     }
 
@@ -233,12 +242,13 @@ private slots:
         QVERIFY(server.listen(QHostAddress::LocalHost));
         connect(&server, &QTcpServer::newConnection, this,
                 [&server] { server.nextPendingConnection()->write(QByteArray(16 * MaxSrvrResponseBytes, '\n')); });
+
         std::optional<QString> result;
         sendFourLetterWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxSrvrResponseBytes, &server,
                            [&result](const QByteArray& response, const QString& problem) {
                                result = QString::fromLatin1(response) + problem;
                            });
-        QTRY_VERIFY_WITH_TIMEOUT(result, WaitTimeoutMs);
+        EVENTUALLY_VERIFY(result);
         QCOMPARE(*result, u"the response exceeds the limit of 64 KiB"_s);
     }
 
@@ -247,7 +257,7 @@ private slots:
         openFolder(server);
         server.setNames({"b", "", "a", "b", "..", "x/y"});
         m_tree->expand(rowOf("/folder"));
-        QTRY_VERIFY_WITH_TIMEOUT(!childNamesOf("/folder").isEmpty(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!childNamesOf("/folder").isEmpty());
         QCOMPARE(childNamesOf("/folder"), (QStringList{u"a"_s, u"b"_s}));
     }
 
@@ -258,14 +268,16 @@ private slots:
         int events = 0;
         int responses = 0;
         connect(&remote, &RemoteClient::watchFired, this, [&events] { ++events; });
+
         client::Request list;
         list.verb = client::Verb::List;
         list.path = "/folder";
+
         // The server fires after every listing, although only the first one sets a watch.
         for (int round = 1; round <= 4; ++round) {
             list.watch = round == 1;
             remote.sendRequest(list, this, [&responses](const client::Response&) { ++responses; });
-            QTRY_COMPARE_WITH_TIMEOUT(responses, round, WaitTimeoutMs);
+            EVENTUALLY_COMPARE(responses, round);
             server.setNames({"a"});
         }
         QCOMPARE(events, 1);
@@ -274,32 +286,31 @@ private slots:
     void aWalkOfAnEndlessTreeStops() {
         test::FakeZooKeeperServer server;
         server.isEndless = true;
-        std::vector<std::string> names;
-        for (int i = 0; i < 1000; ++i)
-            names.push_back(std::to_string(i));
-        server.setNames(names);
+        server.setNames(numberedNames(0, 1000));
+
         RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
         SubtreeWalk walk(remote, "/" + std::string(10'000, 'x'), {});
         QString problem;
         connect(&walk, &SubtreeWalk::finished, this, [&problem](const QString& text) { problem = text; });
-        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!problem.isEmpty());
         QCOMPARE(problem, u"The subtree is too large. The total size of its paths exceeds the limit of 256 MiB."_s);
     }
 
     void closingTheWindowEndsItsSession() {
         test::FakeZooKeeperServer server;
         openFolder(server);
-        std::exchange(m_window, nullptr)->close();
-        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(qApp->findChildren<QThread*>().isEmpty(), WaitTimeoutMs);
+        m_window->close();
+        EVENTUALLY_COMPARE(server.closedSessions.load(), 1);
+        EVENTUALLY_VERIFY(qApp->findChildren<QThread*>().isEmpty());
     }
 
     /// The application quits only if this window accepts the first close request.
     void discardedTextLetsTheWindowCloseAtOnce() {
         allowChanges();
         selectZnode("/app");
-        QTest::keyClick(part<QPlainTextEdit>("znodeData"), Qt::Key_A);
+        QTest::keyClick(dataField(), Qt::Key_A);
         m_window->setAttribute(Qt::WA_DeleteOnClose, false);
+
         bool isClosed = false;
         m_window->confirmClose([&isClosed] { isClosed = true; });
         QVERIFY(!isClosed);
@@ -312,161 +323,149 @@ private slots:
         allowChanges();
         selectZnode("/app");
         emit editor().saveRequested("/app/child", "mine", 0, Zxid{});
-        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().contains(u"/app/child"_s), WaitTimeoutMs);
-        type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
-        QCOMPARE(editor().findChild<QPlainTextEdit*>(u"znodeData"_s)->toPlainText(), u"two"_s);
+        EVENTUALLY_VERIFY(statusMessage().contains(u"/app/child"_s));
+
+        goTo("/app/child");
+        QCOMPARE(dataField()->toPlainText(), u"two"_s);
     }
 
     void keepsUnsavedTextOfDeletedZnode() {
         allowChanges();
-        type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
-        auto* text = editor().findChild<QPlainTextEdit*>(u"znodeData"_s);
-        QTest::keyClicks(text, u"my "_s);
+        goTo("/app/child");
+        QTest::keyClicks(dataField(), u"my "_s);
+
         execute("client ada: delete /app/child");
-        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList(), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(childNamesOf("/app"), QStringList());
         selectZnode("/app");
-        auto* unsaved = m_window->findChild<QLabel*>(u"znodeUnsaved"_s);
+        auto* unsaved = part<QLabel>("znodeUnsaved");
         QVERIFY(unsaved->isVisible());
+
         emit unsaved->linkActivated(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
-        QCOMPARE(text->toPlainText(), u"my two"_s);
-        QVERIFY(text->isVisible() && !unsaved->isVisible());
+        EVENTUALLY_COMPARE(editor().path(), "/app/child");
+        QCOMPARE(dataField()->toPlainText(), u"my two"_s);
+        QVERIFY(dataField()->isVisible() && !unsaved->isVisible());
     }
 
     void disallowingChangesCancelsDelete() {
         allowChanges();
         selectZnode("/app");
-        m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
+        triggerAction("attachDelete");
         QVERIFY(m_window->findChild<SubtreeWalk*>());
         allowChanges();  // toggles it off again
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeWalk*>(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(!m_window->findChild<SubtreeWalk*>());
         QVERIFY(!m_window->findChild<DeleteDialog*>());
     }
 
     /// Requests that are queued in the meantime are canceled after ten seconds.
     void loadsEnsembleThatStartsLate() {
-        SimulatorBackendOptions options = simulatorOptions();
-        options.clientPort = static_cast<quint16>(test::firstOwnPort() + test::OwnPortCount / 2);
-        RemoteEnsemblePage window(SavedConnection{u"127.0.0.1:%1"_s.arg(options.clientPort)});
-        window.setAttribute(Qt::WA_DeleteOnClose, false);
-        window.show();
-        const QAbstractItemModel& tree = *window.findChild<QTreeView*>(u"attachTree"_s)->model();
-        window.findChild<QAction*>(u"attachAllow"_s)->trigger();
-        window.findChild<QAction*>(u"attachCreate"_s)->trigger();
-        auto* name = window.findChild<QLineEdit*>(u"newZnodeName"_s);
-        name->setText(u"new"_s);
-        QTest::keyClick(name, Qt::Key_Return);
-        window.confirmClose([] { QFAIL("the create request is still pending"); });
-        QVERIFY(window.findChild<QMessageBox*>()->text().contains(u"/new"_s));
+        const auto port = static_cast<quint16>(test::firstOwnPort() + test::OwnPortCount / 2);
+        open(SavedConnection{u"127.0.0.1:%1"_s.arg(port)});
+        allowChanges();
+        createChild(u"new"_s);
+
+        m_window->confirmClose([] { QFAIL("the create request is still pending"); });
+        QVERIFY(part<QMessageBox>()->text().contains(u"/new"_s));
         test::answerMessageBox(QMessageBox::RejectRole);
-        const QModelIndex top = tree.index(0, 1);
-        QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), WaitTimeoutMs);
-        BackendHandle late(std::make_unique<SimulatorBackend>(options));
-        connect(&late.backend(), &Backend::batchReady, &window, [&late] { late.backend().acknowledge(); });
-        late.start();
-        QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(m_tree->model()->index(0, 1).data().toString().contains(u"no server"_s));
+
+        startSimulator(port);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"zookeeper"_s));
     }
 
     void deletesRecursivelyAndShowsCount() {
         execute("client ada: create /app/child/leaf \"\"");
         execute("client ada: create /later \"\"");
         // Ensures that the connected server has the leaf.
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"later"_s), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"later"_s));
+
         allowChanges();
         selectZnode("/app");
-        m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DeleteDialog*>(), WaitTimeoutMs);
-        const QString question = m_window->findChild<QLabel*>(u"deleteQuestion"_s)->text();
+        triggerAction("attachDelete");
+        EVENTUALLY_VERIFY(m_window->findChild<DeleteDialog*>());
+        const QString question = labelText("deleteQuestion");
         QVERIFY2(question.contains(u"/app"_s) && question.contains(u'2'), qPrintable(question));
-        m_window->findChild<QPushButton*>(u"deleteConfirm"_s)->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!childNamesOf("/").contains(u"app"_s), WaitTimeoutMs);
+
+        clickButton("deleteConfirm");
+        EVENTUALLY_VERIFY(!childNamesOf("/").contains(u"app"_s));
     }
 
     void selectsCreatedZnode() {
         allowChanges();
         selectZnode("/app");
-        m_window->findChild<QAction*>(u"attachCreate"_s)->trigger();
-        auto* name = m_window->findChild<QLineEdit*>(u"newZnodeName"_s);
-        name->setText(u"new"_s);
-        QTest::keyClick(name, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/new"), WaitTimeoutMs);
+        createChild(u"new"_s);
+        EVENTUALLY_COMPARE(editor().path(), "/app/new");
     }
 
     void changesAcl() {
         allowChanges();
         selectZnode("/app");
-        auto* change = m_window->findChild<QAction*>(u"attachChangeAcl"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(change->isEnabled(), WaitTimeoutMs);
-        change->trigger();
-        auto* dialog = m_window->findChild<AclDialog*>();
-        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
-        dialog->findChild<QPushButton*>(u"aclSave"_s)->click();
-        auto* label = m_window->findChild<QLabel*>(u"attachAcl"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(label->text(), u"world:anyone:r"_s, WaitTimeoutMs);
-        QCOMPARE(part<QLabel>("stat4")->text(), u"world:anyone:r, version 1"_s);
+        editAcl(u"world:anyone:r"_s);
+        clickButton("aclSave");
+        EVENTUALLY_COMPARE(labelText("attachAcl"), u"world:anyone:r"_s);
+        QCOMPARE(labelText("stat4"), u"world:anyone:r, version 1"_s);
     }
 
     void lateCreateDoesNotInterruptEditing() {
         allowChanges();
         selectZnode("/app");
         m_tree->expand(rowOf("/app"));
-        part<QAction>("attachCreate")->trigger();
-        QTest::keyClicks(part<QLineEdit>("newZnodeName"), u"late\r"_s);
-        QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"the quick"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().contains(u"/app/late"_s), WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/app").contains(u"late"_s), WaitTimeoutMs);
+
+        createChild(u"late"_s);
+        QTest::keyClicks(dataField(), u"the quick"_s);
+
+        EVENTUALLY_VERIFY(statusMessage().contains(u"/app/late"_s));
+        EVENTUALLY_VERIFY(childNamesOf("/app").contains(u"late"_s));
         QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app"_s);
     }
 
     void showsUnsavedTextWhileDisconnected() {
         allowChanges();
-        type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
-        QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"mine "_s);
+        goTo("/app/child");
+        QTest::keyClicks(dataField(), u"mine "_s);
         selectZnode("/app");
+
         execute("kill all");
         emit part<QLabel>("znodeUnsaved")->linkActivated(u"/app/child"_s);
         QVERIFY(editor().isVisible());
-        QVERIFY(part<QPlainTextEdit>("znodeData")->toPlainText().contains(u"mine "_s));
+        QVERIFY(dataField()->toPlainText().contains(u"mine "_s));
     }
 
     void reopensAclDialogAfterRejection() {
         allowChanges();
         selectZnode("/app");
-        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
-        part<QAction>("attachChangeAcl")->trigger();
-        auto* dialog = m_window->findChild<AclDialog*>();
-        part<QPlainTextEdit>("aclText")->setPlainText(u"world:anyone:r"_s);
+        editAcl(u"world:anyone:r"_s);
+
         execute("client ada: setacl /app world:anyone:cdra");
         execute("client ada: create /done \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"done"_s), WaitTimeoutMs);
-        part<QPushButton>("aclSave")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->isVisible(), WaitTimeoutMs);
-        QVERIFY(part<QLabel>("aclRefusal")->text().endsWith(u"world:anyone:cdra"_s));
-        part<QPushButton>("aclSave")->click();
-        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"done"_s));
+
+        clickButton("aclSave");
+        EVENTUALLY_VERIFY(part<AclDialog>()->isVisible());
+        QVERIFY(labelText("aclRefusal").endsWith(u"world:anyone:cdra"_s));
+
+        clickButton("aclSave");
+        EVENTUALLY_COMPARE(labelText("attachAcl"), u"world:anyone:r"_s);
     }
 
     /// A protected znode is readable only while its user is signed in.
     void aUserSignsInAndOut() {
         execute("client ada: create /closed \"hidden\"");
         execute("client ada: setacl /closed digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");  // bob:secret
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"closed"_s), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"closed"_s));
+
         m_tree->setCurrentIndex(rowOf("/closed"));
-        auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"Cannot read /closed"_s), WaitTimeoutMs);
-        auto* who = m_window->findChild<QAction*>(u"attachWho"_s);
+        EVENTUALLY_VERIFY(labelText("attachUnread").startsWith(u"Cannot read /closed"_s));
+
+        auto* who = part<QAction>("attachWho");
         signIn(u"bob"_s, u"secret"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), WaitTimeoutMs);
+        EVENTUALLY_COMPARE(editor().path(), "/closed");
         QVERIFY(who->text().contains(u"bob"_s));
+
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the dialog
         who->trigger();
-        m_window->findChild<QPushButton*>(u"signOut"_s)->click();
+        clickButton("signOut");
         QVERIFY(!who->text().contains(u"bob"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<QLabel*>(u"attachAcl"_s)->text().contains(u"denies access"_s),
-                                 WaitTimeoutMs);
+        EVENTUALLY_VERIFY(labelText("attachAcl").contains(u"denies access"_s));
     }
 
     void sessionLeadsToItsEphemeral() {
@@ -475,43 +474,55 @@ private slots:
         const auto rowOfOwner = [this] {
             return columnOf("attachSessions", views::SessionRow::EphemeralsColumn).indexOf(u"/app/mine"_s);
         };
-        QTRY_VERIFY_WITH_TIMEOUT(rowOfOwner() >= 0, WaitTimeoutMs);
+        EVENTUALLY_VERIFY(rowOfOwner() >= 0);
 
         auto* sessions = part<QTreeView>("attachSessions");
         sessions->setCurrentIndex(sessions->model()->index(static_cast<int>(rowOfOwner()), 0));
         QTest::keyClick(sessions, Qt::Key_Return);
         QVERIFY(m_tree->isVisible());
-        QTRY_COMPARE_WITH_TIMEOUT(m_tree->currentIndex().data().toString(), u"mine"_s, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(m_tree->currentIndex().data().toString(), u"mine"_s);
     }
 
     void unreadableZnodeShowsReason() {
         m_tree->setCurrentIndex(rowOf("/secret"));
-        auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"Cannot read /secret"_s), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(labelText("attachUnread").startsWith(u"Cannot read /secret"_s));
     }
 
 private:
     void execute(const char* text) { m_simulator->execute(command::parse(text).value(), trace::CommandSource::User); }
-    /// Reopens the window on `server`, whose /folder gets the children 1000 to 1999.
-    void openFolder(test::FakeZooKeeperServer& server) {
-        std::vector<std::string> names;
-        for (int i = 1000; i < 2000; ++i)
-            names.push_back(std::to_string(i));
-        server.setNames(names);
-        delete m_window;
-        open(SavedConnection{server.address()});
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
+    void startSimulator(quint16 clientPort) {
+        m_endpoints.clear();
+        const SimulatorBackendOptions options{
+            .config = {}, .clientPort = clientPort, .speed = {.autoSlowMotion = false, .factor = 5}};
+        m_simulator = std::make_unique<BackendHandle>(std::make_unique<SimulatorBackend>(options));
+
+        Backend* backend = &m_simulator->backend();
+        connect(backend, &Backend::batchReady, backend, &Backend::acknowledge);
+        connect(backend, &Backend::endpointsChanged, this,
+                [this](const QList<ReplicaEndpoint>& now) { m_endpoints = now; });
+        m_simulator->start();
     }
+    /// Reopens the window on `server`, whose /folder gets these children.
+    void openFolder(test::FakeZooKeeperServer& server,
+                    const std::vector<std::string>& names = numberedNames(1000, 2000)) {
+        server.setNames(names);
+        open(SavedConnection{server.address()});
+        EVENTUALLY_VERIFY(rowOf("/folder").isValid());
+    }
+    void createChild(const QString& name) {
+        triggerAction("attachCreate");
+        test::enter(*part<QLineEdit>("newZnodeName"), name);
+    }
+    /// The editor has a find bar too, whose parts have the same names.
     template <class Part>
     Part* inSearch(const char* name) const {
-        return m_window->findChild<ZnodeBrowser*>()->findChild<Part*>(QLatin1String(name));
+        return &test::child<Part>(*part<ZnodeBrowser>(), name);
     }
     void search(const QString& query) {
-        part<QAction>("attachSearch")->trigger();
-        QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), query);
-        QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
+        triggerAction("attachSearch");
+        test::enter(*inSearch<QLineEdit>("znodeFind"), query);
     }
-    bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->isRunning(); }
+    bool isSearching() const { return part<ZnodeSearch>()->isRunning(); }
 
     test::TemporarySettings m_settings;
     std::unique_ptr<BackendHandle> m_simulator;
