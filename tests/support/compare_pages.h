@@ -2,12 +2,13 @@
 #pragma once
 
 #include <QProgressBar>
-#include <QTest>
 
 #include "app/gui/tabs/compare/compare_page.h"
 #include "app/gui/tabs/compare/compare_tab.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/window/main_window.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace qs::test {
 
@@ -21,15 +22,15 @@ inline tabs::CompareTab& openCompareTab(window::MainWindow& window, tabs::Compar
 /// Opens "During a partition", and waits until it shows the systems.
 inline tabs::ComparePage& openPartitionPage(window::MainWindow& window) {
     tabs::ComparePage& page = openCompareTab(window, tabs::ComparisonPage::Partition).partitionPage();
-    if (!QTest::qWaitFor([&page] { return page.displayedState() != nullptr; }, 60'000)) qFatal("no comparison");
+    if (!eventually([&page] { return page.displayedState() != nullptr; })) qFatal("no comparison");
     return page;
 }
 
 /// Opens "Data centers", and waits until its table is full.
 inline void openDeploymentsPage(window::MainWindow& window) {
     const QWidget& tab = openCompareTab(window, tabs::ComparisonPage::Deployments);
-    const auto* progress = tab.findChild<QProgressBar*>(QStringLiteral("deploymentsProgress"));
-    if (!QTest::qWaitFor([progress] { return progress->isHidden(); }, 60'000)) qFatal("no measurements");
+    const auto& progress = child<QProgressBar>(tab, "deploymentsProgress");
+    if (!eventually([&progress] { return progress.isHidden(); })) qFatal("no measurements");
 }
 
 }  // namespace qs::test

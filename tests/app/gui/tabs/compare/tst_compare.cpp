@@ -19,6 +19,9 @@
 #include "app/gui/tabs/compare/indexed_run.h"
 #include "app/gui/ui/frame/caption_bar.h"
 #include "app/gui/ui/style/theme.h"
+#include "tests/support/durations.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace tst_compare {
 
@@ -30,48 +33,64 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int TimeoutMs = 60'000;  ///< generous, because the machine may be under load
+// The systems of the default plan.
+constexpr std::size_t Zab = 0;
+constexpr std::size_t Store = 1;
 
-struct Fixture {
+compare::ComparisonPlan defaultPlan() {
+    return SharedComparison().session().thread.plan();
+}
+
+/// A comparison without a page or a thread. Virtual time passes only when the test says so.
+struct HeadlessComparison : IndexedRun {
+    explicit HeadlessComparison(const compare::ComparisonPlan& plan = defaultPlan()) : IndexedRun(plan) {}
+
+    void pass(test::Time span) { runFor(span); }
+    void execute(const auto&... commands) { IndexedRun::execute({{{}, commands}...}); }
+    void inject(FaultPreset preset) { IndexedRun::execute(faultPresetCommands(preset, *buildState())); }
+    CaptionContent caption() { return comparisonCaption(*buildState()); }
+    QString conclusion() { return latestCapConclusion(*buildState()); }
+};
+
+/// The page, and the thread that runs its comparison at 20 times real time.
+struct ShownComparison {
     LiveStatus live;
-    std::shared_ptr<SharedComparison> shared = std::make_shared<SharedComparison>();
+    SharedComparison shared;
+    ComparePage page{shared.session(), live};
     std::optional<scenario::Scenario> explored;
-    std::unique_ptr<QWidget> widget{makePage()};
-    ComparePage& page = static_cast<ComparePage&>(*widget);
 
-    QWidget* makePage() {
-        auto* out = new ComparePage(shared->session(), live);
-        QObject::connect(out, &ComparePage::exploreRequested,
+    ShownComparison() {
+        QObject::connect(&page, &ComparePage::exploreRequested,
                          [this](const scenario::Scenario& run) { explored = run; });
-        return out;
-    }
-    Fixture() {
         page.comparisonThread().setSpeed(20);
-        page.resize(1280, 650);
-        page.show();
+        test::showWindow(page, {1280, 650});
     }
+
+    ComparisonStatePtr state() const { return page.displayedState(); }
+    QList<QAction*> faultItems() const { return test::child<QMenu>(page, "compareFaults").actions(); }
+
     void press(const char* name) {
-        auto* button = page.findChild<QAbstractButton*>(QLatin1String(name));
-        QVERIFY2(button->isEnabled(), name);
-        button->click();
+        auto& button = test::child<QAbstractButton>(page, name);
+        QVERIFY2(button.isEnabled(), name);
+        button.click();
     }
     void openInExplore() {
-        QMenu* menu = page.findChild<QToolButton*>(u"comparedSystem"_s)->menu();
+        QMenu* menu = test::child<QToolButton>(page, "comparedSystem").menu();
         emit menu->aboutToShow();
         menu->actions().last()->trigger();
     }
-    bool waitUntil(VirtualTime time) {
-        return QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now >= time; }, TimeoutMs);
+    /// Waits until the page shows this time or a later one.
+    void runTo(test::Time time) {
+        QVERIFY(test::eventually([&] { return state() && state()->now >= time; }));
     }
-    /// Waits until virtual time reaches `ms`.
-    void runTo(int ms) { QVERIFY(waitUntil(VirtualTime::ofMs(ms))); }
+    void pass(test::Time span) { runTo(state()->now + span); }
     /// Waits until the comparison thread has applied all earlier requests. The first new state may already have been in
     /// progress, so this waits for a second one.
     void catchUp() {
         for (int i = 0; i < 2; ++i) {
             const ComparisonStatePtr before = page.comparisonThread().latestState();
             page.comparisonThread().requestState(std::nullopt);
-            QVERIFY(QTest::qWaitFor([&] { return page.comparisonThread().latestState() != before; }, TimeoutMs));
+            QVERIFY(test::eventually([&] { return page.comparisonThread().latestState() != before; }));
         }
     }
     /// Pauses, and waits until the page shows the final state.
@@ -79,12 +98,16 @@ struct Fixture {
         press("comparePause");
         catchUp();
         const VirtualTime end = page.comparisonThread().latestState()->now;
-        QVERIFY(QTest::qWaitFor([&] { return page.displayedState()->now == end; }, TimeoutMs));
+        QVERIFY(test::eventually([&] { return state()->now == end; }));
     }
-    bool waitForPartition(bool isActive) {
-        return QTest::qWaitFor(
-            [&] { return page.displayedState() && (page.displayedState()->activePartition() != nullptr) == isActive; },
-            TimeoutMs);
+    /// Partitions the network, and waits until the page shows the partition.
+    void cut() {
+        press("compareCut");
+        QVERIFY(test::eventually([&] { return state()->activePartition() != nullptr; }));
+    }
+    void heal() {
+        press("compareHeal");
+        QVERIFY(test::eventually([&] { return state()->activePartition() == nullptr; }));
     }
 };
 
@@ -108,7 +131,7 @@ private slots:
     void firstStateHasMetrics() {
         SharedComparison shared;
         const ComparisonThread& paused = shared.session().thread;
-        QTRY_VERIFY_WITH_TIMEOUT(paused.latestState(), TimeoutMs);
+        EVENTUALLY_VERIFY(paused.latestState());
 
         const ComparisonStatePtr state = paused.latestState();
         for (const SystemState& system : state->systems) {
@@ -118,9 +141,9 @@ private slots:
     }
 
     void historyWithoutAnomalyIsNoGuarantee() {
-        Fixture b;
-        b.runTo(6000);
-        ComparisonState state = *b.page.displayedState();
+        ShownComparison comparison;
+        comparison.runTo(6s);
+        ComparisonState state = *comparison.state();
         for (SystemState& system : state.systems) {
             system.metrics.consistency = compare::ConsistencyLevel::Linearizable;
             QCOMPARE(metricRowsOf(system, state).at(1).value, u"no anomaly yet"_s);
@@ -128,42 +151,46 @@ private slots:
     }
 
     void pageKeysVisitFaults() {
-        Fixture b;
-        b.page.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&b.page));
-        b.runTo(6000);
-        b.press("compareCut");
-        QTRY_VERIFY_WITH_TIMEOUT(!b.page.displayedState()->faultHistory.empty(), TimeoutMs);
-        const VirtualTime cut = b.page.displayedState()->faultHistory.front().startTime;
-        QVERIFY(b.waitUntil(cut + VirtualTime::ofMs(5000)));
-        const auto press = [&b](Qt::Key key, int times) {
+        ShownComparison comparison;
+        comparison.runTo(6s);
+
+        comparison.press("compareCut");
+        EVENTUALLY_VERIFY(!comparison.state()->faultHistory.empty());
+        const VirtualTime cut = comparison.state()->faultHistory.front().startTime;
+        comparison.runTo(cut + test::Time(5s));
+
+        const auto press = [&comparison](Qt::Key key, int times) {
             for (int i = 0; i < times; ++i)
-                QTest::keyClick(&b.page, key);
+                QTest::keyClick(&comparison.page, key);
         };
         press(Qt::Key_PageUp, 10);
         press(Qt::Key_PageDown, 1);
-        QTRY_VERIFY_WITH_TIMEOUT(b.page.displayedState()->now == cut, TimeoutMs);
-        QVERIFY(b.page.displayedState()->activePartition());
+        EVENTUALLY_VERIFY(comparison.state()->now == cut);
+        QVERIFY(comparison.state()->activePartition());
+
         press(Qt::Key_PageDown, 10);
-        QTRY_VERIFY_WITH_TIMEOUT(!b.page.displayedState()->isViewingHistory(), TimeoutMs);
+        EVENTUALLY_VERIFY(!comparison.state()->isViewingHistory());
     }
 
     void metricsMatchHeadlessRun() {
-        Fixture b;
-        QVERIFY(b.waitUntil(VirtualTime::ofMs(6000)));
-        b.press("compareCut");
-        QVERIFY(b.waitForPartition(true));
-        const QList<QLabel*> labels = b.page.findChildren<QLabel*>();
+        ShownComparison comparison;
+        comparison.runTo(6s);
+
+        comparison.cut();
+        const QList<QLabel*> labels = comparison.page.findChildren<QLabel*>();
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
             return label->isVisible() && label->text() == u"Partitions are inevitable. You choose the trade-off."_s;
         }));
-        const VirtualTime since = b.page.displayedState()->activePartition()->startTime;
-        QVERIFY(b.waitUntil(since + VirtualTime::ofMs(6000)));
-        const ComparisonStatePtr last = b.page.displayedState();
-        compare::ComparisonPlan plan = b.page.comparisonThread().plan();
+
+        const VirtualTime since = comparison.state()->activePartition()->startTime;
+        comparison.runTo(since + test::Time(6s));
+        const ComparisonStatePtr last = comparison.state();
+
+        compare::ComparisonPlan plan = comparison.page.comparisonThread().plan();
         plan.script.push_back({since, "cut 1,2<->3,4,5"});
         compare::Comparison headless(plan);
         headless.runUntil(last->now);
+
         for (std::size_t i = 0; i < last->systems.size(); ++i) {
             const compare::ComparedSystem& system = headless.systems()[i];
             const compare::OperationHistory& history = system.history();
@@ -176,8 +203,9 @@ private slots:
                                    compare::countStaleReads(history), system.atRiskWriteCount(),
                                    compare::countLostWrites(history, system.lineage(), system.partitions())));
         }
-        const SystemState& zab = last->systems.at(0);
-        const SystemState& store = last->systems.at(1);
+
+        const SystemState& zab = last->systems[Zab];
+        const SystemState& store = last->systems[Store];
         QCOMPARE(metricRowsOf(zab, *last).front().value, u"60%"_s);
         QCOMPARE(metricRowsOf(store, *last).front().value, u"100%"_s);
         QCOMPARE(zab.metrics.atRiskWriteCount, std::size_t{0});
@@ -190,79 +218,85 @@ private slots:
 
     /// Each menu item creates the partition that it describes in both systems, even if another partition is active.
     void partitionPresetsMatchTheirLabels() {
-        Fixture b;
-        QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
-        const QList<QAction*> entries = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
-        for (QAction* entry : entries.first(4)) {
-            const std::size_t before = b.page.displayedState()->partitions.size();
+        ShownComparison comparison;
+        comparison.runTo(4s);
+        for (QAction* entry : comparison.faultItems().first(4)) {
+            const std::size_t before = comparison.state()->partitions.size();
             entry->trigger();
-            QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.size() > before; }, TimeoutMs));
-            const QString sizes = partitionSizesText(*b.page.displayedState()->activePartition());
+            EVENTUALLY_VERIFY(comparison.state()->partitions.size() > before);
+            const QString sizes = partitionSizesText(*comparison.state()->activePartition());
             QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
-            for (const SystemState& system : b.page.displayedState()->systems)
-                QCOMPARE(system.scene.sides.size(), b.page.displayedState()->activePartition()->sides.size());
-            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
+            for (const SystemState& system : comparison.state()->systems)
+                QCOMPARE(system.scene.sides.size(), comparison.state()->activePartition()->sides.size());
+            comparison.pass(4s);
         }
-        b.press("compareHeal");
-        QVERIFY(b.waitForPartition(false));
-        QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareHeal"_s)->isEnabled());
-        b.press("compareStart");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
+
+        comparison.heal();
+        QVERIFY(!test::child<QAbstractButton>(comparison.page, "compareHeal").isEnabled());
+
+        comparison.press("compareStart");
+        EVENTUALLY_VERIFY(comparison.state()->partitions.empty());
     }
 
     /// A counterexample has two to four operations. Clicking one jumps to its time and pauses there.
     void counterexampleLinksToHistory() {
-        Fixture b;
-        b.runTo(5000);
-        b.press("compareCut");
-        QVERIFY(b.waitUntil(VirtualTime::ofMs(12'000)));
-        auto* why = b.page.findChild<QAction*>(u"compareWhy"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(why->isEnabled(), 60'000);
-        why->trigger();
-        auto* reasons = b.page.findChild<QMenu*>(u"compareReasons"_s);
-        QVERIFY(reasons && reasons->actions().size() >= 3);
-        const QString event = reasons->actions().at(1)->text();
-        reasons->actions().at(1)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
-        QCOMPARE(b.page.findChild<CaptionBar*>()->caption().description, asSentence(event));
-        b.openInExplore();
-        const auto& last = std::get<scenario::DelayStep>(b.explored->steps.back().action);
-        QVERIFY(last.isAbsolute && last.time == b.page.displayedState()->now);
-        const VirtualTime newest = b.page.displayedState()->liveTime;
-        QVERIFY(b.page.displayedState()->now < newest);
-        QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareCut"_s)->isEnabled());
-        auto* goToLive = b.page.findChild<QAction*>(u"comparePresent"_s);
-        QVERIFY(goToLive->isEnabled());
-        goToLive->trigger();
-        QVERIFY(b.waitUntil(newest + VirtualTime::ofMs(1000)));  // the run resumes, because it was running before
+        ShownComparison comparison;
+        comparison.runTo(5s);
+        comparison.press("compareCut");
+        comparison.runTo(12s);
 
-        b.pause();
-        const VirtualTime end = b.page.displayedState()->now;
-        why->trigger();
-        b.page.findChildren<QMenu*>(u"compareReasons"_s).last()->actions().at(1)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
-        goToLive->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
-        b.catchUp();
-        QVERIFY(b.page.displayedState()->now == end);
-        QVERIFY(b.page.comparisonThread().latestState()->now == end);  // stays paused, because the user had paused it
+        auto& why = test::child<QAction>(comparison.page, "compareWhy");
+        EVENTUALLY_VERIFY(why.isEnabled());
+        why.trigger();
+
+        auto& reasons = test::child<QMenu>(comparison.page, "compareReasons");
+        QVERIFY(reasons.actions().size() >= 3);
+        const QString event = reasons.actions().at(1)->text();
+        reasons.actions().at(1)->trigger();
+        EVENTUALLY_VERIFY(comparison.state()->isViewingHistory());
+        QCOMPARE(test::child<CaptionBar>(comparison.page).caption().description, asSentence(event));
+
+        comparison.openInExplore();
+        const auto& last = std::get<scenario::DelayStep>(comparison.explored->steps.back().action);
+        QVERIFY(last.isAbsolute && last.time == comparison.state()->now);
+
+        const VirtualTime newest = comparison.state()->liveTime;
+        QVERIFY(comparison.state()->now < newest);
+        QVERIFY(!test::child<QAbstractButton>(comparison.page, "compareCut").isEnabled());
+
+        auto& goToLive = test::child<QAction>(comparison.page, "comparePresent");
+        QVERIFY(goToLive.isEnabled());
+        goToLive.trigger();
+        comparison.runTo(newest + test::Time(1s));  // the run resumes, because it was running before
+
+        comparison.pause();
+        const VirtualTime end = comparison.state()->now;
+        why.trigger();
+        comparison.page.findChildren<QMenu*>(u"compareReasons"_s).last()->actions().at(1)->trigger();
+        EVENTUALLY_VERIFY(comparison.state()->isViewingHistory());
+        goToLive.trigger();
+        EVENTUALLY_VERIFY(!comparison.state()->isViewingHistory());
+        comparison.catchUp();
+        QVERIFY(comparison.state()->now == end);
+        // The run stays paused, because the user had paused it.
+        QVERIFY(comparison.page.comparisonThread().latestState()->now == end);
     }
 
     /// The side of an isolated leader returns an unacknowledged write. The counterexample must end with such a read,
     /// not with a read on the majority side.
     void counterexampleEndsWithStaleRead() {
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
-        plan.systems[0].config.isReadOnlyModeEnabled = true;
-        IndexedRun run(plan);
-        run.runFor(VirtualTime::ofMs(4000));
-        run.execute({{{}, "cut 4,5<->1,2,3"}});
+        compare::ComparisonPlan plan = defaultPlan();
+        plan.systems[Zab].config.isReadOnlyModeEnabled = true;
+        HeadlessComparison run(plan);
+        run.pass(4s);
+        run.execute("cut 4,5<->1,2,3");
         for (int i = 0; i < 40; ++i) {
-            run.runFor(VirtualTime::ofMs(250));
+            run.pass(250ms);
             run.buildState();
         }
+
         const ComparisonStatePtr state = run.buildState();
-        const SystemState& zab = state->systems[0];
+        const SystemState& zab = state->systems[Zab];
         QVERIFY(zab.metrics.staleReads.count > 0);
         const compare::Operation& last = zab.counterexample.back();
         QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationText(last)));
@@ -270,18 +304,17 @@ private slots:
     }
 
     void cutLinkTextMentionsNoLeaderForStore() {
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = defaultPlan();
         const auto textFor = [&plan](std::size_t system) {
-            IndexedRun run(plan);
-            run.execute({{{}, "cut 1<->5"}});
-            run.runFor(VirtualTime::ofMs(1000));
+            HeadlessComparison run(plan);
+            run.execute("cut 1<->5");
+            run.pass(1s);
             return run.buildState()->systems[system].scene.connectivity->quorumSummary;
         };
-        QCOMPARE(textFor(0), u"Node 1 is cut off from the leader."_s);
-        QCOMPARE(textFor(1), u"Each node serves requests on its own."_s);
-        plan.systems[1].config.eventualSettings.rules = {2, 2};
-        QCOMPARE(textFor(1), u"Every node can still reach enough peers to respond."_s);
+        QCOMPARE(textFor(Zab), u"Node 1 is cut off from the leader."_s);
+        QCOMPARE(textFor(Store), u"Each node serves requests on its own."_s);
+        plan.systems[Store].config.eventualSettings.rules = {2, 2};
+        QCOMPARE(textFor(Store), u"Every node can still reach enough peers to respond."_s);
     }
 
     /// The client history does not determine whether a single order explains the reads, so the GUI must not rule that
@@ -296,17 +329,15 @@ private slots:
 
     /// A language change recreates the page while the run continues.
     void recreatedPageShowsSameRun() {
-        Fixture b;
-        b.runTo(5000);
-        b.press("compareCut");
-        QVERIFY(b.waitForPartition(true));
-        const VirtualTime since = b.page.displayedState()->activePartition()->startTime;
-        const std::unique_ptr<QWidget> next(b.makePage());
-        b.widget->hide();
-        next->show();
-        const auto& page = static_cast<ComparePage&>(*next);
-        QVERIFY(
-            QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now > since; }, TimeoutMs));
+        ShownComparison comparison;
+        comparison.runTo(5s);
+        comparison.cut();
+        const VirtualTime since = comparison.state()->activePartition()->startTime;
+
+        ComparePage page(comparison.shared.session(), comparison.live);
+        comparison.page.hide();
+        test::showWindow(page);
+        EVENTUALLY_VERIFY(page.displayedState() && page.displayedState()->now > since);
         QVERIFY(page.displayedState()->activePartition()->startTime == since);
     }
 
@@ -314,67 +345,69 @@ private slots:
     /// serves reads is not described as unavailable.
     void captionCoversOnlyItsTimeRange() {
         for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
-            SharedComparison shared;
-            IndexedRun run(shared.session().thread.plan());
-            run.runFor(VirtualTime::ofMs(4000));
-            QCOMPARE(comparisonCaption(*run.buildState()).description,
-                     u"In the last two seconds, both systems were fully available."_s);
+            HeadlessComparison run;
+            run.pass(4s);
+            QCOMPARE(run.caption().description, u"In the last two seconds, both systems were fully available."_s);
+
             for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
-                run.execute({{{}, command.toStdString()}});
+                run.execute(command.toStdString());
             for (int ms = 0; ms < 1000; ms += 100) {
-                QCOMPARE(comparisonCaption(*run.buildState()).description, u"Waiting for responses."_s);
-                run.runFor(VirtualTime::ofMs(100));
+                QCOMPARE(run.caption().description, u"Waiting for responses."_s);
+                run.pass(100ms);
             }
-            run.runFor(VirtualTime::ofMs(600));
-            const QString soon = comparisonCaption(*run.buildState()).description;
+
+            run.pass(600ms);
+            const QString soon = run.caption().description;
             QVERIFY2(soon.startsWith(u"Since then, ZAB accepted no writes"_s), qPrintable(soon));
             QVERIFY2(soon.endsWith(u"the AP store was fully available."_s), qPrintable(soon));
-            run.runFor(VirtualTime::ofMs(6000));
-            const QString later = comparisonCaption(*run.buildState()).description;
+
+            run.pass(6s);
+            const QString later = run.caption().description;
             QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
         }
     }
 
     /// The caption gives the total and one example of a lost write, even after a three-way partition.
     void reportsWritesLostToPartition() {
-        SharedComparison shared;
-        IndexedRun run(shared.session().thread.plan());
-        run.runFor(VirtualTime::ofMs(2000));
-        run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
-        run.runFor(VirtualTime::ofMs(8000));
-        run.execute({{{}, "heal all"}});
-        run.runFor(VirtualTime::ofMs(3000));
+        HeadlessComparison run;
+        run.pass(2s);
+        run.execute("cut 1,2<->3,4,5", "cut 3,4<->5");
+        run.pass(8s);
+        run.execute("heal all");
+        run.pass(3s);
+
         const ComparisonStatePtr state = run.buildState();
-        const QString details = metricRowsOf(state->systems[1], *state)[3].details;
+        const QString details = metricRowsOf(state->systems[Store], *state)[3].details;
         const QString value = details.section(u" on node "_s, 0, 0);
         QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"overwritten by"_s), qPrintable(details));
-        QVERIFY2(std::ranges::any_of(state->systems[1].lostWrites,
+        QVERIFY2(std::ranges::any_of(state->systems[Store].lostWrites,
                                      [&](const compare::LostWrite& lost) {
                                          return lost.lostAcrossPartition && lost.write.key == DefaultRegister &&
                                                 value.endsWith(u' ' + QString::fromStdString(lost.write.value));
                                      }),
                  qPrintable(value));
+
         const CaptionContent caption = comparisonCaption(*state);
         QVERIFY2(caption.explanation.startsWith(u"For example, "_s + value), qPrintable(caption.explanation));
         QVERIFY2(caption.description.contains(u"the AP store lost %1 acknowledged write"_s.arg(
-                     state->systems[1].metrics.lostWriteCounts.countExcludingConcurrent())),
+                     state->systems[Store].metrics.lostWriteCounts.countExcludingConcurrent())),
                  qPrintable(caption.description));
     }
 
     /// An isolated node stores writes that it cannot acknowledge, so they can win when the partition heals.
     void unacknowledgedWriteCanWin() {
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
-        plan.systems[1].config.eventualSettings.rules = {2, 2};
+        compare::ComparisonPlan plan = defaultPlan();
+        plan.systems[Store].config.eventualSettings.rules = {2, 2};
         // No request is pending when the partition heals.
         plan.workload.stopTime = plan.workload.startTime + VirtualTime::ofMs(7000);
-        IndexedRun run(plan);
-        run.runFor(VirtualTime::ofMs(2000));
-        run.execute({{{}, "cut 5<->1,2,3,4"}});
-        run.runFor(VirtualTime::ofMs(8000));
-        run.execute({{{}, "heal all"}});
-        run.runFor(VirtualTime::ofMs(3000));
-        const std::vector<compare::LostWrite> lost = run.buildState()->systems[1].lostWrites;
+        HeadlessComparison run(plan);
+        run.pass(2s);
+        run.execute("cut 5<->1,2,3,4");
+        run.pass(8s);
+        run.execute("heal all");
+        run.pass(3s);
+
+        const std::vector<compare::LostWrite> lost = run.buildState()->systems[Store].lostWrites;
         const auto lostToIsolatedNode = std::ranges::find_if(lost, &compare::LostWrite::lostAcrossPartition);
         QVERIFY(lostToIsolatedNode != lost.end());
         QVERIFY(lostToIsolatedNode->lostToUnacknowledgedWrite);
@@ -384,14 +417,14 @@ private slots:
 
     /// At the time that a Why? item jumps to, the metrics and the topology view already include the read.
     void historicalStateIncludesSelectedRead() {
-        SharedComparison shared;
-        IndexedRun run(shared.session().thread.plan());
-        run.runFor(VirtualTime::ofMs(2000));
-        run.execute({{{}, "cut 1,2<->3,4,5"}});
+        HeadlessComparison run;
+        run.pass(2s);
+        run.execute("cut 1,2<->3,4,5");
         for (int i = 0; i < 40; ++i) {
-            run.runFor(VirtualTime::ofMs(250));
+            run.pass(250ms);
             run.buildState();
         }
+
         const ComparisonStatePtr latest = run.buildState();
         for (std::size_t i = 0; i < latest->systems.size(); ++i) {
             QVERIFY(!latest->systems[i].counterexample.empty());
@@ -408,56 +441,59 @@ private slots:
 
     /// After two partitions, more writes are lost than Why? can list. The list must include the caption's example.
     void whyMenuListsCaptionExample() {
-        Fixture b;
-        b.runTo(4000);
-        const QList<QAction*> faults = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
+        ShownComparison comparison;
+        comparison.runTo(4s);
+
         for (const int cut : {0, 3}) {
-            faults.at(cut)->trigger();
-            QVERIFY(b.waitForPartition(true));
-            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(9000)));
-            b.press("compareHeal");
-            QVERIFY(b.waitForPartition(false));
-            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(3000)));
+            comparison.faultItems().at(cut)->trigger();
+            EVENTUALLY_VERIFY(comparison.state()->activePartition());
+            comparison.pass(9s);
+            comparison.heal();
+            comparison.pass(3s);
         }
-        b.press("comparePause");
-        const compare::LostWrite* example =
-            exampleLostWrite(b.page.displayedState()->systems[1], *b.page.displayedState());
-        QVERIFY(example && b.page.displayedState()->systems[1].lostWrites.size() > 5);
-        b.page.findChild<QAction*>(u"compareWhy"_s)->trigger();
+
+        comparison.press("comparePause");
+        const compare::LostWrite* example = exampleLostWrite(comparison.state()->systems[Store], *comparison.state());
+        QVERIFY(example && comparison.state()->systems[Store].lostWrites.size() > 5);
+
+        test::child<QAction>(comparison.page, "compareWhy").trigger();
         QStringList lines;
-        for (const QAction* action : b.page.findChild<QMenu*>(u"compareReasons"_s)->actions())
+        for (const QAction* action : test::child<QMenu>(comparison.page, "compareReasons").actions())
             lines << action->text();
         QVERIFY2(lines.contains(lostWriteText(*example)), qPrintable(lines.join(u'\n')));
     }
 
     /// No fault is active between two outages, but Heal still cancels the next one.
     void flappingLinkCanBeHealedBetweenOutages() {
-        Fixture b;
-        b.runTo(4000);
-        b.page.comparisonThread().setSpeed(4);  // slow enough for the GUI to show each outage
-        b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
-        QCOMPARE(comparisonCaption(*b.page.displayedState()).title, u"No faults for now."_s);
-        QVERIFY(!b.page.displayedState()->faultHistory.empty() &&
-                !b.page.displayedState()->faultHistory.back().endTime.isNever());
-        b.press("compareHeal");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->nextCommandTime().isNever(); }, TimeoutMs));
-        QCOMPARE(comparisonCaption(*b.page.displayedState()).title, u"No faults."_s);
+        ShownComparison comparison;
+        comparison.runTo(4s);
+        comparison.page.comparisonThread().setSpeed(4);  // slow enough for the GUI to show each outage
+
+        comparison.faultItems().at(5)->trigger();
+        QVERIFY(test::eventually([&] { return !comparison.state()->faults.isEmpty(); }));
+        QVERIFY(test::eventually([&] { return comparison.state()->faults.isEmpty(); }));
+        QCOMPARE(comparisonCaption(*comparison.state()).title, u"No faults for now."_s);
+        QVERIFY(!comparison.state()->faultHistory.empty() &&
+                !comparison.state()->faultHistory.back().endTime.isNever());
+
+        comparison.press("compareHeal");
+        EVENTUALLY_VERIFY(comparison.state()->nextCommandTime().isNever());
+        QCOMPARE(comparisonCaption(*comparison.state()).title, u"No faults."_s);
     }
 
     /// Without a partition, writes overwritten by concurrent writes are reported separately and are not shown in red.
     void concurrentOverwritesAreNotLosses() {
-        SharedComparison shared;
-        IndexedRun run(shared.session().thread.plan());
-        run.execute({{{}, "delay 1,2<->3,4,5 100ms"}});
-        run.runFor(VirtualTime::ofMs(20'000));
+        HeadlessComparison run;
+        run.execute("delay 1,2<->3,4,5 100ms");
+        run.pass(20s);
+
         const ComparisonStatePtr state = run.buildState();
-        const std::size_t concurrent = state->systems[1].metrics.lostWriteCounts.lostToConcurrentWrite;
+        const std::size_t concurrent = state->systems[Store].metrics.lostWriteCounts.lostToConcurrentWrite;
         QVERIFY(concurrent > 1);
-        const MetricRow line = metricRowsOf(state->systems[1], *state)[3];
+        const MetricRow line = metricRowsOf(state->systems[Store], *state)[3];
         QVERIFY(line.value == u"0"_s && !line.isError);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
+
         const CaptionContent caption = comparisonCaption(*state);
         QVERIFY2(!caption.explanation.contains(u"lost"_s), qPrintable(caption.explanation));
         QVERIFY2(caption.description.contains(u"on nodes 1 and 2); a write to the AP store"_s),
@@ -465,16 +501,17 @@ private slots:
     }
 
     void writesOverwrittenByEarlierOnesAreLost() {
-        SharedComparison shared;
-        IndexedRun run(shared.session().thread.plan());
-        run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
-        run.runFor(VirtualTime::ofMs(10'000));
+        HeadlessComparison run;
+        run.execute("skew 1 5s", "delay all<->all 500ms");
+        run.pass(10s);
+
         const ComparisonStatePtr state = run.buildState();
-        const SystemState& store = state->systems[1];
+        const SystemState& store = state->systems[Store];
         QVERIFY(!store.lostWrites.empty());
         const MetricRow line = metricRowsOf(store, *state)[3];
         QVERIFY(line.isError);
         QCOMPARE(line.value, QString::number(store.lostWrites.size()));
+
         const QString cost = comparisonCaption(*state).explanation;
         QVERIFY2(cost.contains(u"lost %1 acknowledged write(s)"_s.arg(store.lostWrites.size())), qPrintable(cost));
         QVERIFY(lostWriteText(store.lostWrites.front()).contains(u"overwritten by the earlier write"_s));
@@ -482,42 +519,46 @@ private slots:
 
     void stoppedNodesAreNotReportedAsAvailable() {
         for (const std::string fault : {"kill", "freeze"}) {
-            SharedComparison shared;
-            IndexedRun run(shared.session().thread.plan());
-            run.execute({{{}, fault + " 1,2"}});
-            run.runFor(VirtualTime::ofMs(4000));
+            HeadlessComparison run;
+            run.execute(fault + " 1,2");
+            run.pass(4s);
+
             const ComparisonStatePtr some = run.buildState();
             for (const SystemState& system : some->systems)
                 QCOMPARE(metricRowsOf(system, *some).front().details, u"all running nodes respond"_s);
             QCOMPARE(comparisonCaption(*some).description.count(u"was available on all running nodes"_s), 2);
             QVERIFY(!comparisonCaption(*some).description.contains(u"fully available"_s));
-            run.execute({{{}, fault + " 3,4,5"}});
-            run.runFor(VirtualTime::ofMs(4000));
+
+            run.execute(fault + " 3,4,5");
+            run.pass(4s);
             const ComparisonStatePtr all = run.buildState();
-            QCOMPARE(metricRowsOf(all->systems[1], *all).front().details, u"no node is running"_s);
+            QCOMPARE(metricRowsOf(all->systems[Store], *all).front().details, u"no node is running"_s);
             QVERIFY(comparisonCaption(*all).description.contains(u"had no running nodes"_s));
         }
     }
 
     void distinguishesStoppedNodesFromPartition() {
         for (const std::string fault : {"kill", "freeze"}) {
-            SharedComparison shared;
-            IndexedRun run(shared.session().thread.plan());
-            run.execute({{{}, fault + " 1,5"}});
-            run.runFor(VirtualTime::ofMs(3000));
-            run.execute({{{}, "cut 1,2<->3,4,5"}});
+            HeadlessComparison run;
+            run.execute(fault + " 1,5");
+            run.pass(3s);
+            run.execute("cut 1,2<->3,4,5");
+
             for (int ms = 0; ms < 8000; ms += 100) {
-                run.runFor(VirtualTime::ofMs(100));
+                run.pass(100ms);
                 const ComparisonStatePtr state = run.buildState();
-                for (const std::optional<QStringList>& side : state->systems[1].lastReadValues)
+                for (const std::optional<QStringList>& side : state->systems[Store].lastReadValues)
                     QVERIFY(!side || !side->isEmpty());
             }
+
             const ComparisonStatePtr state = run.buildState();
             QVERIFY2(latestCapConclusion(*state).startsWith(
                          u"CAP, partition 3 | 2 with nodes 1 and 5 crashed or frozen: ZAB"_s),
                      qPrintable(latestCapConclusion(*state)));
-            QCOMPARE(availabilityText(state->systems[0].availabilityHistory.back(), 5), u"no node responds"_s);
-            QCOMPARE(availabilityText(state->systems[1].availabilityHistory.back(), 5), u"all running nodes respond"_s);
+            QCOMPARE(availabilityText(state->systems[Zab].availabilityHistory.back(), 5), u"no node responds"_s);
+            QCOMPARE(availabilityText(state->systems[Store].availabilityHistory.back(), 5),
+                     u"all running nodes respond"_s);
+
             CompareTimeline timeline;
             timeline.resize(1000, 90);
             timeline.showComparison(state);
@@ -530,10 +571,10 @@ private slots:
     }
 
     void labelsSideWithoutRunningNodes() {
-        SharedComparison shared;
-        IndexedRun run(shared.session().thread.plan());
-        run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
-        run.runFor(VirtualTime::ofMs(4000));
+        HeadlessComparison run;
+        run.execute("kill 1,2", "cut 1,2<->3,4,5");
+        run.pass(4s);
+
         const ComparisonStatePtr state = run.buildState();
         for (const SystemState& system : state->systems) {
             const bool isZab = &system == &state->systems.front();
@@ -544,19 +585,21 @@ private slots:
     }
 
     void earlierLossesAreNotAttributedToLastPartition() {
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = defaultPlan();
         plan.workload.stopTime =
             plan.workload.startTime + VirtualTime::ofMs(15'000);  // no writes during the third partition
-        IndexedRun run(plan);
+        HeadlessComparison run(plan);
         const auto cutAndHeal = [&run] {
-            run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
-            run.runFor(VirtualTime::ofMs(8000));
-            return comparisonCaption(*run.buildState()).description;
+            run.execute("cut 1,2<->3,4,5");
+            run.pass(5s);
+            run.execute("heal all");
+            run.pass(3s);
+            return run.caption().description;
         };
+
         QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
         const QString second = cutAndHeal();
-        const std::size_t lost = run.buildState()->systems[1].metrics.partitionImpacts.back().lostWriteCount;
+        const std::size_t lost = run.buildState()->systems[Store].metrics.partitionImpacts.back().lostWriteCount;
         QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
         const QString third = cutAndHeal();
         QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
@@ -575,15 +618,15 @@ private slots:
     }
 
     void sparseWorkloadReportsOnlyWhatWasMeasured() {
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = defaultPlan();
         plan.workload.requestsPerSecond = 1;
         plan.workload.readPercent = 0;
-        IndexedRun run(plan);
-        run.execute({{{}, "kill 1"}});
-        run.runFor(VirtualTime::ofMs(6000));
+        HeadlessComparison run(plan);
+        run.execute("kill 1");
+        run.pass(6s);
+
         const ComparisonStatePtr state = run.buildState();
-        const SystemState& store = state->systems[1];
+        const SystemState& store = state->systems[Store];
         QVERIFY(metricRowsOf(store, *state).back().details.endsWith(u"no successful reads"_s));
         QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all running nodes respond"_s);
         QCOMPARE(shortAvailabilityText(store.availabilityHistory.back(), 5), u"4 of 5"_s);
@@ -612,45 +655,50 @@ private slots:
         QFETCH(int, preset);
         QFETCH(bool, isOtherPair);
         QFETCH(QString, expected);
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
-        plan.systems[0].syncsBeforeReads = plan.systems[1].config.eventualSettings.rules.keepsSiblings = isOtherPair;
-        IndexedRun run(plan);
-        run.runFor(VirtualTime::ofMs(4000));
-        const QString before = latestCapConclusion(*run.buildState());
+        compare::ComparisonPlan plan = defaultPlan();
+        plan.systems[Zab].syncsBeforeReads = isOtherPair;
+        plan.systems[Store].config.eventualSettings.rules.keepsSiblings = isOtherPair;
+        HeadlessComparison run(plan);
+        run.pass(4s);
+        const QString before = run.conclusion();
         QVERIFY(before.endsWith(u"No partition has occurred."_s));
-        run.execute(faultPresetCommands(static_cast<FaultPreset>(preset), *run.buildState()));
-        run.runFor(VirtualTime::ofMs(500));
-        QVERIFY(latestCapConclusion(*run.buildState()).contains(u"too few requests"_s));
-        run.runFor(VirtualTime::ofMs(8000));
-        QCOMPARE(latestCapConclusion(*run.buildState()), expected);
-        run.execute({{{}, "heal all"}});
+
+        run.inject(static_cast<FaultPreset>(preset));
+        run.pass(500ms);
+        QVERIFY(run.conclusion().contains(u"too few requests"_s));
+
+        run.pass(8s);
+        QCOMPARE(run.conclusion(), expected);
+
+        run.execute("heal all");
         for (int ms = 0; ms < 3000; ms += 100) {
-            QCOMPARE(latestCapConclusion(*run.buildState()), expected);
-            run.runFor(VirtualTime::ofMs(100));
+            QCOMPARE(run.conclusion(), expected);
+            run.pass(100ms);
         }
+
         QCOMPARE(latestCapConclusion(*run.buildState(HistoryCursor{VirtualTime::ofMs(5000)})), before);
     }
 
     void sideWithoutQuorumShowsNoValue() {
-        SharedComparison shared;
-        IndexedRun run(shared.session().thread.plan());
-        run.runFor(VirtualTime::ofMs(4000));
-        run.execute(faultPresetCommands(FaultPreset::NoMajority, *run.buildState()));
+        HeadlessComparison run;
+        run.pass(4s);
+        run.inject(FaultPreset::NoMajority);
+
         int withoutQuorum = 0;
         for (int ms = 0; ms < 8000; ms += 100) {
-            run.runFor(VirtualTime::ofMs(100));
+            run.pass(100ms);
             const ComparisonStatePtr state = run.buildState();
-            const SystemState& zab = state->systems[0];
+            const SystemState& zab = state->systems[Zab];
             for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
                 if (zab.scene.sides[side].status != SideStatus::NoQuorum) continue;
                 ++withoutQuorum;
                 QVERIFY(zab.lastReadValues[side] && zab.lastReadValues[side]->isEmpty());
             }
         }
+
         QVERIFY(withoutQuorum > 100);
         const ComparisonStatePtr last = run.buildState();
-        QCOMPARE(metricRowsOf(last->systems[0], *last).front().details, u"no node responds"_s);
+        QCOMPARE(metricRowsOf(last->systems[Zab], *last).front().details, u"no node responds"_s);
     }
 
     void longRunCanBeStopped() {
@@ -663,108 +711,117 @@ private slots:
     }
 
     void showsSiblingsInFull() {
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
-        plan.systems[1].config.eventualSettings.rules.keepsSiblings = true;
-        IndexedRun run(plan);
-        run.execute({{{}, "cut 1,2<->3,4,5"}});
-        run.runFor(VirtualTime::ofMs(8000));
-        run.execute({{{}, "heal all"}});
-        run.runFor(VirtualTime::ofMs(3000));
+        compare::ComparisonPlan plan = defaultPlan();
+        plan.systems[Store].config.eventualSettings.rules.keepsSiblings = true;
+        HeadlessComparison run(plan);
+        run.execute("cut 1,2<->3,4,5");
+        run.pass(8s);
+        run.execute("heal all");
+        run.pass(3s);
+
         const ComparisonStatePtr state = run.buildState();
-        const std::vector<std::string>& siblings = state->systems[1].metrics.lastMergedSiblings;
+        const std::vector<std::string>& siblings = state->systems[Store].metrics.lastMergedSiblings;
         QVERIFY(siblings.size() > 1);
-        const QString details = metricRowsOf(state->systems[1], *state)[3].details;
+        const QString details = metricRowsOf(state->systems[Store], *state)[3].details;
         QVERIFY2(details.endsWith(QString::fromStdString(siblings[0] + " | " + siblings[1])), qPrintable(details));
     }
 
     /// Values read before the partition are hidden, because they would make the sides appear to have diverged.
     void sideShowsOnlyReadsSincePartition() {
-        SharedComparison shared;
-        compare::ComparisonPlan plan = shared.session().thread.plan();
-        plan.systems[0].syncsBeforeReads = true;
-        plan.systems[1].config.eventualSettings.rules = {2, 2};
-        IndexedRun run(plan);
-        run.runFor(VirtualTime::ofMs(3000));
-        QVERIFY(!run.buildState()->systems[0].lastReadValues[0]->isEmpty());
-        run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
+        compare::ComparisonPlan plan = defaultPlan();
+        plan.systems[Zab].syncsBeforeReads = true;
+        plan.systems[Store].config.eventualSettings.rules = {2, 2};
+        HeadlessComparison run(plan);
+        run.pass(3s);
+        QVERIFY(!run.buildState()->systems[Zab].lastReadValues[0]->isEmpty());
+
+        run.execute("cut 1,2<->3,4,5", "cut 3,4<->5");
         for (int ms = 0; ms < 4000; ms += 100) {
-            run.runFor(VirtualTime::ofMs(100));
+            run.pass(100ms);
             const ComparisonStatePtr state = run.buildState();
-            for (const std::optional<QStringList>& side : state->systems[0].lastReadValues)
+            for (const std::optional<QStringList>& side : state->systems[Zab].lastReadValues)
                 QVERIFY(!side || side->isEmpty());
         }
+
         const ComparisonStatePtr state = run.buildState();
-        QVERIFY(state->systems[0].lastReadValues[0] && !state->systems[1].lastReadValues[0]->isEmpty());
-        QCOMPARE(state->systems[1].scene.nodes.front().roleText, u"Serves with peers"_s);
+        QVERIFY(state->systems[Zab].lastReadValues[0] && !state->systems[Store].lastReadValues[0]->isEmpty());
+        QCOMPARE(state->systems[Store].scene.nodes.front().roleText, u"Serves with peers"_s);
     }
 
     /// A tooltip stays open while the mouse hovers, and its content keeps updating.
     void openTooltipUpdates() {
-        Fixture b;
-        b.runTo(5000);
-        auto* caption = b.page.findChild<CaptionBar*>();
-        const QPoint at = caption->rect().center();
-        QCursor::setPos(caption->mapToGlobal(at));
-        QHelpEvent hover(QEvent::ToolTip, at, caption->mapToGlobal(at));
-        QApplication::sendEvent(caption, &hover);
+        ShownComparison comparison;
+        comparison.runTo(5s);
+
+        auto& caption = test::child<CaptionBar>(comparison.page);
+        const QPoint at = caption.rect().center();
+        QCursor::setPos(caption.mapToGlobal(at));
+        QHelpEvent hover(QEvent::ToolTip, at, caption.mapToGlobal(at));
+        QApplication::sendEvent(&caption, &hover);
         QVERIFY(QToolTip::isVisible());
         QVERIFY(!QToolTip::text().contains(u"Partition 3 | 2"_s));
-        b.press("compareCut");
-        QVERIFY(QTest::qWaitFor([] { return QToolTip::text().contains(u"Partition 3 | 2"_s); }, TimeoutMs));
+
+        comparison.press("compareCut");
+        EVENTUALLY_VERIFY(QToolTip::text().contains(u"Partition 3 | 2"_s));
         QToolTip::hideText();
     }
 
     /// The menu under a system's name lists the other systems. The replacement replays the same run, so the other
     /// pane's results are unchanged. Start over clears the faults.
     void replacesOneSystem() {
-        Fixture b;
-        b.runTo(5000);
-        b.press("compareCut");
-        QVERIFY(b.waitForPartition(true));
-        QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
-        b.pause();
-        const ComparisonStatePtr before = b.page.displayedState();
-        auto* name = b.page.findChild<QToolButton*>(u"comparedSystem"_s);
-        QMenu* menu = name->menu();
+        ShownComparison comparison;
+        comparison.runTo(5s);
+        comparison.cut();
+        comparison.pass(4s);
+        comparison.pause();
+        const ComparisonStatePtr before = comparison.state();
+
+        auto& name = test::child<QToolButton>(comparison.page, "comparedSystem");
+        QMenu* menu = name.menu();
         emit menu->aboutToShow();
         const QList<QAction*> entries = menu->actions();
         QVERIFY(entries.first()->isChecked() && !entries.at(7)->isEnabled());  // the other pane has the AP store
+
         entries.at(1)->trigger();
-        QCOMPARE(name->text(), u"ZAB"_s);  // unchanged until the pane shows the new system
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->systems[0].plan.syncsBeforeReads; }, TimeoutMs));
-        QCOMPARE(name->text(), u"ZAB with sync"_s);
-        const ComparisonState& after = *b.page.displayedState();
+        QCOMPARE(name.text(), u"ZAB"_s);  // unchanged until the pane shows the new system
+        EVENTUALLY_VERIFY(comparison.state()->systems[Zab].plan.syncsBeforeReads);
+        QCOMPARE(name.text(), u"ZAB with sync"_s);
+
+        const ComparisonState& after = *comparison.state();
         QVERIFY(after.now == before->now && after.activePartition() &&
                 after.activePartition()->startTime == before->activePartition()->startTime);
-        QVERIFY(after.systems[0].metrics.readLatency.median > before->systems[0].metrics.readLatency.median);
-        QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
-        b.press("compareStart");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
+        QVERIFY(after.systems[Zab].metrics.readLatency.median > before->systems[Zab].metrics.readLatency.median);
+        QVERIFY(metricRowsOf(after.systems[Store], after) == metricRowsOf(before->systems[Store], *before));
+
+        comparison.press("compareStart");
+        EVENTUALLY_VERIFY(comparison.state()->partitions.empty());
     }
 
     void opensSystemInExplore() {
-        Fixture b;
-        b.runTo(5000);
-        b.press("comparePause");
-        b.openInExplore();
-        QVERIFY(b.explored);
-        QVERIFY(b.explored->config.protocol == Protocol::Zab);
-        QVERIFY(b.explored->file.empty() && !b.explored->name.text.empty());
+        ShownComparison comparison;
+        comparison.runTo(5s);
+        comparison.press("comparePause");
+        comparison.openInExplore();
+        QVERIFY(comparison.explored);
+        QVERIFY(comparison.explored->config.protocol == Protocol::Zab);
+        QVERIFY(comparison.explored->file.empty() && !comparison.explored->name.text.empty());
     }
 
     void pausesWhilePageIsHidden() {
-        Fixture b;
-        QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
-        b.press("comparePause");
-        b.press("comparePause");
-        b.page.hide();
-        b.catchUp();
-        const ComparisonStatePtr hidden = b.page.comparisonThread().latestState();
-        b.catchUp();  // A running comparison would advance between the two states that this requests.
-        QVERIFY(b.page.comparisonThread().latestState()->now == hidden->now);
-        b.page.show();
-        QVERIFY(b.waitUntil(hidden->now + VirtualTime::ofMs(1000)));
+        ShownComparison comparison;
+        comparison.runTo(4s);
+
+        comparison.press("comparePause");
+        comparison.press("comparePause");
+        comparison.page.hide();
+        comparison.catchUp();
+
+        const ComparisonStatePtr hidden = comparison.page.comparisonThread().latestState();
+        comparison.catchUp();  // A running comparison would advance between the two states that this requests.
+        QVERIFY(comparison.page.comparisonThread().latestState()->now == hidden->now);
+
+        comparison.page.show();
+        comparison.runTo(hidden->now + test::Time(1s));
     }
 
     void reportsElidedMetricText() {
@@ -791,12 +848,14 @@ private slots:
             }
             history.push_back(op);
         };
+
         for (const int ms : {0, 500, 1000, 1500, 2000}) {
             for (const int node : {1, 2}) {
                 addOperation(ms, node, false, node == 1 || ms < 1500);
                 addOperation(ms, node, true, node == 1 || ms < 1000);
             }
         }
+
         const VirtualTime second = VirtualTime::ofMs(1000);
         QStringList spans;
         for (const AvailabilitySpan& span : availabilitySpans(history, {}, second, VirtualTime::ofMs(2600)))

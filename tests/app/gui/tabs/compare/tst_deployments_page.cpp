@@ -27,6 +27,8 @@
 #include "tests/support/clipped_text.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/results.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace tst_deployments_page {
 
@@ -43,40 +45,39 @@ constexpr int LostWrites = 7;
 constexpr int ColumnA = 1;
 constexpr int ColumnB = 2;
 
-struct Fixture {
+struct ShownDeployments {
     model::LiveStatus live;
     SharedComparison shared;
     CompareTab tab{shared, live};
     DeploymentComparison& comparison = shared.deployments();
-    OutageTable& table = *tab.findChild<OutageTable*>();
-    QWidget& editor = *tab.findChild<QWidget*>(u"deploymentA"_s);
-    views::SiteMapEditor& map = *editor.findChild<views::SiteMapEditor*>();
+    OutageTable& table = test::child<OutageTable>(tab);
+    QWidget& editor = test::child(tab, "deploymentA");
+    views::SiteMapEditor& map = test::child<views::SiteMapEditor>(editor);
     std::optional<scenario::Scenario> explored;
 
-    Fixture() {
+    ShownDeployments() {
         QObject::connect(&tab, &CompareTab::exploreRequested,
                          [this](const scenario::Scenario& run) { explored = run; });
-        tab.resize(1280, 650);
-        tab.show();
+        test::showWindow(tab, {1280, 650});
     }
 
-    bool waitUntilComplete() {
-        return QTest::qWaitFor([this] { return comparison.isComplete(); }, 60'000);
+    void finishMeasuring() {
+        QVERIFY(test::eventually([this] { return comparison.isComplete(); }));
     }
     /// Returns the text form of deployment A.
     QString edited() const { return QString::fromStdString(compare::format(comparison.results()[0].deployment)); }
     QString cell(int row, int column) const { return table.item(row, column)->text(); }
-    QString headline() const { return tab.findChild<QLabel*>(u"deploymentsHeadline"_s)->text(); }
+    QString headline() const { return test::child<QLabel>(tab, "deploymentsHeadline").text(); }
 
     void set(std::string_view text) { comparison.setDeployment(0, compare::parseDeployment(text).value()); }
-    void click(const char* name) { tab.findChild<QAbstractButton*>(QLatin1String(name))->click(); }
+    void click(const char* name) { test::child<QAbstractButton>(tab, name).click(); }
     void clickCell(int row, int column) {
-        QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, table.visualItemRect(table.item(row, column)).center());
+        test::click(*table.viewport(), table.visualItemRect(table.item(row, column)).center());
     }
 
     /// Returns the items of one of the menus of deployment A.
-    QList<QAction*> itemsOf(const QString& button) {
-        QMenu* menu = editor.findChild<QToolButton*>(button)->menu();
+    QList<QAction*> itemsOf(const char* button) {
+        QMenu* menu = test::child<QToolButton>(editor, button).menu();
         emit menu->aboutToShow();
         return menu->actions();
     }
@@ -89,10 +90,9 @@ struct Fixture {
     }
     void dragToSite(std::size_t server, std::size_t site) { drag(server, map.mapLayout().sites.at(site).center()); }
 
-    void selectInServerMenu(const QString& item) {
-        const std::unique_ptr<QMenu> menu(map.findChild<QMenu*>(u"placedNodeMenu"_s));
-        QVERIFY(menu && menu->findChild<QAction*>(item));
-        menu->findChild<QAction*>(item)->trigger();
+    void selectInServerMenu(const char* item) {
+        const std::unique_ptr<QMenu> menu(&test::child<QMenu>(map, "placedNodeMenu"));
+        test::child<QAction>(*menu, item).trigger();
     }
 };
 
@@ -114,203 +114,203 @@ private slots:
     }
 
     void opensWithTwoSitesBesideThree() {
-        Fixture f;
-        QVERIFY(f.tab.findChild<QWidget*>(u"deploymentsPage"_s)->isVisible());
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        QVERIFY(test::child(deployments.tab, "deploymentsPage").isVisible());
+        deployments.finishMeasuring();
 
-        QCOMPARE(f.cell(EastFails, ColumnA), u"✗ Nobody: 2 of 5 voters"_s);
-        QCOMPARE(f.cell(EastFails, ColumnB), u"✓ West and North"_s);
-        QCOMPARE(f.cell(NorthFails, ColumnA), u"No servers there"_s);
-        QCOMPARE(f.cell(LostWrites, ColumnA), u"0"_s);
-        QCOMPARE(f.headline(),
+        QCOMPARE(deployments.cell(EastFails, ColumnA), u"✗ Nobody: 2 of 5 voters"_s);
+        QCOMPARE(deployments.cell(EastFails, ColumnB), u"✓ West and North"_s);
+        QCOMPARE(deployments.cell(NorthFails, ColumnA), u"No servers there"_s);
+        QCOMPARE(deployments.cell(LostWrites, ColumnA), u"0"_s);
+        QCOMPARE(deployments.headline(),
                  u"A stops accepting writes if East fails. B keeps accepting writes if any one site fails."_s);
 
-        const auto* series = static_cast<QBarSeries*>(f.tab.findChild<SiteLatencyChart*>()->chart()->series().first());
+        const auto* series =
+            static_cast<QBarSeries*>(test::child<SiteLatencyChart>(deployments.tab).chart()->series().first());
         QCOMPARE(series->count(), 2);
         QVERIFY(series->barSets()[0]->at(0) < 20);  // A has a quorum in East.
         QVERIFY(series->barSets()[1]->at(0) > 20);  // B waits for North.
     }
 
     void partitionPageRunsWhenShown() {
-        Fixture f;
-        f.click("showPartition");
-        QVERIFY(!f.table.isVisible());
+        ShownDeployments deployments;
+        deployments.click("showPartition");
+        QVERIFY(!deployments.table.isVisible());
 
-        const ComparePage& page = f.tab.partitionPage();
-        QTRY_VERIFY_WITH_TIMEOUT(page.displayedState(), 60'000);
+        const ComparePage& page = deployments.tab.partitionPage();
+        EVENTUALLY_VERIFY(page.displayedState());
         const VirtualTime first = page.displayedState()->now;
-        QTRY_VERIFY_WITH_TIMEOUT(page.displayedState()->now > first, 60'000);
+        EVENTUALLY_VERIFY(page.displayedState()->now > first);
     }
 
     void focusFollowsThePage() {
-        Fixture f;
-        f.tab.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&f.tab));
-        f.table.setFocus();
+        ShownDeployments deployments;
+        deployments.table.setFocus();
 
-        f.click("showPartition");
-        QVERIFY(f.tab.partitionPage().isAncestorOf(QApplication::focusWidget()));
-        f.click("showDeployments");
-        QCOMPARE(QApplication::focusWidget(), f.tab.findChild<QWidget*>(u"deploymentsPage"_s));
+        deployments.click("showPartition");
+        QVERIFY(deployments.tab.partitionPage().isAncestorOf(QApplication::focusWidget()));
+        deployments.click("showDeployments");
+        QCOMPARE(QApplication::focusWidget(), &test::child(deployments.tab, "deploymentsPage"));
     }
 
     void editDiscardsOnlyItsOwnResults() {
-        Fixture f;
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        deployments.finishMeasuring();
 
-        f.click("addVoter");
-        QCOMPARE(f.edited(), u"zab 4+2"_s);
-        QCOMPARE(f.cell(EastFails, ColumnA), u"Not measured yet"_s);
-        QCOMPARE(f.cell(LostWrites, ColumnA), u"Not measured yet"_s);
-        QCOMPARE(f.cell(EastFails, ColumnB), u"✓ West and North"_s);
-        QCOMPARE(f.headline(), u"Measured 7 of 12 runs..."_s);
-        QVERIFY(!f.tab.findChild<QAction*>(u"copySlide"_s)->isEnabled());
+        deployments.click("addVoter");
+        QCOMPARE(deployments.edited(), u"zab 4+2"_s);
+        QCOMPARE(deployments.cell(EastFails, ColumnA), u"Not measured yet"_s);
+        QCOMPARE(deployments.cell(LostWrites, ColumnA), u"Not measured yet"_s);
+        QCOMPARE(deployments.cell(EastFails, ColumnB), u"✓ West and North"_s);
+        QCOMPARE(deployments.headline(), u"Measured 7 of 12 runs..."_s);
+        QVERIFY(!test::child<QAction>(deployments.tab, "copySlide").isEnabled());
 
-        f.clickCell(EastFails, ColumnA);
-        QVERIFY(!f.explored);
+        deployments.clickCell(EastFails, ColumnA);
+        QVERIFY(!deployments.explored);
     }
 
     void warnsIfDistantSiteCannotWrite() {
-        Fixture f;
-        f.set("3+2 round-trips=10s,20ms,50ms");
-        QVERIFY(f.waitUntilComplete());
-        QCOMPARE(f.cell(0, ColumnA), u"East only"_s);
-        QCOMPARE(f.table.item(0, ColumnA)->background().color(), lightTheme().warningTint);
+        ShownDeployments deployments;
+        deployments.set("3+2 round-trips=10s,20ms,50ms");
+        deployments.finishMeasuring();
+        QCOMPARE(deployments.cell(0, ColumnA), u"East only"_s);
+        QCOMPARE(deployments.table.item(0, ColumnA)->background().color(), lightTheme().warningTint);
     }
 
     void ignoresRunThatEndedBeforeAnEdit() {
-        Fixture f;
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        deployments.finishMeasuring();
 
-        f.set("3");
+        deployments.set("3");
         QThreadPool::globalInstance()->waitForDone();
-        f.set("1+1+1");
-        QVERIFY(f.waitUntilComplete());
-        QCOMPARE(f.cell(0, ColumnA), u"✓ East, West and North"_s);
+        deployments.set("1+1+1");
+        deployments.finishMeasuring();
+        QCOMPARE(deployments.cell(0, ColumnA), u"✓ East, West and North"_s);
     }
 
     void cancelsAndResumes() {
-        Fixture f;
-        QVERIFY(f.waitUntilComplete());
-        const auto* progress = f.tab.findChild<QProgressBar*>(u"deploymentsProgress"_s);
-        QVERIFY(!progress->isVisible());
+        ShownDeployments deployments;
+        deployments.finishMeasuring();
+        const auto& progress = test::child<QProgressBar>(deployments.tab, "deploymentsProgress");
+        QVERIFY(!progress.isVisible());
 
-        f.set("2+2");
-        f.click("deploymentsCancel");
+        deployments.set("2+2");
+        deployments.click("deploymentsCancel");
         finishCurrentRun();
         finishCurrentRun();
-        QVERIFY(f.comparison.results()[0].outages.empty());
-        QCOMPARE(f.headline(), u"Canceled after 7 of 12 runs."_s);
-        QVERIFY(progress->isVisible() && progress->value() == 7);
+        QVERIFY(deployments.comparison.results()[0].outages.empty());
+        QCOMPARE(deployments.headline(), u"Canceled after 7 of 12 runs."_s);
+        QVERIFY(progress.isVisible() && progress.value() == 7);
 
-        const QSignalSpy steps(&f.comparison, &DeploymentComparison::changed);
-        f.click("deploymentsCancel");
-        QVERIFY(f.waitUntilComplete());
+        const QSignalSpy steps(&deployments.comparison, &DeploymentComparison::changed);
+        deployments.click("deploymentsCancel");
+        deployments.finishMeasuring();
         QCOMPARE(steps.size(), 1 + 5);  // The table fills run by run.
-        QCOMPARE(f.cell(EastFails, ColumnA), u"✗ Nobody: 2 of 4 voters"_s);
+        QCOMPARE(deployments.cell(EastFails, ColumnA), u"✗ Nobody: 2 of 4 voters"_s);
     }
 
     void cellOpensItsRunBeforeTheOutage() {
-        Fixture f;
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        deployments.finishMeasuring();
 
-        f.clickCell(NorthFails, ColumnA);
-        QVERIFY(!f.explored);
+        deployments.clickCell(NorthFails, ColumnA);
+        QVERIFY(!deployments.explored);
 
-        f.clickCell(EastFails, ColumnB);
-        const compare::OutageResult* measured = f.comparison.results()[1].find(compare::AllOutages[EastFails]);
-        QVERIFY(f.explored && f.explored->steps == measured->run.steps);
-        QVERIFY(f.explored->view->time == measured->startTime - VirtualTime::ofMs(100));
-        QCOMPARE(f.explored->view->tab, std::string("explore"));
+        deployments.clickCell(EastFails, ColumnB);
+        const compare::OutageResult* measured =
+            deployments.comparison.results()[1].find(compare::AllOutages[EastFails]);
+        QVERIFY(deployments.explored && deployments.explored->steps == measured->run.steps);
+        QVERIFY(deployments.explored->view->time == measured->startTime - VirtualTime::ofMs(100));
+        QCOMPARE(deployments.explored->view->tab, "explore");
 
-        QTest::keyClick(&f.table, Qt::Key_Left);
-        QTest::keyClick(&f.table, Qt::Key_Return);
-        QCOMPARE(f.explored->name.text, std::string("Deployment A: East fails"));
+        QTest::keyClick(&deployments.table, Qt::Key_Left);
+        QTest::keyClick(&deployments.table, Qt::Key_Return);
+        QCOMPARE(deployments.explored->name.text, "Deployment A: East fails");
     }
 
     void lostWritesOpenAPartition() {
-        Fixture f;
-        f.itemsOf(u"deploymentPreset"_s).last()->trigger();
-        QCOMPARE(f.edited(), u"eventual 2+2+1"_s);
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        deployments.itemsOf("deploymentPreset").last()->trigger();
+        QCOMPARE(deployments.edited(), u"eventual 2+2+1"_s);
+        deployments.finishMeasuring();
 
-        QVERIFY(f.cell(LostWrites, ColumnA).toInt() > 0);
-        f.clickCell(LostWrites, ColumnA);
-        QVERIFY(f.explored && f.explored->name.text.ends_with("is cut off"));
+        QVERIFY(deployments.cell(LostWrites, ColumnA).toInt() > 0);
+        deployments.clickCell(LostWrites, ColumnA);
+        QVERIFY(deployments.explored && deployments.explored->name.text.ends_with("is cut off"));
     }
 
     void showsWhoCanRead() {
-        Fixture f;
-        f.set("3 observers=0+1+1 readonly=on");
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        deployments.set("3 observers=0+1+1 readonly=on");
+        deployments.finishMeasuring();
 
-        QCOMPARE(f.cell(EastFails, ColumnA), u"✗ Nobody: 0 of 3 voters"_s);
-        f.click("showReaders");
-        QCOMPARE(f.cell(EastFails, ColumnA), u"✓ West and North"_s);
+        QCOMPARE(deployments.cell(EastFails, ColumnA), u"✗ Nobody: 0 of 3 voters"_s);
+        deployments.click("showReaders");
+        QCOMPARE(deployments.cell(EastFails, ColumnA), u"✓ West and North"_s);
     }
 
     void dragsServers() {
-        Fixture f;
-        f.dragToSite(1, 2);
-        QCOMPARE(f.edited(), u"zab 2+2+1"_s);
+        ShownDeployments deployments;
+        deployments.dragToSite(1, 2);
+        QCOMPARE(deployments.edited(), u"zab 2+2+1"_s);
 
-        f.dragToSite(0, 1);
-        QCOMPARE(f.edited(), u"zab 1+3+1 leader=West"_s);
+        deployments.dragToSite(0, 1);
+        QCOMPARE(deployments.edited(), u"zab 1+3+1 leader=West"_s);
 
-        f.click("addObserver");
-        f.dragToSite(4, 0);
-        QCOMPARE(f.edited(), u"zab 1+3+1 observers=1 leader=West"_s);
+        deployments.click("addObserver");
+        deployments.dragToSite(4, 0);
+        QCOMPARE(deployments.edited(), u"zab 1+3+1 observers=1 leader=West"_s);
 
-        f.drag(0, QPointF(1, f.map.height() - 1));
-        QCOMPARE(f.edited(), u"zab 1+3+1 observers=1 leader=West"_s);
+        deployments.drag(0, QPointF(1, deployments.map.height() - 1));
+        QCOMPARE(deployments.edited(), u"zab 1+3+1 observers=1 leader=West"_s);
     }
 
     void editsServersByKeyboard() {
-        Fixture f;
-        QTest::keyClick(&f.map, Qt::Key_Left);
-        QTest::keyClick(&f.map, Qt::Key_Return);
-        f.selectInServerMenu(u"moveToSite2"_s);
-        QCOMPARE(f.edited(), u"zab 3+1+1"_s);
+        ShownDeployments deployments;
+        QTest::keyClick(&deployments.map, Qt::Key_Left);
+        QTest::keyClick(&deployments.map, Qt::Key_Return);
+        deployments.selectInServerMenu("moveToSite2");
+        QCOMPARE(deployments.edited(), u"zab 3+1+1"_s);
 
-        QTest::keyClick(&f.map, Qt::Key_Return);
-        f.selectInServerMenu(u"makeLeader"_s);
-        QCOMPARE(f.edited(), u"zab 3+1+1 leader=North"_s);
+        QTest::keyClick(&deployments.map, Qt::Key_Return);
+        deployments.selectInServerMenu("makeLeader");
+        QCOMPARE(deployments.edited(), u"zab 3+1+1 leader=North"_s);
 
-        QTest::keyClick(&f.map, Qt::Key_Delete);
-        QCOMPARE(f.edited(), u"zab 3+1"_s);
+        QTest::keyClick(&deployments.map, Qt::Key_Delete);
+        QCOMPARE(deployments.edited(), u"zab 3+1"_s);
     }
 
     void explainsInvalidEdits() {
-        Fixture f;
-        const QSignalSpy notices(&f.live, &model::LiveStatus::noticePosted);
+        ShownDeployments deployments;
+        const QSignalSpy notices(&deployments.live, &model::LiveStatus::noticePosted);
 
-        f.set("1");
-        QTest::keyClick(&f.map, Qt::Key_Delete);
-        QCOMPARE(f.edited(), u"zab 1"_s);
+        deployments.set("1");
+        QTest::keyClick(&deployments.map, Qt::Key_Delete);
+        QCOMPARE(deployments.edited(), u"zab 1"_s);
         QCOMPARE(notices.value(0).value(0).toString(), u"A deployment needs at least one voter."_s);
 
-        f.set("5+4");
-        f.click("addObserver");
-        QCOMPARE(f.edited(), u"zab 5+4"_s);
+        deployments.set("5+4");
+        deployments.click("addObserver");
+        QCOMPARE(deployments.edited(), u"zab 5+4"_s);
         QCOMPARE(notices.value(1).value(0).toString(), u"A deployment can have at most 9 servers."_s);
     }
 
     void presetsKeepProtocolAndRoundTrips() {
-        Fixture f;
-        f.set("raft 3+2");
-        f.map.findChild<QSpinBox*>(u"roundTrip1"_s)->setValue(35'000);
-        f.itemsOf(u"deploymentPreset"_s).at(2)->trigger();
-        QCOMPARE(f.edited(), u"raft 2+2 round-trips=60ms,35ms,50ms"_s);
+        ShownDeployments deployments;
+        deployments.set("raft 3+2");
+        test::child<QSpinBox>(deployments.map, "roundTrip1").setValue(35'000);
+        deployments.itemsOf("deploymentPreset").at(2)->trigger();
+        QCOMPARE(deployments.edited(), u"raft 2+2 round-trips=60ms,35ms,50ms"_s);
     }
 
     void roundTripFieldReadsUnits() {
-        Fixture f;
-        QSpinBox* field = f.map.findChild<QSpinBox*>(u"roundTrip0"_s);
-        const auto enter = [field](const QString& text) {
-            field->selectAll();
-            QTest::keyClicks(field, text);
-            QTest::keyClick(field, Qt::Key_Return);
-            return field->text();
+        ShownDeployments deployments;
+        auto& field = test::child<QSpinBox>(deployments.map, "roundTrip0");
+        const auto enter = [&field](const QString& text) {
+            field.selectAll();
+            QTest::keyClicks(&field, text);
+            QTest::keyClick(&field, Qt::Key_Return);
+            return field.text();
         };
         QCOMPARE(enter(u"3 s"_s), u"3000 ms"_s);
         QCOMPARE(enter(u"0.5s"_s), u"500 ms"_s);
@@ -318,7 +318,7 @@ private slots:
         QCOMPARE(enter(u"40"_s), u"40 ms"_s);
         for (const QString& invalid : {u"3 min"_s, u"0,5 s"_s, u"11 s"_s, u"-1"_s})
             QCOMPARE(enter(invalid), u"40 ms"_s);
-        QCOMPARE(f.edited(), u"zab 3+2 round-trips=40ms,20ms,50ms"_s);
+        QCOMPARE(deployments.edited(), u"zab 3+2 round-trips=40ms,20ms,50ms"_s);
     }
 
     void everyPresetWorksWithEveryProtocol() {
@@ -334,12 +334,12 @@ private slots:
 
     /// Opening a run replaces the window, and with it the tab.
     void recreatedTabKeepsDeployments() {
-        Fixture f;
-        f.set("2+2");
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        deployments.set("2+2");
+        deployments.finishMeasuring();
 
-        const CompareTab next(f.shared, f.live);
-        QCOMPARE(next.findChild<OutageTable*>()->item(EastFails, ColumnA)->text(), f.cell(EastFails, ColumnA));
+        const CompareTab next(deployments.shared, deployments.live);
+        QCOMPARE(test::child<OutageTable>(next).item(EastFails, ColumnA)->text(), deployments.cell(EastFails, ColumnA));
     }
 
     void longestTextsFitProjector_data() {
@@ -353,28 +353,30 @@ private slots:
         QFETCH(QString, deployment);
         const ui::ScopedFontScale presenterFont(1.25);
         const QSize belowTabs(1280, 665);
-        Fixture f;
-        f.tab.setPresenterMode(true);
+        ShownDeployments deployments;
+        deployments.tab.setPresenterMode(true);
         for (const std::size_t index : {0U, 1U})
-            f.comparison.setDeployment(index, compare::parseDeployment(deployment.toStdString()).value());
-        QVERIFY(f.waitUntilComplete());
+            deployments.comparison.setDeployment(index, compare::parseDeployment(deployment.toStdString()).value());
+        deployments.finishMeasuring();
 
-        f.tab.resize(belowTabs);
+        deployments.tab.resize(belowTabs);
         for (int pass = 0; pass < 10; ++pass)
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
-        QCOMPARE(f.tab.size(), belowTabs);
+        QCOMPARE(deployments.tab.size(), belowTabs);
 
-        const QStringList problems =
-            test::clippedTexts(f.tab) + test::paintedTextFaults(f.tab, {}) + test::misplacedWidgets(f.tab);
+        const QStringList problems = test::clippedTexts(deployments.tab) +
+                                     test::paintedTextFaults(deployments.tab, {}) +
+                                     test::misplacedWidgets(deployments.tab);
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
-        QVERIFY(f.table.viewport()->rect().contains(f.table.visualItemRect(f.table.item(LostWrites, ColumnB))));
+        QVERIFY(deployments.table.viewport()->rect().contains(
+            deployments.table.visualItemRect(deployments.table.item(LostWrites, ColumnB))));
     }
 
     void copiesSlide() {
-        Fixture f;
-        QVERIFY(f.waitUntilComplete());
+        ShownDeployments deployments;
+        deployments.finishMeasuring();
 
-        f.tab.findChild<QAction*>(u"copySlide"_s)->trigger();
+        test::child<QAction>(deployments.tab, "copySlide").trigger();
         QCOMPARE(QApplication::clipboard()->image().size(), QSize(1920, 1080));
     }
 
