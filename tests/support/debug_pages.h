@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QAbstractButton>
-#include <QLabel>
 #include <QListWidget>
 #include <QTableView>
 #include <QTest>
@@ -10,27 +9,27 @@
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/window/main_window.h"
 #include "tests/support/sliced_work.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace qs::test {
 
 /// `button` is "showIncidents", "showPrograms" or "showFaultTest".
 inline void openDebugPage(window::MainWindow& window, const char* button) {
     window.frame().open(QStringLiteral("debug"));
-    window.findChild<QAbstractButton*>(QLatin1String(button))->click();
+    child<QAbstractButton>(window, button).click();
 }
 
 /// Waits until the named view shows a report, and not a message.
 inline bool waitForReport(const QWidget& window, const char* view) {
-    constexpr int TimeoutMs = 60'000;
-    const auto* title =
-        window.findChild<QWidget*>(QLatin1String(view))->findChild<QLabel*>(QStringLiteral("reportTitle"));
-    return QTest::qWaitFor([title] { return title->isVisible(); }, TimeoutMs);
+    const QWidget& title = child(child(window, view), "reportTitle");
+    return eventually([&title] { return title.isVisible(); });
 }
 
 /// Calls `visit` for the overview, for each incident, for the explanation of a request, and for the Programs
 /// page. Requires: the run has sessions and a request.
-template <class Look>
-void eachDebugPage(window::MainWindow& window, Look visit) {
+template <class Visit>
+void eachDebugPage(window::MainWindow& window, Visit visit) {
     const auto settleAndVisit = [&] {
         finishLayout();
         visit();
@@ -38,19 +37,19 @@ void eachDebugPage(window::MainWindow& window, Look visit) {
 
     openDebugPage(window, "showIncidents");
     QVERIFY(waitForReport(window, "incidentDetails"));
-    auto* incidents = window.findChild<QListWidget*>(QStringLiteral("incidentList"));
-    for (int row = 0; row < incidents->count(); ++row) {
-        incidents->setCurrentRow(row);
+    auto& incidents = child<QListWidget>(window, "incidentList");
+    for (int row = 0; row < incidents.count(); ++row) {
+        incidents.setCurrentRow(row);
         settleAndVisit();
     }
 
     openDebugPage(window, "showPrograms");
-    auto* requests = window.findChild<QTableView*>(QStringLiteral("requestTable"));
-    auto* explain = window.findChild<QAbstractButton*>(QStringLiteral("explainRequest"));
-    for (int row = 0; row < requests->model()->rowCount() && !explain->isEnabled(); ++row)
-        requests->selectRow(row);
-    QVERIFY(explain->isEnabled());
-    explain->click();
+    auto& requests = child<QTableView>(window, "requestTable");
+    auto& explain = child<QAbstractButton>(window, "explainRequest");
+    for (int row = 0; row < requests.model()->rowCount() && !explain.isEnabled(); ++row)
+        requests.selectRow(row);
+    QVERIFY(explain.isEnabled());
+    explain.click();
     QVERIFY(waitForReport(window, "incidentDetails"));
     settleAndVisit();
 

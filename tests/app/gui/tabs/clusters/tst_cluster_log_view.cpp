@@ -6,6 +6,8 @@
 #include <QTest>
 
 #include "app/gui/tabs/clusters/cluster_log_view.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace tst_cluster_log_view {
 
@@ -16,15 +18,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Fixture {
+struct ShownClusterLog {
     QTemporaryDir folder;
     ClusterLogReader reader{Cluster(folder.path())};
     ClusterLogView view;
 
-    Fixture() {
+    ShownClusterLog() {
         view.reset(folder.path());
-        view.resize(800, 300);
-        view.show();
+        test::showWindow(view, {800, 300});
     }
     void write(int server, const QByteArray& line, QIODevice::OpenMode mode = QIODevice::Append) {
         QVERIFY(QDir(folder.path()).mkpath(QString::number(server)));
@@ -36,7 +37,7 @@ struct Fixture {
     }
     QStringList messages() const {
         QStringList out;
-        for (const QString& line : view.findChild<QPlainTextEdit*>()->toPlainText().split(u'\n'))
+        for (const QString& line : test::child<QPlainTextEdit>(view).toPlainText().split(u'\n'))
             out << line.section(u"  "_s, -1);
         return out;
     }
@@ -48,39 +49,44 @@ class TestClusterLogView : public QObject {
     Q_OBJECT
 private slots:
     void filtersAppendedLines() {
-        Fixture b;
-        b.write(1, "INFO leads");
-        b.write(2, "WARN late");
-        QTRY_COMPARE(b.messages(), (QStringList{u"leads"_s, u"late"_s}));
-        b.view.findChild<QComboBox*>(u"logSource"_s)->setCurrentIndex(2);
-        QCOMPARE(b.messages(), QStringList{u"late"_s});
-        b.view.findChild<QComboBox*>(u"logSource"_s)->setCurrentIndex(0);
-        b.view.findChild<QLineEdit*>(u"logSearch"_s)->setText(u"info"_s);
-        b.write(1, "WARN again");
-        b.write(1, "INFO ends");
-        QTRY_COMPARE(b.messages(), (QStringList{u"leads"_s, u"ends"_s}));
+        ShownClusterLog log;
+        log.write(1, "INFO leads");
+        log.write(2, "WARN late");
+        EVENTUALLY_COMPARE(log.messages(), (QStringList{u"leads"_s, u"late"_s}));
+
+        test::child<QComboBox>(log.view, "logSource").setCurrentIndex(2);
+        QCOMPARE(log.messages(), QStringList{u"late"_s});
+
+        test::child<QComboBox>(log.view, "logSource").setCurrentIndex(0);
+        test::child<QLineEdit>(log.view, "logSearch").setText(u"info"_s);
+        log.write(1, "WARN again");
+        log.write(1, "INFO ends");
+        EVENTUALLY_COMPARE(log.messages(), (QStringList{u"leads"_s, u"ends"_s}));
     }
 
     void continuesAfterTruncation() {
-        Fixture b;
-        b.write(1, "INFO before");
-        QTRY_COMPARE(b.messages(), QStringList{u"before"_s});
-        b.write(1, "INFO after", QIODevice::WriteOnly);
-        QTRY_COMPARE(b.messages(), (QStringList{u"before"_s, u"after"_s}));
+        ShownClusterLog log;
+        log.write(1, "INFO before");
+        EVENTUALLY_COMPARE(log.messages(), QStringList{u"before"_s});
+
+        log.write(1, "INFO after", QIODevice::WriteOnly);
+        EVENTUALLY_COMPARE(log.messages(), (QStringList{u"before"_s, u"after"_s}));
     }
 
     void showsOnlyTailOfLongLog() {
-        Fixture b;
+        ShownClusterLog log;
         QList<LogEntry> entries;
         for (int i = 0; i < 20'000; ++i)
             entries.append({{}, {}, LogEntry::Level::Info, QString::number(i)});
-        b.view.append(entries);
-        b.view.append(entries.first(1));
-        QCOMPARE(b.messages().size(), ClusterLogView::MaxEntries);
-        QCOMPARE(b.messages().first(), u"15001"_s);
-        b.view.resize(800, 200);
-        const QScrollBar* bar = b.view.findChild<QPlainTextEdit*>()->verticalScrollBar();
-        QTRY_COMPARE(bar->value(), bar->maximum());
+
+        log.view.append(entries);
+        log.view.append(entries.first(1));
+        QCOMPARE(log.messages().size(), ClusterLogView::MaxEntries);
+        QCOMPARE(log.messages().first(), u"15001"_s);
+
+        log.view.resize(800, 200);
+        const QScrollBar* bar = test::child<QPlainTextEdit>(log.view).verticalScrollBar();
+        EVENTUALLY_COMPARE(bar->value(), bar->maximum());
     }
 };
 

@@ -8,7 +8,8 @@
 #include <QToolButton>
 
 #include "app/gui/tabs/debug/connect_string_bar.h"
-#include "tests/support/run_fixture.h"
+#include "tests/support/runs.h"
+#include "tests/support/widgets.h"
 
 namespace tst_connect_string_bar {
 
@@ -18,16 +19,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Fixture {
-    RunFixture ensemble;
-    ConnectStringBar bar{{ensemble.run, ensemble, ensemble.live}, u"10.0.0.7"_s};
-    QPlainTextEdit* connect = bar.findChild<QPlainTextEdit*>(u"debugAddress"_s);
-    QPushButton* copy = bar.findChild<QPushButton*>(u"debugAddressCopy"_s);
-    QToolButton* code = bar.findChild<QToolButton*>(u"copyClientCode"_s);
+struct ShownConnectString : test::ViewedRun {
+    ConnectStringBar bar{context, u"10.0.0.7"_s};
+    QPushButton& copyButton = test::child<QPushButton>(bar, "debugAddressCopy");
+    QToolButton& codeButton = test::child<QToolButton>(bar, "copyClientCode");
 
-    Fixture() { bar.show(); }
+    ShownConnectString() { test::showWindow(bar); }
+    QString connectString() const { return test::child<QPlainTextEdit>(bar, "debugAddress").toPlainText(); }
     void listen(const QList<ReplicaEndpoint>& endpoints = {{NodeId{2}, 2182}, {NodeId{1}, 2181}, {NodeId{3}, 0}}) {
-        ensemble.live.setEndpoints(endpoints);
+        live.setEndpoints(endpoints);
     }
 };
 
@@ -38,36 +38,37 @@ class TstConnectStringBar : public QObject {
 
 private slots:
     void disablesCopyBeforeListening() {
-        Fixture b;
-        QVERIFY(b.connect->toPlainText().isEmpty());
-        QVERIFY(!b.copy->isEnabled() && !b.code->isEnabled());
+        ShownConnectString ensemble;
+        QVERIFY(ensemble.connectString().isEmpty());
+        QVERIFY(!ensemble.copyButton.isEnabled() && !ensemble.codeButton.isEnabled());
     }
 
     void copiesConnectStringInNodeOrder() {
-        Fixture b;
-        b.listen();
-        QCOMPARE(b.connect->toPlainText(), u"10.0.0.7:2181,10.0.0.7:2182"_s);
-        QTest::mouseClick(b.copy, Qt::LeftButton);
-        QCOMPARE(QGuiApplication::clipboard()->text(), b.connect->toPlainText());
-        QCOMPARE(b.copy->text(), u"Copied"_s);
+        ShownConnectString ensemble;
+        ensemble.listen();
+        QCOMPARE(ensemble.connectString(), u"10.0.0.7:2181,10.0.0.7:2182"_s);
+
+        test::click(ensemble.copyButton);
+        QCOMPARE(QGuiApplication::clipboard()->text(), ensemble.connectString());
+        QCOMPARE(ensemble.copyButton.text(), u"Copied"_s);
     }
 
     /// A client that starts while a node is down must be able to use that node after it restarts.
     void keepsCrashedNodeInConnectString() {
-        Fixture b;
-        b.listen();
-        b.listen({{NodeId{1}, 0}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
-        QCOMPARE(b.connect->toPlainText(), u"10.0.0.7:2181,10.0.0.7:2182,10.0.0.7:2183"_s);
+        ShownConnectString ensemble;
+        ensemble.listen();
+        ensemble.listen({{NodeId{1}, 0}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
+        QCOMPARE(ensemble.connectString(), u"10.0.0.7:2181,10.0.0.7:2182,10.0.0.7:2183"_s);
     }
 
     void everySnippetContainsConnectString() {
-        Fixture b;
-        b.listen();
+        ShownConnectString ensemble;
+        ensemble.listen();
         QStringList lines;
-        for (QAction* action : b.code->menu()->actions()) {
+        for (QAction* action : ensemble.codeButton.menu()->actions()) {
             action->trigger();
             lines << QGuiApplication::clipboard()->text();
-            QVERIFY(lines.last().contains(b.connect->toPlainText()));
+            QVERIFY(lines.last().contains(ensemble.connectString()));
         }
         QCOMPARE(lines.size(), 5);
         QCOMPARE(lines.removeDuplicates(), 0);

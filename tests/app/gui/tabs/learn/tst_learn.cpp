@@ -15,8 +15,9 @@
 #include "app/gui/tabs/learn/task_hint_overlay.h"
 #include "app/gui/tabs/learn/worksheet.h"
 #include "tests/support/results.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/widgets.h"
 
 namespace tst_learn {
 
@@ -29,27 +30,29 @@ using Verdict = ChoiceButton::Verdict;
 
 namespace {
 
+constexpr int RightChoice = 1;
+
 LessonPage page(const char* question, const char* task) {
     return {{question}, {{{"no"}, {"because"}}, {{"yes"}}, {{"never"}, {"since"}}}, {task}, {"explanation"}};
 }
 
-struct Fixture {
+struct ShownLesson {
     LessonState state{Lesson{u"/somewhere/two.scenario"_s,
                              {"Two"},
                              {page("first", "crash it"), page("second", "")},
                              {{"summary"}, {{{"Quorum"}, {"A majority."}}}, {"A paper"}}}};
     TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
-    LessonPanel column{state, index};
+    LessonPanel panel{state, index};
     QSignalSpy advanced{&state, &LessonState::continueRequested};
 
-    Fixture() {
-        column.resize(column.width(), 700);
-        column.show();
+    ShownLesson() {
+        test::showWindow(panel, {panel.width(), 700});
         state.setPosition({1, Stage::Question});
     }
-    QAbstractButton& button(const char* name) const { return *column.findChild<QAbstractButton*>(QLatin1String(name)); }
-    QString text(const char* name) const { return column.findChild<QLabel*>(QLatin1String(name))->text(); }
-    void click(const char* name) const { QTest::mouseClick(&button(name), Qt::LeftButton); }
+    QAbstractButton& button(const char* name) const { return test::child<QAbstractButton>(panel, name); }
+    QString text(const char* name) const { return test::child<QLabel>(panel, name).text(); }
+    void click(const char* name) const { test::click(button(name)); }
+    void press(Qt::Key key) { QTest::keyClick(&panel, key); }
 };
 
 }  // namespace
@@ -62,78 +65,87 @@ private slots:
     void init() { QSettings().clear(); }
 
     void nextRequiresAnswerAndTask() {
-        Fixture d;
-        QVERIFY(!d.button("lessonNext").isEnabled());
-        QVERIFY(!d.button("lessonDoIt").isVisible());
-        d.click("lessonChoice1");
-        d.click("lessonChoice2");  // the answer can be changed until the task is done
-        QCOMPARE(d.advanced.count(), 1);
-        QVERIFY(!d.button("lessonNext").isEnabled());
-        d.state.setPosition({1, Stage::Task, {"kill 3"}});
-        QVERIFY(d.button("lessonDoIt").isVisible());
-        QCOMPARE(d.button("lessonDoIt").toolTip(), u"kill 3"_s);
-        QVERIFY(!d.button("lessonNext").isEnabled());
-        QSignalSpy asked(&d.state, &LessonState::taskRequested);
-        d.click("lessonDoIt");
+        ShownLesson lesson;
+        QVERIFY(!lesson.button("lessonNext").isEnabled());
+        QVERIFY(!lesson.button("lessonDoIt").isVisible());
+
+        lesson.click("lessonChoice1");
+        lesson.click("lessonChoice2");  // the answer can be changed until the task is done
+        QCOMPARE(lesson.advanced.count(), 1);
+        QVERIFY(!lesson.button("lessonNext").isEnabled());
+
+        lesson.state.setPosition({1, Stage::Task, {"kill 3"}});
+        QVERIFY(lesson.button("lessonDoIt").isVisible());
+        QCOMPARE(lesson.button("lessonDoIt").toolTip(), u"kill 3"_s);
+        QVERIFY(!lesson.button("lessonNext").isEnabled());
+
+        QSignalSpy asked(&lesson.state, &LessonState::taskRequested);
+        lesson.click("lessonDoIt");
         QCOMPARE(asked.count(), 1);
-        d.state.setPosition({1, Stage::Playing});
-        QVERIFY(!d.button("lessonNext").isEnabled());
-        QVERIFY(!d.button("lessonChoice1").isEnabled());
-        d.state.setPosition({1, Stage::Explanation});
-        QVERIFY(d.button("lessonNext").isEnabled());
-        d.click("lessonNext");
-        d.click("lessonNext");  // a double-click advances only once
-        QCOMPARE(d.advanced.count(), 2);
+
+        lesson.state.setPosition({1, Stage::Playing});
+        QVERIFY(!lesson.button("lessonNext").isEnabled());
+        QVERIFY(!lesson.button("lessonChoice1").isEnabled());
+
+        lesson.state.setPosition({1, Stage::Explanation});
+        QVERIFY(lesson.button("lessonNext").isEnabled());
+        lesson.click("lessonNext");
+        lesson.click("lessonNext");  // a double-click advances only once
+        QCOMPARE(lesson.advanced.count(), 2);
     }
 
     /// A presentation remote can only advance with Page Down.
     void stepCanBeCompletedWithKeyboard() {
-        Fixture d;
-        d.column.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&d.column));
-        d.button("lessonChoice1").setFocus();
-        QTest::keyClick(&d.column, Qt::Key_2);
-        QCOMPARE(d.state.selectedChoiceIndex(), 1);
-        d.state.setPosition({1, Stage::Playing});
-        QVERIFY(!d.button("lessonBack").hasFocus());
-        d.state.setPosition({1, Stage::Task, {"kill 3"}});
-        QVERIFY(d.button("lessonDoIt").hasFocus());
-        QSignalSpy asked(&d.state, &LessonState::taskRequested);
-        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        ShownLesson lesson;
+        lesson.button("lessonChoice1").setFocus();
+        lesson.press(Qt::Key_2);
+        QCOMPARE(lesson.state.selectedChoiceIndex(), 1);
+
+        lesson.state.setPosition({1, Stage::Playing});
+        QVERIFY(!lesson.button("lessonBack").hasFocus());
+
+        lesson.state.setPosition({1, Stage::Task, {"kill 3"}});
+        QVERIFY(lesson.button("lessonDoIt").hasFocus());
+        QSignalSpy asked(&lesson.state, &LessonState::taskRequested);
+        lesson.press(Qt::Key_PageDown);
         QCOMPARE(asked.count(), 1);
-        d.state.setPosition({1, Stage::Explanation});
-        QTest::keyClick(&d.column, Qt::Key_1);
-        QCOMPARE(d.state.selectedChoiceIndex(), 1);
-        QTest::keyClick(&d.column, Qt::Key_PageDown);
-        QCOMPARE(d.advanced.count(), 2);
+
+        lesson.state.setPosition({1, Stage::Explanation});
+        lesson.press(Qt::Key_1);
+        QCOMPARE(lesson.state.selectedChoiceIndex(), 1);
+        lesson.press(Qt::Key_PageDown);
+        QCOMPARE(lesson.advanced.count(), 2);
     }
 
     void pageDownSkipsQuestionDespiteWindowShortcut() {
-        Fixture d;
-        d.column.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&d.column));
-        QSignalSpy nextCaption(d.column.addAction(QString(), QKeySequence(Qt::Key_PageDown)), &QAction::triggered);
-        QTest::keyClick(&d.column, Qt::Key_PageDown);
-        QCOMPARE(d.advanced.count(), 1);
+        ShownLesson lesson;
+        QSignalSpy nextCaption(lesson.panel.addAction(QString(), QKeySequence(Qt::Key_PageDown)), &QAction::triggered);
+
+        lesson.press(Qt::Key_PageDown);
+        QCOMPARE(lesson.advanced.count(), 1);
         QCOMPARE(nextCaption.count(), 0);
-        d.state.setPosition({1, Stage::Explanation});
-        QCOMPARE(d.text("lessonVerdict"), QString());
-        QCOMPARE(d.text("lessonWords"), u"explanation"_s);
-        d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
-        QTest::keyClick(&d.column, Qt::Key_PageDown);
-        QCOMPARE(d.advanced.count(), 1);
+
+        lesson.state.setPosition({1, Stage::Explanation});
+        QCOMPARE(lesson.text("lessonVerdict"), QString());
+        QCOMPARE(lesson.text("lessonWords"), u"explanation"_s);
+
+        lesson.panel.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
+        lesson.press(Qt::Key_PageDown);
+        QCOMPARE(lesson.advanced.count(), 1);
         QCOMPARE(nextCaption.count(), 1);
     }
 
     void pageWithoutTaskWaitsForNext() {
-        Fixture d;
-        d.state.setPosition({2, Stage::Question});
-        QVERIFY(!d.button("lessonNext").isEnabled());
-        d.click("lessonChoice1");
-        QCOMPARE(d.advanced.count(), 0);
-        QVERIFY(d.button("lessonNext").isEnabled());
-        d.click("lessonNext");
-        QCOMPARE(d.advanced.count(), 1);
+        ShownLesson lesson;
+        lesson.state.setPosition({2, Stage::Question});
+        QVERIFY(!lesson.button("lessonNext").isEnabled());
+
+        lesson.click("lessonChoice1");
+        QCOMPARE(lesson.advanced.count(), 0);
+        QVERIFY(lesson.button("lessonNext").isEnabled());
+
+        lesson.click("lessonNext");
+        QCOMPARE(lesson.advanced.count(), 1);
     }
 
     void eachAnswerHasFeedback_data() {
@@ -148,50 +160,59 @@ private slots:
         QFETCH(int, choice);
         QFETCH(QString, title);
         QFETCH(QString, feedback);
-        Fixture d;
-        d.state.selectChoice(choice);
-        d.state.setPosition({1, Stage::Playing});
-        for (const ChoiceButton* each : d.column.choiceButtons())
+        ShownLesson lesson;
+        lesson.state.selectChoice(choice);
+
+        lesson.state.setPosition({1, Stage::Playing});
+        for (const ChoiceButton* each : lesson.panel.choiceButtons())
             QCOMPARE(each->verdict(), Verdict::Ungraded);
-        d.state.setPosition({1, Stage::Explanation});
-        QCOMPARE(d.text("lessonVerdict"), title);
-        QCOMPARE(d.text("lessonWords"), feedback);
-        for (int i = 0; i < 3; ++i)
-            QCOMPARE(d.column.choiceButtons().at(i)->verdict(), i == 1        ? Verdict::Correct
-                                                                : i == choice ? Verdict::Incorrect
-                                                                              : Verdict::Ungraded);
-        d.state.selectChoice(1 - choice);  // too late
-        QCOMPARE(d.state.selectedChoiceIndex(), choice);
-        QCOMPARE(correctAnswerCount(d.state.lesson().file), choice == 1 ? 1 : 0);
+
+        lesson.state.setPosition({1, Stage::Explanation});
+        QCOMPARE(lesson.text("lessonVerdict"), title);
+        QCOMPARE(lesson.text("lessonWords"), feedback);
+        for (int i = 0; i < 3; ++i) {
+            const Verdict ifWrong = i == choice ? Verdict::Incorrect : Verdict::Ungraded;
+            QCOMPARE(lesson.panel.choiceButtons().at(i)->verdict(), i == RightChoice ? Verdict::Correct : ifWrong);
+        }
+
+        lesson.state.selectChoice(1 - choice);  // too late
+        QCOMPARE(lesson.state.selectedChoiceIndex(), choice);
+        QCOMPARE(correctAnswerCount(lesson.state.lesson().file), choice == RightChoice ? 1 : 0);
     }
 
     void explainsHowToContinueFromPauseAndHistory() {
-        Fixture d;
-        d.state.setPosition({1, Stage::Task, {"kill 3"}});
-        d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
-        QVERIFY(d.text("lessonVerdict").contains(u"Ctrl+End"_s));
-        d.column.setPlaybackState(LessonPanel::PlaybackState::Paused);
-        QCOMPARE(d.text("lessonVerdict"), QString());
-        d.state.setPosition({1, Stage::Playing});
-        QVERIFY(d.text("lessonVerdict").contains(u"Space"_s));
+        ShownLesson lesson;
+        lesson.state.setPosition({1, Stage::Task, {"kill 3"}});
+        lesson.panel.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
+        QVERIFY(lesson.text("lessonVerdict").contains(u"Ctrl+End"_s));
+
+        lesson.panel.setPlaybackState(LessonPanel::PlaybackState::Paused);
+        QCOMPARE(lesson.text("lessonVerdict"), QString());
+
+        lesson.state.setPosition({1, Stage::Playing});
+        QVERIFY(lesson.text("lessonVerdict").contains(u"Space"_s));
     }
 
     void backReturnsToStartOfStep() {
-        Fixture d;
-        QSignalSpy back(&d.column, &LessonPanel::backRequested);
-        QVERIFY(!d.button("lessonBack").isEnabled());
-        d.click("lessonChoice1");
-        d.click("lessonBack");
+        ShownLesson lesson;
+        QSignalSpy back(&lesson.panel, &LessonPanel::backRequested);
+        QVERIFY(!lesson.button("lessonBack").isEnabled());
+
+        lesson.click("lessonChoice1");
+        lesson.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 1);
-        const auto* task = d.column.findChild<QWidget*>(u"lessonTask"_s);
-        QVERIFY(task->isVisible());
-        d.state.setPosition({1, Stage::Failed});
-        QVERIFY(!task->isVisible());  // the task returns when the step is replayed
-        d.state.setPosition({2, Stage::Question});
-        d.click("lessonBack");
+
+        const auto& task = test::child(lesson.panel, "lessonTask");
+        QVERIFY(task.isVisible());
+        lesson.state.setPosition({1, Stage::Failed});
+        QVERIFY(!task.isVisible());  // the task returns when the step is replayed
+
+        lesson.state.setPosition({2, Stage::Question});
+        lesson.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 1);
-        d.state.setPosition({2, Stage::Failed});
-        d.click("lessonBack");
+
+        lesson.state.setPosition({2, Stage::Failed});
+        lesson.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 2);
     }
 
@@ -236,15 +257,18 @@ private slots:
     }
 
     void progressIsKeyedByFileName() {
-        Fixture d;
-        d.click("lessonChoice1");
-        d.state.setPosition({1, Stage::Explanation});
+        ShownLesson lesson;
+        lesson.click("lessonChoice1");
+        lesson.state.setPosition({1, Stage::Explanation});
         QCOMPARE(completedPageCount(u"/elsewhere/two.scenario"_s), 1);
+
         saveCompletedPageCount(u"two.scenario"_s, 0);
         QCOMPARE(completedPageCount(u"two.scenario"_s), 1);
+
         LessonList list({{u"Q"_s, u"two.scenario"_s, 2}, {u"R"_s, u"new.scenario"_s, 4}});
         const QList<LessonCard*> cards = list.findChildren<LessonCard*>();
         QVERIFY(cards.first()->accessibleDescription().endsWith(u"Step 2 of 2"_s));
+
         QSignalSpy chosen(&list, &LessonList::lessonSelected);
         for (LessonCard* card : cards)
             card->click();
@@ -255,44 +279,49 @@ private slots:
     void searchFindsLessonsByTerm() {
         LessonList list({{u"Q"_s, u"a.scenario"_s, 2, u"zab"_s, {u"Quorum"_s, u"Epoch"_s}},
                          {u"R"_s, u"b.scenario"_s, 2, u"paxos"_s, {u"Ballot"_s}}});
-        list.show();
-        auto* search = list.findChild<QLineEdit*>();
+        test::showWindow(list);
+        auto& search = test::child<QLineEdit>(list);
         QSignalSpy chosen(&list, &LessonList::lessonSelected);
-        search->setFocus();
-        QTest::keyClicks(search, u"ballot"_s);
-        QVERIFY(!list.findChild<LessonCard*>()->isVisible());
-        QTest::keyClick(search, Qt::Key_Return);
+
+        search.setFocus();
+        QTest::keyClicks(&search, u"ballot"_s);
+        QVERIFY(!test::child<LessonCard>(list).isVisible());
+        QTest::keyClick(&search, Qt::Key_Return);
         QCOMPARE(chosen.at(0), QVariantList({u"b.scenario"_s, 1}));
-        search->setText(u"paxos"_s);  // The title of its chapter.
-        QTest::keyClick(search, Qt::Key_Return);
+
+        search.setText(u"paxos"_s);  // The title of its chapter.
+        QTest::keyClick(&search, Qt::Key_Return);
         QCOMPARE(chosen.value(1), chosen.at(0));
     }
 
     void recapListsTermsAndOffersNextLesson() {
-        Fixture d;
-        d.column.resize(d.column.width(), 200);
-        d.column.setNextLesson(u"Why?"_s);
-        d.state.setPosition({2, Stage::Explanation});
-        d.state.setPosition({2, Stage::Finished});
+        ShownLesson lesson;
+        lesson.panel.resize(lesson.panel.width(), 200);
+        lesson.panel.setNextLesson(u"Why?"_s);
+        lesson.state.setPosition({2, Stage::Explanation});
+        lesson.state.setPosition({2, Stage::Finished});
+
         QStringList shown;
-        for (const QLabel* label : d.column.findChildren<QLabel*>())
+        for (const QLabel* label : lesson.panel.findChildren<QLabel*>())
             if (label->isVisible()) shown << label->text();
         for (const QString& text : {u"Recap"_s, u"summary"_s, u"Quorum"_s, u"A majority."_s, u"A paper"_s})
             QVERIFY2(shown.contains(text), qPrintable(text));
-        QSignalSpy next(&d.column, &LessonPanel::nextLessonRequested);
-        d.click("lessonNext");
+
+        QSignalSpy next(&lesson.panel, &LessonPanel::nextLessonRequested);
+        lesson.click("lessonNext");
         QCOMPARE(next.count(), 1);
     }
 
     /// Nodes 2 and 3 commit a write. Then node 3 crashes, and nodes 1 and 2 elect a leader.
     void quorumDiagramShowsIntersection() {
-        SimulatorFixture bench(3);
+        test::SimulatedRun ensemble;
         for (const char* command : {"kill 1", "client ada at 3", "client ada: create /a", "kill 3", "restart 1"}) {
-            bench.executeCommand(command);
-            bench.pass(1000);
+            ensemble.execute(command);
+            ensemble.pass(1s);
         }
+
         QuorumDiagram diagram;
-        diagram.showLatestQuorums(bench.index);
+        diagram.showLatestQuorums(ensemble.index);
         QCOMPARE(diagram.rows().first().label, u"First ACKs for 1:2"_s);
         QCOMPARE(diagram.rows().last().label, u"Voted for node 2"_s);
         QVERIFY(diagram.intersection() == NodeSet(0b100));
@@ -302,33 +331,38 @@ private slots:
         const std::string page =
             "ask \"question\"\n  right \"R\"\n  wrong \"W\" because \"feedback\"\n"
             "expect leader\nexplain \"explanation\"\n";
+
         QTextDocument document;
-        QString::fromStdString(test::messageOf(buildWorksheet(
-            scenario::parse("scenario \"Two\"\nexpect leader\n" + page + "kill 1\n" + page, "f").value(), document)));
+        const auto build = [&document](const std::string& lesson) {
+            return test::messageOf(buildWorksheet(scenario::parse(lesson, "f").value(), document));
+        };
+        QCOMPARE(build("scenario \"Two\"\nexpect leader\n" + page + "kill 1\n" + page), "");
+
         const QString text = document.toPlainText();
         const qsizetype answers = text.indexOf(u"Answer key: Two"_s);
         QVERIFY(text.lastIndexOf(u"question"_s) < answers);
         for (const QString& solution : {u"feedback"_s, u"explanation"_s})
             QVERIFY(text.indexOf(solution) > answers);
+
         const auto diagram = [&document](int number) {
             return document.resource(QTextDocument::ImageResource, u"diagram:%1"_s.arg(number)).value<QImage>();
         };
         QVERIFY(!diagram(1).isNull() && !diagram(2).isNull() && diagram(1) != diagram(2));
-        QVERIFY(QString::fromStdString(test::messageOf(buildWorksheet(
-                                           scenario::parse(page + "restart 1\n" + page, "f").value(), document)))
-                    .startsWith(u"f:6"_s));
+
+        QVERIFY(build(page + "restart 1\n" + page).starts_with("f:6"));
     }
 
     void shortPanelKeepsCorrectAndSelectedAnswers() {
-        Fixture d;
-        d.column.resize(d.column.width(), 320);
-        d.state.selectChoice(0);
-        d.state.setPosition({1, Stage::Explanation});
-        QVERIFY(d.column.choiceButtons().at(0)->isVisible());
-        QVERIFY(d.column.choiceButtons().at(1)->isVisible());
-        QVERIFY(!d.column.choiceButtons().at(2)->isVisible());
-        d.column.resize(d.column.width(), 900);
-        QVERIFY(d.column.choiceButtons().at(2)->isVisible());
+        ShownLesson lesson;
+        lesson.panel.resize(lesson.panel.width(), 320);
+        lesson.state.selectChoice(0);
+        lesson.state.setPosition({1, Stage::Explanation});
+        QVERIFY(lesson.panel.choiceButtons().at(0)->isVisible());
+        QVERIFY(lesson.panel.choiceButtons().at(1)->isVisible());
+        QVERIFY(!lesson.panel.choiceButtons().at(2)->isVisible());
+
+        lesson.panel.resize(lesson.panel.width(), 900);
+        QVERIFY(lesson.panel.choiceButtons().at(2)->isVisible());
     }
 };
 

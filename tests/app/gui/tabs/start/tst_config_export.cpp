@@ -6,6 +6,7 @@
 
 #include "app/backend/local/server_set.h"
 #include "app/gui/tabs/start/config_export_linux.h"
+#include "tests/support/results.h"
 
 namespace tst_config_export {
 
@@ -30,10 +31,12 @@ private slots:
         ensemble.simulatorConfig.groups = {NodeSet(0b0110), NodeSet(0b111000)};
         ensemble.simulatorConfig.weights = {{NodeId{5}, 2}};
         ensemble.clientPort = 3000;
+
         const QString folder = m_home->filePath(u"six"_s);
         QVERIFY(exportServerConfigs(folder, ensemble).ok());
+
         const auto found = findServerSet(folder);
-        QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
+        QCOMPARE(test::messageOf(found), "");
         const ServerSet& set = *found;
         QVERIFY(set.membership.voters == ensemble.simulatorConfig.membership().voters);
         QVERIFY(set.membership.observers == ensemble.simulatorConfig.membership().observers);
@@ -63,9 +66,11 @@ private slots:
         const auto written = exportServerConfigs(folder, {}).failure();
         QVERIFY(written);
         QCOMPARE(QString::fromStdString(written->message()), folder + u": the folder is not empty"_s);
+
         EnsembleOptions ensemble;
         ensemble.clientPort = 65527;
         QVERIFY(exportServerConfigs(m_home->filePath(u"fits"_s), ensemble).ok());
+
         ensemble.clientPort = 65528;
         const auto high = exportServerConfigs(m_home->filePath(u"high"_s), ensemble).failure();
         QVERIFY(high);

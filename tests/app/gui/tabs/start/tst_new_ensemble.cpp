@@ -1,13 +1,14 @@
+// Tests the New Ensemble dialog: its fields, their limits, and the scenario line and command line that it shows.
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
+#include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSettings>
-#include <QSignalSpy>
 #include <QSpinBox>
 #include <QTemporaryDir>
 #include <QTest>
@@ -16,6 +17,8 @@
 #include "app/gui/tabs/start/duration_spin_box.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
 #include "engine/simulation/scenario/ensemble_line.h"
+#include "tests/support/results.h"
+#include "tests/support/widgets.h"
 
 namespace tst_new_ensemble {
 
@@ -28,8 +31,7 @@ class TestNewEnsemble : public QObject {
 private slots:
     void init() {
         m_dialog = std::make_unique<NewEnsembleDialog>(EnsembleOptions{});
-        m_dialog->show();
-        QVERIFY(QTest::qWaitForWindowExposed(m_dialog.get()));
+        test::showWindow(*m_dialog);
     }
 
     void votersFieldHasInitialFocus() {
@@ -40,116 +42,130 @@ private slots:
     void showsOnlySupportedSettingsOnRequest() {
         const auto shown = [this] {
             QStringList names = u"Voters Seed Port Tick ReadOnly Retry Grace"_s.split(u' ');
-            names.removeIf([this](const QString& name) { return !field<QWidget>(u"new"_s + name)->isVisible(); });
+            names.removeIf([this](const QString& name) { return !field(qPrintable(u"new"_s + name)).isVisible(); });
             return names.join(u' ');
         };
         QCOMPARE(shown(), u"Voters"_s);
-        field<QToolButton>(u"newMore"_s)->click();
+
+        field<QToolButton>("newMore").click();
         QCOMPARE(shown(), u"Voters Seed Port Tick ReadOnly"_s);
-        type(u"newFinalizeWait"_s, u"invalid"_s);
+
+        type("newFinalizeWait", u"invalid"_s);
         for (const auto& [protocol, fields] : {std::pair(u"multipaxos"_s, u"Voters Seed Port Tick"_s),
                                                {u"paxos"_s, u"Voters Seed Retry"_s},
                                                {u"eventual"_s, u"Voters Seed Port Grace"_s}}) {
-            field<QPushButton>(u"newProtocol-"_s + protocol)->click();
+            field<QPushButton>(qPrintable(u"newProtocol-"_s + protocol)).click();
             QCOMPARE(shown(), fields);
-            QVERIFY(line().startsWith(u"ensemble "_s + protocol));
+            QVERIFY(scenarioLine().startsWith(u"ensemble "_s + protocol));
         }
     }
 
     void unfoldsRememberedSettings() {
         EnsembleOptions options;
         options.simulatorConfig.voterCount = 5;
-        QVERIFY(!NewEnsembleDialog(options).findChild<QToolButton*>(u"newMore"_s)->isChecked());
+        QVERIFY(!test::child<QToolButton>(NewEnsembleDialog(options), "newMore").isChecked());
         options.simulatorConfig.seed = 7;
-        QVERIFY(NewEnsembleDialog(options).findChild<QToolButton*>(u"newMore"_s)->isChecked());
+        QVERIFY(test::child<QToolButton>(NewEnsembleDialog(options), "newMore").isChecked());
     }
 
     void previewsMatchFields() {
-        QCOMPARE(line(), QString::fromStdString(scenario::formatEnsembleLine({})));
-        QCOMPARE(shell(), u"quorumscope --servers 3 --observers 0 --seed 1 --port 2181"_s);
-        type(u"newVoters"_s, u"5"_s);
-        type(u"newObservers"_s, u"2"_s);
-        type(u"newSeed"_s, u"42"_s);
-        type(u"newPort"_s, u"3000"_s);
-        QTest::keyClick(field<QCheckBox>(u"newPaused"_s), Qt::Key_Space);
-        QCOMPARE(shell(), u"quorumscope --servers 5 --observers 2 --seed 42 --port 3000 --paused"_s);
-        QVERIFY(line().startsWith(u"ensemble zab replicas=5 observers=2 seed=42 "_s));
-        type(u"newTick"_s, u"200ms"_s);
-        QVERIFY(line().contains(u" tick=200ms "_s));
-        QVERIFY(shell().isEmpty());  // no command line option sets the tick
+        QCOMPARE(scenarioLine(), QString::fromStdString(scenario::formatEnsembleLine({})));
+        QCOMPARE(commandLine(), u"quorumscope --servers 3 --observers 0 --seed 1 --port 2181"_s);
+
+        type("newVoters", u"5"_s);
+        type("newObservers", u"2"_s);
+        type("newSeed", u"42"_s);
+        type("newPort", u"3000"_s);
+        QTest::keyClick(&field("newPaused"), Qt::Key_Space);
+        QCOMPARE(commandLine(), u"quorumscope --servers 5 --observers 2 --seed 42 --port 3000 --paused"_s);
+        QVERIFY(scenarioLine().startsWith(u"ensemble zab replicas=5 observers=2 seed=42 "_s));
+
+        type("newTick", u"200ms"_s);
+        QVERIFY(scenarioLine().contains(u" tick=200ms "_s));
+        QVERIFY(commandLine().isEmpty());  // no command line option sets the tick
     }
 
     /// Parsing the scenario line that the dialog shows must yield the dialog's configuration.
     void appliesEverySetting() {
-        const std::initializer_list<std::pair<QString, QString>> values{
-            {u"newVoters"_s, u"5"_s},
-            {u"newObservers"_s, u"1"_s},
-            {u"newSeed"_s, u"18446744073709551615"_s},
-            {u"newLatency"_s, u"7ms"_s},
-            {u"newFsync"_s, u"40us"_s},
-            {u"newTick"_s, u"2s"_s},
-            {u"newInitLimit"_s, u"6"_s},
-            {u"newSyncLimit"_s, u"3"_s},
-            {u"newFinalizeWait"_s, u"0ms"_s},
-            {u"newSnapCount"_s, u"50"_s},
-            {u"newWindow"_s, u"20"_s},
-            {u"newStartCounter"_s, u"4294967290"_s},
-            {u"newFirstSequence"_s, u"2147483600"_s},
-            {u"newWeights"_s, u"1:2, 3:0"_s},
-            {u"newGroups"_s, u"1,2|3,4,5"_s},
+        const std::initializer_list<std::pair<const char*, QString>> values{
+            {"newVoters", u"5"_s},
+            {"newObservers", u"1"_s},
+            {"newSeed", u"18446744073709551615"_s},
+            {"newLatency", u"7ms"_s},
+            {"newFsync", u"40us"_s},
+            {"newTick", u"2s"_s},
+            {"newInitLimit", u"6"_s},
+            {"newSyncLimit", u"3"_s},
+            {"newFinalizeWait", u"0ms"_s},
+            {"newSnapCount", u"50"_s},
+            {"newWindow", u"20"_s},
+            {"newStartCounter", u"4294967290"_s},
+            {"newFirstSequence", u"2147483600"_s},
+            {"newWeights", u"1:2, 3:0"_s},
+            {"newGroups", u"1,2|3,4,5"_s},
         };
+
         for (const auto& [name, text] : values)
             type(name, text);
-        field<QCheckBox>(u"newReadOnly"_s)->click();
+        field<QCheckBox>("newReadOnly").click();
+
         QCOMPARE(problem(), QString());
-        QCOMPARE(line(),
+        QCOMPARE(scenarioLine(),
                  u"ensemble zab replicas=5 observers=1 seed=18446744073709551615 latency=7ms fsync=40us"
                  u" tick=2s initLimit=6 syncLimit=3 snapCount=50 commitLogCount=20 "
                  u"startCounter=4294967290 firstSequence=2147483600 finalizeWait=0s readonly=on "
                  u"weights=1:2,3:0 groups=1,2|3,4,5"_s);
-        const auto read = scenario::parseEnsembleLine(line().toStdString());
-        QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
+
+        const auto read = scenario::parseEnsembleLine(scenarioLine().toStdString());
+        QCOMPARE(test::messageOf(read), "");
         QCOMPARE(scenario::formatEnsembleLine(*read),
                  scenario::formatEnsembleLine(m_dialog->options().simulatorConfig));
     }
 
     void appliesPaxosSettings() {
-        field<QPushButton>(u"newProtocol-paxos"_s)->click();
-        QVERIFY(line().startsWith(u"ensemble paxos proposers=2 acceptors=3 learners=1 seed=1 "_s));
-        type(u"newProposers"_s, u"3"_s);
-        type(u"newVoters"_s, u"5"_s);
-        type(u"newRetry"_s, u"70ms"_s);
-        type(u"newSeed"_s, u"42"_s);
+        field<QPushButton>("newProtocol-paxos").click();
+        QVERIFY(scenarioLine().startsWith(u"ensemble paxos proposers=2 acceptors=3 learners=1 seed=1 "_s));
+
+        type("newProposers", u"3"_s);
+        type("newVoters", u"5"_s);
+        type("newRetry", u"70ms"_s);
+        type("newSeed", u"42"_s);
+
         const simulator::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QVERIFY(chosen.paxosSettings.rules == PaxosRules::withSeparateRoles(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
-        const auto read = scenario::parseEnsembleLine(line().toStdString());
+        const auto read = scenario::parseEnsembleLine(scenarioLine().toStdString());
         QVERIFY(read.ok() && read->paxosSettings == chosen.paxosSettings);
-        QTest::mouseClick(button(u"Restore Defaults"_s), Qt::LeftButton);
-        QVERIFY(line().startsWith(u"ensemble paxos proposers=2 "_s));
+
+        restoreDefaults();
+        QVERIFY(scenarioLine().startsWith(u"ensemble paxos proposers=2 "_s));
     }
 
     void appliesApStoreSettings() {
-        field<QPushButton>(u"newProtocol-eventual"_s)->click();
-        QVERIFY(line().startsWith(u"ensemble eventual replicas=3 seed=1 "_s));
-        type(u"newVoters"_s, u"5"_s);
-        type(u"newEntropy"_s, u"300ms"_s);
-        type(u"newGrace"_s, u"2s"_s);
-        field<QCheckBox>(u"newHandoff"_s)->click();
-        type(u"newReads"_s, u"2"_s);
-        type(u"newWrites"_s, u"3"_s);
-        field<QComboBox>(u"newConflicts"_s)->setCurrentIndex(1);
+        field<QPushButton>("newProtocol-eventual").click();
+        QVERIFY(scenarioLine().startsWith(u"ensemble eventual replicas=3 seed=1 "_s));
+
+        type("newVoters", u"5"_s);
+        type("newEntropy", u"300ms"_s);
+        type("newGrace", u"2s"_s);
+        field<QCheckBox>("newHandoff").click();
+        type("newReads", u"2"_s);
+        type("newWrites", u"3"_s);
+        field<QComboBox>("newConflicts").setCurrentIndex(1);
+
         const simulator::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QCOMPARE(m_dialog->options().clientPort, quint16(2181));
-        const auto read = scenario::parseEnsembleLine(line().toStdString());
+        const auto read = scenario::parseEnsembleLine(scenarioLine().toStdString());
         QVERIFY(read.ok() && read->eventualSettings == chosen.eventualSettings && read->voterCount == 5);
         QVERIFY(chosen.eventualSettings.antiEntropyInterval == VirtualTime::ofMs(300) &&
                 !chosen.eventualSettings.hintedHandoff);
         QVERIFY((chosen.eventualSettings.rules == StoreRules{2, 3, true}));
-        type(u"newWrites"_s, u"6"_s);
+
+        type("newWrites", u"6"_s);
         QVERIFY(problem().contains(u"cannot exceed the number of nodes"_s));
-        type(u"newWrites"_s, u"1"_s);
-        type(u"newGrace"_s, u"2 days"_s);
+
+        type("newWrites", u"1"_s);
+        type("newGrace", u"2 days"_s);
         QVERIFY(problem().contains(u"Tombstone grace period"_s));
     }
 
@@ -178,15 +194,17 @@ private slots:
         QFETCH(QString, name);
         QFETCH(QString, text);
         QFETCH(QString, error);
-        type(name, text);
+        type(qPrintable(name), text);
         QVERIFY2(problem().contains(error), qPrintable(problem()));
-        QVERIFY(!start()->isEnabled());
-        QVERIFY(line().isEmpty());
+        QVERIFY(!canStart());
+        QVERIFY(scenarioLine().isEmpty());
+
         QTest::keyClick(m_dialog.get(), Qt::Key_Return);
         QVERIFY(m_dialog->isVisible());
-        QTest::mouseClick(button(u"Restore Defaults"_s), Qt::LeftButton);
+
+        restoreDefaults();
         QCOMPARE(problem(), QString());
-        QVERIFY(start()->isEnabled());
+        QVERIFY(canStart());
     }
 
     /// Each spin box has the same limits as its key in the ensemble line of a scenario.
@@ -205,66 +223,70 @@ private slots:
     void numbersAreBoundedAsInScenarios() {
         QFETCH(QString, name);
         QFETCH(QString, key);
-        const auto* box = field<QSpinBox>(name);
+        const auto& box = field<QSpinBox>(qPrintable(name));
         const auto accepts = [&](qint64 value) {
             return scenario::parseEnsembleLine(u"ensemble zab %1=%2"_s.arg(key).arg(value).toStdString()).ok();
         };
-        QVERIFY(accepts(box->minimum()));
-        QVERIFY(accepts(box->maximum()));
-        QVERIFY(!accepts(qint64{box->minimum()} - 1));
-        QVERIFY(!accepts(qint64{box->maximum()} + 1));
+        QVERIFY(accepts(box.minimum()));
+        QVERIFY(accepts(box.maximum()));
+        QVERIFY(!accepts(qint64{box.minimum()} - 1));
+        QVERIFY(!accepts(qint64{box.maximum()} + 1));
     }
 
     void diceButtonGeneratesRandomSeed() {
-        auto* dice = field<QToolButton>(u"newSeedDice"_s);
+        auto& dice = field<QToolButton>("newSeedDice");
         QSet<QString> drawn;
         for (int i = 0; i < 8; ++i) {
-            QTest::keyClick(dice, Qt::Key_Space);
-            drawn.insert(field<QLineEdit>(u"newSeed"_s)->text());
+            QTest::keyClick(&dice, Qt::Key_Space);
+            drawn.insert(field<QLineEdit>("newSeed").text());
         }
         QVERIFY(drawn.size() > 1);
         QCOMPARE(problem(), QString());
     }
 
     void disablingExternalClientsDisablesPort() {
-        QTest::keyClick(field<QCheckBox>(u"newExternal"_s), Qt::Key_Space);
-        QVERIFY(!field<QSpinBox>(u"newPort"_s)->isEnabled());
+        QTest::keyClick(&field("newExternal"), Qt::Key_Space);
+        QVERIFY(!field<QSpinBox>("newPort").isEnabled());
         QCOMPARE(m_dialog->options().clientPort, quint16(0));
-        QVERIFY(shell().isEmpty());
+        QVERIFY(commandLine().isEmpty());
     }
 
     void durationBoxStepsFromTypedValue() {
-        auto* box = field<DurationSpinBox>(u"newLatency"_s);
-        for (const auto& [key, want] : {std::pair(Qt::Key_Up, u"20ms"_s),
-                                        {Qt::Key_Up, u"50ms"_s},
-                                        {Qt::Key_Down, u"20ms"_s},
-                                        {Qt::Key_Down, u"10ms"_s}}) {
-            QTest::keyClick(box, key);
-            QCOMPARE(box->text(), want);
+        auto& box = field<DurationSpinBox>("newLatency");
+        for (const auto& [key, expected] : {std::pair(Qt::Key_Up, u"20ms"_s),
+                                            {Qt::Key_Up, u"50ms"_s},
+                                            {Qt::Key_Down, u"20ms"_s},
+                                            {Qt::Key_Down, u"10ms"_s}}) {
+            QTest::keyClick(&box, key);
+            QCOMPARE(box.text(), expected);
         }
-        type(u"newLatency"_s, u"3ms"_s);
-        QTest::keyClick(box, Qt::Key_Down);
-        QCOMPARE(box->text(), u"2ms"_s);
-        type(u"newLatency"_s, u"1us"_s);
-        QTest::keyClick(box, Qt::Key_Down);
-        QCOMPARE(box->text(), u"1us"_s);
-        type(u"newFinalizeWait"_s, u"50s"_s);
-        QTest::keyClick(field<DurationSpinBox>(u"newFinalizeWait"_s), Qt::Key_Up);
-        QCOMPARE(field<DurationSpinBox>(u"newFinalizeWait"_s)->text(), u"60s"_s);
+
+        type("newLatency", u"3ms"_s);
+        QTest::keyClick(&box, Qt::Key_Down);
+        QCOMPARE(box.text(), u"2ms"_s);
+
+        type("newLatency", u"1us"_s);
+        QTest::keyClick(&box, Qt::Key_Down);
+        QCOMPARE(box.text(), u"1us"_s);
+
+        type("newFinalizeWait", u"50s"_s);
+        QTest::keyClick(&field("newFinalizeWait"), Qt::Key_Up);
+        QCOMPARE(field<DurationSpinBox>("newFinalizeWait").text(), u"60s"_s);
     }
 
     void copiesPreviews() {
-        field<QToolButton>(u"newMore"_s)->click();
-        QTest::mouseClick(field<QPushButton>(u"newScenarioLineCopy"_s), Qt::LeftButton);
-        QCOMPARE(QGuiApplication::clipboard()->text(), line());
-        QTest::mouseClick(field<QPushButton>(u"newCommandLineCopy"_s), Qt::LeftButton);
-        QCOMPARE(QGuiApplication::clipboard()->text(), shell());
+        field<QToolButton>("newMore").click();
+        test::click(field<QPushButton>("newScenarioLineCopy"));
+        QCOMPARE(QGuiApplication::clipboard()->text(), scenarioLine());
+        test::click(field<QPushButton>("newCommandLineCopy"));
+        QCOMPARE(QGuiApplication::clipboard()->text(), commandLine());
     }
 
     void remembersLastEnsemble() {
         const QTemporaryDir folder;
         QSettings settings(folder.filePath(u"some.ini"_s), QSettings::IniFormat);
         QCOMPARE(scenarioEnsembleLine(loadEnsembleOptions(settings)), scenarioEnsembleLine({}));
+
         EnsembleOptions wanted;
         wanted.simulatorConfig.voterCount = 7;
         wanted.simulatorConfig.tickTime = VirtualTime::ofMs(50);
@@ -276,6 +298,7 @@ private slots:
         QCOMPARE(scenarioEnsembleLine(last), scenarioEnsembleLine(wanted));
         QCOMPARE(last.clientPort, quint16(0));
         QVERIFY(last.startsPaused);
+
         wanted.clientPort = 2181;
         saveEnsembleOptions(settings, wanted);
         EnsembleOptions paxos;
@@ -283,6 +306,7 @@ private slots:
         paxos.clientPort = 0;
         saveEnsembleOptions(settings, paxos);
         QVERIFY(loadEnsembleOptions(settings).clientPort != 0);
+
         settings.setValue(u"newEnsemble/line"_s, u"ensemble zab replicas=99"_s);  // invalid, so it is ignored
         QCOMPARE(loadEnsembleOptions(settings).simulatorConfig.voterCount, 3);
     }
@@ -298,28 +322,22 @@ private slots:
     }
 
 private:
-    template <class T>
-    T* field(const QString& name) const {
-        auto* out = m_dialog->findChild<T*>(name);
-        if (!out) qFatal("no field %s", qPrintable(name));
-        return out;
+    template <class T = QWidget>
+    T& field(const char* name) const {
+        return test::child<T>(*m_dialog, name);
     }
-    QString line() const { return field<QPlainTextEdit>(u"newScenarioLine"_s)->toPlainText(); }
-    QString shell() const { return field<QPlainTextEdit>(u"newCommandLine"_s)->toPlainText(); }
-    QString problem() const { return field<QLabel>(u"newProblem"_s)->text(); }
-    QPushButton* start() const { return field<QPushButton>(u"newStart"_s); }
-    QPushButton* button(const QString& text) const {
-        for (auto* each : m_dialog->findChildren<QPushButton*>()) {
-            if (QString(each->text()).remove(u'&') == text) return each;
-        }
-        qFatal("no button %s", qPrintable(text));
+    QString scenarioLine() const { return field<QPlainTextEdit>("newScenarioLine").toPlainText(); }
+    QString commandLine() const { return field<QPlainTextEdit>("newCommandLine").toPlainText(); }
+    QString problem() const { return field<QLabel>("newProblem").text(); }
+    bool canStart() const { return field("newStart").isEnabled(); }
+    void restoreDefaults() const {
+        test::click(*test::child<QDialogButtonBox>(*m_dialog).button(QDialogButtonBox::RestoreDefaults));
     }
-    void type(const QString& name, const QString& text) const {
-        auto* to = field<QWidget>(name);
-        if (auto* box = qobject_cast<QAbstractSpinBox*>(to)) box->selectAll();
-        if (auto* edit = qobject_cast<QLineEdit*>(to)) edit->selectAll();
-        QTest::keyClick(to, Qt::Key_Delete);
-        QTest::keyClicks(to, text);
+    /// Types over the text of the field. Pressing Enter would start the ensemble.
+    void type(const char* name, const QString& text) const {
+        QMetaObject::invokeMethod(&field(name), "selectAll");
+        QTest::keyClick(&field(name), Qt::Key_Delete);
+        QTest::keyClicks(&field(name), text);
     }
 
     std::unique_ptr<NewEnsembleDialog> m_dialog;

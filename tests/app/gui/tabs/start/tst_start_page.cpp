@@ -6,6 +6,8 @@
 #include "app/gui/tabs/start/start_simulation.h"
 #include "app/gui/ui/widgets/enter_key_filter.h"
 #include "app/gui/ui/widgets/page_button.h"
+#include "tests/support/durations.h"
+#include "tests/support/widgets.h"
 
 namespace tst_start_page {
 
@@ -21,10 +23,8 @@ class TestStartPage : public QObject {
 private slots:
     void init() {
         m_page = std::make_unique<StartPage>();
-        m_page->resize(1024, 568);
-        m_page->show();
-        QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
-        m_simulation = m_page->findChild<StartSimulation*>();
+        test::showWindow(*m_page, {1024, 568});
+        m_simulation = &test::child<StartSimulation>(*m_page);
     }
     void cleanup() { m_page.reset(); }
 
@@ -40,6 +40,7 @@ private slots:
         connect(m_page.get(), &StartPage::connectRequested, this, note(u"connect"_s));
         connect(m_page.get(), &StartPage::openFileRequested, this, note(u"open"_s));
         m_page->setContinueEntries({{Icon::File, u"a & b"_s, u"run"_s, note(u"file"_s)}});
+
         const EnterKeyFilter filter(nullptr);
         const QStringList expected =
             u"lesson list zab multipaxos raft paxos eventual local test connect file open"_s.split(u' ');
@@ -55,7 +56,7 @@ private slots:
         const int minimum = m_page->minimumSizeHint().width();
         m_page->setContinueEntries(QList<ContinueEntry>(9, {Icon::File, QString(255, u'W'), u"run"_s, [] {}}));
         QCOMPARE(m_page->minimumSizeHint().width(), minimum);
-        QVERIFY(m_page->findChild<PageButton*>(u"startContinue2"_s)->isVisible());
+        QVERIFY(test::child<PageButton>(*m_page, "startContinue2").isVisible());
         for (const PageButton* each : m_page->findChildren<PageButton*>())
             QVERIFY(each->isHidden() || each->parentWidget()->rect().contains(each->geometry()));
     }
@@ -67,12 +68,13 @@ private slots:
     }
 
     void writesAgainAfterAnOutage() {
-        click(3);
-        click(2);
-        play(120);
+        clickNode(3);
+        clickNode(2);
+        play(120s);
         QVERIFY(!m_simulation->index().leader());
-        click(3);
-        play(40);
+
+        clickNode(3);
+        play(40s);
         const auto leaderCard = [this] {
             TopologyScene scene = buildScene(m_simulation->index(), ViewState(), {});
             addNodeCardData(scene, m_simulation->index(), ViewState());
@@ -80,30 +82,33 @@ private slots:
         };
         QVERIFY(m_simulation->index().leader());
         const NodeCardData before = leaderCard();
-        play(10);
+        play(10s);
         QVERIFY(leaderCard() != before);
     }
 
     void restsWhenNobodyWatches() {
         QVERIFY(m_simulation->isRunning());
+
         for (qint64 us = 0; us < StartSimulation::MaxIdleUs * 11 / 10; us += FrameUs)
             m_simulation->advance(FrameUs);
         QVERIFY(!m_simulation->isRunning());
+
         QTest::keyClick(m_page.get(), Qt::Key_Shift);
         QVERIFY(m_simulation->isRunning());
+
         m_page->hide();
         QVERIFY(!m_simulation->isRunning());
     }
 
     void showsOnlyTheOutcomeWithReducedMotion() {
         m_page->setReducedMotion(true);
-        click(2);
+        clickNode(2);
         QVERIFY(!m_simulation->isRunning());
         QVERIFY(m_simulation->index().leader() == NodeId{3});
     }
 
     void startsOverToBoundItsMemory() {
-        for (std::uint64_t before = 0; m_simulation->index().records().lastSeq() > before; play(10)) {
+        for (std::uint64_t before = 0; m_simulation->index().records().lastSeq() > before; play(10s)) {
             before = m_simulation->index().records().lastSeq();
             QVERIFY(before < 2 * StartSimulation::MaxRecords);
         }
@@ -113,14 +118,14 @@ private slots:
 private:
     static constexpr qint64 FrameUs = 50'000;
 
-    void click(std::uint8_t node) {
+    void clickNode(std::uint8_t node) {
         m_simulation->grab();
-        QTest::mouseClick(m_simulation, Qt::LeftButton, {}, m_simulation->nodeBounds(NodeId{node}).center().toPoint());
+        test::click(*m_simulation, m_simulation->nodeBounds(NodeId{node}).center().toPoint());
     }
 
     /// Plays the simulation for a user who keeps it awake.
-    void play(int seconds) {
-        for (int second = 0; second < seconds; ++second) {
+    void play(std::chrono::seconds span) {
+        for (auto played = 0s; played < span; ++played) {
             QKeyEvent input(QEvent::KeyRelease, Qt::Key_Shift, {});
             QCoreApplication::sendEvent(m_page.get(), &input);
             for (qint64 us = 0; us < 1'000'000; us += FrameUs)

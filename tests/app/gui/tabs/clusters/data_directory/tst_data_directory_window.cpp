@@ -15,6 +15,8 @@
 #include "app/model/znodes/subtree_file.h"
 #include "tests/support/data_files.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace tst_data_directory_window {
 
@@ -35,23 +37,26 @@ private slots:
         server.writeUpTo(9);
         server.add(tree::DeleteTxn{"/a"});
         save(server, u"data"_s, u"datalog"_s);
-        open();
-        QTRY_VERIFY(position().startsWith(u"The tree after zxid 1:10 (0x10000000a) has 4 "));
-        QVERIFY(problems().isEmpty());
-        emit m_window->findChild<PathBar*>()->pathEntered("/a");
-        auto* history = part<QTreeView>("znodeHistory");
-        QTRY_COMPARE(history->model()->rowCount(), 10);
-        QCOMPARE(history->model()->index(0, HistoryModel::Change).data().toString(), u"deleted"_s);
-        QCOMPARE(history->model()->index(0, HistoryModel::Author).data().toString(), u"0x100000000000abc"_s);
-        history->setCurrentIndex(history->model()->index(1, 0));
-        QTRY_VERIFY(position().startsWith(u"The tree after zxid 1:9 (0x100000009) has 5 "));
-        QCOMPARE(history->model()->rowCount(), 10);
 
-        part<QLineEdit>("txnFilter")->setText(u"delete /a 0x100000000000abc 22:13"_s);
-        auto* txns = part<QTableView>("directoryTxns");
-        QTRY_COMPARE(txns->model()->rowCount(), 1);
-        txns->selectRow(0);
-        QTRY_VERIFY(position().contains(u"1:10"));
+        open();
+        EVENTUALLY_VERIFY(position().startsWith(u"The tree after zxid 1:10 (0x10000000a) has 4 "));
+        QVERIFY(problems().isEmpty());
+
+        emit test::child<PathBar>(*m_window).pathEntered("/a");
+        auto& history = test::child<QTreeView>(*m_window, "znodeHistory");
+        EVENTUALLY_COMPARE(history.model()->rowCount(), 10);
+        QCOMPARE(history.model()->index(0, HistoryModel::Change).data().toString(), u"deleted"_s);
+        QCOMPARE(history.model()->index(0, HistoryModel::Author).data().toString(), u"0x100000000000abc"_s);
+
+        history.setCurrentIndex(history.model()->index(1, 0));
+        EVENTUALLY_VERIFY(position().startsWith(u"The tree after zxid 1:9 (0x100000009) has 5 "));
+        QCOMPARE(history.model()->rowCount(), 10);
+
+        test::child<QLineEdit>(*m_window, "txnFilter").setText(u"delete /a 0x100000000000abc 22:13"_s);
+        auto& txns = test::child<QTableView>(*m_window, "directoryTxns");
+        EVENTUALLY_COMPARE(txns.model()->rowCount(), 1);
+        txns.selectRow(0);
+        EVENTUALLY_VERIFY(position().contains(u"1:10"));
     }
 
     void goesToZxidOutsideTheMemoryBudget() {
@@ -59,10 +64,11 @@ private slots:
         server.writeUpTo(6000);
         save(server, {}, {});
         open({1});
-        QTRY_VERIFY(position().contains(u"1:6000"));
-        QVERIFY(part<QTableView>("directoryTxns")->model()->rowCount() < 2000);
-        QTest::keyClicks(part<QLineEdit>("goToZxid"), u"0x100000007\r"_s);
-        QTRY_VERIFY(position().contains(u"1:7 "));
+        EVENTUALLY_VERIFY(position().contains(u"1:6000"));
+        QVERIFY(test::child<QTableView>(*m_window, "directoryTxns").model()->rowCount() < 2000);
+
+        test::enter(test::child<QLineEdit>(*m_window, "goToZxid"), u"0x100000007"_s);
+        EVENTUALLY_VERIFY(position().contains(u"1:7 "));
     }
 
     void exportsASubtreeAsOfAZxid() {
@@ -70,15 +76,19 @@ private slots:
         server.writeUpTo(9);
         server.add(tree::DeleteTxn{"/a"});
         save(server, {}, {});
+
         open();
-        QTRY_VERIFY(position().contains(u"1:10"));
+        EVENTUALLY_VERIFY(position().contains(u"1:10"));
+
         m_window->goToZxid(Zxid::of(Epoch{1}, 9));
-        QTRY_VERIFY(position().contains(u"1:9 "));
-        auto* view = m_window->findChild<HistoricalTreeView*>();
-        view->selectPath("/a");
+        EVENTUALLY_VERIFY(position().contains(u"1:9 "));
+
+        auto& view = test::child<HistoricalTreeView>(*m_window);
+        view.selectPath("/a");
         QFile file(m_directory->filePath(u"a.json"_s));
-        view->exportTo(file.fileName());
-        QTRY_VERIFY(file.exists());
+        view.exportTo(file.fileName());
+        EVENTUALLY_VERIFY(file.exists());
+
         QVERIFY(file.open(QIODevice::ReadOnly));
         const SubtreeFile exported = parseSubtree(file.readAll()).value();
         QCOMPARE(exported.rootPath, "/a");
@@ -87,13 +97,15 @@ private slots:
 
     void explainsWhatIsMissing() {
         open();
-        QTRY_VERIFY(problems().startsWith(u"No ZooKeeper snapshots or transaction logs were found"));
+        EVENTUALLY_VERIFY(problems().startsWith(u"No ZooKeeper snapshots or transaction logs were found"));
+
         save({}, u"1"_s, u"1"_s);
         open();
-        QTRY_VERIFY(problems().contains(u"dataLogDir"));
+        EVENTUALLY_VERIFY(problems().contains(u"dataLogDir"));
+
         save({}, u"2"_s, u"2"_s);
         open();
-        QTRY_VERIFY(problems().contains(u"different servers"));
+        EVENTUALLY_VERIFY(problems().contains(u"different servers"));
     }
 
 private:
@@ -108,14 +120,14 @@ private:
     void open(const HistoryLimits& limits = {}) {
         delete m_window;
         m_window = new DataDirectoryWindow(m_directory->path(), limits);
-        m_window->show();
+        test::showWindow(*m_window);
     }
-    template <class T>
-    T* part(const char* name) const {
-        return m_window->findChild<T*>(QString::fromLatin1(name));
+    /// Returns an empty string until the directory has been read.
+    QString position() const {
+        const auto* label = m_window->findChild<QLabel*>(u"treePosition"_s);
+        return label ? label->text() : QString();
     }
-    QString position() const { return part<QLabel>("treePosition") ? part<QLabel>("treePosition")->text() : QString(); }
-    QString problems() const { return part<QPlainTextEdit>("directoryProblems")->toPlainText(); }
+    QString problems() const { return test::child<QPlainTextEdit>(*m_window, "directoryProblems").toPlainText(); }
 
     test::TemporarySettings m_settings;
     std::optional<QTemporaryDir> m_directory;

@@ -6,6 +6,7 @@
 
 #include "app/gui/tabs/clusters/remote/connect_dialog.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/widgets.h"
 
 namespace tst_connect_dialog {
 
@@ -19,12 +20,14 @@ class TstConnectDialog : public QObject {
 private slots:
     void rejectsInvalidAddress() {
         ConnectDialog dialog;
-        auto* connect = dialog.findChild<QPushButton*>(u"attachConnect"_s);
-        QVERIFY(!connect->isEnabled() && problem(dialog).isEmpty());
+        auto& connect = test::child<QPushButton>(dialog, "attachConnect");
+        QVERIFY(!connect.isEnabled() && problem(dialog).isEmpty());
+
         dialog.setConnection({u"a:1; b:2"_s});
-        QVERIFY(!connect->isEnabled() && problem(dialog).contains(u"comma"_s));
+        QVERIFY(!connect.isEnabled() && problem(dialog).contains(u"comma"_s));
+
         dialog.setConnection({u"a:1,b:2"_s});
-        QVERIFY(connect->isEnabled() && problem(dialog).isEmpty());
+        QVERIFY(connect.isEnabled() && problem(dialog).isEmpty());
     }
 
     /// The dialog stays open and keeps the input. Nothing is saved.
@@ -42,14 +45,15 @@ private slots:
         dialog.setConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red});
         dialog.accept();
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
+
         ConnectDialog next;
         QCOMPARE(next.connection().title(), u"Production"_s);
-        next.findChild<QPushButton*>(u"attachForget"_s)->click();
+        test::child<QPushButton>(next, "attachForget").click();
         QVERIFY(savedConnections().isEmpty());
     }
 
 private:
-    static QString problem(const QDialog& dialog) { return dialog.findChild<QLabel*>(u"attachProblem"_s)->text(); }
+    static QString problem(const QDialog& dialog) { return test::child<QLabel>(dialog, "attachProblem").text(); }
 
     test::TemporarySettings m_settings;
 };

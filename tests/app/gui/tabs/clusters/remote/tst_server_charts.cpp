@@ -3,6 +3,7 @@
 
 #include "app/gui/tabs/clusters/remote/server_charts.h"
 #include "app/gui/views/charts/time_chart.h"
+#include "tests/support/widgets.h"
 
 namespace tst_server_charts {
 
@@ -18,8 +19,8 @@ private slots:
     /// A server that was temporarily unreachable appears once in the legend, with its latest value.
     void seriesWithGapHasOneLegendEntry() {
         ServerCharts charts({u"a:1"_s, u"b:1"_s});
-        charts.resize(800, 500);
-        charts.show();
+        test::showWindow(charts, {800, 500});
+
         ServerReport report;
         report.znodeCount = 4'630;
         charts.addSample(0, report, VirtualTime::ofMs(5'000));
@@ -28,9 +29,9 @@ private slots:
         report.znodeCount = 4'631;
         charts.addSample(0, report, VirtualTime::ofMs(15'000));
 
-        const auto* chart = charts.findChild<TimeChart*>(u"chart_serverZnodes"_s);
-        QCOMPARE(chart->content().curves.first().dots.size(), 2);
-        const QString heading = chart->accessibleName();
+        const auto& chart = test::child<TimeChart>(charts, "chart_serverZnodes");
+        QCOMPARE(chart.content().curves.first().dots.size(), 2);
+        const QString heading = chart.accessibleName();
         QCOMPARE(heading.count(u"a:1"_s), 1);
         QVERIFY2(heading.contains(u"4631"_s) && heading.contains(u"4630"_s), qPrintable(heading));
     }

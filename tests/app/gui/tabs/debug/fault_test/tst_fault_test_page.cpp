@@ -18,6 +18,8 @@
 #include "tests/support/painted_text.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
+#include "tests/support/widgets.h"
 
 namespace tst_fault_test_page {
 
@@ -57,19 +59,16 @@ QJsonObject plannedRun(int point, const QString& request, RequestFault fault, co
     return out;
 }
 
-struct Fixture {
+struct ShownFaultTest {
     std::shared_ptr<FaultTestSession> session = std::make_shared<FaultTestSession>();
     FaultTestPage page{session};
 
-    Fixture() {
-        page.resize(1280, 580);  // What a window of 1280x720 leaves for the page.
-        page.show();
-    }
+    /// The size is what a window of 1280x720 leaves for the page.
+    ShownFaultTest() { test::showWindow(page, {1280, 580}); }
 
-    template <class T = QWidget>
-    T* find(const char* name) const {
-        return page.findChild<T*>(QLatin1String(name));
-    }
+    void click(const char* button) const { test::child<QAbstractButton>(page, button).click(); }
+    void fill(const char* field, const QString& text) const { test::child<QLineEdit>(page, field).setText(text); }
+    QString textOf(const char* box) const { return test::child<QPlainTextEdit>(page, box).toPlainText(); }
 
     void plan(QList<QJsonObject> runs) const {
         QJsonArray list;
@@ -133,10 +132,10 @@ private slots:
     }
 
     void describesLanesForScreenReaders() {
-        const Fixture f;
-        f.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
-        f.failRun(0, splitBrain().toJson());
-        QVERIFY(f.find("faultTestLanes")->isVisible());
+        const ShownFaultTest faultTest;
+        faultTest.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
+        faultTest.failRun(0, splitBrain().toJson());
+        QVERIFY(test::child(faultTest.page, "faultTestLanes").isVisible());
 
         const QStringList expected{
             u"Times are counted from the fault."_s,
@@ -144,10 +143,10 @@ private slots:
             "disconnected from 1.0 s to 3.0 s; session expired at 3.0 s"_s,
             u"instance 2: connected from −1.0 s to 5.0 s; leads from 4.0 s to 5.0 s"_s,
             u"two leaders from 4.0 s to 5.0 s"_s, u"violation at 4.5 s"_s};
-        QCOMPARE(f.find("faultTestLanes")->accessibleDescription().split(u'\n'), expected);
+        QCOMPARE(test::child(faultTest.page, "faultTestLanes").accessibleDescription().split(u'\n'), expected);
 
-        f.failRun(0, QJsonValue());
-        QVERIFY(!f.find("faultTestLanes")->isVisible());
+        faultTest.failRun(0, QJsonValue());
+        QVERIFY(!test::child(faultTest.page, "faultTestLanes").isVisible());
     }
 
     void keepsTextsOfLanesApart_data() {
@@ -163,108 +162,110 @@ private slots:
         QFETCH(double, scale);
         const LanguageManager translations(language);
         const ui::ScopedFontScale largeFont(scale);
-        const Fixture f;
-        f.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
+        const ShownFaultTest faultTest;
+        faultTest.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
 
         for (const std::size_t instanceCount : {1U, 2U, 9U}) {
             for (const int violationMs : {1000, 2000, 2100, 7000}) {
                 testing::Lanes lanes = splitBrain(instanceCount);
                 lanes.violationTime = VirtualTime::ofMs(violationMs);
-                f.failRun(0, lanes.toJson());
-                QCOMPARE(test::paintedTextFaults(*f.find("faultTestLanes")->parentWidget(), {}), QStringList());
+                faultTest.failRun(0, lanes.toJson());
+                QCOMPARE(test::paintedTextFaults(*test::child(faultTest.page, "faultTestLanes").parentWidget(), {}),
+                         QStringList());
             }
         }
     }
 
     void hidesRowsAndColumnsThatWereNotAskedFor() {
         using enum RequestFault;
-        const Fixture f;
-        f.plan({plannedRun(0, u"create /lock"_s, Crash, u"--only"_s), plannedRun(1, u"leader"_s, Outage, u"--faults"_s),
-                plannedRun(1, u"leader"_s, Isolate), plannedRun(1, u"leader"_s, Pause, u"--max-runs"_s)});
+        const ShownFaultTest faultTest;
+        faultTest.plan({plannedRun(0, u"create /lock"_s, Crash, u"--only"_s),
+                        plannedRun(1, u"leader"_s, Outage, u"--faults"_s), plannedRun(1, u"leader"_s, Isolate),
+                        plannedRun(1, u"leader"_s, Pause, u"--max-runs"_s)});
 
-        const auto* grid = f.find<QTableView>("faultTestGrid");
+        const auto& grid = test::child<QTableView>(faultTest.page, "faultTestGrid");
         QStringList titles;
-        for (int column = 1; column < grid->model()->columnCount(); ++column)
-            if (!grid->isColumnHidden(column)) titles << grid->model()->headerData(column, Qt::Horizontal).toString();
+        for (int column = 1; column < grid.model()->columnCount(); ++column)
+            if (!grid.isColumnHidden(column)) titles << grid.model()->headerData(column, Qt::Horizontal).toString();
         QCOMPARE(titles, (QStringList{u"Instance\nisolated"_s, u"Instance\npaused"_s}));
-        QVERIFY(grid->isRowHidden(0));
-        QVERIFY(!grid->isRowHidden(1));
+        QVERIFY(grid.isRowHidden(0));
+        QVERIFY(!grid.isRowHidden(1));
     }
 
     void fitsAllFaultsInASmallWindow() {
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             const LanguageManager translations(language);
-            const Fixture f;
+            const ShownFaultTest faultTest;
             QList<QJsonObject> runs;
             for (int point = 0; point < 30; ++point)
                 for (const RequestFault fault : AllRequestFaults)
                     runs << plannedRun(point, u"create /lock (idle afterward)"_s, fault);
-            f.plan(runs);
+            faultTest.plan(runs);
 
-            const auto* grid = f.find<QTableView>("faultTestGrid");
-            QCOMPARE(grid->horizontalHeader()->length(), grid->viewport()->width());
-            QCOMPARE(test::clippedTexts(f.page), QStringList());
+            const auto& grid = test::child<QTableView>(faultTest.page, "faultTestGrid");
+            QCOMPARE(grid.horizontalHeader()->length(), grid.viewport()->width());
+            QCOMPARE(test::clippedTexts(faultTest.page), QStringList());
         }
     }
 
     void namesAndOpensTheLesson() {
-        const Fixture f;
-        f.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
-        f.failRun(0, QJsonValue());
-        auto* details = f.find<QTextBrowser>("faultTestDetails");
-        QVERIFY(details->toPlainText().contains(u"Can two clients hold one lock?"));
+        const ShownFaultTest faultTest;
+        faultTest.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
+        faultTest.failRun(0, QJsonValue());
+        auto& details = test::child<QTextBrowser>(faultTest.page, "faultTestDetails");
+        QVERIFY(details.toPlainText().contains(u"Can two clients hold one lock?"));
 
-        const QSignalSpy opened(&f.page, &FaultTestPage::openRequested);
-        QTest::keyClick(details, Qt::Key_Tab);
-        QTest::keyClick(details, Qt::Key_Return);
+        const QSignalSpy opened(&faultTest.page, &FaultTestPage::openRequested);
+        QTest::keyClick(&details, Qt::Key_Tab);
+        QTest::keyClick(&details, Qt::Key_Return);
         QCOMPARE(opened.size(), 1);
         QCOMPARE(opened[0][0].toString(), builtInScenarioFile(u"lock_held_twice"_s));
     }
 
     void passesTheOptionsForInstances() {
-        const Fixture f;
-        f.find<QLineEdit>("faultTest-command")->setText(u"./worker"_s);
-        f.find<QAbstractButton>("faultTestOptions")->click();
-        f.find<QLineEdit>("faultTest-instances")->setText(u"3"_s);
-        f.find<QLineEdit>("faultTest-is-leader")->setText(u"./leads"_s);
-        f.find<QLineEdit>("faultTest-invariant")->setText(u"test -e ok"_s);
+        const ShownFaultTest faultTest;
+        faultTest.fill("faultTest-command", u"./worker"_s);
+        faultTest.click("faultTestOptions");
+        faultTest.fill("faultTest-instances", u"3"_s);
+        faultTest.fill("faultTest-is-leader", u"./leads"_s);
+        faultTest.fill("faultTest-invariant", u"test -e ok"_s);
 
-        auto* dialog = f.find<QDialog>("faultTestOptionsDialog");
-        auto* pages = dialog->findChild<QTabWidget*>();
-        for (int page = 0; page < pages->count(); ++page) {
-            pages->setCurrentIndex(page);
+        auto& dialog = test::child<QDialog>(faultTest.page, "faultTestOptionsDialog");
+        auto& pages = test::child<QTabWidget>(dialog);
+        for (int page = 0; page < pages.count(); ++page) {
+            pages.setCurrentIndex(page);
             test::finishLayout();
-            QCOMPARE(test::clippedTexts(*dialog), QStringList());
+            QCOMPARE(test::clippedTexts(dialog), QStringList());
         }
 
-        dialog->reject();
-        QCOMPARE(f.find<QPlainTextEdit>("faultTestCommandLine")->toPlainText(),
+        dialog.reject();
+        QCOMPARE(faultTest.textOf("faultTestCommandLine"),
                  u"quorumscope fault-test --instances 3 --is-leader ./leads --invariant 'test -e ok' -- ./worker"_s);
     }
 
     void tellsCrashFromLeaderCrash() {
         setFaultTestSetting(u"faults"_s, u"leader-crash"_s);
-        const Fixture f;
-        f.find<QAbstractButton>("faultTestOptions")->click();
-        QVERIFY(f.find<QAbstractButton>("leader-crash")->isChecked());
-        QVERIFY(!f.find<QAbstractButton>("crash")->isChecked());
+        const ShownFaultTest faultTest;
+        faultTest.click("faultTestOptions");
+        QVERIFY(test::child<QAbstractButton>(faultTest.page, "leader-crash").isChecked());
+        QVERIFY(!test::child<QAbstractButton>(faultTest.page, "crash").isChecked());
     }
 
     void keepsSettingsAndEditsWhenRunningTheExample() {
-        const Fixture f;
-        f.find<QLineEdit>("faultTest-command")->setText(u"./mine"_s);
+        const ShownFaultTest faultTest;
+        faultTest.fill("faultTest-command", u"./mine"_s);
         const QStringList arguments = faultTestArguments();
-        QVERIFY(f.find<QPlainTextEdit>("faultTestExampleSource")->toPlainText().contains(u"--corrected"));
+        QVERIFY(faultTest.textOf("faultTestExampleSource").contains(u"--corrected"));
 
-        f.find<QAbstractButton>("faultTestExample")->click();
-        QVERIFY(f.session->example() == ExampleVariant::WithBug);
-        QTRY_VERIFY(!f.session->isRunning());  // There is no quorumscope beside this test.
-        QFile file(f.session->absolutePath(u"lock_holder.py"_s));
+        faultTest.click("faultTestExample");
+        QVERIFY(faultTest.session->example() == ExampleVariant::WithBug);
+        EVENTUALLY_VERIFY(!faultTest.session->isRunning());  // There is no quorumscope beside this test.
+        QFile file(faultTest.session->absolutePath(u"lock_holder.py"_s));
         QCOMPARE(file.size(), exampleSource().size());
 
         QVERIFY(saveFile(file.fileName(), "edited").ok());
-        f.find<QAbstractButton>("faultTestCorrectedExample")->click();
-        QVERIFY(f.find<QPlainTextEdit>("faultTestExampleCommand")->toPlainText().endsWith(u"--corrected"));
+        faultTest.click("faultTestCorrectedExample");
+        QVERIFY(faultTest.textOf("faultTestExampleCommand").endsWith(u"--corrected"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), "edited");
         QCOMPARE(faultTestArguments(), arguments);
@@ -273,10 +274,10 @@ private slots:
     void saysThatTheExampleNeedsPython() {
         const QByteArray path = qgetenv("PATH");
         qputenv("PATH", "/nonexistent");
-        const Fixture f;
+        const ShownFaultTest faultTest;
         qputenv("PATH", path);
-        QVERIFY(!f.find("faultTestExample")->isEnabled());
-        QVERIFY(f.find<QLabel>("faultTestExampleText")->text().contains(u"Python 3"));
+        QVERIFY(!test::child(faultTest.page, "faultTestExample").isEnabled());
+        QVERIFY(test::child<QLabel>(faultTest.page, "faultTestExampleText").text().contains(u"Python 3"));
     }
 };
 

@@ -5,8 +5,8 @@
 #include "app/gui/tabs/debug/incidents/report_page.h"
 #include "app/gui/tabs/debug/incidents/request_search.h"
 #include "app/gui/tabs/debug/incidents/waterfall_view.h"
-#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/recordings.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_history_search {
 
@@ -20,25 +20,28 @@ constexpr int WriteCount = 60;
 constexpr int SlowWriteNumber = 7;
 
 /// A run with many segments. Its writes are one second apart, and an early one is slow.
-struct RecordedRun {
-    simulator::Simulator simulator{{}};
+struct RecordedRun : test::SimulatedEnsemble {
     test::MemoryRecorder recorder{simulator.ensembleSettings(), 200};
+    trace::Recording& recording = recorder.recording;
 
-    RecordedRun() {
-        execute("client amy at 1", 3000);
+    RecordedRun() : SimulatedEnsemble({}, 0s) {
+        execute("client amy at 1");
+        pass(StartupTime);
+
         for (int i = 0; i < WriteCount; ++i) {
-            if (i == SlowWriteNumber) execute("disk all slow 600ms", 0);
-            execute("client amy: create /n" + std::to_string(i), 1000);
-            if (i == SlowWriteNumber) execute("disk all ok", 2000);
+            if (i == SlowWriteNumber) execute("disk all slow 600ms");
+            execute("client amy: create /n" + std::to_string(i));
+            pass(1s);
+            if (i != SlowWriteNumber) continue;
+
+            execute("disk all ok");
+            pass(2s);
         }
     }
-    void execute(const std::string& text, int thenWaitMs) {
-        QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(thenWaitMs));
-        recorder.recorder.append(simulator.takeBatch());
-    }
+    void flush() override { recorder.recorder.append(simulator.takeBatch()); }
+
     trace::Recording copyFrom(VirtualTime time) const {
-        return backend::openCopy(*backend::copyHistory(recorder.recording, time), [] { return false; }).value();
+        return backend::openCopy(*backend::copyHistory(recording, time), [] { return false; }).value();
     }
 };
 
@@ -50,11 +53,11 @@ class TstHistorySearch : public QObject {
 private slots:
     void findsRequestsAcrossSegments() {
         RecordedRun run;
-        const auto all = findLastRequests(run.recorder.recording, run.simulator.now(), 1000).value();
+        const auto all = findLastRequests(run.recording, run.simulator.now(), 1000).value();
         QCOMPARE(all.size(), std::size_t{WriteCount});
 
         const analysis::TracedRequest& slow = all.at(SlowWriteNumber);
-        const auto last = findLastRequests(run.recorder.recording, slow.receivedAt, 3).value();
+        const auto last = findLastRequests(run.recording, slow.receivedAt, 3).value();
         QCOMPARE(last.size(), std::size_t{3});
         QCOMPARE(last.back().path, "/n" + std::to_string(SlowWriteNumber));
 
@@ -66,7 +69,7 @@ private slots:
     void canceledCopyFailsToRead() {
         const RecordedRun run;
         bool isCanceled = false;
-        const auto copy = backend::copyHistory(run.recorder.recording, {});
+        const auto copy = backend::copyHistory(run.recording, {});
         trace::Recording opened = backend::openCopy(*copy, [&isCanceled] { return isCanceled; }).value();
         QVERIFY(opened.segment(1).ok());
         isCanceled = true;
@@ -113,14 +116,14 @@ private slots:
 
     void pageOfFailedTestStartsWithFailure() {
         RecordedRun run;
-        run.recorder.recording.setVerdict({run.simulator.now(), "the <counter> is 3"});
-        const ReportPage page = ReportPage::read(run.recorder.recording, {}).value();
+        run.recording.setVerdict({run.simulator.now(), "the <counter> is 3"});
+        const ReportPage page = ReportPage::read(run.recording, {}).value();
         QCOMPARE(page.reports.first().paragraphs.first(), u"the <counter> is 3"_s);
 
         const QString html = page.toHtml();
         QVERIFY(html.contains(u"<h1>The test failed") && html.contains(u"the &lt;counter&gt; is 3"));
         QVERIFY(html.contains(u"/n%1"_s.arg(WriteCount - 1)));
-        QVERIFY(!ReportPage::read(run.recorder.recording, "i000000").ok());
+        QVERIFY(!ReportPage::read(run.recording, "i000000").ok());
     }
 };
 
