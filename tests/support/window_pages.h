@@ -3,10 +3,23 @@
 
 #include <QTabWidget>
 
+#include "app/common/built_in_scenarios.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/window/snapshot_window.h"
+#include "tests/support/durations.h"
 
 namespace qs::test {
+
+/// Shows a built-in scenario at `moment`, or at `lessonPosition` if that has a page.
+inline std::unique_ptr<window::SnapshotWindow> openSnapshot(const QString& name, Time moment,
+                                                            const QString& language = QStringLiteral("en"),
+                                                            QSize size = {},
+                                                            const LessonPosition& lessonPosition = {}) {
+    auto opened =
+        window::SnapshotWindow::open({builtInScenarioFile(name), moment, {}, language, size, {}, lessonPosition});
+    if (!opened) qFatal("%s", opened.error().message().c_str());
+    return std::move(opened).value();
+}
 
 /// Shrinks the window and its panels to their minimum size.
 inline void makeSmall(window::SnapshotWindow& scene) {
