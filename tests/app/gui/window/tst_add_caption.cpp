@@ -3,78 +3,52 @@
 #include <QTest>
 
 #include "app/gui/views/playback/playback_controller.h"
-#include "app/gui/window/host_window.h"
-#include "app/gui/window/live_session.h"
-#include "app/gui/window/main_window.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_add_caption {
 
 using namespace qs;
-using namespace qs::backend;
 using namespace qs::model;
-using namespace qs::window;
 using namespace Qt::StringLiterals;
+
+QInputDialog& openDialog(test::LiveWindow& app) {
+    app.trigger("addCaption");
+    return dynamic_cast<QInputDialog&>(*QApplication::activeModalWidget());
+}
 
 class TestAddCaption : public QObject {
     Q_OBJECT
-
-    /// Opens the steps as a saved run, which is paused at its end.
-    void openRun(const std::string& steps) {
-        SimulatorBackendOptions options;
-        options.clientPort = 0;
-        const ScenarioFile file{scenario::parse("ensemble zab replicas=5\nby user\n" + steps, {}).value(), true};
-        m_session.emplace(withScenario(options, file), m_host, m_theme, m_language, [](const OpenRequest&) {});
-        QTRY_VERIFY_WITH_TIMEOUT(isReady(), TimeoutMs);
-    }
-    ViewContext context() { return m_session->window().context(); }
-    const TraceIndex& index() { return m_session->run().index; }
-    bool isReady() { return context().live.branches().mode() == BranchState::Mode::Ready; }
-    void seek(int ms) { context().run.viewState.setCursor(Cursor{VirtualTime::ofMs(ms)}); }
-    QInputDialog* openDialog() {
-        m_host.findChild<QAction*>(u"addCaption"_s)->trigger();
-        return qobject_cast<QInputDialog*>(QApplication::activeModalWidget());
-    }
-
 private slots:
-    void cleanup() { m_session.reset(); }
-
     void dialogPausesPlayingRun() {
-        openRun("at 2s\n");
-        m_session->window().playbackController().setPaused(false);
+        test::LiveWindow app;
+        app.openSavedRun("ensemble zab replicas=5\nby user\nat 2s\n");
+        app.window().playbackController().setPaused(false);
 
-        QInputDialog* dialog = openDialog();
-        QVERIFY(context().live.speedSetting().paused);
-        dialog->reject();
-        QVERIFY(!context().live.speedSetting().paused);
+        QInputDialog& dialog = openDialog(app);
+        QVERIFY(app.live().speedSetting().paused);
+        dialog.reject();
+        QVERIFY(!app.live().speedSetting().paused);
     }
 
     void captionInHistoryKeepsLaterActions() {
-        openRun("at 2s kill 1\nat 3s\n");
-        const std::uint64_t recordCount = index().records().lastSeq();
-        seek(1500);
-        QInputDialog* dialog = openDialog();
-        dialog->setTextValue(u"Watch node 1"_s);
-        dialog->accept();
-        QTRY_VERIFY_WITH_TIMEOUT(isReady(), TimeoutMs);
+        test::LiveWindow app;
+        app.openSavedRun("ensemble zab replicas=5\nby user\nat 2s kill 1\nat 3s\n");
+        const std::uint64_t recordCount = app.index().records().lastSeq();
 
-        const trace::Narration* shown = index().captions().narrationAt(index().shownState().seq());
+        app.seek(1500ms);
+        QInputDialog& dialog = openDialog(app);
+        dialog.setTextValue(u"Watch node 1"_s);
+        dialog.accept();
+        EVENTUALLY_VERIFY(app.isReady());
+
+        const trace::Narration* shown = app.index().captions().narrationAt(app.index().shownState().seq());
         QVERIFY(shown && shown->message.text == "Watch node 1");
         QCOMPARE(shown->at.ms(), 1500);
-        QCOMPARE(index().now().ms(), 1500);
-        QCOMPARE(index().records().lastSeq(), recordCount);
-        QCOMPARE(context().live.branches().all().size(), 1U);
-        QVERIFY(m_session->run().hasUnsavedChanges());
+        QCOMPARE(app.index().now().ms(), 1500);
+        QCOMPARE(app.index().records().lastSeq(), recordCount);
+        QCOMPARE(app.branches().all().size(), 1U);
+        QVERIFY(app.run().hasUnsavedChanges());
     }
-
-private:
-    static constexpr int TimeoutMs = 60'000;
-
-    test::TemporarySettings m_settings;
-    ThemeManager m_theme;
-    LanguageManager m_language{u"en"_s};
-    HostWindow m_host;
-    std::optional<LiveSession> m_session;
 };
 
 QTEST_MAIN(TestAddCaption)

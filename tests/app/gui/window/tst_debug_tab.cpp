@@ -3,19 +3,15 @@
 #include <QLineEdit>
 #include <QTest>
 
-#include "app/backend/simulator/scenario_file.h"
-#include "app/common/strings/language_manager.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/remote_ensembles.h"
 #include "app/gui/views/playback/caption_controller.h"
 #include "app/gui/views/playback/history_player.h"
-#include "app/gui/window/host_window.h"
-#include "app/gui/window/live_session.h"
 #include "app/gui/window/run_files.h"
 #include "app/model/store/replay.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/dialogs.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_debug_tab {
 
@@ -23,7 +19,6 @@ using namespace qs;
 using namespace qs::window;
 using namespace Qt::StringLiterals;
 
-constexpr int TimeoutMs = 60'000;
 const std::string SlowWrite = R"(client amy at 1
 at 2s client amy: create /fast
 at 3s disk all slow 800ms
@@ -34,46 +29,35 @@ at 12s
 )";
 const std::string SilentClient = "client amy at 1\nat 2s client amy: create -e /lock\nat 3s kill client amy\nat 40s\n";
 
-class TestDebugTab : public QObject {
-    Q_OBJECT
+/// A saved run in a live window.
+struct DebuggedRun : test::LiveWindow {
+    explicit DebuggedRun(const std::string& steps, const std::string& protocol = "zab") {
+        openSavedRun("ensemble " + protocol + '\n' + steps);
+    }
 
-    void open(const std::string& steps, const std::string& protocol = "zab") {
-        const scenario::Scenario file = scenario::parse("ensemble " + protocol + '\n' + steps, {}).value();
-        backend::SimulatorBackendOptions options;
-        options.clientPort = 0;
-        m_session.emplace(withScenario(options, {file, true}), m_host, m_theme, m_language,
-                          LiveSession::ReopenCallback());
-        QTRY_VERIFY_WITH_TIMEOUT(isReady(), TimeoutMs);
-    }
-    MainWindow& window() { return m_session->window(); }
-    model::Run& run() { return window().context().run; }
-    bool isReady() { return window().context().live.branches().mode() == model::BranchState::Mode::Ready; }
-    template <class T>
-    T* find(const char* name) {
-        return window().findChild<T*>(QLatin1String(name));
-    }
     void search(const QString& text) {
-        find<QLineEdit>("debugSearch")->setText(text);
-        QTest::keyClick(find<QLineEdit>("debugSearch"), Qt::Key_Return);
+        auto& field = child<QLineEdit>("debugSearch");
+        field.setText(text);
+        QTest::keyClick(&field, Qt::Key_Return);
     }
-    QString details() { return find<QWidget>("incidentDetails")->accessibleDescription(); }
-    void clickIn(const char* view, const char* button) {
-        find<QWidget>(view)->findChild<QAbstractButton*>(QLatin1String(button))->click();
-    }
+    QString details() { return child("incidentDetails").accessibleDescription(); }
+    void clickInDetails(const char* button) { test::child<QAbstractButton>(child("incidentDetails"), button).click(); }
+    void showPrograms() { test::openDebugPage(window(), "showPrograms"); }
     QListWidget& incidents() {
         test::openDebugPage(window(), "showIncidents");
-        return *find<QListWidget>("incidentList");
+        return child<QListWidget>("incidentList");
     }
     QString sessionOfAmy() {
-        for (std::uint64_t seq = 1; seq <= run().index.records().lastSeq(); ++seq)
-            if (const auto* call = trace::as<trace::ClientCall>(run().index.records().at(seq)))
+        for (std::uint64_t seq = 1; seq <= index().records().lastSeq(); ++seq)
+            if (const auto* call = trace::as<trace::ClientCall>(index().records().at(seq)))
                 return toQString(call->session);
         return {};
     }
+};
 
+class TestDebugTab : public QObject {
+    Q_OBJECT
 private slots:
-    void cleanup() { m_session.reset(); }
-
     void explainsAndReplaysSlowWrite_data() {
         QTest::addColumn<QString>("protocol");
         for (const char* protocol : {"zab", "multipaxos", "raft"})
@@ -81,33 +65,35 @@ private slots:
     }
     void explainsAndReplaysSlowWrite() {
         QFETCH(QString, protocol);
-        open(SlowWrite, protocol.toStdString());
-        QTRY_COMPARE_WITH_TIMEOUT(incidents().count(), 2, TimeoutMs);
-        incidents().setCurrentRow(1);
-        QVERIFY2(details().contains(u"fsync"), qPrintable(details()));
+        DebuggedRun app(SlowWrite, protocol.toStdString());
+        EVENTUALLY_COMPARE(app.incidents().count(), 2);
 
-        const auto* waterfall = find<QWidget>("incidentDetails")->findChild<QWidget*>(u"waterfall"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(waterfall->isVisible(), TimeoutMs);
-        QVERIFY2(waterfall->accessibleDescription().contains(u"fsync"), qPrintable(waterfall->accessibleDescription()));
+        app.incidents().setCurrentRow(1);
+        QVERIFY2(app.details().contains(u"fsync"), qPrintable(app.details()));
 
-        clickIn("incidentDetails", "reportReplay");
-        QCOMPARE(window().currentPage(), u"explore"_s);
-        QVERIFY(run().viewState.replay());
-        QCOMPARE(run().viewState.replay()->path, std::string("/slow<b>"));
+        const auto& waterfall = test::child(app.child("incidentDetails"), "waterfall");
+        EVENTUALLY_VERIFY(waterfall.isVisible());
+        QVERIFY2(waterfall.accessibleDescription().contains(u"fsync"), qPrintable(waterfall.accessibleDescription()));
+
+        app.clickInDetails("reportReplay");
+        QCOMPARE(app.window().currentPage(), u"explore"_s);
+        QVERIFY(app.run().viewState.replay());
+        QCOMPARE(app.run().viewState.replay()->path, std::string("/slow<b>"));
     }
 
     void exportsOneEscapedPage() {
-        open(SlowWrite);
-        QTRY_COMPARE_WITH_TIMEOUT(incidents().count(), 2, TimeoutMs);
-        incidents().setCurrentRow(1);
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("waterfallTitle")->isVisible(), TimeoutMs);
+        DebuggedRun app(SlowWrite);
+        EVENTUALLY_COMPARE(app.incidents().count(), 2);
+        app.incidents().setCurrentRow(1);
+        EVENTUALLY_VERIFY(app.child<QLabel>("waterfallTitle").isVisible());
 
         const QTemporaryDir directory;
         QFile file(directory.filePath(u"incident.html"_s));
-        clickIn("incidentDetails", "reportExport");
-        QTRY_VERIFY(QApplication::activeModalWidget());
+        app.clickInDetails("reportExport");
+        EVENTUALLY_VERIFY(QApplication::activeModalWidget());
+
         test::answerFileDialog(file.fileName());
-        QTRY_VERIFY(file.exists());
+        EVENTUALLY_VERIFY(file.exists());
         QVERIFY(file.open(QIODevice::ReadOnly));
 
         const QByteArray page = file.readAll();
@@ -118,60 +104,60 @@ private slots:
     }
 
     void listsIncidentsOfShownBranch() {
-        open("at 5s kill leader\nat 12s\n");
-        QTRY_COMPARE_WITH_TIMEOUT(incidents().count(), 2, TimeoutMs);
+        DebuggedRun app("at 5s kill leader\nat 12s\n");
+        EVENTUALLY_COMPARE(app.incidents().count(), 2);
 
-        run().viewState.setCursor(Cursor{VirtualTime::ofMs(4000)});
-        window().context().sink.submit(command::parse("client amy at 1").value());
-        QTRY_VERIFY_WITH_TIMEOUT(window().context().live.branches().current() == 1 && isReady(), TimeoutMs);
-        QVERIFY(test::waitForReport(window(), "incidentDetails"));
-        QCOMPARE(incidents().count(), 1);
+        app.seek(4s);
+        app.submit("client amy at 1");
+        EVENTUALLY_VERIFY(app.branches().current() == 1 && app.isReady());
+        QVERIFY(test::waitForReport(app.window(), "incidentDetails"));
+        QCOMPARE(app.incidents().count(), 1);
     }
 
     void findsExpiredSessionAndRejectsBadInput() {
-        open(SilentClient);
-        test::openDebugPage(window(), "showIncidents");
-        search(sessionOfAmy());
-        QTRY_VERIFY2_WITH_TIMEOUT(details().contains(u"It expired at"), qPrintable(details()), TimeoutMs);
-        QVERIFY2(details().contains(u"/lock"), qPrintable(details()));
+        DebuggedRun app(SilentClient);
+        test::openDebugPage(app.window(), "showIncidents");
+        app.search(app.sessionOfAmy());
+        EVENTUALLY_VERIFY2(app.details().contains(u"It expired at"), qPrintable(app.details()));
+        QVERIFY2(app.details().contains(u"/lock"), qPrintable(app.details()));
 
-        search(u"0xabcdef0123"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(details().contains(u"has no session or transaction 0xabcdef0123"), TimeoutMs);
-        search(u"500 s"_s);
-        QVERIFY2(details().contains(u"outside the history"), qPrintable(details()));
+        app.search(u"0xabcdef0123"_s);
+        EVENTUALLY_VERIFY(app.details().contains(u"has no session or transaction 0xabcdef0123"));
+        app.search(u"500 s"_s);
+        QVERIFY2(app.details().contains(u"outside the history"), qPrintable(app.details()));
     }
 
     void whyExplainsExpiryOfSilentClient() {
-        open(SilentClient);
-        QAction* why = window().captionController().goToCauseAction();
-        QTRY_VERIFY(why->isEnabled());
+        DebuggedRun app(SilentClient);
+        QAction* why = app.window().captionController().goToCauseAction();
+        EVENTUALLY_VERIFY(why->isEnabled());
         why->trigger();
-        QCOMPARE(window().currentPage(), u"debug"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(details().contains(u"It expired at"), qPrintable(details()), TimeoutMs);
+        QCOMPARE(app.window().currentPage(), u"debug"_s);
+        EVENTUALLY_VERIFY2(app.details().contains(u"It expired at"), qPrintable(app.details()));
     }
 
     void openedRequestShowsOutcomeAndWhy() {
-        open(SlowWrite);
-        test::openDebugPage(window(), "showPrograms");
-        search(u"/slow"_s);
-        auto* activity = find<QTableView>("requestTable");
-        QTRY_COMPARE(activity->model()->rowCount(), 1);
+        DebuggedRun app(SlowWrite);
+        app.showPrograms();
+        app.search(u"/slow"_s);
+        auto& activity = app.child<QTableView>("requestTable");
+        EVENTUALLY_COMPARE(activity.model()->rowCount(), 1);
 
-        emit activity->activated(activity->model()->index(0, 0));
-        QVERIFY(!run().index.isLive());
-        QCOMPARE(activity->model()->index(0, 3).data().toString(), u"created"_s);
+        emit activity.activated(activity.model()->index(0, 0));
+        QVERIFY(!app.index().isLive());
+        QCOMPARE(activity.model()->index(0, 3).data().toString(), u"created"_s);
 
-        window().captionController().goToCauseAction()->trigger();
-        QVERIFY(test::waitForReport(window(), "incidentDetails"));
-        QVERIFY2(details().contains(u"/slow<b> took"), qPrintable(details()));
+        app.window().captionController().goToCauseAction()->trigger();
+        QVERIFY(test::waitForReport(app.window(), "incidentDetails"));
+        QVERIFY2(app.details().contains(u"/slow<b> took"), qPrintable(app.details()));
     }
 
     void findsRequestsByLatencyTimeAndId() {
-        open(SlowWrite + "client bob at 2\nat 14s\n");
-        test::openDebugPage(window(), "showPrograms");
-        const QAbstractItemModel& rows = *find<QTableView>("requestTable")->model();
+        DebuggedRun app(SlowWrite + "client bob at 2\nat 14s\n");
+        app.showPrograms();
+        const QAbstractItemModel& rows = *app.child<QTableView>("requestTable").model();
         const auto found = [&](const QString& text) {
-            search(text);
+            app.search(text);
             test::finishSlicedWork();
 
             QStringList out;
@@ -183,56 +169,49 @@ private slots:
         QCOMPARE(found(u">100ms"_s), u"create /slow<b>"_s);
         QCOMPARE(found(u"10 s"_s), u"set /fast"_s);
         QCOMPARE(found(u"1:2"_s), u"create /fast"_s);
-        QCOMPARE(found(sessionOfAmy()), u"connect node 1, create /fast, create /slow<b>, set /fast"_s);
+        QCOMPARE(found(app.sessionOfAmy()), u"connect node 1, create /fast, create /slow<b>, set /fast"_s);
     }
 
     void explainsSelectedRequestAndKeepsSearch() {
-        open(SlowWrite);
-        test::openDebugPage(window(), "showPrograms");
-        search(u"/fast"_s);
-        auto* activity = find<QTableView>("requestTable");
-        QTRY_COMPARE(activity->model()->rowCount(), 2);
+        DebuggedRun app(SlowWrite);
+        app.showPrograms();
+        app.search(u"/fast"_s);
+        auto& activity = app.child<QTableView>("requestTable");
+        EVENTUALLY_COMPARE(activity.model()->rowCount(), 2);
 
         for (int row = 0; const QString& title : {u"create /fast took"_s, u"setData /fast took"_s}) {
-            test::openDebugPage(window(), "showPrograms");
-            activity->selectRow(row++);
-            find<QAbstractButton>("explainRequest")->click();
-            QTRY_VERIFY2_WITH_TIMEOUT(details().startsWith(title), qPrintable(details()), TimeoutMs);
-            QVERIFY(find<QWidget>("waterfall")->isVisible());
+            app.showPrograms();
+            activity.selectRow(row++);
+            app.click("explainRequest");
+            EVENTUALLY_VERIFY2(app.details().startsWith(title), qPrintable(app.details()));
+            QVERIFY(app.child("waterfall").isVisible());
         }
 
-        search({});
-        QVERIFY2(details().startsWith(u"Activity from"), qPrintable(details()));
+        app.search({});
+        QVERIFY2(app.details().startsWith(u"Activity from"), qPrintable(app.details()));
     }
 
     void replaysIncidentFromItsStart() {
-        open("at 5s kill leader\nat 12s\n");
-        QTRY_COMPARE_WITH_TIMEOUT(incidents().count(), 2, TimeoutMs);
-        incidents().setCurrentRow(1);
-        clickIn("incidentDetails", "reportReplay");
-        QVERIFY(window().findChild<views::HistoryPlayer*>()->isPlaying());
-        QVERIFY(run().index.now() > VirtualTime::ofMs(3000) && run().index.now() < VirtualTime::ofMs(5000));
+        DebuggedRun app("at 5s kill leader\nat 12s\n");
+        EVENTUALLY_COMPARE(app.incidents().count(), 2);
+        app.incidents().setCurrentRow(1);
+        app.clickInDetails("reportReplay");
+        QVERIFY(app.child<views::HistoryPlayer>().isPlaying());
+        QVERIFY(app.index().now() > VirtualTime::ofMs(3000) && app.index().now() < VirtualTime::ofMs(5000));
     }
 
     void hidesSimulatorAddressBesideRemoteEnsemble() {
-        open("at 2s\n");
-        test::openDebugPage(window(), "showPrograms");
-        QVERIFY(find<QWidget>("debugAddress")->isVisible());
+        DebuggedRun app("at 2s\n");
+        app.showPrograms();
+        QVERIFY(app.child("debugAddress").isVisible());
 
-        window().info().desktop->remotes->connectTo(u"127.0.0.1:1"_s, &window());
-        QCOMPARE(window().currentPage(), u"clusters"_s);
-        window().openPage(u"debug"_s);
-        QVERIFY(!find<QWidget>("debugAddress")->isVisible());
-        QVERIFY(find<QLabel>("simulatorNotice")->isVisible());
-        QVERIFY(find<QLabel>("simulatorNotice")->text().contains(u"127.0.0.1:1"));
+        app.window().info().desktop->remotes->connectTo(u"127.0.0.1:1"_s, &app.window());
+        QCOMPARE(app.window().currentPage(), u"clusters"_s);
+        app.window().openPage(u"debug"_s);
+        QVERIFY(!app.child("debugAddress").isVisible());
+        QVERIFY(app.child<QLabel>("simulatorNotice").isVisible());
+        QVERIFY(app.child<QLabel>("simulatorNotice").text().contains(u"127.0.0.1:1"));
     }
-
-private:
-    test::TemporarySettings m_settings;
-    ThemeManager m_theme;
-    LanguageManager m_language{u"en"_s};
-    HostWindow m_host;
-    std::optional<LiveSession> m_session;
 };
 
 QTEST_MAIN(TestDebugTab)

@@ -5,40 +5,30 @@
 
 #include "app/gui/ui/frame/notice_bar.h"
 #include "app/gui/window/ensemble_controls.h"
-#include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
-#include "app/gui/window/session_switcher.h"
 #include "engine/simulation/scenario/ensemble_line.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_ensemble_controls {
 
 using namespace qs;
-using namespace qs::backend;
 using namespace qs::window;
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Fixture {
-    test::TemporarySettings settings;
-    UiSettings ui{u"en"_s, u"light"_s};
-    SessionSwitcher sessions{ui, {}, quint16{0}};
+struct ControlledEnsemble : test::LiveWindow {
     QSignalSpy replaced{&sessions, &SessionSwitcher::sessionReplaced};
 
-    explicit Fixture(const std::string& ensemble) {
-        SimulatorBackendOptions options;
+    explicit ControlledEnsemble(const std::string& ensemble) {
         options.config = scenario::parseEnsembleLine("ensemble " + ensemble).value();
-        options.clientPort = 0;
-        sessions.start(options, LiveSession::StartMode::Immediately);
+        start();
     }
 
-    MainWindow& window() { return sessions.session().window(); }
     const simulator::SimulatorConfig& config() { return window().runFiles().initialOptions()->simulatorConfig; }
-    QAbstractButton* button(const QString& name) { return window().findChild<QAbstractButton*>(name); }
     QAction* protocolItem(const QString& keyword) {
-        QMenu* menu = button(u"protocolChooser"_s)->findChild<QMenu*>();
+        QMenu* menu = child("protocolChooser").findChild<QMenu*>();
         emit menu->aboutToShow();
         return menu->findChild<QAction*>(u"protocol-"_s + keyword);
     }
@@ -56,14 +46,14 @@ private slots:
     }
     void twoClicksGiveFiveNodesOfSameProtocol() {
         QFETCH(QString, ensemble);
-        Fixture f(ensemble.toStdString());
-        const simulator::SimulatorConfig before = f.config();
+        ControlledEnsemble app(ensemble.toStdString());
+        const simulator::SimulatorConfig before = app.config();
 
-        f.button(u"moreNodes"_s)->click();
-        f.button(u"moreNodes"_s)->click();
-        QTRY_COMPARE(f.replaced.size(), 1);
-        QCOMPARE(f.config().membership().voters.size(), 5);
-        QVERIFY(f.config().protocol == before.protocol && f.config().variant == before.variant);
+        app.click("moreNodes");
+        app.click("moreNodes");
+        EVENTUALLY_COMPARE(app.replaced.size(), 1);
+        QCOMPARE(app.config().membership().voters.size(), 5);
+        QVERIFY(app.config().protocol == before.protocol && app.config().variant == before.variant);
     }
 
     void everyChoiceCanFollowUnusualSettings() {
@@ -81,42 +71,43 @@ private slots:
     }
 
     void changingProtocolKeepsSizeSeedFocusAndPreviousRun() {
-        Fixture f("zab replicas=5 seed=7");
-        f.window().context().sink.submit(command::Kill{command::selectNode(NodeId{1})});
-        QTRY_VERIFY(f.window().runFiles().hasUnsaved());
+        ControlledEnsemble app("zab replicas=5 seed=7");
+        app.submit("kill 1");
+        EVENTUALLY_VERIFY(app.window().runFiles().hasUnsaved());
 
-        f.button(u"protocolChooser"_s)->setFocus();
-        f.protocolItem(u"raft"_s)->trigger();
-        QTRY_COMPARE(f.replaced.size(), 1);
-        QVERIFY(f.config().protocol == Protocol::Raft && f.config().voterCount == 5 && f.config().seed == 7);
-        QCOMPARE(f.window().focusWidget(), f.button(u"protocolChooser"_s));
-        QCOMPARE(f.window().runFiles().recentFiles().size(), 1);
-        QVERIFY(f.window().findChild<NoticeBar*>()->notice().contains(u"Open recent"));
+        app.child("protocolChooser").setFocus();
+        app.protocolItem(u"raft"_s)->trigger();
+        EVENTUALLY_COMPARE(app.replaced.size(), 1);
+        QVERIFY(app.config().protocol == Protocol::Raft && app.config().voterCount == 5 && app.config().seed == 7);
+        QCOMPARE(app.window().focusWidget(), app.find<QAbstractButton>("protocolChooser"));
+        QCOMPARE(app.window().runFiles().recentFiles().size(), 1);
+        QVERIFY(app.child<NoticeBar>().notice().contains(u"Open recent"));
     }
 
     void clickDuringSwitchIsNotLost() {
-        Fixture f("zab");
-        connect(&f.window().runFiles(), &RunFiles::openRequested, f.button(u"moreNodes"_s), &QAbstractButton::click);
-        f.button(u"moreNodes"_s)->click();
-        QTRY_COMPARE(f.config().voterCount, 5);
+        ControlledEnsemble app("zab");
+        connect(&app.window().runFiles(), &RunFiles::openRequested, app.find<QAbstractButton>("moreNodes"),
+                &QAbstractButton::click);
+        app.click("moreNodes");
+        EVENTUALLY_COMPARE(app.config().voterCount, 5);
     }
 
     void cancelingShowsRunningEnsembleAgain() {
-        Fixture f("zab");
-        f.window().runFiles().setUnsavedEditsProvider([] { return u"/draft"_s; });
-        f.button(u"moreNodes"_s)->click();
-        QTRY_VERIFY(f.window().findChild<QMessageBox*>(u"discardText"_s));
+        ControlledEnsemble app("zab");
+        app.window().runFiles().setUnsavedEditsProvider([] { return u"/draft"_s; });
+        app.click("moreNodes");
+        EVENTUALLY_VERIFY(app.find<QMessageBox>("discardText"));
 
-        f.window().findChild<QMessageBox*>(u"discardText"_s)->reject();
-        QCOMPARE(f.button(u"nodeCount"_s)->text(), u"3 nodes"_s);
+        app.child<QMessageBox>("discardText").reject();
+        QCOMPARE(app.child<QAbstractButton>("nodeCount").text(), u"3 nodes"_s);
     }
 
     void disablesMissingCombinationsWithReason() {
-        Fixture f("paxos acceptors=9");
-        QVERIFY(!f.button(u"realProcesses"_s)->isEnabled());
-        QCOMPARE(f.button(u"realProcesses"_s)->toolTip(), u"Paxos runs only in the simulator."_s);
-        QVERIFY(!f.button(u"moreNodes"_s)->isEnabled() && f.button(u"fewerNodes"_s)->isEnabled());
-        QVERIFY(!f.protocolItem(u"apache"_s)->isEnabled());
+        ControlledEnsemble app("paxos acceptors=9");
+        QVERIFY(!app.child("realProcesses").isEnabled());
+        QCOMPARE(app.child("realProcesses").toolTip(), u"Paxos runs only in the simulator."_s);
+        QVERIFY(!app.child("moreNodes").isEnabled() && app.child("fewerNodes").isEnabled());
+        QVERIFY(!app.protocolItem(u"apache"_s)->isEnabled());
     }
 };
 

@@ -4,12 +4,7 @@
 
 #include "app/backend/simulator/example_tree.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/strings/language_manager.h"
-#include "app/gui/window/host_window.h"
-#include "app/gui/window/live_session.h"
-#include "app/gui/window/main_window.h"
-#include "app/gui/window/theme_manager.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_example_tree {
 
@@ -18,7 +13,6 @@ using namespace qs::backend;
 using namespace qs::model;
 using namespace qs::window;
 using namespace qs::tabs;
-using namespace Qt::StringLiterals;
 
 class TstExampleTree : public QObject {
     Q_OBJECT
@@ -40,20 +34,19 @@ private slots:
         wanted.simulatorConfig.voterCount = voters;
         wanted.clientPort = 0;
         SimulatorBackendOptions last;
-        LiveSession session(backendOptionsFor(wanted, last), m_host, m_theme, m_language, {});
+        test::LiveWindow app;
+        app.open(backendOptionsFor(wanted, last));
 
-        const auto* active = session.window().findChild<QTableView*>(u"activeWatches"_s);
-        QTRY_COMPARE(active->model()->rowCount(), 3);
-        QVERIFY(active->isVisible());
-        QCOMPARE(session.window().findChild<QTableView*>(u"firedWatches"_s)->model()->rowCount(), 0);
-        QCOMPARE(session.run().index.clients().size(), 2U);
-        QVERIFY(!session.run().hasUnsavedChanges());
+        const auto& active = app.child<QTableView>("activeWatches");
+        EVENTUALLY_COMPARE(active.model()->rowCount(), 3);
+        QVERIFY(active.isVisible());
+        QCOMPARE(app.child<QTableView>("firedWatches").model()->rowCount(), 0);
+        QCOMPARE(app.index().clients().size(), 2U);
+        QVERIFY(!app.run().hasUnsavedChanges());
     }
 
     void fiveNodesLeaveFirstNodeToWriter() {
-        simulator::SimulatorConfig config;
-        config.voterCount = 5;
-        SimulatorRun run{config};
+        SimulatorRun run{simulator::SimulatorConfig{.voterCount = 5}};
         createExampleTree(run);
         TraceIndex index(run.simulator().ensembleSettings());
         index.append(run.takeBatch());
@@ -83,8 +76,7 @@ private slots:
     void apStoreRepeatsOnlyWhatItCanServe() {
         SimulatorRun original{simulator::SimulatorConfig()};
         createExampleTree(original);
-        simulator::SimulatorConfig store;
-        store.protocol = Protocol::Eventual;
+        const simulator::SimulatorConfig store{.protocol = Protocol::Eventual};
         const trace::Batch repeated = repeatCommands(original.takeBatch(), original.simulator().tables(), store,
                                                      [](VirtualTime, const QString& text) { QFAIL(qPrintable(text)); });
 
@@ -97,12 +89,6 @@ private slots:
         }
         QCOMPARE(responseCount, 2);
     }
-
-private:
-    test::TemporarySettings m_settings;
-    ThemeManager m_theme;
-    LanguageManager m_language{u"en"_s};
-    HostWindow m_host;
 };
 
 QTEST_MAIN(TstExampleTree)

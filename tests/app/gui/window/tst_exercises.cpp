@@ -2,7 +2,6 @@
 #include <QAbstractButton>
 #include <QAction>
 #include <QLabel>
-#include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -10,13 +9,9 @@
 
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/worksheet.h"
-#include "app/gui/ui/frame/window_frame.h"
-#include "app/gui/window/main_window.h"
-#include "app/gui/window/presenter_mode.h"
 #include "app/gui/window/run_files.h"
-#include "app/gui/window/session_switcher.h"
 #include "app/model/clients/placed_clients.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_exercises {
 
@@ -27,8 +22,6 @@ using Attempt = LessonPosition::Attempt;
 using Stage = LessonPosition::Stage;
 
 namespace {
-
-constexpr int TimeoutMs = 60'000;
 
 constexpr auto TwoCrashes = R"(ensemble zab replicas=3 seed=1
 expect converged
@@ -96,86 +89,62 @@ goal role all down count=2
 explain "second explanation"
 )";
 
-/// A window in which the student's requests replace the session, as in the program.
-class Student {
+/// A live window with the student's own scenario file.
+class Student : public test::LiveWindow {
 public:
     /// Opens an ensemble with the default settings if `text` is empty.
-    explicit Student(const char* text, double speed = 10) : m_sessions(m_ui, optionsAt(speed)) {
-        backend::SimulatorBackendOptions options = optionsAt(speed);
+    explicit Student(const char* text, double speed = 10) : LiveWindow({.autoSlowMotion = false, .factor = speed}) {
         if (*text != 0) {
             QS_CHECK(backend::writeScenario(file(), QString::fromUtf8(text)).ok());
             options = withScenario(options, {backend::readScenario(file()).value()});
         }
-        m_sessions.start(options, LiveSession::StartMode::Immediately);
+        start();
     }
 
     QString file() const { return m_directory.filePath(u"own.scenario"_s); }
-    MainWindow& window() { return m_sessions.session().window(); }
-    model::LiveStatus& live() { return window().context().live; }
-    const model::TraceIndex& index() { return m_sessions.session().run().index; }
     const LessonPosition& position() { return window().lesson()->position(); }
-    QString tab() { return window().frame().currentTab().name; }
-    bool isAlive(std::uint8_t node) { return index().liveState().node(NodeId::fromByte(node)).isAlive; }
+    QString tab() { return frame().currentTab().name; }
+    bool isAlive(int node) { return index().liveState().node(test::nodeId(node)).isAlive; }
 
-    template <class Widget>
-    Widget& find(const char* name) {
-        return *window().frame().currentView()->findChild<Widget*>(QLatin1String(name));
+    /// Returns a widget of the current tab. Other tabs have widgets with the same names.
+    template <class Widget = QWidget>
+    Widget& inTab(const char* name) {
+        return test::child<Widget>(*frame().currentView(), name);
     }
-    QString text(const char* name) { return find<QLabel>(name).text(); }
-    void submit(const char* line) { window().context().sink.submit(command::parse(line).value()); }
+    QString text(const char* name) { return inTab<QLabel>(name).text(); }
+    void clickInTab(const char* name) { inTab<QAbstractButton>(name).click(); }
 
     bool reaches(Attempt attempt) {
-        return QTest::qWaitFor([&] { return position().attempt == attempt; }, TimeoutMs);
+        return test::eventually([&] { return position().attempt == attempt; });
     }
     /// Submits the command, and waits until it has been counted.
     bool move(const char* line) {
         const std::size_t before = countMoves(position().moves);
         submit(line);
-        return QTest::qWaitFor([&] { return countMoves(position().moves) > before; }, TimeoutMs);
-    }
-    /// Returns whether `action` has replaced the session.
-    bool restartsBy(const std::function<void()>& action) {
-        const QPointer<MainWindow> before = &window();
-        action();
-        return QTest::qWaitFor([&] { return before.isNull(); }, TimeoutMs);
+        return test::eventually([&] { return countMoves(position().moves) > before; });
     }
     bool restartsByButton(const char* name) {
-        QAbstractButton& button = find<QAbstractButton>(name);
-        return button.isVisibleTo(&window()) && restartsBy([&] { button.click(); });
+        return inTab(name).isVisibleTo(&window()) && isReplacedBy([&] { clickInTab(name); });
     }
     bool switchesRule(Rule rule, bool isOn) {
-        return restartsBy([&] { emit live().ruleSwitchRequested(rule, isOn); });
+        return isReplacedBy([&] { emit live().ruleSwitchRequested(rule, isOn); });
     }
 
 private:
-    static backend::SimulatorBackendOptions optionsAt(double speed) {
-        backend::SimulatorBackendOptions out;
-        out.clientPort = 0;
-        out.speed = {.autoSlowMotion = false, .factor = speed};
-        return out;
-    }
-
     QTemporaryDir m_directory;
-    UiSettings m_ui{u"en"_s};
-    SessionSwitcher m_sessions;
 };
 
 }  // namespace
 
 class TestExercises : public QObject {
     Q_OBJECT
-    const test::TemporarySettings m_settings;
-
 private slots:
-    void init() { QSettings().clear(); }
-
     void placementNamesCriticalSite() {
         Student student(PlaceVoters);
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.move("sites East=1,2,3 West=4 North=5"));
-        QTRY_COMPARE_WITH_TIMEOUT(student.text("exerciseStatus"),
-                                  u"Moves so far: 1. If East fails, it leaves 2 of 5 voters, which is not a quorum."_s,
-                                  TimeoutMs);
+        EVENTUALLY_COMPARE(student.text("exerciseStatus"),
+                           u"Moves so far: 1. If East fails, it leaves 2 of 5 voters, which is not a quorum."_s);
     }
 
     void ownSolutionCompletesExercise() {
@@ -183,8 +152,8 @@ private slots:
         QVERIFY(student.reaches(Attempt::Open));
         QCOMPARE(student.tab(), u"explore"_s);
         QVERIFY(student.text("exerciseGoal").contains(u"crash two nodes"));
-        QVERIFY(!student.find<QWidget>("exerciseNext").isVisible());
-        QVERIFY(student.find<QWidget>("exerciseSummary").isHidden());
+        QVERIFY(!student.inTab("exerciseNext").isVisible());
+        QVERIFY(student.inTab("exerciseSummary").isHidden());
 
         QVERIFY(student.move("kill 3"));
         QCOMPARE(tabs::completedPageCount(student.file()), 0);
@@ -196,37 +165,39 @@ private slots:
         QCOMPARE(tabs::completedPageCount(student.file()), 1);
 
         QVERIFY(student.live().speedSetting().paused);
-        student.window().findChild<QAction*>(u"transportPause"_s)->trigger();
-        QTRY_VERIFY(student.position().stage == Stage::Finished);
+        student.trigger("transportPause");
+        EVENTUALLY_VERIFY(student.position().stage == Stage::Finished);
 
-        student.find<QAbstractButton>("exerciseNext").click();
+        student.clickInTab("exerciseNext");
         QCOMPARE(student.tab(), u"learn"_s);
-        QVERIFY(student.find<QWidget>("lessonList").isVisibleTo(&student.window()));
+        QVERIFY(student.inTab("lessonList").isVisibleTo(&student.window()));
     }
 
     void undoKeepsEarlierMovesAndHints() {
         Student student(TwoCrashes);
         QVERIFY(student.reaches(Attempt::Open));
-        QVERIFY(!student.find<QWidget>("exerciseUndo").isEnabled());
-        student.find<QAbstractButton>("exerciseHint").click();
+        QVERIFY(!student.inTab("exerciseUndo").isEnabled());
+
+        student.clickInTab("exerciseHint");
         QVERIFY(student.text("exerciseDetails").endsWith(u"first hint"));
         QVERIFY(student.move("kill 1"));
         QVERIFY(student.move("restart 1"));
 
-        QVERIFY(student.restartsBy([&] { student.window().findChild<QAction*>(u"undoMove"_s)->trigger(); }));
+        QVERIFY(student.isReplacedBy([&] { student.trigger("undoMove"); }));
         QVERIFY(student.reaches(Attempt::Open));
         QCOMPARE(countMoves(student.position().moves), std::size_t{1});
-        QTRY_VERIFY(student.isAlive(2) && !student.isAlive(1));
-        student.find<QAbstractButton>("exerciseHint").click();
+        EVENTUALLY_VERIFY(student.isAlive(2) && !student.isAlive(1));
+
+        student.clickInTab("exerciseHint");
         QVERIFY(student.text("exerciseDetails").endsWith(u"second hint"));
-        student.find<QAbstractButton>("exerciseHint").click();
+        student.clickInTab("exerciseHint");
         QVERIFY(student.text("exerciseDetails").endsWith(u"first hint"));
-        student.find<QAbstractButton>("exerciseHint").click();
+        student.clickInTab("exerciseHint");
 
         QVERIFY(student.restartsByButton("exerciseStartOver"));
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.position().moves.empty());
-        QTRY_VERIFY(student.isAlive(1));
+        EVENTUALLY_VERIFY(student.isAlive(1));
     }
 
     void staleReadEndsAfterItsResponseHasArrived() {
@@ -235,14 +206,14 @@ private slots:
         Student student(file.readAll().constData());
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.restartsByButton("exerciseSolution"));
-        QTRY_VERIFY_WITH_TIMEOUT(student.position().stage == Stage::Explanation, TimeoutMs);
+        EVENTUALLY_VERIFY(student.position().stage == Stage::Explanation);
 
-        const analysis::RequestTracker& requests = student.window().context().run.clients.requests;
+        const analysis::RequestTracker& requests = student.run().clients.requests;
         const auto hasStaleResult = [](const model::PlacedClient& client) {
             const bool hasResult = client.lastRequest && client.lastRequest->getResult && !client.hasResponseInFlight;
             return hasResult && client.lastRequest->getResult->unappliedWriteCount > 0;
         };
-        QTRY_VERIFY(std::ranges::any_of(model::clientsAt(student.index().liveState(), requests), hasStaleResult));
+        EVENTUALLY_VERIFY(std::ranges::any_of(model::clientsAt(student.index().liveState(), requests), hasStaleResult));
     }
 
     void refusalNamesAllowedMoves() {
@@ -250,7 +221,7 @@ private slots:
         QVERIFY(student.reaches(Attempt::Open));
         QSignalSpy notices(&student.live(), &model::LiveStatus::noticePosted);
         student.submit("cut 1<->2");
-        QTRY_VERIFY(!notices.isEmpty());
+        EVENTUALLY_VERIFY(!notices.isEmpty());
         QVERIFY(notices.last().first().toString().endsWith(u"Allowed: crash or freeze nodes."));
         QVERIFY(student.position().moves.empty());
     }
@@ -267,30 +238,29 @@ private slots:
                 [&] { shown << student.text("exerciseStatus"); });
         QVERIFY(student.reaches(Attempt::Reached));
         QVERIFY2(shown.contains(u"Solution, move 1: crash node 1"), qPrintable(shown.join(u'\n')));
-        QTRY_VERIFY(student.isAlive(3) && !student.isAlive(2));
+        EVENTUALLY_VERIFY(student.isAlive(3) && !student.isAlive(2));
         QCOMPARE(tabs::completedPageCount(student.file()), 0);
     }
 
     void presenterModeKeepsOnlyTheRulesOpen() {
         Student student("");
-        student.window().frame().open(u"explore"_s);
-        ui::PanelColumn& column = student.window().frame().panelColumn();
+        student.openTab("explore");
+        ui::PanelColumn& column = student.panels();
         const QStringList panels{u"rules"_s, u"events"_s};
         column.setOpenPanels(panels);
 
-        student.window().presenterMode().setPresenting(true);
+        student.setPresenting(true);
         QCOMPARE(column.openPanels(), QStringList{u"rules"_s});
-        student.window().presenterMode().setPresenting(false);
+        student.setPresenting(false);
         QCOMPARE(column.openPanels(), panels);
     }
 
     void basicRaftOffersNoWatch() {
         Student student("ensemble raft basic=on\nfire election 1\nexpect converged\n");
-        student.window().frame().open(u"explore"_s);
-        const auto* button =
-            student.window().frame().panelColumn().panel(u"znodes"_s)->findChild<QWidget*>(u"addWatch"_s);
-        QTRY_VERIFY(button->toolTip().startsWith(u"Basic Raft has no watches"));
-        QVERIFY(!button->isEnabled());
+        student.openTab("explore");
+        const auto& button = test::child(*student.panels().panel(u"znodes"_s), "addWatch");
+        EVENTUALLY_VERIFY(button.toolTip().startsWith(u"Basic Raft has no watches"));
+        QVERIFY(!button.isEnabled());
     }
 
     void replayWithRuleOnMissesGoal() {
@@ -312,7 +282,7 @@ private slots:
         QVERIFY(student.text("exerciseRules").endsWith(u"is on"));
         QCOMPARE(student.window().windowTitle(), u"Why adopt a value? - Quorumscope"_s);
         QCOMPARE(student.text("exerciseDetails"), u"No invariant has been violated in this run."_s);
-        QVERIFY(student.find<QWidget>("exerciseNext").isVisibleTo(&student.window()));
+        QVERIFY(student.inTab("exerciseNext").isVisibleTo(&student.window()));
 
         QVERIFY(student.live().speedSetting().manualDelivery);
         QVERIFY(student.move("kill A1"));
@@ -325,10 +295,11 @@ private slots:
         Student student(TwoValues);
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.move("propose P1 tea"));
-        auto* deliver = student.window().findChild<QAbstractButton*>(u"largeDeliver"_s);
-        QTRY_VERIFY(deliver->isEnabled());
-        deliver->click();
-        QTRY_COMPARE(countMoves(student.position().moves), std::size_t{2});
+
+        auto& deliver = student.child<QAbstractButton>("largeDeliver");
+        EVENTUALLY_VERIFY(deliver.isEnabled());
+        deliver.click();
+        EVENTUALLY_COMPARE(countMoves(student.position().moves), std::size_t{2});
 
         QVERIFY(student.switchesRule(Rule::PaxosAdoptValue, true));
         QVERIFY(student.reaches(Attempt::Missed));
@@ -358,29 +329,30 @@ private slots:
 
     void questionKeepsAnswerAndLeadsToExercise() {
         Student student(QuestionThenExercise);
-        QTRY_VERIFY(student.position().stage == Stage::Question);
-        student.find<QAbstractButton>("lessonChoice2").click();
+        EVENTUALLY_VERIFY(student.position().stage == Stage::Question);
+        student.clickInTab("lessonChoice2");
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.restartsByButton("exerciseStartOver"));
         QVERIFY(student.reaches(Attempt::Open));
         QCOMPARE(student.tab(), u"learn"_s);
 
         QVERIFY(student.move("kill 3"));
-        QTRY_VERIFY(student.position().stage == Stage::Explanation);
+        EVENTUALLY_VERIFY(student.position().stage == Stage::Explanation);
         QVERIFY(student.text("lessonWords").startsWith(u"feedback"));
 
         QVERIFY(student.restartsByButton("lessonNext"));
         QVERIFY(student.reaches(Attempt::Open));
         QCOMPARE(student.tab(), u"explore"_s);
-        QTRY_VERIFY(student.isAlive(3) && !student.isAlive(1));
+        EVENTUALLY_VERIFY(student.isAlive(3) && !student.isAlive(1));
 
         QVERIFY(student.move("kill 3"));
-        QTRY_VERIFY(student.position().stage == Stage::Explanation);
-        student.find<QAbstractButton>("exerciseNext").click();
-        QTRY_COMPARE(student.tab(), u"learn"_s);
+        EVENTUALLY_VERIFY(student.position().stage == Stage::Explanation);
+        student.clickInTab("exerciseNext");
+        EVENTUALLY_COMPARE(student.tab(), u"learn"_s);
     }
 
     void worksheetCoversPagesWithoutQuestion() {
+        const test::TemporarySettings settings;
         const scenario::Scenario lesson = scenario::parse(QuestionThenExercise, "own").value();
         QTextDocument worksheet;
         QVERIFY(tabs::buildWorksheet(lesson, worksheet).ok());

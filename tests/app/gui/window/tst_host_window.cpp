@@ -4,19 +4,13 @@
 #include <QScreen>
 #include <QTest>
 
-#include "app/common/strings/language_manager.h"
-#include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/window/host_window.h"
-#include "app/gui/window/live_session.h"
-#include "app/gui/window/main_window.h"
-#include "app/gui/window/theme_manager.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_host_window {
 
 using namespace qs;
-using namespace qs::backend;
-using namespace qs::model;
 using namespace qs::window;
 using namespace Qt::StringLiterals;
 
@@ -24,32 +18,24 @@ class TestHostWindow : public QObject {
     Q_OBJECT
 private slots:
     void anotherEnsembleOpensInTheSameWindow() {
-        const test::TemporarySettings settings;
-        ThemeManager theme;
-        LanguageManager language(u"en"_s);
-        HostWindow host;
-        SimulatorBackendOptions options;
-        options.clientPort = 0;
-        auto session = std::make_unique<LiveSession>(options, host, theme, language, LiveSession::ReopenCallback());
-        QVERIFY(QTest::qWaitForWindowExposed(&host));
-        QCOMPARE(session->window().window(), &host);
+        test::LiveWindow app;
+        app.start();
+        HostWindow& host = app.host();
+        test::showWindow(host);
+        QCOMPARE(app.window().window(), &host);
+
         host.setGeometry(30, 40, 1100, 690);
-        QTRY_COMPARE(session->window().size(), QSize(1100, 690));
+        EVENTUALLY_COMPARE(app.window().size(), QSize(1100, 690));
         const WId windowId = host.winId();
-        session->saveLayout();
-        session->stopEnsemble();
-        options.config.voterCount = 5;
-        session = std::make_unique<LiveSession>(options, host, theme, language, LiveSession::ReopenCallback());
+
+        app.options.config.voterCount = 5;
+        app.start();
         QApplication::processEvents();
         QCOMPARE(host.winId(), windowId);
         QCOMPARE(host.geometry(), QRect(30, 40, 1100, 690));
-        QCOMPARE(session->window().size(), QSize(1100, 690));
-        QCOMPARE(session->window().frame().currentView()->findChild<QWidget*>(QStringLiteral("picture")),
-                 host.focusWidget());
-        int windows = 0;
-        for (const QWidget* each : QApplication::topLevelWidgets())
-            windows += each->isVisible() ? 1 : 0;
-        QCOMPARE(windows, 1);
+        QCOMPARE(app.window().size(), QSize(1100, 690));
+        QCOMPARE(app.frame().currentView()->findChild<QWidget*>(u"picture"_s), host.focusWidget());
+        QCOMPARE(std::ranges::count_if(QApplication::topLevelWidgets(), &QWidget::isVisible), 1);
     }
 
     void shrinksSavedGeometryToFitScreen() {
@@ -74,10 +60,12 @@ private slots:
             bool saved = false;
             void closeEvent(QCloseEvent* event) override { event->setAccepted(saved); }
         };
+
         HostWindow host;
         Unsaved inside;
         host.setContent(inside);
         QVERIFY(!host.close() && host.isVisible());
+
         inside.saved = true;
         QVERIFY(host.close() && !host.isVisible());
     }

@@ -5,25 +5,20 @@
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/common/built_in_scenarios.h"
 #include "app/common/save_file.h"
-#include "app/common/strings/language_manager.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/tabs/debug/request_view.h"
 #include "app/gui/ui/frame/panel_column.h"
-#include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/timeline/history_bar.h"
-#include "app/gui/window/host_window.h"
-#include "app/gui/window/live_session.h"
-#include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
-#include "app/gui/window/theme_manager.h"
 #include "app/model/index/activity_history.h"
 #include "engine/base/format.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/full_disk.h"
 #include "tests/support/random_run.h"
 #include "tests/support/recordings.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_long_runs {
 
@@ -130,10 +125,10 @@ public:
 
 /// A simulator whose trace goes through a HistoryPager with the smallest possible window. Everything runs on one
 /// thread.
-class PagedRun : public CommandSink {
+class PagedRun : public test::SimulatedEnsemble, public CommandSink {
 public:
     explicit PagedRun(const simulator::SimulatorConfig& config = {})
-        : simulator(config),
+        : SimulatedEnsemble(config, 0s),
           run(simulator.ensembleSettings()),
           pager(backend, {{simulator.ensembleSettings()}, false, directory.path(), {0, 100}, 200}) {
         QObject::connect(&pager, &HistoryPager::updateReady, [this](const auto& update) { updates.push_back(update); });
@@ -146,11 +141,11 @@ public:
     void submit(const command::Command& command) override {
         (void)simulator.execute(command, trace::CommandSource::User);
     }
-    /// Executes the command and lets time pass, without applying any update.
-    void execute(const std::string& text, int ms = 30) {
+    void flush() override { backend.emitBatch(std::make_shared<const trace::Batch>(simulator.takeBatch())); }
+    /// Submits the command and lets time pass, without applying any update.
+    void play(const std::string& text, test::Time span = 30ms) {
         submit(command::parse(text).value());
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms));
-        backend.emitBatch(std::make_shared<const trace::Batch>(simulator.takeBatch()));
+        pass(span);
     }
     void applyUpdates() {
         for (; !updates.empty(); pager.acknowledge()) {
@@ -162,19 +157,18 @@ public:
     }
     void write(int count) {
         for (int i = 0; i < count; ++i) {
-            execute(fmt::format("client c: set /a {}", ++writeCount));
+            play(fmt::format("client c: set /a {}", ++writeCount));
             applyUpdates();
         }
     }
     void startClient() {
-        execute("heal all", 1000);
-        execute("client c at 3");
-        execute("client c: create /a 0");
+        play("heal all", 1s);
+        play("client c at 3");
+        play("client c: create /a 0");
     }
     std::string shownValue() const { return std::string(*run.index.node(NodeId{3}).tree.find("/a")->data); }
 
     QTemporaryDir directory;
-    simulator::Simulator simulator;
     Run run;
     ManualBackend backend;
     HistoryPager pager;
@@ -199,11 +193,11 @@ private slots:
         LiveStatus live;
         RequestView view({paged.run, paged, live});
         paged.startClient();
-        paged.execute("client c: create /early");
+        paged.play("client c: create /early");
         paged.write(200);
         QVERIFY(paged.run.index.hasEarlierHistory());
         view.setFilter(u"/early"_s);
-        QTRY_VERIFY(view.findChild<QLabel*>(u"noRequests"_s)->text().contains(u"Earlier history was not searched"));
+        EVENTUALLY_VERIFY(test::child<QLabel>(view, "noRequests").text().contains(u"Earlier history was not searched"));
     }
 
     void seekingMatchesPlayingInRandomRuns() {
@@ -259,6 +253,7 @@ private slots:
         paged.write(50);
         QCOMPARE(index.shownState().seq(), std::uint64_t{400});
         QVERIFY(index.hasLaterHistory());
+
         paged.run.index.goLive();
         paged.run.viewState.setCursor({});
         paged.applyUpdates();
@@ -271,7 +266,7 @@ private slots:
         PagedRun paged;
         paged.startClient();
         for (int i = 1; i <= 200; ++i) {
-            paged.execute(fmt::format("client c: set /a {}", i));
+            paged.play(fmt::format("client c: set /a {}", i));
             QVERIFY(!paged.backend.isConsumerBehind());
         }
         QCOMPARE(paged.updates.size(), std::size_t{2});
@@ -292,19 +287,19 @@ private slots:
     }
 
     void everyViewSurvivesRestarts_data() {
-        QTest::addColumn<int>("protocol");
+        QTest::addColumn<Protocol>("protocol");
         for (const Protocol protocol : {Protocol::Zab, Protocol::Eventual, Protocol::Paxos})
-            QTest::addRow("%d", static_cast<int>(protocol)) << static_cast<int>(protocol);
+            QTest::addRow("%d", static_cast<int>(protocol)) << protocol;
     }
     void everyViewSurvivesRestarts() {
-        QFETCH(int, protocol);
-        simulator::SimulatorConfig config;
-        config.protocol = static_cast<Protocol>(protocol);
+        QFETCH(Protocol, protocol);
+        simulator::SimulatorConfig config{.protocol = protocol};
         if (config.protocol == Protocol::Paxos) config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         PagedRun paged(config);
-        LanguageManager language(u"en"_s);
+        const test::TemporarySettings settings;
+        UiSettings ui(u"en"_s);
         LiveStatus live;
-        MainWindow window({}, {paged.run, paged, live}, m_theme, language);
+        MainWindow window({}, {paged.run, paged, live}, ui.theme, ui.language);
         window.show();
         paged.startClient();
         const std::vector<std::string> commands{"client c: set /a 1",
@@ -324,11 +319,12 @@ private slots:
         const auto pick = [&rng](const auto& list) {
             return *(list.begin() + static_cast<int>(rng.uniformBelow(static_cast<std::uint64_t>(list.size()))));
         };
+
         ViewState& view = paged.run.viewState;
         view.selectZnode(u"/a"_s);
         for (int step = 0; step < 120; ++step) {
             for (int i = 0; i < 5; ++i)
-                if (const std::string text = pick(commands); command::parse(text)) paged.execute(text, 150);
+                if (const std::string text = pick(commands); command::parse(text)) paged.play(text, 150ms);
             if (config.protocol == Protocol::Zab) window.openPage(pick(tabs));
             if (window.currentPage() == u"debug") test::openDebugPage(window, "showPrograms");
             if (const QString panel = pick(panels); window.frame().panelColumn().isAvailable(panel))
@@ -345,37 +341,35 @@ private slots:
             window.grab();
         }
         QVERIFY2(paged.restartCount > 10, QByteArray::number(paged.restartCount));
-        QVERIFY(window.findChild<HistoryBar*>()->isVisible());
+        QVERIFY(test::child<HistoryBar>(window).isVisible());
     }
 
     void savedRecordingOpensReadOnly() {
         const QTemporaryDir directory;
         const QString path = directory.filePath(u"run.qsrec"_s);
-        LanguageManager language(u"en"_s);
-        SimulatorBackendOptions options;
-        options.clientPort = 0;
-        options.scenario =
-            readScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/acknowledged_too_early.scenario")).value();
-        options.isReplay = true;
-        std::optional<LiveSession> session(std::in_place, options, m_host, m_theme, language,
-                                           LiveSession::ReopenCallback());
-        QTRY_VERIFY(!session->run().index.violations().empty());
-        const Text violation = session->run().index.violations().front().text;
-        emit session->window().runFiles().recordingSaveRequested(path);
-        QTRY_VERIFY(QFile::exists(path));
+        test::LiveWindow app;
+        app.options.scenario = readScenario(builtInScenarioFile(u"acknowledged_too_early"_s)).value();
+        app.options.isReplay = true;
+        app.start();
+        EVENTUALLY_VERIFY(!app.index().violations().empty());
+        const Text violation = app.index().violations().front().text;
+        emit app.window().runFiles().recordingSaveRequested(path);
+        EVENTUALLY_VERIFY(QFile::exists(path));
         const QByteArray saved = contentsOf(path);
 
-        session.emplace(readFileBackendOptions(path).value(), m_host, m_theme, language, LiveSession::ReopenCallback());
-        const TraceIndex& index = session->run().index;
-        QTRY_VERIFY(index.records().lastSeq() > 0 && !index.hasLaterHistory());
+        app.open(readFileBackendOptions(path).value());
+        const TraceIndex& index = app.index();
+        EVENTUALLY_VERIFY(index.records().lastSeq() > 0 && !index.hasLaterHistory());
         QVERIFY(index.violations().at(0).text == violation && !index.checkerStatuses().empty());
         QVERIFY(!index.extent().isIncomplete);
+
         for (const QString& tab : {u"recipes"_s, u"debug"_s, u"explore"_s}) {
-            session->window().openPage(tab);
-            if (tab == u"debug") test::openDebugPage(session->window(), "showPrograms");
-            session->window().grab();
+            app.window().openPage(tab);
+            if (tab == u"debug") test::openDebugPage(app.window(), "showPrograms");
+            app.window().grab();
         }
-        session.reset();
+
+        app.start();  // This closes the recording.
         QCOMPARE(contentsOf(path), saved);
     }
 
@@ -391,8 +385,7 @@ private slots:
     void contradictoryRecordingDoesNotCrash() {
         QFETCH(QString, scenario);
         QFETCH(int, seed);
-        const auto played = playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario),
-                                         VirtualTime::ofMs(30'000));
+        const auto played = playScenario(builtInScenarioFile(scenario), VirtualTime::ofMs(30'000));
         trace::Batch batch = played->batch;
         Rng rng(static_cast<std::uint64_t>(seed));
         for (std::size_t i = 0; i < batch.records.size() / 20; ++i) {
@@ -404,48 +397,43 @@ private slots:
             record.node = earlier.node;
             if (auto* fault = std::get_if<trace::FaultChanged>(&record.event)) fault->from = record.node;
         }
+
         test::MemoryRecorder recorded(played->settings, trace::Recorder::DefaultSegmentRecords);
         recorded.recorder.append(batch);
         const QTemporaryDir directory;
         const QString path = directory.filePath(u"run.qsrec"_s);
         QVERIFY(saveFile(path, QByteArrayView(recorded.bytes())).ok());
-        LanguageManager language(u"en"_s);
-        LiveSession session(readFileBackendOptions(path).value(), m_host, m_theme, language, {});
-        Run& run = const_cast<Run&>(session.run());
-        QTRY_VERIFY(run.index.records().lastSeq() > 0);
-        WindowFrame& frame = session.window().frame();
+
+        test::LiveWindow app;
+        app.open(readFileBackendOptions(path).value());
+        Run& run = app.run();
+        EVENTUALLY_VERIFY(run.index.records().lastSeq() > 0);
+
         for (const char* panel : {"znodes", "faults", "events", "charts", "rules"}) {
-            if (frame.panelColumn().isAvailable(QString::fromLatin1(panel)))
-                frame.panelColumn().open(QString::fromLatin1(panel));
+            if (app.panels().isAvailable(QString::fromLatin1(panel))) app.panels().open(QString::fromLatin1(panel));
             const std::uint64_t seq = 1 + rng.uniformBelow(run.index.records().lastSeq());
             run.viewState.setCursor(Cursor{run.index.records().at(seq).at, seq});
             run.viewState.selectRecord(seq);
             run.viewState.setSequenceDiagramShown(rng.withProbability(1, 2));
             QCoreApplication::processEvents();
-            session.window().grab();
+            app.window().grab();
         }
     }
 
     void truncatedRecordingOpensAsPartial() {
-        const auto played =
-            playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/acknowledged_too_early.scenario"),
-                         VirtualTime::ofMs(30'000));
+        const auto played = playScenario(builtInScenarioFile(u"acknowledged_too_early"_s), VirtualTime::ofMs(30'000));
         const std::string bytes = trace::encodeRecording(played->settings, played->batch).value();
         const QTemporaryDir directory;
         const QString path = directory.filePath(u"run.qsrec"_s);
         QVERIFY(saveFile(path, QByteArrayView(bytes).chopped(3)).ok());
-        LanguageManager language(u"en"_s);
-        LiveSession session(readFileBackendOptions(path).value(), m_host, m_theme, language, {});
-        QTRY_VERIFY(session.run().index.extent().isIncomplete && !session.run().index.hasLaterHistory());
-        QCOMPARE(session.run().index.records().lastSeq(), played->batch.records.size());
-        QVERIFY(!session.run().index.violations().empty());
-        QVERIFY(session.window().findChild<HistoryBar*>()->startLabel().startsWith(u"Partial"));
-    }
 
-private:
-    test::TemporarySettings m_settings;
-    ThemeManager m_theme;
-    HostWindow m_host;
+        test::LiveWindow app;
+        app.open(readFileBackendOptions(path).value());
+        EVENTUALLY_VERIFY(app.index().extent().isIncomplete && !app.index().hasLaterHistory());
+        QCOMPARE(app.index().records().lastSeq(), played->batch.records.size());
+        QVERIFY(!app.index().violations().empty());
+        QVERIFY(app.child<HistoryBar>().startLabel().startsWith(u"Partial"));
+    }
 };
 
 QTEST_MAIN(TestLongRuns)

@@ -8,14 +8,10 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
-#include "app/gui/ui/frame/window_frame.h"
-#include "app/gui/window/main_window.h"
-#include "app/gui/window/presenter_mode.h"
-#include "app/gui/window/session_switcher.h"
 #include "app/gui/window/workshop_controller.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/dialogs.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_workshops {
 
@@ -25,8 +21,6 @@ using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int TimeoutMs = 60'000;
 
 /// The targets that are not lessons, with the object name of the page that each shows. The others need a cluster.
 const QMap<QString, QString> Pages{{u"data-centers"_s, u"deploymentsPage"_s},
@@ -57,45 +51,25 @@ QStringList outlineOf(const QList<Workshop>& workshops) {
 }
 
 /// A window in which a workshop has been selected on the Learn tab.
-class Trainer {
-public:
-    explicit Trainer(qsizetype index, const QString& language = u"en"_s)
-        : m_ui(language), m_sessions(m_ui, options()), m_workshop(builtInWorkshops().at(index)) {
-        m_sessions.start(options(), LiveSession::StartMode::Immediately);
-        m_sessions.hostWindow().resize(1280, 720);
+struct Trainer : test::LiveWindow {
+    explicit Trainer(qsizetype number, const QString& language = u"en"_s)
+        : LiveWindow({}, language), workshop(builtInWorkshops().at(number)) {
+        start();
+        host().resize(1280, 720);
         window().openPage(u"learn"_s);
-        click(u"showWorkshops"_s);
+        click("showWorkshops");
         for (LessonCard* card : window().findChildren<LessonCard*>())
-            if (card->isVisible() && card->lesson().isWorkshop() && card->text() == m_workshop.title) card->click();
+            if (card->isVisible() && card->lesson().isWorkshop() && card->text() == workshop.title) card->click();
     }
 
-    const Workshop& workshop() const { return m_workshop; }
-    MainWindow& window() { return m_sessions.session().window(); }
-    template <class Widget = QWidget>
-    Widget* find(const QString& name) {
-        return m_sessions.hostWindow().findChild<Widget*>(name);
-    }
-    void click(const QString& name) { find<QAbstractButton>(name)->click(); }
-    QString title() { return find<QLabel>(u"workshopTitle"_s)->text(); }
-    QString notes() { return find<QTextBrowser>(u"workshopText"_s)->toPlainText(); }
-
+    QString title() { return child<QLabel>("workshopTitle").text(); }
+    QString notes() { return child<QTextBrowser>("workshopText").toPlainText(); }
     /// Clicks Open, and returns whether a lesson has replaced the window.
     bool opensLesson() {
-        const QPointer<MainWindow> before = &window();
-        click(u"workshopOpen"_s);
-        return QTest::qWaitFor([&] { return before.isNull(); }, TimeoutMs) && window().lesson();
+        return isReplacedBy([this] { click("workshopOpen"); }) && window().lesson();
     }
 
-    static backend::SimulatorBackendOptions options() {
-        backend::SimulatorBackendOptions out;
-        out.clientPort = 0;
-        return out;
-    }
-
-private:
-    UiSettings m_ui;
-    SessionSwitcher m_sessions;
-    const Workshop m_workshop;
+    const Workshop workshop;
 };
 
 }  // namespace
@@ -103,8 +77,6 @@ private:
 class TestWorkshops : public QObject {
     Q_OBJECT
 private slots:
-    void init() { m_settings.emplace(); }
-
     void minutesAddUp() {
         QList<int> lengths;
         for (const Workshop& workshop : workshopsIn(u"en"_s)) {
@@ -143,53 +115,51 @@ private slots:
 
     void opensEveryStep() {
         Trainer trainer(1);
-        QVERIFY(!trainer.find(u"workshopPrevious"_s)->isEnabled());
-        for (const WorkshopStep& step : trainer.workshop().steps) {
+        QVERIFY(!trainer.child("workshopPrevious").isEnabled());
+        for (const WorkshopStep& step : trainer.workshop.steps) {
             QCOMPARE(trainer.title(), step.title);
-            QCOMPARE(trainer.find(u"workshopOpen"_s)->isEnabled(), !step.target.isEmpty());
+            QCOMPARE(trainer.child("workshopOpen").isEnabled(), !step.target.isEmpty());
             if (opensLesson(step)) {
                 QVERIFY(trainer.opensLesson());
                 QCOMPARE(trainer.window().lesson()->lesson().file, builtInScenarioFile(step.target));
             }
             if (Pages.contains(step.target)) {
-                trainer.click(u"workshopOpen"_s);
+                trainer.click("workshopOpen");
                 const QWidget* page = trainer.find(Pages.value(step.target));
                 QVERIFY2(page && page->isVisible(), qPrintable(step.target));
             }
-            QVERIFY(trainer.find(u"workshopBar"_s)->isVisible());
-            trainer.click(u"workshopNext"_s);
+            QVERIFY(trainer.child("workshopBar").isVisible());
+            trainer.click("workshopNext");
         }
-        QVERIFY(!trainer.find(u"workshopNext"_s)->isEnabled());
+        QVERIFY(!trainer.child("workshopNext").isEnabled());
 
-        trainer.click(u"workshopPrevious"_s);
-        QCOMPARE(trainer.title(), trainer.workshop().steps.crbegin()[1].title);
-        trainer.click(u"workshopClose"_s);
-        QVERIFY(!trainer.find(u"workshopBar"_s)->isVisible());
+        trainer.click("workshopPrevious");
+        QCOMPARE(trainer.title(), trainer.workshop.steps.crbegin()[1].title);
+        trainer.click("workshopClose");
+        QVERIFY(!trainer.child("workshopBar").isVisible());
     }
 
     /// A change of the language replaces the window only later. Until then, its list can be in the new language.
     void startsWorkshopFromListInOtherLanguage() {
-        UiSettings ui(u"en"_s);
-        SessionSwitcher sessions(ui, Trainer::options());
-        sessions.start(Trainer::options(), LiveSession::StartMode::Immediately);
-        MainWindow& window = sessions.session().window();
+        test::LiveWindow app;
+        app.start();
         const QString firstStep = builtInWorkshops().first().steps.first().title;
 
         const LanguageManager chinese(u"zh_CN"_s);
-        window.openPage(u"learn"_s);
-        for (LessonCard* card : window.findChildren<LessonCard*>())
+        app.window().openPage(u"learn"_s);
+        for (LessonCard* card : app.window().findChildren<LessonCard*>())
             if (card->lesson().isWorkshop() && card->lesson().workshop == 0) card->click();
-        QCOMPARE(window.findChild<QLabel*>(u"workshopTitle"_s)->text(), firstStep);
+        QCOMPARE(app.child<QLabel>("workshopTitle").text(), firstStep);
     }
 
     void labWithoutClusterSuggestsCommandOfNotes() {
         Trainer trainer(0);
-        const QList<WorkshopStep>& steps = trainer.workshop().steps;
+        const QList<WorkshopStep>& steps = trainer.workshop.steps;
         const auto lab = std::ranges::find(steps, u"cluster"_s, &WorkshopStep::target);
         trainer.window().info().workshop->goToStep(lab - steps.begin());
 
-        QSignalSpy notices(&trainer.window().context().live, &model::LiveStatus::noticePosted);
-        trainer.click(u"workshopOpen"_s);
+        QSignalSpy notices(&trainer.live(), &model::LiveStatus::noticePosted);
+        trainer.click("workshopOpen");
         const QString command = notices.value(0).value(0).toString().section(u": "_s, 1);
         QVERIFY2(command.contains(u"--listen"_s) && lab->notes.contains(command), qPrintable(command));
     }
@@ -197,25 +167,27 @@ private slots:
     void debugTabKeepsItsPageAfterLesson() {
         Trainer trainer(0);
         trainer.window().openPage(u"debug"_s);
-        trainer.click(u"showFaultTest"_s);
-        trainer.click(u"workshopNext"_s);
+        trainer.click("showFaultTest");
+        trainer.click("workshopNext");
         QVERIFY(trainer.opensLesson());
 
         trainer.window().openPage(u"debug"_s);
-        QVERIFY(trainer.find<QAbstractButton>(u"showFaultTest"_s)->isChecked());
+        QVERIFY(trainer.child<QAbstractButton>("showFaultTest").isChecked());
     }
 
     void showsAnswersOnlyOnRequest() {
         Trainer trainer(0);
-        const QList<WorkshopStep>& steps = trainer.workshop().steps;
-        QVERIFY(!trainer.find(u"workshopText"_s));
-        trainer.click(u"workshopShowNotes"_s);
+        const QList<WorkshopStep>& steps = trainer.workshop.steps;
+        QVERIFY(!trainer.find("workshopText"));
+
+        trainer.click("workshopShowNotes");
         QVERIFY(trainer.notes().contains(steps[0].questions[0].question));
         QVERIFY(!trainer.notes().contains(steps[0].questions[0].answer));
-        trainer.click(u"workshopAnswers"_s);
+
+        trainer.click("workshopAnswers");
         QVERIFY(trainer.notes().contains(steps[0].questions[0].answer));
 
-        trainer.click(u"workshopNext"_s);
+        trainer.click("workshopNext");
         QVERIFY(trainer.opensLesson());
         QVERIFY(trainer.notes().contains(steps[1].questions[0].question));
         QVERIFY(!trainer.notes().contains(steps[1].questions[0].answer));
@@ -224,9 +196,9 @@ private slots:
     void printsNotesAndAnswers() {
         Trainer trainer(1);
         QTextDocument document;
-        setWorkshopText(document, printedNotes(trainer.workshop()));
+        setWorkshopText(document, printedNotes(trainer.workshop));
         const QString text = document.toPlainText();
-        for (const WorkshopStep& step : trainer.workshop().steps) {
+        for (const WorkshopStep& step : trainer.workshop.steps) {
             QVERIFY(text.contains(step.timeText()));
             for (DiscussionQuestion each : step.questions)
                 QVERIFY2(text.contains(each.answer.remove(u'`')), qPrintable(each.answer));
@@ -236,46 +208,43 @@ private slots:
 
         const QTemporaryDir directory;
         QFile pdf(directory.filePath(u"notes.pdf"_s));
-        trainer.click(u"workshopShowNotes"_s);
-        trainer.click(u"workshopSavePdf"_s);
+        trainer.click("workshopShowNotes");
+        trainer.click("workshopSavePdf");
         test::answerFileDialog(pdf.fileName());
-        QTRY_VERIFY(pdf.exists());
+        EVENTUALLY_VERIFY(pdf.exists());
         QVERIFY(pdf.open(QIODevice::ReadOnly));
-        QVERIFY(pdf.readAll().count("/Type /Page\n") > trainer.workshop().steps.size());
+        QVERIFY(pdf.readAll().count("/Type /Page\n") > trainer.workshop.steps.size());
     }
 
     /// Such a notice says that the lesson has replaced the moves of the class with its own.
     void presenterModeKeepsNotice() {
         Trainer trainer(0);
-        model::LiveStatus& live = trainer.window().context().live;
+        model::LiveStatus& live = trainer.live();
         emit live.noticePosted(u"The lesson continues."_s);
 
         const QSignalSpy notices(&live, &model::LiveStatus::noticePosted);
-        trainer.window().presenterMode().setPresenting(true);
+        trainer.setPresenting(true);
         QVERIFY(notices.isEmpty());
     }
 
     void barFitsBelowLesson() {
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             Trainer trainer(0, language);
-            trainer.click(u"workshopNext"_s);
+            trainer.click("workshopNext");
             QVERIFY(trainer.opensLesson());
-            QWidget* bar = trainer.find(u"workshopBar"_s);
+            QWidget* bar = trainer.find("workshopBar");
             const int height = bar->height();
 
             for (const bool isPresenting : {false, true}) {
-                trainer.window().presenterMode().setPresenting(isPresenting);
+                trainer.setPresenting(isPresenting);
                 bar->window()->showNormal();  // The offscreen platform's screen is smaller than a projector's.
                 bar->window()->resize(1280, 720);
-                QTRY_COMPARE(bar->height() > height, isPresenting);
-                QTRY_COMPARE(bar->geometry().bottom(), trainer.window().frame().rect().bottom());
-                QTRY_COMPARE(test::clippedTexts(*bar).join(u'\n'), QString());
+                EVENTUALLY_COMPARE(bar->height() > height, isPresenting);
+                EVENTUALLY_COMPARE(bar->geometry().bottom(), trainer.frame().rect().bottom());
+                EVENTUALLY_COMPARE(test::clippedTexts(*bar).join(u'\n'), QString());
             }
         }
     }
-
-private:
-    std::optional<test::TemporarySettings> m_settings;
 };
 
 QTEST_MAIN(TestWorkshops)
