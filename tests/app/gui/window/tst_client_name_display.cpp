@@ -16,17 +16,15 @@
 #include "app/backend/simulator/simulator_run.h"
 #include "app/common/net/program_names.h"
 #include "app/gui/tabs/explore/recipes/recipe_canvas.h"
-#include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/timeline/time_band.h"
 #include "app/gui/views/topology/topology_text.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
-#include "app/gui/window/main_window.h"
 #include "app/gui/window/snapshot_window.h"
 #include "app/model/text/caption_text.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/sliced_work.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_client_name_display {
 
@@ -74,10 +72,10 @@ void addDebug(MainWindow& window, TextsByLocation& out) {
     }
     for (const QString& name : {u"lockWords"_s, u"testedClient"_s})
         out[name] << window.findChild<QLabel*>(name)->text();
-    out[u"fault button"_s] << window.findChild<QAbstractButton*>(u"faultCutAll"_s)->toolTip();
-    const auto* band = window.findChild<TimeBand*>();
-    for (const TimeBandEvent& stop : band->bandIndex().events())
-        out[u"marks"_s] << band->labelOf(stop);
+    out[u"fault button"_s] << test::child<QAbstractButton>(window, "faultCutAll").toolTip();
+    const auto& band = test::child<TimeBand>(window);
+    for (const TimeBandEvent& stop : band.bandIndex().events())
+        out[u"marks"_s] << band.labelOf(stop);
 }
 
 TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& live) {
@@ -90,12 +88,12 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
     test::openDebugPage(window, "showPrograms");
     settle();
     addDebug(window, out);
-    window.findChild<QAbstractButton*>(u"showLock"_s)->click();
+    test::child<QAbstractButton>(window, "showLock").click();
     settle();
-    const RecipeScene& lock = window.findChild<RecipeCanvas*>()->scene();
+    const RecipeScene& lock = test::child<RecipeCanvas>(window).scene();
     for (const RecipeCard& card : lock.cards)
         out[u"lock"_s] << lock.subtitle << card.title << card.stateText << card.znodeData << card.toolTip;
-    for (const LockHolderBar& bar : window.findChild<TimeBand*>()->holderBars())
+    for (const LockHolderBar& bar : test::child<TimeBand>(window).holderBars())
         out[u"bars"_s] << bar.label;
     window.frame().open(u"explore"_s);
     PanelColumn& panels = window.frame().panelColumn();
@@ -122,36 +120,25 @@ void checkNames(const TextsByLocation& locations, const QString& name, const QSt
 }
 
 /// A main window on a simulator, with external clients that behave like kazoo.
-struct Fixture : CommandSink {
-    test::TemporarySettings settings;
-    ThemeManager theme;
-    LanguageManager language{u"en"_s};
-    SimulatorRun lab{simulator::SimulatorConfig{}};
-    Run run{lab.simulator().ensembleSettings()};
-    LiveStatus live;
-    QStringList submitted;
-    MainWindow window{{}, ViewContext{run, *this, live}, theme, language};
+struct WindowWithClients : test::OfflineWindow {
+    SimulatorRun simulation{simulator::SimulatorConfig{}};
     std::set<qint64> ended;  ///< processes that have exited
     ProgramNames programs{[this](qint64 process) { return !ended.contains(process); }};
 
-    Fixture() {
-        window.resize(1440, 900);
-        window.show();
-        advance(3000);
+    WindowWithClients() : OfflineWindow(simulator::Simulator(simulator::SimulatorConfig{}).ensembleSettings()) {
+        window().resize(1440, 900);
+        pass(3s);
     }
-    void submit(const command::Command& command) override {
-        submitted << QString::fromStdString(command::format(command));
-    }
-    void advance(int millis) {
-        lab.runUntil(lab.simulator().now() + VirtualTime::ofMs(millis));
-        window.appendBatch(lab.takeBatch());
+    void pass(test::Time span) {
+        simulation.runUntil(simulation.simulator().now() + span);
+        window().appendBatch(simulation.takeBatch());
     }
     void execute(const std::string& text) {
-        QVERIFY2(lab.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());
-        advance(500);
+        QVERIFY2(simulation.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());
+        pass(500ms);
     }
     void executeExternal(const command::Command& command) {
-        QVERIFY(lab.execute(command, trace::CommandSource::ExternalClient, false));
+        QVERIFY(simulation.execute(command, trace::CommandSource::ExternalClient, false));
     }
     /// Opens a session for the client `name` and requests the lock, with `identifier` as the znode data.
     void join(std::uint32_t number, const std::string& name, const std::string& identifier) {
@@ -161,19 +148,19 @@ struct Fixture : CommandSink {
         executeExternal(command::OpenClientConnection{connection, NodeId{1}});
         executeExternal(command::NameClient{connection, name});
         executeExternal(command::SendClientBytes{connection, codec::encodeConnectRequest(request)});
-        advance(200);
+        pass(200ms);
         constexpr std::int32_t EphemeralSequential = 3;
         const tree::CreateRequest create{
             "/f00__lock__", tree::Data(identifier), {{tree::AllPermissions, "world", "anyone"}}, EphemeralSequential};
         executeExternal(command::SendClientBytes{connection, codec::encodeRequest(1, create)});
-        advance(200);
+        pass(200ms);
     }
     /// Simulates starting `worker.py IDENTIFIER`. `number` is both its process ID and its connection ID.
-    void start(std::uint32_t number, const char* identifier) {
-        const auto useOf = [this](const std::string& name) { return lab.simulator().clientNameStatus(name); };
+    void startWorker(std::uint32_t number, const char* identifier) {
+        const auto useOf = [this](const std::string& name) { return simulation.simulator().clientNameStatus(name); };
         join(number, programs.chooseName({"worker", number, identifier}, useOf), identifier);
     }
-    void kill(std::uint32_t number) {
+    void killWorker(std::uint32_t number) {
         executeExternal(command::CloseClientConnection{ConnectionId{number}});
         ended.insert(number);
     }
@@ -182,9 +169,9 @@ struct Fixture : CommandSink {
         programs.rename(before, name);
     }
     QAbstractItemView& sessions() {
-        test::openDebugPage(window, "showPrograms");
+        test::openDebugPage(window(), "showPrograms");
         emit live.refreshRequested();
-        return *window.findChild<QWidget*>(u"debugPage"_s)->findChild<QAbstractItemView*>(u"sessionTree"_s);
+        return test::child<QAbstractItemView>(child("debugPage"), "sessionTree");
     }
     QString rows() {
         QStringList out;
@@ -193,7 +180,7 @@ struct Fixture : CommandSink {
             out << model.index(row, 0).data().toString();
         return out.join(u", "_s);
     }
-    TextsByLocation texts() { return collectTexts(window, run, live); }
+    TextsByLocation texts() { return collectTexts(window(), run, live); }
 };
 
 }  // namespace
@@ -202,54 +189,56 @@ class TestClientNameDisplay : public QObject {
     Q_OBJECT
 private slots:
     void nameIsConsistentAfterNewSessionRenameAndReplay() {
-        Fixture b;
-        b.join(1, "python3", "worker-a");
-        b.join(3, "java", "worker-b");
-        b.execute("delay client python3 10ms");
-        const TextsByLocation first = b.texts();
+        WindowWithClients app;
+        app.join(1, "python3", "worker-a");
+        app.join(3, "java", "worker-b");
+        app.execute("delay client python3 10ms");
+        const TextsByLocation first = app.texts();
         checkNames(first, u"python3"_s, u"worker-"_s);
         for (const QString& location : {u"lock"_s, u"lockWords"_s})
             QVERIFY(first.at(location).join(u'\n').contains(u"data \"worker-a\""_s));
 
-        b.execute("expire client python3");
-        b.join(5, "python3", "worker-a");
-        checkNames(b.texts(), u"python3"_s, u"worker-|python3 #"_s);
+        app.execute("expire client python3");
+        app.join(5, "python3", "worker-a");
+        checkNames(app.texts(), u"python3"_s, u"worker-|python3 #"_s);
 
-        b.execute("name conn 5 billing");
-        checkNames(b.texts(), u"billing"_s, u"worker-|python3"_s);
-        auto* console = b.window.findChild<QLineEdit*>(u"console"_s);
-        console->setText(u"expire client b"_s);
-        QTest::keyClick(console, Qt::Key_Tab);
-        QCOMPARE(console->text().trimmed(), u"expire client billing"_s);
+        app.execute("name conn 5 billing");
+        checkNames(app.texts(), u"billing"_s, u"worker-|python3"_s);
+        auto& console = app.child<QLineEdit>("console");
+        console.setText(u"expire client b"_s);
+        QTest::keyClick(&console, Qt::Key_Tab);
+        QCOMPARE(console.text().trimmed(), u"expire client billing"_s);
 
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"saved.scenario"_s);
-        QVERIFY(
-            writeScenario(file, QString::fromStdString(b.lab.commandLog().toScenarioText({}, b.lab.currentPosition())))
-                .ok());
-        const auto saved = SnapshotWindow::open({file, b.lab.simulator().now(), {}, u"en"_s});
+        const std::string text = app.simulation.commandLog().toScenarioText({}, app.simulation.currentPosition());
+        QVERIFY(writeScenario(file, QString::fromStdString(text)).ok());
+        const auto saved = SnapshotWindow::open({file, app.simulation.simulator().now(), {}, u"en"_s});
         QVERIFY(saved.ok());
+
         SnapshotWindow& again = **saved;
         again.run().viewState.selectClient("billing");
         checkNames(collectTexts(again.window(), again.run(), again.liveStatus()), u"billing"_s, u"worker-|python3"_s);
     }
 
     void restartedClientsKeepNamesRowsAndHistory() {
-        Fixture b;
-        b.start(1, "worker-a");
-        b.start(3, "worker-b");
-        b.rename(1, "worker", "ann");
-        QCOMPARE(b.rows(), u"ann, worker-2"_s);
-        b.kill(1);
-        b.kill(3);
-        b.advance(5000);
-        b.start(5, "worker-b");
-        b.start(7, "worker-a");
-        QCOMPARE(b.rows(), u"ann #1, ann, worker-2 #1, worker-2"_s);
-        b.advance(5500);  // the old sessions expire, because the simulator caps timeouts at 10 s
-        b.rename(5, "worker-2", "bob");
-        QCOMPARE(b.rows(), u"ann, bob"_s);
-        const TextsByLocation locations = b.texts();
+        WindowWithClients app;
+        app.startWorker(1, "worker-a");
+        app.startWorker(3, "worker-b");
+        app.rename(1, "worker", "ann");
+        QCOMPARE(app.rows(), u"ann, worker-2"_s);
+
+        app.killWorker(1);
+        app.killWorker(3);
+        app.pass(5s);
+        app.startWorker(5, "worker-b");
+        app.startWorker(7, "worker-a");
+        QCOMPARE(app.rows(), u"ann #1, ann, worker-2 #1, worker-2"_s);
+
+        app.pass(5500ms);  // the old sessions expire, because the simulator caps timeouts at 10 s
+        app.rename(5, "worker-2", "bob");
+        QCOMPARE(app.rows(), u"ann, bob"_s);
+        const TextsByLocation locations = app.texts();
         const QString line = locations.at(u"lockWords"_s).first();
         QVERIFY2(line.startsWith(u"bob holds lock /. The lock's znode contains data \"worker-b\".\n"_s),
                  qPrintable(line));
@@ -259,49 +248,50 @@ private slots:
     }
 
     void shortExpiryMarkerShowsClientName() {
-        Fixture b;
-        b.start(1, "worker-a");
-        b.execute("expire client worker");
-        const auto* band = b.window.findChild<TimeBand*>();
-        const auto& stops = band->bandIndex().events();
+        WindowWithClients app;
+        app.startWorker(1, "worker-a");
+        app.execute("expire client worker");
+        const auto& band = app.child<TimeBand>();
+        const auto& stops = band.bandIndex().events();
         const auto lost = std::ranges::find(stops, TimeBandEvent::Kind::SessionExpired, &TimeBandEvent::kind);
         QVERIFY(lost != stops.end());
-        QCOMPARE(band->labelOf(*lost, true), u"worker"_s);
+        QCOMPARE(band.labelOf(*lost, true), u"worker"_s);
     }
 
     void renameEditorSurvivesListUpdates() {
-        Fixture b;
-        b.start(1, "worker-a");
-        QAbstractItemView& view = b.sessions();
-        auto* rename = view.parentWidget()->findChild<QAction*>(u"sessionRename"_s);
-        QVERIFY(view.actions().contains(rename));
+        WindowWithClients app;
+        app.startWorker(1, "worker-a");
+        QAbstractItemView& view = app.sessions();
+        auto& rename = test::child<QAction>(*view.parentWidget(), "sessionRename");
+        QVERIFY(view.actions().contains(&rename));
+
         for (const QString& name : {u"worker"_s, u"ann"_s}) {  // an unchanged name submits no command
             view.setCurrentIndex(view.model()->index(0, 1));
-            rename->trigger();
+            rename.trigger();
             auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
             QVERIFY(field);
             for (const QChar key : name) {
                 QTest::keyClicks(field, QString(key));
-                b.advance(300);
-                emit b.live.refreshRequested();
+                app.pass(300ms);
+                emit app.live.refreshRequested();
             }
             QCOMPARE(field->text(), name);
             QTest::keyClick(field, Qt::Key_Return);
             QCoreApplication::processEvents();
         }
-        QCOMPARE(b.submitted, QStringList{u"name conn 1 ann"_s});
+        QCOMPARE(app.submitted, QStringList{u"name conn 1 ann"_s});
     }
 
     void f2RenamesClientAndRejectsInvalidCharacters() {
-        Fixture b;
-        b.start(1, "worker-a");
-        QAbstractItemView& view = b.sessions();
-        QVERIFY(QTest::qWaitForWindowActive(&b.window));
+        WindowWithClients app;
+        app.startWorker(1, "worker-a");
+        QAbstractItemView& view = app.sessions();
         view.setCurrentIndex(view.model()->index(0, 0));
         view.setFocus();
         QTest::keyClick(&view, Qt::Key_F2);
         auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
         QVERIFY(field);
+
         QTest::keyClicks(field, u"a b"_s);
         QCOMPARE(field->text(), u"ab"_s);
         QVERIFY(QToolTip::text().contains(u"a-z"_s));

@@ -27,17 +27,13 @@
 #include <exception>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/gui/ui/frame/window_frame.h"
+#include "app/common/built_in_scenarios.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/views/playback/playback_controller.h"
-#include "app/gui/window/main_window.h"
-#include "app/gui/window/presenter_mode.h"
-#include "app/model/store/command_sink.h"
 #include "engine/base/rng.h"
 #include "engine/invariants/checker.h"
-#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/cpu_clock.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_random_events {
 
@@ -47,6 +43,7 @@ using namespace qs::model;
 using namespace qs::window;
 using namespace qs::ui;
 using namespace qs::views;
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -54,59 +51,49 @@ namespace {
 /// sanitizers. The test prints the longest time it measured.
 constexpr double MaxEventCpuMs = 10'000;
 
-/// A simulator that executes the GUI's commands. Its virtual time advances only when the test steps it.
-class SteppedSimulator : public CommandSink {
+/// A window whose simulator executes the GUI's commands. The invariant checkers add their records to the trace.
+class CheckedWindow : public test::SimulatedWindow {
 public:
-    SteppedSimulator() : m_simulator(config()), m_suite(m_simulator.ensembleSettings()) {}
+    explicit CheckedWindow(const WindowInfo& info) : SimulatedWindow({.observerCount = 1}, info) {
+        submit("client ada at 1,2,3");
+        submit("client ada: create /work");
+        pass(1500ms);
 
-    static simulator::SimulatorConfig config() {
-        simulator::SimulatorConfig out;
-        out.voterCount = 3;
-        out.observerCount = 1;
-        return out;
+        // A step button processes one simulator event, and every run-until goal is met immediately.
+        PlaybackController* playback = &window().playbackController();
+        const auto step = [this] { simulator.step(); };
+        QObject::connect(playback, &PlaybackController::stepEventRequested, step);
+        QObject::connect(playback, &PlaybackController::stepMessageRequested, step);
+        QObject::connect(playback, &PlaybackController::runUntilRequested, playback,
+                         &PlaybackController::handleGoalReached, Qt::QueuedConnection);
     }
-    trace::EnsembleSettings setting() const { return m_simulator.ensembleSettings(); }
+
+    /// Ignores rejections, because random input also kills a node twice.
     void submit(const command::Command& command) override {
-        const auto result = m_simulator.execute(command, trace::CommandSource::User);
-        if (!result) ++rejected;  // for example, killing a node twice
+        (void)simulator.execute(command, trace::CommandSource::User);
     }
-    int rejected = 0;
+    void submit(const std::string& line) { submit(command::parse(line).value()); }
 
     /// Generates load. Every 400 events, restarts crashed nodes and heals all links, because an unavailable ensemble
     /// exercises little of the GUI.
     void generateLoad(std::uint64_t number) {
         if (number % 400 == 0) {
-            execute("restart all");
-            execute("heal all");
+            submit("restart all");
+            submit("heal all");
         }
-        if (number % 25 == 0) execute("client ada: set /work \"" + std::to_string(number) + "\"");
-    }
-    void begin() {
-        execute("client ada at 1,2,3");
-        execute("client ada: create /work");
+        if (number % 25 == 0) submit("client ada: set /work \"" + std::to_string(number) + "\"");
     }
 
-    /// Processes one simulator event. Used by the step buttons.
-    void handleOne() { m_simulator.step(); }
-
-    trace::Batch step(VirtualTime span) {
-        m_simulator.runUntil(m_simulator.now() + span);
-        trace::Batch batch = m_simulator.takeBatch();
-        m_suite.observe(batch, m_simulator.tables());
-        m_simulator.takeClientResponses();
-        m_simulator.takeClientOutput();
-        return batch;
+    void flush() override {
+        trace::Batch batch = simulator.takeBatch();
+        m_suite.observe(batch, simulator.tables());
+        simulator.takeClientResponses();
+        simulator.takeClientOutput();
+        window().appendBatch(batch);
     }
 
 private:
-    void execute(const std::string& text) {
-        const auto command = command::parse(text);
-        QVERIFY2(command.ok(), text.c_str());
-        submit(*command);
-    }
-
-    simulator::Simulator m_simulator;
-    invariants::CheckerSuite m_suite;
+    invariants::CheckerSuite m_suite{simulator.ensembleSettings()};
 };
 
 class Monkey {
@@ -191,6 +178,7 @@ private:
                 if (!action->menu() && !action->isSeparator() && action->isEnabled() && !quits) entries.append(action);
             }
         }
+
         QAction* entry =
             entries.at(static_cast<qsizetype>(m_rng.uniformBelow(static_cast<std::uint64_t>(entries.size()))));
         m_played = QStringLiteral("menu entry '%1'").arg(entry->text());
@@ -219,9 +207,8 @@ private:
     }
 
     Qt::KeyboardModifiers pickModifiers() {
-        return m_rng.withProbability(1, 6)   ? Qt::ControlModifier
-               : m_rng.withProbability(1, 6) ? Qt::ShiftModifier
-                                             : Qt::NoModifier;
+        if (m_rng.withProbability(1, 6)) return Qt::ControlModifier;
+        return m_rng.withProbability(1, 6) ? Qt::ShiftModifier : Qt::NoModifier;
     }
 
     void drag(QWidget& widget, QPoint from) {
@@ -311,7 +298,7 @@ private:
     /// Returns a lesson that advances as soon as the student asks it to.
     static std::shared_ptr<LessonState> selfAdvancingLesson() {
         using Stage = LessonPosition::Stage;
-        const auto file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/minority_partition.scenario");
+        const auto file = builtInScenarioFile(u"minority_partition"_s);
         const auto scenario = readScenario(file);
         auto lesson = std::make_shared<LessonState>(Lesson{file, scenario->name, scenario::lessonPages(*scenario)});
         LessonState* state = lesson.get();
@@ -333,16 +320,6 @@ private:
         lesson->setPosition({1, Stage::Question});
         return lesson;
     }
-    /// The test controls time. A step button processes one simulator event, and every run-until goal is met
-    /// immediately.
-    static void connectPlayback(MainWindow& window, SteppedSimulator& simulator) {
-        PlaybackController& bar = window.playbackController();
-        QObject::connect(&bar, &PlaybackController::stepEventRequested, [&simulator] { simulator.handleOne(); });
-        QObject::connect(&bar, &PlaybackController::stepMessageRequested, [&simulator] { simulator.handleOne(); });
-        QObject::connect(
-            &bar, &PlaybackController::runUntilRequested, &bar, [&bar] { bar.handleGoalReached(); },
-            Qt::QueuedConnection);
-    }
 
 private slots:
     void survivesRandomEvents_data() {
@@ -352,26 +329,17 @@ private slots:
     }
     void survivesRandomEvents() {
         QFETCH(QString, tab);
-        const test::TemporarySettings settings;
         QTemporaryDir home;  // for files that the random input saves
+        WindowInfo info;
+        if (workspace == u"learn") info.lesson = selfAdvancingLesson();
+        CheckedWindow app(info);
+        MainWindow& window = app.window();
         QVERIFY(QDir::setCurrent(home.path()));
+
         rememberFolderOf(home.filePath(QStringLiteral("file")));
         const auto seed = static_cast<std::uint64_t>(
             qEnvironmentVariableIsSet("QS_UI_SEED") ? qEnvironmentVariableIntValue("QS_UI_SEED") : 1);
-        SteppedSimulator simulator;
-        Run run(simulator.setting());
-        LanguageManager language(QStringLiteral("en"));
-        ThemeManager theme;
-        theme.setTheme(QStringLiteral("light"));
-        LiveStatus live;
-        WindowInfo info;
-        if (tab == QStringLiteral("learn")) info.lesson = selfAdvancingLesson();
-        MainWindow window(info, ViewContext{run, simulator, live}, theme, language);
-        window.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&window));
-        simulator.begin();
-        window.appendBatch(simulator.step(VirtualTime::ofMs(1500)));
-        connectPlayback(window, simulator);
+
         const QuietPlatform quiet;
         std::set_terminate(&reportEventAndAbort);
         Monkey monkey(window, seed);
@@ -381,6 +349,7 @@ private slots:
             if (qEnvironmentVariableIsSet("QS_UI_KEEP")) qInfo("event %llu", static_cast<unsigned long long>(number));
             currentEvent = "event " + std::to_string(number) + " of seed " + std::to_string(seed);
             monkey.stayIn(tab, number);
+
             const double startMs = test::cpuMs();
             monkey.play(number);
             // A user cannot reach the window while a menu or a modal dialog is open.
@@ -389,10 +358,12 @@ private slots:
             } while ((QApplication::activePopupWidget() || QApplication::activeModalWidget()) &&
                      test::cpuMs() - startMs < MaxEventCpuMs);
             QApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-            simulator.generateLoad(number);
-            window.appendBatch(simulator.step(VirtualTime::ofMs(20)));
-            live.setDisplayTime(run.index.liveState().now());
+
+            app.generateLoad(number);
+            app.pass(20ms);
+            app.live.setDisplayTime(app.index.liveState().now());
             if (!window.isVisible()) window.show();
+
             const double elapsedMs = test::cpuMs() - startMs;
             longest = std::max(longest, elapsedMs);
             QVERIFY2(elapsedMs < MaxEventCpuMs, qPrintable(QStringLiteral("seed %1: event %2, %3, took %4 ms of CPU")
@@ -401,9 +372,10 @@ private slots:
                                                                .arg(monkey.played())
                                                                .arg(elapsedMs)));
         }
+
         qInfo("seed %llu: the longest event took %.0f ms of CPU; %llu records at the end",
               static_cast<unsigned long long>(seed), longest,
-              static_cast<unsigned long long>(run.index.records().lastSeq()));
+              static_cast<unsigned long long>(app.index.records().lastSeq()));
     }
 };
 

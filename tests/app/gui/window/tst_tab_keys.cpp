@@ -7,15 +7,13 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/gui/ui/frame/window_frame.h"
-#include "app/gui/window/snapshot_window.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/window_pages.h"
+#include "tests/support/windows.h"
 
 namespace tst_tab_keys {
 
 using namespace qs;
-using namespace qs::backend;
-using namespace qs::model;
 using namespace qs::window;
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
@@ -45,41 +43,11 @@ QStringList keysOf(const QWidget& window) {
     return out;
 }
 
-/// A main window on a static run.
-class Fixture : public CommandSink {
-public:
-    explicit Fixture(const ScenarioPlaybackResult& played) : m_run(played.settings) {
-        m_theme.setTheme(u"light"_s);
-        window.appendBatch(played.batch);
-        window.show();
-        emit m_live.refreshRequested();
-    }
-    void submit(const command::Command&) override { ++m_commands; }
-
-    /// Returns the state that menu shortcuts can change.
-    auto state() {
-        const SpeedSettings& speed = m_live.speedSetting();
-        return std::tuple(m_commands, speed.paused, speed.factor, speed.autoSlowMotion, m_run.index.isLive(),
-                          m_run.viewState.isSequenceDiagramShown(), window.frame().panelColumn().openPanels());
-    }
-
-private:
-    int m_commands = 0;
-    Run m_run;
-    LanguageManager m_language{u"en"_s};
-    ThemeManager m_theme;
-    LiveStatus m_live;
-
-public:
-    MainWindow window{{}, ViewContext{m_run, *this, m_live}, m_theme, m_language};
-};
-
-QString pathOf(const QString& scenario) {
-    return QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
-}
-
-Result<std::unique_ptr<SnapshotWindow>> openAt(const QString& scenario, const LessonPosition& lesson = {}) {
-    return SnapshotWindow::open({pathOf(scenario), VirtualTime::ofMs(1500), u"light"_s, u"en"_s, {}, {}, lesson});
+/// Returns the state that menu shortcuts can change.
+auto stateOf(test::OfflineWindow& app) {
+    const SpeedSettings& speed = app.live.speedSetting();
+    return std::tuple(app.submitted, speed.paused, speed.factor, speed.autoSlowMotion, app.index.isLive(),
+                      app.viewState.isSequenceDiagramShown(), app.panels().openPanels());
 }
 
 }  // namespace
@@ -89,14 +57,14 @@ class TestTabKeys : public QObject {
 private slots:
     /// Qt silently ignores an ambiguous shortcut, so this test checks all menus and panels.
     void noTwoActionsShareAShortcut() {
-        const auto scene = openAt(u"zab_overview"_s);
-        QVERIFY(scene.ok());
-        WindowFrame& frame = (*scene)->window().frame();
+        const test::TemporarySettings settings;
+        const auto scene = test::openSnapshot(u"zab_overview"_s, 1500ms);
+        WindowFrame& frame = scene->window().frame();
         for (const Panel& panel : frame.panelColumn().panels())
             frame.panelColumn().panel(panel.name);
         for (int i = 0; i < frame.tabs().size(); ++i) {
             frame.open(i);
-            QStringList keys = keysOf((*scene)->window());
+            QStringList keys = keysOf(scene->window());
             QVERIFY(keys.size() > 10);
             keys.sort();
             const auto duplicate = std::ranges::adjacent_find(keys);
@@ -114,23 +82,23 @@ private slots:
     }
     void shortcutsAffectOnlyVisibleRun() {
         QFETCH(QString, keys);
-        const auto played = playScenario(pathOf(u"zab_overview"_s), VirtualTime::ofMs(1500));
-        QVERIFY(played.ok());
-        for (const QString& tab : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
-            Fixture fixture(*played);
-            fixture.window.frame().open(tab);
-            QVERIFY(QTest::qWaitForWindowActive(&fixture.window));
-            const auto before = fixture.state();
-            QTest::keySequence(&fixture.window, QKeySequence(keys));
-            QVERIFY2((fixture.state() != before) == (tab == u"explore"_s), qPrintable(tab));
+        for (const QString& workspace : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
+            test::OfflineWindow app;
+            emit app.live.refreshRequested();
+            app.openTab(workspace);
+
+            const auto before = stateOf(app);
+            QTest::keySequence(&app.window(), QKeySequence(keys));
+            QVERIFY2((stateOf(app) != before) == (workspace == u"explore"_s), qPrintable(workspace));
         }
     }
 
     void tabOrderVisitsLessonBeforePlayback() {
-        const auto scene = openAt(u"minority_partition"_s, {2, LessonPosition::Stage::Question});
-        QVERIFY(scene.ok());
-        MainWindow& window = (*scene)->window();
-        QVERIFY(QTest::qWaitForWindowActive(&window));
+        const test::TemporarySettings settings;
+        const auto scene =
+            test::openSnapshot(u"minority_partition"_s, 1500ms, u"en"_s, {}, {2, LessonPosition::Stage::Question});
+        MainWindow& window = scene->window();
+        test::showWindow(window);
         QWidget* page = window.frame().currentView();
         page->setFocus();
         QWidget* const first = QApplication::focusWidget();
@@ -140,14 +108,12 @@ private slots:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         } while (QApplication::focusWidget() != first && isInLesson.size() < 100);
         QVERIFY(isInLesson.count(true) > 3);
+
         // The focus may start in the middle of the lesson, and then returns to its beginning.
         while (isInLesson.last())
             isInLesson.removeLast();
         QVERIFY(std::ranges::is_partitioned(isInLesson, std::identity()));
     }
-
-private:
-    test::TemporarySettings m_settings;
 };
 
 QTEST_MAIN(TestTabKeys)

@@ -8,19 +8,15 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
-#include <QTimer>
 
 #include "app/gui/tabs/clusters/remote/connect_dialog.h"
 #include "app/gui/tabs/clusters/remote/remote_ensemble_page.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
-#include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/znodes/actions/create_znode_dialog.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
-#include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
-#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/dialogs.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace tst_unsaved_text {
 
@@ -32,181 +28,178 @@ using namespace qs::views;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
-class TestUnsavedText : public QObject {
-    Q_OBJECT
-    RemoteEnsemblePage* connectToRemoteEnsemble() {
-        emit m_window->runFiles().connectDialogRequested();
-        auto* dialog = m_window->findChild<ConnectDialog*>();
-        dialog->setConnection({u"127.0.0.1:1"_s});
-        dialog->accept();
-        return m_window->findChild<RemoteEnsemblePage*>();
-    }
-
-private slots:
-    /// Opens a local cluster window with a simulated tree, and edits the data of /a.
-    void init() {
-        simulator::Simulator lab{simulator::SimulatorConfig{}};
-        for (const char* line : {"client ada at all", "client ada: create /a \"x\"", "client ada: create /b \"x\""}) {
-            lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-            QVERIFY(lab.execute(*command::parse(line), trace::CommandSource::User).ok());
+/// The window of a local cluster with a simulated tree. The user has typed into the data of /a.
+struct EditingWindow : test::SimulatedWindow {
+    EditingWindow() : SimulatedWindow({}, {{}, 0, u"dev"_s, capabilitiesOf(LocalBackendOptions{})}) {
+        for (const char* line : {"client ada at all", "client ada: create /a x", "client ada: create /b x"}) {
+            pass(3s);
+            execute(line);
         }
-        lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-        m_run = std::make_unique<Run>(lab.ensembleSettings());
-        WindowInfo info;
-        info.clusterName = u"dev"_s;
-        info.capabilities = capabilitiesOf(LocalBackendOptions{});
-        m_window = std::make_unique<MainWindow>(info, ViewContext{*m_run, m_sink, m_live}, m_theme, m_language);
-        m_window->show();
-        m_window->appendBatch(lab.takeBatch());
-        m_run->viewState.setCursor({});  // Ends the replay of the last write.
-        m_window->frame().panelColumn().open(u"znodes"_s);
-        choose(u"/a"_s);
+        pass(3s);
+        viewState.setCursor({});  // Ends the replay of the last write.
+
+        panels().open(u"znodes"_s);
+        edit(u"/a"_s);
         text()->setFocus();
         QTest::keyClicks(text(), u"typed "_s);
     }
-    void cleanup() { m_window.reset(); }
 
+    QPlainTextEdit* text() { return find<QPlainTextEdit>("znodeData"); }
+    void edit(const QString& path) {
+        child<QAbstractButton>("znodeEdit").setChecked(true);
+        viewState.selectZnode(path);
+        emit live.refreshRequested();
+        EVENTUALLY_COMPARE(text()->toPlainText(), u"x"_s);
+    }
+    void eraseTypedText() {
+        for (int i = 0; i < 6; ++i)
+            QTest::keyClick(text(), Qt::Key_Backspace);
+    }
+
+    /// Returns the confirmation for discarding the text, or null if it is not open.
+    QMessageBox* question() { return find<QMessageBox>("discardText"); }
+    QAbstractButton& discardButton() {
+        for (QAbstractButton* each : child<QMessageBox>("discardText").buttons())
+            if (each->text() == u"Discard"_s) return *each;
+        qFatal("no Discard button");
+    }
+    void discard() { test::click(discardButton()); }
+
+    RemoteEnsemblePage* connectToRemoteEnsemble() {
+        emit window().runFiles().connectDialogRequested();
+        auto& dialog = child<ConnectDialog>();
+        dialog.setConnection({u"127.0.0.1:1"_s});
+        dialog.accept();
+        return find<RemoteEnsemblePage>();
+    }
+
+    QSignalSpy closed{&window(), &MainWindow::closed};
+};
+
+class TestUnsavedText : public QObject {
+    Q_OBJECT
+private slots:
     void closingAsksFirst() {
-        QSignalSpy closed(m_window.get(), &MainWindow::closed);
-        m_window->close();
-        QCOMPARE(closed.count(), 0);
-        QVERIFY(question());
-        QTest::keyClick(question(), Qt::Key_Escape);
-        QTRY_VERIFY(!question());
-        QCOMPARE(closed.count(), 0);
-        QCOMPARE(text()->toPlainText(), u"typed x"_s);
-        m_window->close();
-        discard();
-        QCOMPARE(closed.count(), 1);
+        EditingWindow app;
+        app.window().close();
+        QCOMPARE(app.closed.count(), 0);
+        QVERIFY(app.question());
+
+        QTest::keyClick(app.question(), Qt::Key_Escape);
+        EVENTUALLY_VERIFY(!app.question());
+        QCOMPARE(app.closed.count(), 0);
+        QCOMPARE(app.text()->toPlainText(), u"typed x"_s);
+
+        app.window().close();
+        app.discard();
+        QCOMPARE(app.closed.count(), 1);
     }
 
     void zoomsFocusedEditor() {
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        const int before = text()->fontInfo().pixelSize();
-        QTest::keyClick(text(), Qt::Key_Plus, Qt::ControlModifier);
-        QVERIFY(text()->fontInfo().pixelSize() > before);
-        QTest::keyClick(text(), Qt::Key_Minus, Qt::ControlModifier);
-        QCOMPARE(text()->fontInfo().pixelSize(), before);
+        EditingWindow app;
+        const int before = app.text()->fontInfo().pixelSize();
+        QTest::keyClick(app.text(), Qt::Key_Plus, Qt::ControlModifier);
+        QVERIFY(app.text()->fontInfo().pixelSize() > before);
+        QTest::keyClick(app.text(), Qt::Key_Minus, Qt::ControlModifier);
+        QCOMPARE(app.text()->fontInfo().pixelSize(), before);
     }
 
     void confirmsEditsOfUnselectedZnode() {
-        choose(u"/b"_s);
-        QCOMPARE(text()->toPlainText(), u"x"_s);
-        QSignalSpy closed(m_window.get(), &MainWindow::closed);
-        m_window->close();
-        QCOMPARE(closed.count(), 0);
-        QVERIFY(question());
+        EditingWindow app;
+        app.edit(u"/b"_s);
+        QCOMPARE(app.text()->toPlainText(), u"x"_s);
+        app.window().close();
+        QCOMPARE(app.closed.count(), 0);
+        QVERIFY(app.question());
     }
 
     void revertedEditsNeedNoConfirmation() {
-        for (int i = 0; i < 6; ++i)
-            QTest::keyClick(text(), Qt::Key_Backspace);
-        QSignalSpy closed(m_window.get(), &MainWindow::closed);
-        m_window->close();
-        QCOMPARE(closed.count(), 1);
+        EditingWindow app;
+        app.eraseTypedText();
+        app.window().close();
+        QCOMPARE(app.closed.count(), 1);
     }
 
     void attachWindowCanCancelQuit() {
-        for (int i = 0; i < 6; ++i)
-            QTest::keyClick(text(), Qt::Key_Backspace);
-        const QPointer other = connectToRemoteEnsemble();
+        EditingWindow app;
+        app.eraseTypedText();
+        const QPointer other = app.connectToRemoteEnsemble();
         tree::Znode znode;
         znode.data = tree::Data("x");
-        auto* editor = other->findChild<ZnodeEditor*>();
-        editor->setZnode("/a", &znode);
-        editor->editBytes("typed");
-        const auto closeAndAnswer = [this](QMessageBox::ButtonRole role) {
-            m_window->close();
+        auto& editor = test::child<ZnodeEditor>(*other);
+        editor.setZnode("/a", &znode);
+        editor.editBytes("typed");
+        const auto closeAndAnswer = [&](QMessageBox::ButtonRole role) {
+            app.window().close();
             test::answerMessageBox(role);
         };
-        QSignalSpy closed(m_window.get(), &MainWindow::closed);
+
         closeAndAnswer(QMessageBox::RejectRole);
-        QCOMPARE(closed.count(), 0);
+        QCOMPARE(app.closed.count(), 0);
         QVERIFY(other->isVisible());
+
         closeAndAnswer(QMessageBox::DestructiveRole);
-        QCOMPARE(closed.count(), 1);
-        QTRY_VERIFY(!other);
+        QCOMPARE(app.closed.count(), 1);
+        EVENTUALLY_VERIFY(!other);
     }
 
     void confirmsNewZnodeInAttachWindow() {
-        const QPointer other = connectToRemoteEnsemble();
+        EditingWindow app;
+        const QPointer other = app.connectToRemoteEnsemble();
         auto* dialog = new CreateZnodeDialog("/", other);
         dialog->open();
         QTest::keyClicks(dialog->findChild<QLineEdit*>(), u"name"_s);
-        QSignalSpy closed(m_window.get(), &MainWindow::closed);
-        m_window->close();
-        discard();
-        QCOMPARE(closed.count(), 0);
+        app.window().close();
+        app.discard();
+        QCOMPARE(app.closed.count(), 0);
         QVERIFY(other->isVisible() && dialog->isVisible() && dialog->findChild<QMessageBox*>());
         delete other;
     }
 
     void confirmsAgainAfterAbortedQuit() {
-        m_window->close();
-        discard();
-        QTRY_VERIFY(!question());
-        QVERIFY(!m_window->close());
-        QVERIFY(question());
+        EditingWindow app;
+        app.window().close();
+        app.discard();
+        EVENTUALLY_VERIFY(!app.question());
+        QVERIFY(!app.window().close());
+        QVERIFY(app.question());
     }
 
     void doubleClickDoesNotAnswerNextConfirmation() {
-        QSignalSpy closed(m_window.get(), &MainWindow::closed);
-        m_window->close();
-        const QAbstractButton* button = discardButton();
-        QCursor::setPos(button->mapToGlobal(button->rect().center()));
-        QTest::keyClick(question(), Qt::Key_Escape);
-        QCoreApplication::sendPostedEvents(question(), QEvent::DeferredDelete);
-        m_window->close();
-        discard();
-        QCOMPARE(closed.count(), 0);
+        EditingWindow app;
+        app.window().close();
+        const QAbstractButton& button = app.discardButton();
+        QCursor::setPos(button.mapToGlobal(button.rect().center()));
+        QTest::keyClick(app.question(), Qt::Key_Escape);
+        QCoreApplication::sendPostedEvents(app.question(), QEvent::DeferredDelete);
+        app.window().close();
+        app.discard();
+        QCOMPARE(app.closed.count(), 0);
+
         QCursor::setPos({});
-        QTRY_VERIFY(closed.count() == 1 || (discard(), closed.count() == 1));
+        QVERIFY(test::eventually([&] {
+            if (app.closed.isEmpty()) app.discard();
+            return app.closed.count() == 1;
+        }));
     }
 
     void replacingEnsembleAsksFirst() {
-        QSignalSpy opened(&m_window->runFiles(), &RunFiles::openRequested);
-        m_window->runFiles().startSimulator({});
+        EditingWindow app;
+        QSignalSpy opened(&app.window().runFiles(), &RunFiles::openRequested);
+        app.window().runFiles().startSimulator({});
         QCOMPARE(opened.count(), 0);
-        discard();
+
+        app.discard();
         QCOMPARE(opened.count(), 1);
-        QTRY_VERIFY(!question());
-        m_window->runFiles().promptForNewEnsemble();
-        QTest::keyClick(m_window->findChild<NewEnsembleDialog*>(), Qt::Key_Return);
+        EVENTUALLY_VERIFY(!app.question());
+
+        app.window().runFiles().promptForNewEnsemble();
+        QTest::keyClick(app.find<NewEnsembleDialog>(), Qt::Key_Return);
         QCOMPARE(opened.count(), 1);
-        discard();
+
+        app.discard();
         QCOMPARE(opened.count(), 2);
     }
-
-private:
-    struct Sink : CommandSink {
-        void submit(const command::Command&) override {}
-    };
-
-    QPlainTextEdit* text() const { return m_window->findChild<QPlainTextEdit*>(u"znodeData"_s); }
-    QMessageBox* question() const { return m_window->findChild<QMessageBox*>(u"discardText"_s); }
-    void choose(const QString& path) {
-        m_window->findChild<QAbstractButton*>(u"znodeEdit"_s)->setChecked(true);
-        m_run->viewState.selectZnode(path);
-        emit m_live.refreshRequested();
-        QTRY_COMPARE(text()->toPlainText(), u"x"_s);
-    }
-    QAbstractButton* discardButton() const {
-        for (QAbstractButton* each : question()->buttons())
-            if (each->text() == u"Discard"_s) return each;
-        qFatal("no Discard button");
-    }
-    void discard() {
-        QVERIFY(question());
-        QTest::mouseClick(discardButton(), Qt::LeftButton);
-    }
-
-    test::TemporarySettings m_settings;
-    Sink m_sink;
-    LiveStatus m_live;
-    ThemeManager m_theme;
-    LanguageManager m_language{u"en"_s};
-    std::unique_ptr<Run> m_run;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 QTEST_MAIN(TestUnsavedText)
