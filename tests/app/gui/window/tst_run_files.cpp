@@ -23,11 +23,11 @@
 #include "app/common/built_in_scenarios.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
 #include "app/gui/ui/widgets/page_button.h"
-#include "app/gui/window/cluster_launcher_linux.h"
 #include "app/gui/window/run_files.h"
 #include "tests/support/dialogs.h"
+#include "tests/support/file_menu.h"
 #include "tests/support/ports.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/simulated_ensemble.h"
 
 namespace tst_run_files {
 
@@ -40,33 +40,96 @@ using namespace qs::ui;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
+/// The File menu, and a directory for the files that it opens and saves.
+struct MenuWithDirectory : test::FileMenu {
+    QString path(const QString& name) { return directory.filePath(name); }
+    QString write(const QString& name, const QByteArray& text) {
+        QFile out(path(name));
+        if (!out.open(QIODevice::WriteOnly) || out.write(text) != text.size())
+            qFatal("%s", qPrintable(out.errorString()));
+        return path(name);
+    }
+
+    NewEnsembleDialog* newEnsemble() {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
+        items->actions().first()->trigger();
+        return window->findChild<NewEnsembleDialog*>();
+    }
+
+    QAction* entry(const QString& keys) {
+        QList<QAction*> entries = items->actions();
+        for (const QMenu* menu : items->findChildren<QMenu*>())
+            entries += menu->actions();
+        return *std::ranges::find_if(entries,
+                                     [&](const QAction* each) { return each->shortcut() == QKeySequence(keys); });
+    }
+    /// Returns the port that the local cluster dialog suggests.
+    int offeredPort() {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
+        entry(u"Ctrl+Alt+N"_s)->trigger();
+        const auto& port = test::child<QSpinBox>(*window, "clusterPort");
+        const int offered = port.value();
+        port.window()->close();
+        return offered;
+    }
+    /// Returns the initial folder of the file dialog that the shortcut `keys` opens.
+    QString folderOf(const QString& keys) {
+        entry(keys)->trigger();
+        auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+        QString folder = dialog->directory().path();
+        dialog->reject();
+        return folder;
+    }
+
+    QList<QAction*> recent() {
+        QList<QAction*> out;
+        for (QAction* each : test::child<QMenu>(*items, "recentFiles").actions()) {
+            if (!each->toolTip().isEmpty() && each->text().startsWith(u'&')) out.append(each);
+        }
+        return out;
+    }
+
+    /// Starts a new run with one unsaved user command, which kills a node.
+    void startUnsavedRun() {
+        restart();
+        test::SimulatedEnsemble ensemble({}, 0s);
+        ensemble.execute("kill 1");
+        run->append(ensemble.simulator.takeBatch());
+        QVERIFY(run->hasUnsavedChanges());
+    }
+    /// Returns whether the run can end immediately.
+    bool endsWithoutConfirmation() {
+        const auto hasEnded = std::make_shared<bool>();
+        files->confirmEndRun([hasEnded] { *hasEnded = true; });
+        return *hasEnded;
+    }
+
+    QTemporaryDir directory;
+};
+
+/// Calls `action` with the next modal dialog, from the event loop of that dialog.
+template <class Action>
+void whenModal(Action action) {
+    QTimer::singleShot(0, [action] {
+        if (!QApplication::activeModalWidget()) return whenModal(action);
+        action(QApplication::activeModalWidget());
+    });
+}
+
 class TestRunFiles : public QObject {
     Q_OBJECT
 private slots:
-    void init() {
-        m_folder = std::make_unique<QTemporaryDir>();
-        m_settings.emplace();
-        m_run = std::make_unique<Run>(simulator::Simulator(simulator::SimulatorConfig{}).ensembleSettings());
-        build();
-    }
-    void cleanup() {
-        m_window.reset();
-        m_preferences.reset();
-    }
-
     void aNewEnsembleIsOpenedAndRemembered() {
+        MenuWithDirectory menu;
         for (const int voters : {5, 7}) {
-            auto* dialog = newEnsemble();
-            auto* box = dialog->findChild<QWidget*>(u"newVoters"_s);
-            QTest::keyClick(box, Qt::Key_A, Qt::ControlModifier);
-            QTest::keyClicks(box, QString::number(voters));
-            QSignalSpy opened(m_files, &RunFiles::openRequested);
+            auto* dialog = menu.newEnsemble();
+            auto& box = test::child(*dialog, "newVoters");
+            QTest::keyClick(&box, Qt::Key_A, Qt::ControlModifier);
+            QTest::keyClicks(&box, QString::number(voters));
             QTest::keyClick(dialog, Qt::Key_Return);
-            QCOMPARE(opened.count(), 1);
-            const auto what = opened.takeFirst().at(0).value<OpenRequest>();
-            QCOMPARE(std::get<EnsembleOptions>(what).simulatorConfig.voterCount, voters);
-            build();
-            dialog = newEnsemble();
+            QCOMPARE(menu.takeRequest<EnsembleOptions>().simulatorConfig.voterCount, voters);
+            menu.restart();
+            dialog = menu.newEnsemble();
             QVERIFY(dialog->findChild<QPlainTextEdit*>(u"newScenarioLine"_s)
                         ->toPlainText()
                         .contains(u"replicas=%1 "_s.arg(voters)));
@@ -76,135 +139,150 @@ private slots:
 
     /// Each branch replays from the start, so the user selects which one to play.
     void scenarioWithBranchesAsksWhichToPlay() {
-        const QString file = m_folder->filePath(u"two.scenario"_s);
+        MenuWithDirectory menu;
+        const QString file = menu.path(u"two.scenario"_s);
         QVERIFY(writeScenario(file, u"scenario \"End\"\nbranch \"killed\"\n  kill 1\nbranch \"frozen\"\n  freeze 1\n"_s)
                     .ok());
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        m_files->openScenarioFile(file, false);
-        QCOMPARE(opened.count(), 0);
-        const auto offered = m_window->findChild<QDialog*>(u"chooseFuture"_s)->findChildren<PageButton*>();
+
+        menu.files->openScenarioFile(file, false);
+        QCOMPARE(menu.requests.size(), 0);
+        const auto offered = test::child<QDialog>(*menu.window, "chooseFuture").findChildren<PageButton*>();
         QCOMPARE(offered.size(), 2);
         QCOMPARE(offered[1]->plainText(), u"frozen"_s);
+
         offered[1]->click();
-        QCOMPARE(opened.count(), 1);
-        const auto what = opened.takeFirst().at(0).value<OpenRequest>();
-        const SimulatorBackendOptions played = withScenario({}, std::get<ScenarioFile>(what));
+        const SimulatorBackendOptions played = withScenario({}, menu.takeRequest<ScenarioFile>());
         QCOMPARE(scenario::format(played.scenario->steps.front().action), std::string("freeze 1"));
         QCOMPARE(played.branches.headers().size(), std::size_t{2});
     }
 
     /// The dialog restores the last settings, but preselects the protocol of the current run.
     void newEnsembleDialogPreselectsCurrentProtocol() {
+        MenuWithDirectory menu;
         for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual, Protocol::Zab}) {
             EnsembleOptions open;
             open.simulatorConfig.protocol = protocol;
-            m_files->setInitialOptions(open);
-            auto* dialog = newEnsemble();
+            menu.files->setInitialOptions(open);
+            auto* dialog = menu.newEnsemble();
             QVERIFY(dialog->options().simulatorConfig.protocol == protocol);
             dialog->close();
         }
     }
 
     void dialogSharesClientPortWithSettings() {
-        m_preferences->setClientPort(4100);
-        auto* dialog = newEnsemble();
+        MenuWithDirectory menu;
+        menu.preferences->setClientPort(4100);
+        auto* dialog = menu.newEnsemble();
         QCOMPARE(dialog->options().clientPort, quint16(4100));
-        auto* port = dialog->findChild<QWidget*>(u"newPort"_s);
-        QTest::keyClick(port, Qt::Key_Up);
+        auto& port = test::child(*dialog, "newPort");
+        QTest::keyClick(&port, Qt::Key_Up);
         QTest::keyClick(dialog, Qt::Key_Return);
-        QCOMPARE(m_preferences->clientPort(), quint16(4101));
+        QCOMPARE(menu.preferences->clientPort(), quint16(4101));
         QCOMPARE(Preferences().clientPort(), quint16(4101));
     }
 
     /// The port from the command line is prefilled. The saved port changes only if the user edits the field.
     void prefillsCommandLinePort() {
-        m_preferences->setClientPort(4100);
-        m_files->setClientPortOverride(4200);
-        auto* dialog = newEnsemble();
+        MenuWithDirectory menu;
+        menu.preferences->setClientPort(4100);
+        menu.files->setClientPortOverride(4200);
+        auto* dialog = menu.newEnsemble();
         QCOMPARE(dialog->options().clientPort, quint16(4200));
+
         QTest::keyClick(dialog, Qt::Key_Return);
-        QCOMPARE(m_preferences->clientPort(), quint16(4100));
-        build();
-        m_files->setClientPortOverride(4200);
-        dialog = newEnsemble();
+        QCOMPARE(menu.preferences->clientPort(), quint16(4100));
+        menu.restart();
+        menu.files->setClientPortOverride(4200);
+        dialog = menu.newEnsemble();
         QTest::keyClick(dialog->findChild<QWidget*>(u"newPort"_s), Qt::Key_Up);
         QTest::keyClick(dialog, Qt::Key_Return);
-        QCOMPARE(m_preferences->clientPort(), quint16(4201));
+        QCOMPARE(menu.preferences->clientPort(), quint16(4201));
     }
 
     /// The dialog suggests ports that are free, or that will be free once the current run ends.
     void suggestsFreePortsForLocalCluster() {
+        MenuWithDirectory menu;
         const quint16 busy = test::firstOwnPort();
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost, busy));
-        m_preferences->setClientPort(busy);
-        QVERIFY(offeredPort() > busy);
-        QCOMPARE(m_preferences->clientPort(), busy);
-        m_files->setEndpoints({{NodeId{1}, busy}});
-        QVERIFY(offeredPort() > busy);  // A named cluster keeps its ports.
-        m_files->setInitialOptions(EnsembleOptions{});
-        QCOMPARE(offeredPort(), int{busy});
+
+        menu.preferences->setClientPort(busy);
+        QVERIFY(menu.offeredPort() > busy);
+        QCOMPARE(menu.preferences->clientPort(), busy);
+
+        menu.files->setEndpoints({{NodeId{1}, busy}});
+        QVERIFY(menu.offeredPort() > busy);  // A named cluster keeps its ports.
+        menu.files->setInitialOptions(EnsembleOptions{});
+        QCOMPARE(menu.offeredPort(), int{busy});
     }
 
     void openingClusterKeepsUnsavedRun() {
-        startUnsavedRun();
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
-        emit m_files->clusterRequested(u"a"_s, {});
+        MenuWithDirectory menu;
+        menu.startUnsavedRun();
+        QSignalSpy asked(menu.files, &RunFiles::scenarioTextRequested);
+        emit menu.files->clusterRequested(u"a"_s, {});
         QCOMPARE(asked.count(), 0);  // The cluster does not exist.
         QVERIFY(Cluster::create(u"a"_s, {}).ok());
-        emit m_files->clusterRequested(u"a"_s, {});
+
+        emit menu.files->clusterRequested(u"a"_s, {});
         QCOMPARE(asked.count(), 1);
-        QCOMPARE(opened.count(), 0);
-        m_files->save(u"kill 1\n"_s);
-        QCOMPARE(opened.count(), 1);
+        QCOMPARE(menu.requests.size(), 0);
+
+        menu.files->save(u"kill 1\n"_s);
+        QCOMPARE(menu.requests.size(), 1);
     }
 
     void fileDialogsOpenInLastUsedFolder() {
+        MenuWithDirectory menu;
         const QString builtIn = builtInScenarioDirectory();
         QVERIFY(QFile::exists(builtIn + u"/zab_overview.scenario"_s));
+
         for (const bool repeat : {false, true}) {
-            QVERIFY(QDir(m_folder->path()).mkpath(QString::number(repeat)));
-            m_files->addRecentFile(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
-            m_files->addRecentFile(builtIn + u"/zab_overview.scenario"_s, false);
-            QCOMPARE(QDir(folderOf(u"Ctrl+O"_s)), QDir(path(QString::number(repeat))));
+            QVERIFY(QDir(menu.directory.path()).mkpath(QString::number(repeat)));
+            menu.files->addRecentFile(menu.path(u"%1/a.scenario"_s.arg(repeat)), repeat);
+            menu.files->addRecentFile(builtIn + u"/zab_overview.scenario"_s, false);
+            QCOMPARE(QDir(menu.folderOf(u"Ctrl+O"_s)), QDir(menu.path(QString::number(repeat))));
         }
-        m_files->save(u"kill leader\n"_s);
+
+        menu.files->save(u"kill leader\n"_s);
         test::answerFileDialog(u"mine"_s);
-        QVERIFY(QFile::exists(path(u"1/mine.scenario"_s)));
+        QVERIFY(QFile::exists(menu.path(u"1/mine.scenario"_s)));
     }
 
     void remembersDurationOfSavedRun() {
-        m_files->addRecentFile(path(u"a.scenario"_s), true, 90);
-        m_files->addRecentFile(path(u"a.scenario"_s), true);
-        QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"a.scenario"_s), true, 90}}));
+        MenuWithDirectory menu;
+        menu.files->addRecentFile(menu.path(u"a.scenario"_s), true, 90);
+        menu.files->addRecentFile(menu.path(u"a.scenario"_s), true);
+        QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{menu.path(u"a.scenario"_s), true, 90}}));
     }
 
     void rejectsInvalidScenarioBeforeEndingRun() {
-        startUnsavedRun();
-        const QString bad = write(u"bad.scenario"_s, "ensemble zab replicas=99\n");
-        m_files->addRecentFile(bad, false);
+        MenuWithDirectory menu;
+        menu.startUnsavedRun();
+        const QString bad = menu.write(u"bad.scenario"_s, "ensemble zab replicas=99\n");
+        menu.files->addRecentFile(bad, false);
         QString message;
         whenModal([&](QWidget* box) {
             message = qobject_cast<QMessageBox*>(box)->text();
             QTest::keyClick(box, Qt::Key_Return);
         });
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        recent().first()->trigger();
-        QTRY_VERIFY(message.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
-        QCOMPARE(opened.count(), 0);
-        QVERIFY(m_run->hasUnsavedChanges());
+        menu.recent().first()->trigger();
+        EVENTUALLY_VERIFY(message.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
+        QCOMPARE(menu.requests.size(), 0);
+        QVERIFY(menu.run->hasUnsavedChanges());
     }
 
     void keepsRunOnceAndRunsLatestRequest() {
-        startUnsavedRun();
-        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
+        MenuWithDirectory menu;
+        menu.startUnsavedRun();
+        QSignalSpy asked(menu.files, &RunFiles::scenarioTextRequested);
         QStringList done;
-        m_files->confirmEndRun([&] { done << u"first"_s; });
-        m_files->confirmEndRun([&] { done << u"second"_s; });
+        menu.files->confirmEndRun([&] { done << u"first"_s; });
+        menu.files->confirmEndRun([&] { done << u"second"_s; });
         QCOMPARE(asked.count(), 1);
         QVERIFY(done.isEmpty());
-        m_files->save(u"kill leader\n"_s);
+
+        menu.files->save(u"kill leader\n"_s);
         QCOMPARE(done, QStringList{u"second"_s});
         const RecentFile kept = RecentFiles().files().first();
         QVERIFY(kept.path.startsWith(keptRunsFolder()));
@@ -214,10 +292,11 @@ private slots:
 
     /// Runs that end within a minute have the same default name.
     void keptRunsAreDistinctAndBounded() {
+        MenuWithDirectory menu;
         for (int i = 0; i < 3 * RecentFiles::MaxRecentFiles; ++i) {
-            startUnsavedRun();
-            m_files->confirmEndRun([] {});
-            m_files->save(u"wait %1s\n"_s.arg(i + 1));
+            menu.startUnsavedRun();
+            menu.files->confirmEndRun([] {});
+            menu.files->save(u"wait %1s\n"_s.arg(i + 1));
         }
         const QList<RecentFile> listed = RecentFiles().files();
         QCOMPARE(listed.size(), RecentFiles::MaxRecentFiles);
@@ -226,60 +305,67 @@ private slots:
     }
 
     void recentFilesOfTwoWindowsAreMerged() {
+        MenuWithDirectory menu;
         RecentFiles first;
         RecentFiles second;
-        first.add(path(u"a.scenario"_s), true);
-        second.add(path(u"b.scenario"_s), true);
+        first.add(menu.path(u"a.scenario"_s), true);
+        second.add(menu.path(u"b.scenario"_s), true);
         QCOMPARE(RecentFiles().files().size(), 2);
     }
 
     void keepsOnlyCommandsAfterALesson() {
-        startUnsavedRun();
-        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
+        MenuWithDirectory menu;
+        menu.startUnsavedRun();
+        QSignalSpy asked(menu.files, &RunFiles::scenarioTextRequested);
         for (const bool isInProgress : {true, false}) {
-            m_files->setLessonInProgress(isInProgress);
-            m_files->confirmEndRun([] {});
+            menu.files->setLessonInProgress(isInProgress);
+            menu.files->confirmEndRun([] {});
         }
         QCOMPARE(asked.count(), 0);
-        m_run->markModified();
-        m_files->confirmEndRun([] {});
+
+        menu.run->markModified();
+        menu.files->confirmEndRun([] {});
         QCOMPARE(asked.count(), 1);
     }
 
     void asksBeforeEndingRunThatCannotBeKept() {
-        qputenv("XDG_DATA_HOME", write(u"not-a-folder"_s, "").toLocal8Bit());
-        startUnsavedRun();
+        MenuWithDirectory menu;
+        qputenv("XDG_DATA_HOME", menu.write(u"not-a-folder"_s, "").toLocal8Bit());
+        menu.startUnsavedRun();
         bool ended = false;
-        m_files->confirmEndRun([&] { ended = true; });
-        m_files->save(u"kill leader\n"_s);
-        auto* box = m_window->findChild<QMessageBox*>(u"loseRun"_s);
+        menu.files->confirmEndRun([&] { ended = true; });
+        menu.files->save(u"kill leader\n"_s);
+        auto* box = menu.window->findChild<QMessageBox*>(u"loseRun"_s);
         QVERIFY(box && box->text().contains(u"not-a-folder"_s));
+
         QTest::keyClick(box, Qt::Key_Escape);
         QVERIFY(!ended);
-        QVERIFY(m_run->hasUnsavedChanges());
+        QVERIFY(menu.run->hasUnsavedChanges());
     }
 
     void recentFilesAreUniqueAndNewestFirst() {
+        MenuWithDirectory menu;
         for (int i = 0; i < 12; ++i)
-            m_files->addRecentFile(path(u"%1.scenario"_s.arg(i)), false);
-        m_files->addRecentFile(path(u"5.scenario"_s), true);
-        QCOMPARE(recent().size(), RecentFiles::MaxRecentFiles);
-        QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
-        QCOMPARE(recent().at(0)->toolTip(), QDir::toNativeSeparators(path(u"5.scenario"_s)));
-        QCOMPARE(recent().at(1)->text(), u"&2  11.scenario"_s);
-        build();
-        QCOMPARE(recent().size(), RecentFiles::MaxRecentFiles);
-        QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
+            menu.files->addRecentFile(menu.path(u"%1.scenario"_s.arg(i)), false);
+        menu.files->addRecentFile(menu.path(u"5.scenario"_s), true);
+        QCOMPARE(menu.recent().size(), RecentFiles::MaxRecentFiles);
+        QCOMPARE(menu.recent().at(0)->text(), u"&1  5.scenario (run)"_s);
+        QCOMPARE(menu.recent().at(0)->toolTip(), QDir::toNativeSeparators(menu.path(u"5.scenario"_s)));
+        QCOMPARE(menu.recent().at(1)->text(), u"&2  11.scenario"_s);
+
+        menu.restart();
+        QCOMPARE(menu.recent().size(), RecentFiles::MaxRecentFiles);
+        QCOMPARE(menu.recent().at(0)->text(), u"&1  5.scenario (run)"_s);
     }
 
     void recentFileReopensInSameMode() {
-        const QString file = write(u"some.scenario"_s, "scenario \"Some\"\nkill 1\n");
+        MenuWithDirectory menu;
+        const QString file = menu.write(u"some.scenario"_s, "scenario \"Some\"\nkill 1\n");
         for (const bool repeat : {false, true}) {
-            m_files->addRecentFile(file, repeat);
-            QSignalSpy opened(m_files, &RunFiles::openRequested);
-            recent().first()->trigger();
-            QTRY_COMPARE(opened.count(), 1);
-            const auto what = std::get<ScenarioFile>(opened.first().at(0).value<OpenRequest>());
+            menu.files->addRecentFile(file, repeat);
+            menu.recent().first()->trigger();
+            EVENTUALLY_COMPARE(menu.requests.size(), 1);
+            const auto what = menu.takeRequest<ScenarioFile>();
             QCOMPARE(what.scenario.name.text, std::string("Some"));
             QCOMPARE(what.scenario.file, file.toStdString());
             QCOMPARE(what.shouldReplay, repeat);
@@ -287,60 +373,62 @@ private slots:
     }
 
     void recentRunThatHasBecomeLessonOpensAsLesson() {
+        MenuWithDirectory menu;
         const QByteArray lesson = "task \"Crash node 1\"\n  kill 1\ngoal role 1 down\nexplain \"Done.\"\n";
-        m_files->addRecentFile(write(u"edited.scenario"_s, lesson), true);
+        menu.files->addRecentFile(menu.write(u"edited.scenario"_s, lesson), true);
 
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        recent().first()->trigger();
-        QTRY_COMPARE(opened.count(), 1);
-        QVERIFY(!std::get<ScenarioFile>(opened.first().at(0).value<OpenRequest>()).shouldReplay);
+        menu.recent().first()->trigger();
+        EVENTUALLY_COMPARE(menu.requests.size(), 1);
+        QVERIFY(!menu.takeRequest<ScenarioFile>().shouldReplay);
     }
 
     /// Loading does not block the GUI. An invalid file or a canceled load leaves the current run untouched.
     void loadsLargeFileInBackground() {
+        MenuWithDirectory menu;
         const QByteArray comments = (QByteArray("# ") + QByteArray(98, 'x') + '\n').repeated(40'000);
-        const QString file = write(u"long.scenario"_s, "scenario \"Long\"\nkill 1\n" + comments);
-        QSignalSpy opened(m_files, &RunFiles::openRequested);
-        m_files->openScenarioFile(file, true);
-        QCOMPARE(opened.count(), 0);
-        QTRY_COMPARE(opened.count(), 1);
-        QCOMPARE(std::get<ScenarioFile>(opened.takeFirst().at(0).value<OpenRequest>()).scenario.name.text,
-                 std::string("Long"));
+        const QString file = menu.write(u"long.scenario"_s, "scenario \"Long\"\nkill 1\n" + comments);
+        menu.files->openScenarioFile(file, true);
+        QCOMPARE(menu.requests.size(), 0);
+        EVENTUALLY_COMPARE(menu.requests.size(), 1);
+        QCOMPARE(menu.takeRequest<ScenarioFile>().scenario.name.text, std::string("Long"));
 
-        m_files->openScenarioFile(file, true);
-        m_window->findChild<QProgressDialog*>(u"readingFile"_s)->findChild<QPushButton*>()->click();
-        QTRY_VERIFY(!m_window->findChild<QProgressDialog*>(u"readingFile"_s));
-        QCOMPARE(opened.count(), 0);
+        menu.files->openScenarioFile(file, true);
+        test::child<QPushButton>(test::child<QProgressDialog>(*menu.window, "readingFile")).click();
+        EVENTUALLY_VERIFY(!menu.window->findChild<QProgressDialog*>(u"readingFile"_s));
+        QCOMPARE(menu.requests.size(), 0);
 
         QString problem;
         whenModal([&](QWidget* box) {
             problem = qobject_cast<QMessageBox*>(box)->text();
             QTest::keyClick(box, Qt::Key_Return);
         });
-        m_files->openScenarioFile(write(u"bad.scenario"_s, comments + "nonsense\n"), true);
-        QTRY_VERIFY2(problem.contains(u"bad.scenario:40001:1: expected"_s), qPrintable(problem));
-        QCOMPARE(opened.count(), 0);
+        menu.files->openScenarioFile(menu.write(u"bad.scenario"_s, comments + "nonsense\n"), true);
+        EVENTUALLY_VERIFY2(problem.contains(u"bad.scenario:40001:1: expected"_s), qPrintable(problem));
+        QCOMPARE(menu.requests.size(), 0);
     }
 
     void reportsAndRemovesMissingRecentFile() {
-        m_files->addRecentFile(path(u"kept.scenario"_s), false);
-        m_files->addRecentFile(path(u"gone.scenario"_s), false);
-        recent().first()->trigger();
-        QTRY_VERIFY(QApplication::activeModalWidget());
+        MenuWithDirectory menu;
+        menu.files->addRecentFile(menu.path(u"kept.scenario"_s), false);
+        menu.files->addRecentFile(menu.path(u"gone.scenario"_s), false);
+        menu.recent().first()->trigger();
+        EVENTUALLY_VERIFY(QApplication::activeModalWidget());
+
         auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
-        QVERIFY(box->text().contains(path(u"gone.scenario"_s)));
+        QVERIFY(box->text().contains(menu.path(u"gone.scenario"_s)));
         QTest::keyClick(box, Qt::Key_Return);
-        QCOMPARE(recent().size(), 1);
-        QCOMPARE(RecentFiles().files().first().path, path(u"kept.scenario"_s));
+        QCOMPARE(menu.recent().size(), 1);
+        QCOMPARE(RecentFiles().files().first().path, menu.path(u"kept.scenario"_s));
     }
 
     void clearsRecentFiles() {
-        auto* menu = m_menu->findChild<QMenu*>(u"recentFiles"_s);
-        QVERIFY(!menu->isEnabled());
-        m_files->addRecentFile(path(u"a.scenario"_s), false);
-        QVERIFY(menu->isEnabled());
-        menu->actions().last()->trigger();
-        QTRY_VERIFY(!menu->isEnabled());
+        MenuWithDirectory menu;
+        auto& recentMenu = test::child<QMenu>(*menu.items, "recentFiles");
+        QVERIFY(!recentMenu.isEnabled());
+        menu.files->addRecentFile(menu.path(u"a.scenario"_s), false);
+        QVERIFY(recentMenu.isEnabled());
+        recentMenu.actions().last()->trigger();
+        EVENTUALLY_VERIFY(!recentMenu.isEnabled());
         QVERIFY(RecentFiles().files().isEmpty());
     }
 
@@ -353,148 +441,59 @@ private slots:
     }
 
     void unmodifiedRunEndsWithoutConfirmation() {
-        bool ended = false;
-        m_files->confirmEndRun([&] { ended = true; });
-        QVERIFY(ended);
+        MenuWithDirectory menu;
+        QVERIFY(menu.endsWithoutConfirmation());
     }
 
     void savedRunIsNotKeptAgain() {
-        startUnsavedRun();
-        m_files->save(u"kill leader\n"_s);
-        test::answerFileDialog(path(u"mine.scenario"_s));
-        bool ended = false;
-        m_files->confirmEndRun([&] { ended = true; });
-        QVERIFY(ended);
-        QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"mine.scenario"_s), true}}));
+        MenuWithDirectory menu;
+        menu.startUnsavedRun();
+        menu.files->save(u"kill leader\n"_s);
+        test::answerFileDialog(menu.path(u"mine.scenario"_s));
+        QVERIFY(menu.endsWithoutConfirmation());
+        QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{menu.path(u"mine.scenario"_s), true}}));
     }
 
     /// With a protocol that has znodes, Ctrl+S saves the znode's data instead.
     void ctrlSSavesARunWithoutZnodes() {
-        const auto savesRun = [this] {
-            return std::ranges::any_of(m_menu->actions(), [](const QAction* action) {
+        MenuWithDirectory menu;
+        const auto savesRun = [&] {
+            return std::ranges::any_of(menu.items->actions(), [](const QAction* action) {
                 return action->shortcuts().contains(QKeySequence(QKeySequence::Save));
             });
         };
         QVERIFY(!savesRun());
-        simulator::SimulatorConfig paxos;
-        paxos.protocol = Protocol::Paxos;
-        m_window.reset();
-        m_run = std::make_unique<Run>(simulator::Simulator(paxos).ensembleSettings());
-        build();
+        menu.restart({.protocol = Protocol::Paxos});
         QVERIFY(savesRun());
     }
 
     void exportsEnsembleAsZooCfgFiles() {
-        auto* exports = m_menu->findChild<QAction*>(u"exportConfigs"_s);
-        QVERIFY(!exports->isEnabled());
-        const QString folder = path(u"out"_s);
+        MenuWithDirectory menu;
+        auto& exports = test::child<QAction>(*menu.items, "exportConfigs");
+        QVERIFY(!exports.isEnabled());
+        const QString folder = menu.path(u"out"_s);
         QVERIFY(QDir().mkpath(folder));
+
         EnsembleOptions paxos;
         paxos.simulatorConfig.protocol = Protocol::Paxos;
-        m_files->setInitialOptions(paxos);
-        QVERIFY(!exports->isEnabled());
-        m_files->setInitialOptions(EnsembleOptions{});
-        QVERIFY(exports->isEnabled());
-        QSignalSpy notices(m_files, &RunFiles::noticePosted);
-        exports->trigger();
+        menu.files->setInitialOptions(paxos);
+        QVERIFY(!exports.isEnabled());
+
+        menu.files->setInitialOptions(EnsembleOptions{});
+        QVERIFY(exports.isEnabled());
+        QSignalSpy notices(menu.files, &RunFiles::noticePosted);
+        exports.trigger();
         test::answerFileDialog(folder);
         QCOMPARE(notices.count(), 1);
         QCOMPARE(findConfigFiles(folder).size(), 3);
     }
 
     void finishedRunEndsWithoutConfirmation() {
-        startUnsavedRun();
-        m_files->setSavingDisabled(true);
-        bool ended = false;
-        m_files->confirmEndRun([&] { ended = true; });
-        QVERIFY(ended);
+        MenuWithDirectory menu;
+        menu.startUnsavedRun();
+        menu.files->setSavingDisabled(true);
+        QVERIFY(menu.endsWithoutConfirmation());
     }
-
-private:
-    void build() {
-        m_window.reset();
-        m_preferences = std::make_unique<Preferences>();
-        m_window = std::make_unique<QWidget>();
-        m_menu = new QMenu(m_window.get());
-        m_files = new RunFiles(*m_run, *m_preferences, *m_window);
-        new ClusterLauncher(*m_files, *m_run, *m_window);
-        m_files->addOpenActionsTo(*m_menu);
-        m_files->addSaveActionsTo(*m_menu);
-        m_window->show();
-        QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
-    }
-
-    QString path(const QString& name) const { return m_folder->filePath(name); }
-    QString write(const QString& name, const QByteArray& text) const {
-        QFile out(path(name));
-        if (!out.open(QIODevice::WriteOnly) || out.write(text) != text.size())
-            qFatal("%s", qPrintable(out.errorString()));
-        return path(name);
-    }
-
-    NewEnsembleDialog* newEnsemble() {
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
-        m_menu->actions().first()->trigger();
-        return m_window->findChild<NewEnsembleDialog*>();
-    }
-
-    QAction* entry(const QString& keys) const {
-        QList<QAction*> entries = m_menu->actions();
-        for (const QMenu* menu : m_menu->findChildren<QMenu*>())
-            entries += menu->actions();
-        return *std::ranges::find_if(entries, [&](const QAction* a) { return a->shortcut() == QKeySequence(keys); });
-    }
-    /// Returns the port that the local cluster dialog suggests.
-    int offeredPort() {
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
-        entry(u"Ctrl+Alt+N"_s)->trigger();
-        const auto* port = m_window->findChild<QSpinBox*>(u"clusterPort"_s);
-        const int offered = port->value();
-        port->window()->close();
-        return offered;
-    }
-    /// Returns the initial folder of the file dialog that the shortcut `keys` opens.
-    QString folderOf(const QString& keys) const {
-        entry(keys)->trigger();
-        auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
-        QString folder = dialog->directory().path();
-        dialog->reject();
-        return folder;
-    }
-
-    QList<QAction*> recent() const {
-        QList<QAction*> out;
-        for (QAction* each : m_menu->findChild<QMenu*>(u"recentFiles"_s)->actions()) {
-            if (!each->toolTip().isEmpty() && each->text().startsWith(u'&')) out.append(each);
-        }
-        return out;
-    }
-
-    /// Starts a new run with one unsaved user command, which kills a node.
-    void startUnsavedRun() {
-        simulator::Simulator lab{simulator::SimulatorConfig{}};
-        m_run = std::make_unique<Run>(lab.ensembleSettings());
-        build();
-        QVERIFY(lab.execute(command::Kill{{command::NodeSelector::of(NodeId{1})}}, trace::CommandSource::User).ok());
-        m_run->append(lab.takeBatch());
-        QVERIFY(m_run->hasUnsavedChanges());
-    }
-
-    template <class Action>
-    static void whenModal(Action action) {
-        QTimer::singleShot(0, [action] {
-            if (!QApplication::activeModalWidget()) return whenModal(action);
-            action(QApplication::activeModalWidget());
-        });
-    }
-
-    std::unique_ptr<QTemporaryDir> m_folder;
-    std::optional<test::TemporarySettings> m_settings;
-    std::unique_ptr<Run> m_run;
-    std::unique_ptr<Preferences> m_preferences;
-    std::unique_ptr<QWidget> m_window;
-    QMenu* m_menu = nullptr;
-    RunFiles* m_files = nullptr;
 };
 
 QTEST_MAIN(TestRunFiles)
