@@ -10,7 +10,7 @@
 #include "app/model/run/run.h"
 #include "app/model/text/caption_text.h"
 #include "engine/simulation/scenario/scenario_runner.h"
-#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/runs.h"
 
 namespace tst_captions_fit {
 
@@ -68,6 +68,7 @@ private slots:
         QFETCH(QString, language);
         QTranslator translator;
         QVERIFY(translator.load(u":/translations/quorumscope_%1.qm"_s.arg(language)));
+
         QCoreApplication::installTranslator(&translator);
         QAction back;
         QAction forward;
@@ -93,6 +94,7 @@ private slots:
             run.append(runner.takeBatch());
             measure(run, area);
         }
+
         measureFaults(area, Protocol::Zab);
         measureFaults(area, Protocol::Eventual);
         QVERIFY2(m_tooLong.isEmpty(), qPrintable(m_tooLong.join(u'\n')));
@@ -101,10 +103,7 @@ private slots:
 private:
     /// Measures the captions of a seven-node ensemble under every fault that has a dedicated caption.
     void measureFaults(const CaptionArea& area, Protocol protocol) {
-        simulator::SimulatorConfig config;
-        config.protocol = protocol;
-        config.voterCount = 7;
-        simulator::Simulator lab(config);
+        test::SimulatedRun ensemble({.protocol = protocol, .voterCount = 7}, 0s);
         for (const char* text : {"client you at all",
                                  "client you: create /services/payments/primary \"10.0.0.17:8080\"",
                                  "client you: get /services/payments/primary",
@@ -132,7 +131,7 @@ private:
                                  "delay client you ok",
                                  "freeze client you",
                                  "thaw client you",
-                                 "clock 1 +5s",
+                                 "drift 1 1100",
                                  "hold 1->2",
                                  "cut 1<->2",
                                  "heal 1<->2",
@@ -153,13 +152,10 @@ private:
                                  "disk 3 wipe",
                                  "kill 1,2,3,4,5",
                                  "restart all"}) {
-            const auto parsed = command::parse(text);
-            if (parsed.ok()) (void)lab.execute(*parsed, trace::CommandSource::User);
-            lab.runUntil(lab.now() + VirtualTime::ofMs(4000));
+            (void)ensemble.tryExecute(text);  // Some faults do not apply to every protocol.
+            ensemble.pass(4s);
         }
-        Run run(lab.ensembleSettings());
-        run.append(lab.takeBatch());
-        measure(run, area);
+        measure(ensemble.run, area);
     }
 };
 
