@@ -21,13 +21,13 @@
 #include "app/gui/views/events/event_list.h"
 #include "app/gui/window/presenter_mode.h"
 #include "engine/base/phrases.h"
-#include "tests/support/batches.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/compare_pages.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/misplaced.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/widget_text.h"
+#include "tests/support/widgets.h"
 #include "tests/support/window_pages.h"
 
 namespace tst_clipped_labels {
@@ -40,17 +40,6 @@ using namespace qs::ui;
 using namespace qs::views;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-std::unique_ptr<SnapshotWindow> openAtFourSeconds(const QString& language, const QString& scenario, QSize size = {}) {
-    const QString file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
-    auto opened = SnapshotWindow::open({file, VirtualTime::ofMs(4000), {}, language, size});
-    if (!opened) qFatal("%s", opened.error().message().c_str());
-    return std::move(opened).value();
-}
-
-}  // namespace
 
 class TestClippedLabels : public QObject {
     Q_OBJECT
@@ -74,7 +63,7 @@ private slots:
         QFETCH(QString, language);
         QFETCH(QString, scenario);
         QFETCH(QSize, size);
-        const auto scene = openAtFourSeconds(language, scenario, size);
+        const auto scene = test::openSnapshot(scenario, 4s, language, size);
         if (!size.isValid()) test::makeSmall(*scene);
         QStringList problems;
         const auto inspect = [&] {
@@ -82,6 +71,7 @@ private slots:
             // In a narrow window, the panels overlay the topology view.
             if (size.isValid()) problems << test::misplacedWidgets(scene->window());
         };
+
         test::eachPage(*scene, inspect);
         // The test screen is smaller than the minimum window size, so the Start tab would be too small.
         if (size.isValid()) {
@@ -94,6 +84,7 @@ private slots:
             scene->waitForStableLayout();
             inspect();
         }
+
         problems.removeDuplicates();
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
@@ -133,25 +124,25 @@ private slots:
     void comparisonsFit() {
         QFETCH(QString, language);
         QFETCH(QSize, size);
-        const auto scene = openAtFourSeconds(language, u"zab_overview"_s, size);
+        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, language, size);
         ComparePage* page = &test::openPartitionPage(scene->window());
         page->comparisonThread().setSpeed(20);
         QStringList problems;
-        const auto inspect = [&](const char* button, VirtualTime span) {
-            if (button) page->findChild<QAbstractButton*>(QLatin1String(button))->click();
+        const auto inspect = [&](const char* button, test::Time span) {
+            if (button) test::child<QAbstractButton>(*page, button).click();
             const VirtualTime until = page->displayedState() ? page->displayedState()->now + span : VirtualTime();
-            QVERIFY(QTest::qWaitFor([&] { return page->displayedState() && page->displayedState()->now >= until; },
-                                    60'000));
+            EVENTUALLY_VERIFY(page->displayedState() && page->displayedState()->now >= until);
             scene->waitForStableLayout();
             problems << test::clippedTexts(*page) << test::misplacedWidgets(*page);
             for (const MetricTable* metrics : page->findChildren<MetricTable*>())
                 problems << metrics->elidedTexts();
             if (language != u"en"_s) problems << test::englishIn(*page);
         };
+
         inspect(nullptr, {});
-        inspect(nullptr, VirtualTime::ofMs(4000));
-        inspect("compareCut", VirtualTime::ofMs(8000));
-        inspect("compareHeal", VirtualTime::ofMs(4000));
+        inspect(nullptr, 4s);
+        inspect("compareCut", 8s);
+        inspect("compareHeal", 4s);
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
 
@@ -159,40 +150,41 @@ private slots:
     void comparisonsFitInPresenterMode_data() { eventTimesFit_data(); }
     void comparisonsFitInPresenterMode() {
         QFETCH(QString, language);
-        const auto scene = openAtFourSeconds(language, u"zab_overview"_s, {1280, 720});
+        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, language, {1280, 720});
         MainWindow& window = scene->window();
         window.presenterMode().setPresenting(true);
         window.setWindowState(Qt::WindowNoState);
         window.resize(1280, 720);
         test::openDeploymentsPage(window);
         QTest::keyClick(&window, Qt::Key_D);
-        auto* page = window.findChild<ComparePage*>();
-        QVERIFY(page->isVisible());
-        page->comparisonThread().setSpeed(20);
-        QVERIFY(QTest::qWaitFor([&] { return page->displayedState() != nullptr; }, 60'000));
+        auto& page = test::child<ComparePage>(window);
+        QVERIFY(page.isVisible());
+
+        page.comparisonThread().setSpeed(20);
+        EVENTUALLY_VERIFY(page.displayedState() != nullptr);
         for (const auto& [key, sides] : {std::pair(Qt::Key_C, 2), {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
             QTest::keyClick(&window, key);
             const auto hasSides = [&, wanted = sides] {
-                return std::ssize(page->displayedState()->systems[0].scene.sides) == wanted;
+                return std::ssize(page.displayedState()->systems[0].scene.sides) == wanted;
             };
-            QVERIFY(QTest::qWaitFor(hasSides, 60'000));
-            const VirtualTime until = page->displayedState()->now + VirtualTime::ofMs(6000);
-            QVERIFY(QTest::qWaitFor([&] { return page->displayedState()->now >= until; }, 60'000));
+            QVERIFY(test::eventually(hasSides));
+            const VirtualTime until = page.displayedState()->now + VirtualTime::ofMs(6000);
+            EVENTUALLY_VERIFY(page.displayedState()->now >= until);
             scene->waitForStableLayout();
-            QStringList problems = test::clippedTexts(*page) + test::misplacedWidgets(*page);
-            for (const MetricTable* metrics : page->findChildren<MetricTable*>())
+            QStringList problems = test::clippedTexts(page) + test::misplacedWidgets(page);
+            for (const MetricTable* metrics : page.findChildren<MetricTable*>())
                 problems << metrics->elidedTexts();
-            for (const QLabel* label : page->findChildren<QLabel*>())
+            for (const QLabel* label : page.findChildren<QLabel*>())
                 if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
                     problems << line->text();
             constexpr int MaxTitleWidth = 108;  // next to the icon, with three sides
-            for (const SystemState& system : page->displayedState()->systems)
+            for (const SystemState& system : page.displayedState()->systems)
                 for (const PartitionSideItem& side : system.scene.sides)
                     if (sides == 3 &&
                         QFontMetrics(uiFont(FontSize::Small, true)).size(0, side.twoLineTitle).width() > MaxTitleWidth)
                         problems << side.twoLineTitle;
             QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
-            for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())
+            for (const CompareTopologyView* view : page.findChildren<CompareTopologyView*>())
                 QVERIFY2(view->nodeLayout().nodeRadius >= 28,
                          qPrintable(QString::number(view->nodeLayout().nodeRadius)));
         }
@@ -206,26 +198,27 @@ private slots:
     }
     void eventTimesFit() {
         QFETCH(QString, language);
-        const auto scene = openAtFourSeconds(language, u"five_nodes_split"_s);
+        const auto scene = test::openSnapshot(u"five_nodes_split"_s, 4s, language);
         scene->window().frame().panelColumn().open(u"events"_s);
         test::finishSlicedWork();
         scene->waitForStableLayout();
-        const auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
-        QVERIFY(table->model()->rowCount() > 20);
-        for (int row = 0; row < table->model()->rowCount(); ++row) {
-            const QModelIndex cell = table->model()->index(row, EventLogModel::Time);
-            QVERIFY2(table->sizeHintForIndex(cell).width() <= table->columnWidth(EventLogModel::Time),
+        const auto& table = test::child<QTableView>(scene->window(), "eventTable");
+        QVERIFY(table.model()->rowCount() > 20);
+
+        for (int row = 0; row < table.model()->rowCount(); ++row) {
+            const QModelIndex cell = table.model()->index(row, EventLogModel::Time);
+            QVERIFY2(table.sizeHintForIndex(cell).width() <= table.columnWidth(EventLogModel::Time),
                      qPrintable(cell.data().toString()));
         }
     }
 
     void znodeTreeShowsAtLeastSixRows() {
-        const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
+        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, u"en"_s, {1280, 720});
         scene->window().frame().panelColumn().open(u"znodes"_s);
         scene->waitForStableLayout();
-        const auto* tree = scene->window().findChild<QTreeView*>(u"znodeTree"_s);
-        const int row = tree->visualRect(tree->model()->index(0, 0)).height();
-        QVERIFY2(tree->viewport()->height() >= 6 * row, qPrintable(QString::number(tree->viewport()->height())));
+        const auto& tree = test::child<QTreeView>(scene->window(), "znodeTree");
+        const int row = tree.visualRect(tree.model()->index(0, 0)).height();
+        QVERIFY2(tree.viewport()->height() >= 6 * row, qPrintable(QString::number(tree.viewport()->height())));
     }
 
     void chineseUiContainsNoEnglish_data() {
@@ -235,12 +228,14 @@ private slots:
     }
     void chineseUiContainsNoEnglish() {
         QFETCH(QString, scenario);
-        const auto scene = openAtFourSeconds(u"zh_CN"_s, scenario);
+        const auto scene = test::openSnapshot(scenario, 4s, u"zh_CN"_s);
         QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
+
         scene->run().eventLog.setShowAllRecords(true);
         test::finishSlicedWork();
         scene->liveStatus().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10});
         QVERIFY(scene->run().eventLog.rowCount() > 200);
+
         QStringList english;
         test::eachPage(*scene, [&] { english << test::englishIn(scene->window()); });
         for (const QLabel* label : scene->window().findChildren<QLabel*>(u"invariantMessage"_s))
@@ -250,9 +245,9 @@ private slots:
     }
 
     void scenarioTextFollowsUiLanguage() {
-        const auto scene = openAtFourSeconds(u"zh_CN"_s, u"sessions_and_ephemerals"_s);
+        const auto scene = test::openSnapshot(u"sessions_and_ephemerals"_s, 4s, u"zh_CN"_s);
         QCOMPARE(scene->window().windowTitle(), u"会话与临时节点 - Quorumscope"_s);
-        const QString caption = scene->window().findChild<CaptionBar*>()->caption().description;
+        const QString caption = test::child<CaptionBar>(scene->window()).caption().description;
         QVERIFY2(caption.contains(u"“节点 2 也崩溃。"_s), qPrintable(caption));
     }
 
@@ -264,6 +259,7 @@ private slots:
             row->addWidget(widget);
             return widget;
         };
+
         auto* box = new QComboBox;
         box->addItem(u"a choice"_s);
         auto* tabs = new QTabBar;
@@ -283,13 +279,13 @@ private slots:
                                      add(wrapped),
                                      add(line)};
         add(table);
-        window.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        test::showWindow(window);
         QCOMPARE(test::clippedTexts(window), QStringList());
+
         for (QWidget* widget : narrow)
             widget->setFixedSize(20, 10);
         table->setColumnWidth(0, 20);
-        QTRY_COMPARE(wrapped->width(), 20);
+        EVENTUALLY_COMPARE(wrapped->width(), 20);
         const QString found = test::clippedTexts(window).join(u'\n');
         for (const QString& text :
              {u"a label"_s, u"a button"_s, u"a choice"_s, u"a tab"_s, u"some words"_s, u"a line"_s, u"a header"_s})
@@ -304,9 +300,9 @@ private slots:
         QWidget right(&window);
         left.setGeometry(0, 0, 150, 200);
         right.setGeometry(150, 0, 150, 200);
-        window.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        test::showWindow(window);
         QCOMPARE(test::misplacedWidgets(window), QStringList());
+
         right.move(149, 0);
         QCOMPARE(test::misplacedWidgets(window).size(), 1);
         right.move(151, 0);

@@ -25,8 +25,10 @@
 #include "app/gui/window/theme_manager.h"
 #include "app/model/clients/gui_client.h"
 #include "tests/support/clipped_text.h"
+#include "tests/support/sliced_work.h"
 #include "tests/support/temporary_settings.h"
 #include "tests/support/widget_text.h"
+#include "tests/support/widgets.h"
 
 namespace tst_dialog_text {
 
@@ -47,7 +49,6 @@ private:
             {"new ensemble", [] { return new NewEnsembleDialog({}); }},
             {"local cluster", [] { return new NewClusterDialog(2181, {}); }},
             {"local cluster with ports out of range", [] { return new NewClusterDialog(65535, {}); }},
-            {"new ensemble", [] { return new NewEnsembleDialog({}); }},
             {"new ensemble with invalid input", [] { return dialogWithInvalidInput(u"newTick"_s, u"never"_s); }},
             {"new ensemble without a quorum", [] { return dialogWithInvalidInput(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},
             {"settings", [this] { return new SettingsDialog(m_preferences, m_theme, *m_language); }},
@@ -75,17 +76,12 @@ private:
 
     static QDialog* dialogWithInvalidInput(const QString& field, const QString& text) {
         auto* dialog = new NewEnsembleDialog({});
-        dialog->findChild<QAbstractButton*>(u"newMore"_s)->click();
+        test::child<QAbstractButton>(*dialog, "newMore").click();
         auto* widget = dialog->findChild<QWidget*>(field);
         auto* line = qobject_cast<QLineEdit*>(widget);
         if (!line) line = widget->findChild<QLineEdit*>();
         line->setText(text);
         return dialog;
-    }
-
-    static void settle() {
-        for (int i = 0; i < 5; ++i)
-            QCoreApplication::processEvents();
     }
 
     template <class Inspect>
@@ -94,7 +90,7 @@ private:
         for (QTabWidget* tabs : dialog.findChildren<QTabWidget*>()) {
             for (int i = 0; i < tabs->count(); ++i) {
                 tabs->setCurrentIndex(i);
-                settle();
+                test::finishLayout();
                 inspect();
             }
         }
@@ -124,9 +120,8 @@ private slots:
         QFETCH(int, dialog);
         m_language = std::make_unique<LanguageManager>(language);
         const std::unique_ptr<QDialog> shown(dialogs().at(dialog).second());
-        shown->show();
-        QVERIFY(QTest::qWaitForWindowExposed(shown.get()));
-        settle();
+        test::showWindow(*shown);
+        test::finishLayout();
         QStringList problems;
         eachPage(*shown, [&] { problems << test::clippedTexts(*shown); });
         if (language == u"zh_CN") problems << test::englishIn(*shown);
@@ -159,9 +154,9 @@ private slots:
         QFETCH(QString, language);
         m_language = std::make_unique<LanguageManager>(language);
         NewEnsembleDialog dialog({});
-        dialog.findChild<QAbstractButton*>(u"newMore"_s)->click();
+        test::child<QAbstractButton>(dialog, "newMore").click();
         dialog.show();
-        settle();
+        test::finishLayout();
         QVERIFY2(dialog.minimumSizeHint().height() <= 430,
                  qPrintable(QString::number(dialog.minimumSizeHint().height())));
         QVERIFY2(dialog.minimumSizeHint().width() <= 720,

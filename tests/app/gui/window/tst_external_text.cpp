@@ -21,6 +21,7 @@
 #include "tests/support/debug_pages.h"
 #include "tests/support/fake_zookeeper_server.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/widgets.h"
 #include "tests/support/window_pages.h"
 
 namespace tst_external_text {
@@ -220,20 +221,20 @@ wait 1s
 )",
                                         {{}, VirtualTime::ofMs(6000), {}, {}, WindowSize, m_directory.path()});
         QVERIFY(scene);
+
         MainWindow& window = scene->window();
         window.frame().panelColumn().open(u"znodes"_s);
         scene->waitForStableLayout();
-        auto* tree = window.findChild<QTreeView*>(u"znodeTree"_s);
-        const QModelIndexList rows = tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole, u"0"_s, 1,
-                                                          Qt::MatchStartsWith | Qt::MatchRecursive);
+        auto& tree = test::child<QTreeView>(window, "znodeTree");
+        const QModelIndexList rows = tree.model()->match(tree.model()->index(0, 0), Qt::DisplayRole, u"0"_s, 1,
+                                                         Qt::MatchStartsWith | Qt::MatchRecursive);
         QCOMPARE(rows.size(), 1);
-        tree->setCurrentIndex(rows.first());
+
+        tree.setCurrentIndex(rows.first());
         m_inspector->inspectPage(window);  // The editor will replace the watches.
-        window.findChild<QAction*>(u"znodeEditAction"_s)->trigger();
+        test::child<QAction>(window, "znodeEditAction").trigger();
         for (const char* action : {"znodeCreate", "znodeAcl", "znodeDelete"})
-            QVERIFY2(
-                m_inspector->inspectPopups([&] { window.findChild<QAction*>(QLatin1String(action))->trigger(); }) > 0,
-                action);
+            QVERIFY2(m_inspector->inspectPopups([&] { test::child<QAction>(window, action).trigger(); }) > 0, action);
         const QString text = QString::fromStdString(m_text);
         scene->liveStatus().reportCommandResult(text, false, text);
         scene->liveStatus().appendConsoleLine(text);
@@ -270,24 +271,28 @@ wait 1s
         saveConnection({u"127.0.0.1:1"_s, name});
         const auto scene = openScenario("wait 1s\n", {{}, {}, {}, {}, WindowSize});
         QVERIFY(scene);
+
         RunFiles& files = scene->window().runFiles();
         for (const std::string& content :
              {m_text, scenarioText("branch NAME\n  kill 1\nbranch \"other\"\n  kill 2\n")}) {
             QVERIFY(saveFile(file, content).ok());
             QCOMPARE(m_inspector->inspectPopups([&] { files.openScenarioFile(file, false); }), 1);
         }
+
         files.addRecentFile(file, false);
-        QCOMPARE(m_inspector->inspectPopups([&] { scene->window().findChild<QMenu*>(u"recentFiles"_s)->popup({}); }),
-                 1);
+        QCOMPARE(m_inspector->inspectPopups([&] { test::child<QMenu>(scene->window(), "recentFiles").popup({}); }), 1);
         QCOMPARE(m_inspector->inspectPopups([&] { emit scene->window().runFiles().connectDialogRequested(); }), 1);
+
         NewClusterDialog dialog(2181, {});
-        dialog.findChild<QLineEdit*>(u"clusterName"_s)->setText(name);
+        test::child<QLineEdit>(dialog, "clusterName").setText(name);
         QCOMPARE(m_inspector->inspectPopups([&] { dialog.show(); }), 1);
+
         scene->window().frame().open(u"start"_s);
         scene->waitForStableLayout();
         m_inspector->inspectPage(scene->window());
         scene->window().frame().open(u"clusters"_s);
-        QTRY_VERIFY(scene->window().findChild<QWidget*>(u"openConnection"_s)->isVisible());
+        EVENTUALLY_VERIFY(test::child(scene->window(), "openConnection").isVisible());
+
         scene->waitForStableLayout();
         m_inspector->inspectPage(scene->window());
         QVERIFY2(m_inspector->faults().isEmpty(), qPrintable(m_inspector->faults()));
@@ -299,16 +304,18 @@ wait 1s
         server.setNames({m_text});
         open(SavedConnection{server.address(), QString::fromStdString(m_name)});
         m_window->resize(WindowSize);
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(rowOf("/folder").isValid());
         const int treeWidth = m_tree->width();
         m_tree->expand(rowOf("/folder"));
-        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/folder").size(), 1, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(childNamesOf("/folder").size(), 1);
+
         allowChanges();
         signIn(QString::fromStdString(m_name), u"password"_s);
         selectZnode("/folder/" + m_text);
-        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
+        EVENTUALLY_VERIFY(part<QAction>("attachChangeAcl")->isEnabled());
+
         showSessions();
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachSessions", 0).size(), 1, WaitTimeoutMs);
+        EVENTUALLY_COMPARE(columnOf("attachSessions", 0).size(), 1);
         showTab(ZnodesTab);
         for (const char* action : {"attachCreate", "attachChangeAcl", "attachWho"})
             QVERIFY2(m_inspector->inspectPopups([&] { part<QAction>(action)->trigger(); }) > 0, action);

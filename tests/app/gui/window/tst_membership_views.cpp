@@ -13,23 +13,18 @@ using namespace qs::model;
 using namespace qs::window;
 using namespace Qt::StringLiterals;
 
+std::unique_ptr<SnapshotWindow> openMembershipChanges() {
+    auto scene = test::openSnapshot(u"changing_the_membership"_s, 60s, u"en"_s, {1280, 720});
+    scene->window().frame().open(u"explore"_s);
+    return scene;
+}
+
 class TestMembershipViews : public QObject {
     Q_OBJECT
 private slots:
-    void init() {
-        auto opened = SnapshotWindow::open({u"" QS_SOURCE_DIR "/resources/scenarios/changing_the_membership.scenario"_s,
-                                            VirtualTime::ofMs(60'000),
-                                            {},
-                                            u"en"_s,
-                                            {1280, 720}});
-        QVERIFY(opened);
-        m_scene = std::move(opened).value();
-        m_scene->window().frame().open(u"explore"_s);
-    }
-    void cleanup() { m_scene.reset(); }
-
     void captionsDescribeEachStep() {
-        Run& run = m_scene->run();
+        const auto scene = openMembershipChanges();
+        Run& run = scene->run();
         QStringList titles;
         for (const Caption& caption : run.index.captions().captions()) {
             if (caption.kind != CaptionKind::MembershipStep) continue;
@@ -42,7 +37,8 @@ private slots:
     }
 
     void everyPageShowsTheNodesAtTheCursor() {
-        Run& run = m_scene->run();
+        const auto scene = openMembershipChanges();
+        Run& run = scene->run();
         std::vector<std::uint64_t> positions;
         for (const Caption& caption : run.index.captions().captions())
             if (caption.kind == CaptionKind::MembershipStep)
@@ -54,23 +50,21 @@ private slots:
                 for (const NodeId selected : {NodeId{1}, NodeId{4}}) {
                     run.viewState.selectNode(selected);
                     run.index.seekToRecord(seq);
-                    m_scene->window().grab();
+                    scene->window().grab();
                 }
                 seen.insert(run.index.membership().allMembers().bits());
             }
         };
-        test::eachPage(*m_scene, visit);
+
+        test::eachPage(*scene, visit);
         for (const QString& tab : {u"recipes"_s, u"debug"_s, u"learn"_s}) {
-            m_scene->window().openPage(tab);
-            if (tab == u"debug") test::openDebugPage(m_scene->window(), "showPrograms");
-            m_scene->waitForStableLayout();
+            scene->window().openPage(tab);
+            if (tab == u"debug") test::openDebugPage(scene->window(), "showPrograms");
+            scene->waitForStableLayout();
             visit();
         }
         QCOMPARE(seen.size(), std::size_t{3});  // nodes 1 to 3, 1 to 4, and 2 to 4
     }
-
-private:
-    std::unique_ptr<SnapshotWindow> m_scene;
 };
 
 QTEST_MAIN(TestMembershipViews)

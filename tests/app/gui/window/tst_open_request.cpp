@@ -23,6 +23,7 @@ private slots:
         paxos.clientPort = 0;
         QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(paxos, last)).clientPort, quint16(0));
         QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(ScenarioFile{}, last)).clientPort, quint16(4181));
+
         EnsembleOptions closed;
         closed.clientPort = 0;
         backendOptionsFor(closed, last);

@@ -46,6 +46,7 @@ private slots:
             settings.sync();
             return settings.status();
         };
+
         QCOMPARE(save(u"first"_s), QSettings::NoError);
         QFile file(QSettings().fileName());
         const qint64 size = file.size();

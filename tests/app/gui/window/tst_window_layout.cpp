@@ -17,6 +17,7 @@
 #include "tests/support/debug_pages.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/widgets.h"
 #include "tests/support/window_pages.h"
 
 namespace tst_window_layout {
@@ -178,20 +179,21 @@ private slots:
         const ScopedFontScale screenScale(presents && height == 1080 ? 1.17 : 1);
 
         Run& run = scene->run();
-        auto* canvas = window.findChild<TopologyCanvas*>(u"picture"_s);
-        const auto* log = window.findChild<LogGrid*>();
+        auto& canvas = test::child<TopologyCanvas>(window, "picture");
+        const auto& log = test::child<LogGrid>(window);
         for (auto stop = run.index.captions().nextCaptionCursor(0); stop;
              stop = run.index.captions().nextCaptionCursor(stop->recordSeq)) {
             run.viewState.setCursor(stop);
             inspect(*scene);
-            QVERIFY2(canvas->height() >= (presents ? 480 : 350), qPrintable(QString::number(canvas->height())));
+            QVERIFY2(canvas.height() >= (presents ? 480 : 350), qPrintable(QString::number(canvas.height())));
             if (presents)
-                for (const test::PaintedText& each : QList(test::TextRecorder(*canvas).texts))
+                for (const test::PaintedText& each : QList(test::TextRecorder(canvas).texts))
                     QVERIFY2(each.pixelSize >= 17.99, qPrintable(each.text));
-            for (std::size_t row = 0; row < log->rows().size(); ++row)
-                if (log->content().replicas()[log->rows()[row].front()] == run.index.leader())
-                    QVERIFY(log->gridGeometry().cellRect({row, 0}).bottom() < log->viewport()->height());
+            for (std::size_t row = 0; row < log.rows().size(); ++row)
+                if (log.content().replicas()[log.rows()[row].front()] == run.index.leader())
+                    QVERIFY(log.gridGeometry().cellRect({row, 0}).bottom() < log.viewport()->height());
         }
+
         run.viewState.setCursor({});
         run.viewState.setSequenceDiagramShown(true);
         inspect(*scene);
@@ -203,6 +205,7 @@ private slots:
             if (tab.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
             window.frame().panelColumn().closeAll();
         }
+
         test::openDeploymentsPage(window);
         inspect(*scene);
         test::openPartitionPage(window);
@@ -237,13 +240,14 @@ private slots:
         setPresenting(scene->window(), presents);
 
         const CaptionLog& captions = scene->run().index.captions();
-        const auto* log = scene->window().findChild<LogGrid*>();
+        const auto& log = test::child<LogGrid>(scene->window());
         for (auto stop = captions.nextCaptionCursor(0); stop; stop = captions.nextCaptionCursor(stop->recordSeq)) {
             scene->run().viewState.setCursor(stop);
             inspect(*scene);
             if (captions.captionAt(stop->recordSeq)->kind == CaptionKind::Committed)
-                QVERIFY(log->isVisible() && log->subjectColumn());
+                QVERIFY(log.isVisible() && log.subjectColumn());
         }
+
         scene->run().viewState.setSequenceDiagramShown(true);
         inspect(*scene);
         QCOMPARE(scene->window().size(), QSize(1280, 720));
@@ -311,14 +315,15 @@ private slots:
         struct Faulty : QWidget {
             using QWidget::QWidget;
             void paintEvent(QPaintEvent*) override {
-                QPainter p(this);
-                p.drawText(10, 20, u"first"_s);
-                p.drawText(20, 22, u"second"_s);
-                p.drawText(190, 20, u"outside"_s);
-                p.drawText(10, 50, u"Open in Expl…"_s);
-                p.drawText(10, 80, u"Open in…"_s);
+                QPainter painter(this);
+                painter.drawText(10, 20, u"first"_s);
+                painter.drawText(20, 22, u"second"_s);
+                painter.drawText(190, 20, u"outside"_s);
+                painter.drawText(10, 50, u"Open in Expl…"_s);
+                painter.drawText(10, 80, u"Open in…"_s);
             }
         };
+
         QWidget window;
         (new Faulty(&window))->resize(200, 100);
         window.show();
@@ -335,17 +340,17 @@ private slots:
     void tabAlwaysReturnsToItsStart() {
         const auto scene = openRun(3);
         MainWindow& window = scene->window();
-        QVERIFY(QTest::qWaitForWindowActive(&window));
-        auto* start = window.findChild<QWidget*>(u"timePause"_s);
+        test::showWindow(window);
+        auto& start = test::child(window, "timePause");
         test::eachPage(*scene, [&] {
             for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Backtab}) {
-                start->setFocus();
+                start.setFocus();
                 QSet<QWidget*> visited;
-                for (int i = 0; i < 100 && (i == 0 || window.focusWidget() != start); ++i) {
+                for (int i = 0; i < 100 && (i == 0 || window.focusWidget() != &start); ++i) {
                     visited << window.focusWidget();
                     QTest::keyClick(window.focusWidget(), key);
                 }
-                QCOMPARE(window.focusWidget(), start);
+                QCOMPARE(window.focusWidget(), &start);
                 QVERIFY(visited.contains(window.findChild<QWidget*>(u"picture"_s)));
             }
         });

@@ -48,6 +48,7 @@ private slots:
         const QSize hint = bar.sizeHint();
         const QSize minHint = bar.minimumSizeHint();
         const QString longText = u"Many things happened to many nodes. "_s.repeated(100);
+
         bar.setCaption({longText, longText, longText});
         present.setEnabled(false);
         QCOMPARE(bar.sizeHint(), hint);

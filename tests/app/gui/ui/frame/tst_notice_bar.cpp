@@ -5,6 +5,7 @@
 
 #include "app/gui/ui/frame/notice_bar.h"
 #include "app/gui/ui/style/theme.h"
+#include "tests/support/widgets.h"
 
 namespace tst_notice_bar {
 
@@ -24,18 +25,21 @@ private slots:
         window.show();
         const QSize hint = bar.sizeHint();
         const QSize minHint = bar.minimumSizeHint();
-        auto* close = bar.findChild<QToolButton*>(u"noticeClose"_s);
-        QVERIFY(!close->isVisible() && bar.noticeRect().isEmpty());
+        auto& close = test::child<QToolButton>(bar, "noticeClose");
+        QVERIFY(!close.isVisible() && bar.noticeRect().isEmpty());
+
         bar.setNotice(u"Port 2181 is in use."_s);
         const int narrow = bar.noticeRect().width();
         QVERIFY(narrow > 100 && narrow < 300);
+
         bar.setNotice(u"This is a very long notice. "_s.repeated(20));
         QCOMPARE(bar.noticeRect(), QRect(0, 2, 500, 36));
         QCOMPARE(bar.sizeHint(), hint);
         QCOMPARE(bar.minimumSizeHint(), minHint);
-        QVERIFY(close->isVisible() && bar.noticeRect().contains(close->geometry()));
+        QVERIFY(close.isVisible() && bar.noticeRect().contains(close.geometry()));
+
         const QSignalSpy closed(&bar, &NoticeBar::closeRequested);
-        QTest::mouseClick(close, Qt::LeftButton);
+        test::click(close);
         QCOMPARE(closed.size(), 1);
     }
 };

@@ -18,11 +18,13 @@
 
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/theme.h"
+#include "tests/support/widgets.h"
 
 namespace tst_flat_style {
 
 using namespace qs;
 using namespace qs::ui;
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -46,7 +48,7 @@ private slots:
         const Theme theme = darkTheme();
         applyTheme(theme);
         QMenu menu;
-        QAction* entry = menu.addAction(QStringLiteral("Undo"));
+        QAction* entry = menu.addAction(u"Undo"_s);
         entry->setEnabled(false);
         menu.resize(menu.sizeHint());
         const QImage image = menu.grab(menu.actionGeometry(entry).adjusted(4, 4, -4, -4)).toImage();
@@ -82,7 +84,7 @@ private slots:
         const Theme theme = lightTheme();
         applyTheme(theme);
         QMenu menu;
-        menu.setActiveAction(menu.addAction(QStringLiteral("Undo")));
+        menu.setActiveAction(menu.addAction(u"Undo"_s));
         menu.resize(menu.sizeHint());
         const QImage image = menu.grab().toImage();
         const int right = image.width() - 1;
@@ -90,13 +92,13 @@ private slots:
         for (const QPoint at : {QPoint(0, middle), QPoint(right, middle), QPoint(right / 2, 0), QPoint(1, 1),
                                 QPoint(right - 1, 1), QPoint(1, image.height() - 2)})
             QVERIFY2(image.pixelColor(at) != theme.surface && image.pixelColor(at) != theme.accent,
-                     qPrintable(QStringLiteral("%1,%2").arg(at.x()).arg(at.y())));
+                     qPrintable(u"%1,%2"_s.arg(at.x()).arg(at.y())));
     }
 
     void dialogFieldsAndButtonsHaveSameHeight() {
         applyTheme(lightTheme());
         QDialog dialog;
-        const int height = QPushButton(QStringLiteral("Start"), &dialog).sizeHint().height();
+        const int height = QPushButton(u"Start"_s, &dialog).sizeHint().height();
         QComboBox choice(&dialog);
         QComboBox typed(&dialog);
         typed.setEditable(true);
@@ -112,16 +114,15 @@ private slots:
         auto* page = new QWidget;
         page->setFixedSize(200, 2000);
         auto* choice = new QComboBox(page);
-        choice->addItems({QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")});
+        choice->addItems({u"a"_s, u"b"_s, u"c"_s});
         auto* number = new QSpinBox(page);
         number->setValue(7);
         auto* tabs = new QTabBar(page);
-        tabs->addTab(QStringLiteral("a"));
-        tabs->addTab(QStringLiteral("b"));
+        tabs->addTab(u"a"_s);
+        tabs->addTab(u"b"_s);
         area.setWidget(page);
         area.resize(300, 300);
-        area.show();
-        QVERIFY(QTest::qWaitForWindowActive(&area));
+        test::showWindow(area);
         // A field passes the wheel event to the page by ignoring it.
         const auto ignoresWheel = [](QWidget* field) {
             const QPointF at = field->rect().center();
@@ -130,6 +131,7 @@ private slots:
             QCoreApplication::sendEvent(field, &wheel);
             return !wheel.isAccepted();
         };
+
         choice->setFocus();
         for (QWidget* field : std::initializer_list<QWidget*>{choice, number, tabs})
             QVERIFY2(ignoresWheel(field), field->metaObject()->className());
@@ -137,6 +139,7 @@ private slots:
         QCOMPARE(number->value(), 7);
         QCOMPARE(tabs->currentIndex(), 0);
         QVERIFY(choice->hasFocus());
+
         number->setFocus();
         QVERIFY(!ignoresWheel(number));
         QCOMPARE(number->value(), 6);
@@ -146,11 +149,10 @@ private slots:
         for (const bool isPlain : {true, false}) {
             QWidget window;
             QToolButton button(&window);
-            button.setText(QStringLiteral("Why?"));
+            button.setText(u"Why?"_s);
             button.setAutoRaise(isPlain);
             button.setFocusPolicy(Qt::TabFocus);
-            window.show();
-            QVERIFY(QTest::qWaitForWindowActive(&window));
+            test::showWindow(window);
             button.clearFocus();
             const QImage before = button.grab().toImage();
             button.setFocus();
@@ -161,7 +163,7 @@ private slots:
     /// Qt clips an item that is narrower than its text including the ampersand.
     void menuFitsMnemonicsInParentheses() {
         QMenu menu;
-        menu.addAction(QStringLiteral("简体中文(&C)"));
+        menu.addAction(u"简体中文(&C)"_s);
         const QFontMetrics metrics = menu.fontMetrics();
         const int textWidth =
             metrics.size(Qt::TextSingleLine | Qt::TextShowMnemonic, menu.actions().first()->text()).width();
@@ -170,24 +172,24 @@ private slots:
         item.text = menu.actions().first()->text();
         item.menuItemType = QStyleOptionMenuItem::Normal;
         const QSize plain =
-            QProxyStyle(QStringLiteral("Fusion")).sizeFromContents(QStyle::CT_MenuItem, &item, {textWidth, 16}, &menu);
+            QProxyStyle(u"Fusion"_s).sizeFromContents(QStyle::CT_MenuItem, &item, {textWidth, 16}, &menu);
         const QSize ours = menu.style()->sizeFromContents(QStyle::CT_MenuItem, &item, {textWidth, 16}, &menu);
         QVERIFY(ours.width() >= plain.width() + metrics.horizontalAdvance(u'&'));
     }
 
     /// Text needs a contrast ratio of 4.5:1 on every background it appears on. Meaningful lines need 3:1.
     void textAndLinesHaveEnoughContrast() {
-        for (const Theme& t : {lightTheme(), darkTheme()}) {
-            for (const QColor& foreground : {t.text, t.mutedText, t.leaderNode, t.followerNode, t.lookingNode,
-                                             t.downNode, t.frozenNode, t.statusOk, t.statusError})
+        for (const Theme& theme : {lightTheme(), darkTheme()}) {
+            for (const QColor& foreground :
+                 {theme.text, theme.mutedText, theme.leaderNode, theme.followerNode, theme.lookingNode, theme.downNode,
+                  theme.frozenNode, theme.statusOk, theme.statusError})
                 for (const QColor& background :
-                     {t.background, t.surface, t.raisedSurface, t.selectionBackground, t.quorumSideBackground,
-                      t.electingSideBackground, t.noQuorumSideBackground})
+                     {theme.background, theme.surface, theme.raisedSurface, theme.selectionBackground,
+                      theme.quorumSideBackground, theme.electingSideBackground, theme.noQuorumSideBackground})
                     QVERIFY2(contrast(foreground, background) >= 4.5,
-                             qPrintable(QStringLiteral("%1 on %2: %3")
-                                            .arg(foreground.name(), background.name())
+                             qPrintable(u"%1 on %2: %3"_s.arg(foreground.name(), background.name())
                                             .arg(contrast(foreground, background))));
-            QVERIFY(contrast(t.linkStroke, t.surface) >= 3);
+            QVERIFY(contrast(theme.linkStroke, theme.surface) >= 3);
         }
     }
 };
