@@ -5,16 +5,11 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "app/gui/window/host_window.h"
-#include "app/gui/window/live_session.h"
-#include "app/gui/window/main_window.h"
-#include "tests/support/temporary_settings.h"
+#include "tests/support/windows.h"
 
 namespace {
 
 using namespace qs;
-using namespace qs::backend;
-using namespace qs::model;
 using namespace qs::window;
 
 constexpr int RunSeconds = 600;
@@ -32,33 +27,30 @@ scenario::Scenario tenMinuteRun(int nodeCount, int writeIntervalSeconds) {
 }
 
 void measure(int nodeCount, int writeIntervalSeconds) {
-    ThemeManager theme;
-    LanguageManager language(QStringLiteral("en"));
-    HostWindow host;
-    SimulatorBackendOptions options;
-    options.clientPort = 0;
-    LiveSession session(withScenario(options, {tenMinuteRun(nodeCount, writeIntervalSeconds), true}), host, theme,
-                        language, {});
-    const ViewContext& context = session.window().context();
-    const auto waitUntilReady = [&context] {
-        while (context.live.branches().mode() != BranchState::Mode::Ready)
+    test::LiveWindow app;
+    app.open(withScenario(app.options, {tenMinuteRun(nodeCount, writeIntervalSeconds), true}));
+    // This wait does not poll, because the delay would be part of the measurement.
+    const auto waitUntilReady = [&app] {
+        while (!app.isReady())
             QApplication::processEvents(QEventLoop::WaitForMoreEvents);
         QApplication::processEvents();
     };
     waitUntilReady();
+
     std::vector<qint64> times;
     for (int i = 1; i <= 7; ++i) {
-        context.run.viewState.setCursor(Cursor{VirtualTime::ofMs(RunSeconds * 1000 - i)});
+        app.seek(1s * RunSeconds - 1ms * i);
         QApplication::processEvents();
         QElapsedTimer timer;
         timer.start();
-        emit context.live.branches().forkRequested(false);
+        emit app.branches().forkRequested(false);
         waitUntilReady();
         times.push_back(timer.elapsed());
     }
+
     std::ranges::sort(times);
     std::printf("%d nodes, a write every %d s, %llu records: median %lld ms, maximum %lld ms\n", nodeCount,
-                writeIntervalSeconds, static_cast<unsigned long long>(context.run.newestSeq()), times[times.size() / 2],
+                writeIntervalSeconds, static_cast<unsigned long long>(app.run().newestSeq()), times[times.size() / 2],
                 times.back());
 }
 
@@ -66,7 +58,6 @@ void measure(int nodeCount, int writeIntervalSeconds) {
 
 int main(int argc, char** argv) {
     const QApplication application(argc, argv);
-    const qs::test::TemporarySettings settings;
     measure(3, 10);
     measure(3, 1);
     measure(5, 1);

@@ -6,8 +6,8 @@
 
 #include "app/gui/views/topology/topology_canvas.h"
 #include "tests/support/allocations.h"
-#include "tests/support/batches.h"
 #include "tests/support/cpu_clock.h"
+#include "tests/support/handwritten_trace.h"
 
 using namespace qs;
 using namespace qs::model;
@@ -16,15 +16,10 @@ using qs::test::cpuMs;
 
 namespace {
 
-class NoSink : public CommandSink {
-public:
-    void submit(const command::Command&) override {}
-};
-
 trace::Batch busyEnsemble(const Membership& membership, int messages) {
-    test::Batches b;
-    for (const NodeId n : membership.allMembers().nodes())
-        b.add({}, n.value, trace::NodeStarted{1});
+    test::HandwrittenTrace trace;
+    for (const NodeId node : membership.allMembers().nodes())
+        trace.add(node, trace::NodeStarted{1});
     constexpr trace::MessageKind Kinds[] = {trace::MessageKind::Proposal, trace::MessageKind::Ack,
                                             trace::MessageKind::Commit, trace::MessageKind::Notification,
                                             trace::MessageKind::Diff};
@@ -32,15 +27,15 @@ trace::Batch busyEnsemble(const Membership& membership, int messages) {
         const int from = 1 + i % 9;
         const int to = 1 + (i + 1 + i / 9 % 8) % 9;
         const auto zxid = Zxid::of(Epoch{1}, static_cast<std::uint32_t>(i + 1));
-        auto m = b.message(to == from ? to % 9 + 1 : to, Kinds[i % 5], zxid,
-                           VirtualTime::ofMs(messages + 2000 + i * 8000 / messages));
-        if (auto* vote = std::get_if<trace::SentVote>(&m.content)) vote->voteFor = NodeId{3};
-        b.add(VirtualTime::ofMs(i), from, m);
+        auto message = trace.message(to == from ? to % 9 + 1 : to, Kinds[i % 5], zxid,
+                                     1ms * (messages + 2000 + i * 8000 / messages));
+        if (auto* vote = std::get_if<trace::SentVote>(&message.content)) vote->voteFor = NodeId{3};
+        trace.at(1ms * i).add(from, message);
     }
-    for (const NodeId n : membership.allMembers().nodes())
-        b.add(VirtualTime::ofMs(messages), n.value,
-              trace::TimerSet{TimerKind::LeaderTimeout, VirtualTime::ofMs(messages + 5000)});
-    return b.take();
+    for (const NodeId node : membership.allMembers().nodes())
+        trace.at(1ms * messages)
+            .add(node, trace::TimerSet{TimerKind::LeaderTimeout, VirtualTime::ofMs(messages + 5000)});
+    return trace.takeBatch();
 }
 
 /// Returns a batch with one role change, which changes a node's label.
@@ -74,7 +69,7 @@ private slots:
         const Membership membership = Membership::ofSize(9, 0);
         TraceIndex index({membership});
         ViewState state;
-        NoSink sink;
+        ReadOnlySink sink;
         TopologyCanvas canvas(index, state, sink);
         canvas.resize(1280, 800);
         canvas.setTheme(darkTheme());

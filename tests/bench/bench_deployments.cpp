@@ -5,6 +5,7 @@
 
 #include "app/gui/tabs/compare/deployment_comparison.h"
 #include "app/gui/tabs/compare/deployments_page.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::tabs;
@@ -28,12 +29,12 @@ private slots:
         page.resize(1280, 610);
         page.show();
         const auto isComplete = [&comparison] { return comparison.isComplete(); };
-        QVERIFY(QTest::qWaitFor(isComplete, 60'000));
+        QVERIFY(test::eventually(isComplete));
 
         QElapsedTimer timer;
         timer.start();
         comparison.setDeployment(0, compare::parseDeployment(deployment.toStdString()).value());
-        QVERIFY(QTest::qWaitFor(isComplete, 60'000));
+        QVERIFY(test::eventually(isComplete));
         page.repaint();
         qInfo("the table is full after %lld ms", timer.elapsed());
     }

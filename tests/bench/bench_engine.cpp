@@ -57,7 +57,8 @@ constexpr VirtualTime FaultDuration = VirtualTime::ofMs(8000);
 /// Every twenty seconds a random fault is injected, and repaired eight seconds later.
 class Load {
 public:
-    explicit Load(std::uint64_t seed, bool checksOn) : m_rng(seed), m_simulator(makeConfig(seed)) {
+    explicit Load(std::uint64_t seed, bool checksOn)
+        : m_rng(seed), m_simulator(simulator::SimulatorConfig{.seed = seed}) {
         if (checksOn) m_suite.emplace(m_simulator.ensembleSettings());
         advance(VirtualTime::ofMs(2000));
         for (int i = 1; i <= Clients; ++i)
@@ -88,11 +89,6 @@ public:
     VirtualTime now() const { return m_simulator.now(); }
 
 private:
-    static simulator::SimulatorConfig makeConfig(std::uint64_t seed) {
-        simulator::SimulatorConfig c;
-        c.seed = seed;
-        return c;
-    }
     bool execute(const std::string& text) {
         const auto command = command::parse(text);
         return command && m_simulator.execute(*command, trace::CommandSource::Campaign).ok();
@@ -161,9 +157,7 @@ BENCHMARK_CAPTURE(loadAndFaults, all_checks_on, true)->Unit(benchmark::kMillisec
 // --- Checkpoints and memory ----------------------------------------------------------------------------------------
 
 simulator::Simulator settled(int voters) {
-    simulator::SimulatorConfig c;
-    c.voterCount = voters;
-    simulator::Simulator simulator(c);
+    simulator::Simulator simulator(simulator::SimulatorConfig{.voterCount = voters});
     simulator.runUntil(VirtualTime::ofMs(3000));
     return simulator;
 }

@@ -10,6 +10,7 @@
 #include "engine/trace/record/batch.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
+#include "tests/support/widgets.h"
 
 using namespace qs;
 using namespace qs::model;
@@ -84,13 +85,12 @@ private slots:
     void initTestCase() {
         m_grid.resize(1200, 300);
         m_grid.setPalette(QPalette(darkTheme().raisedSurface, darkTheme().background));
-        m_grid.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&m_grid));
+        test::showWindow(m_grid);
         const trace::Batch run = LongRun().take();
         const double begin = cpuMs();
         m_index.append(run);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.content().columnCount(), std::size_t{Transactions}, 60'000);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.content().lastActivitySeq(), m_index.records().lastSeq(), 60'000);
+        EVENTUALLY_COMPARE(m_grid.content().columnCount(), std::size_t{Transactions});
+        EVENTUALLY_COMPARE(m_grid.content().lastActivitySeq(), m_index.records().lastSeq());
         qInfo("loading the run into the index and the grid: %.0f ms", cpuMs() - begin);
     }
 

@@ -16,6 +16,7 @@
 #include "engine/base/rng.h"
 #include "tests/bench/servers/client.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::backend;
@@ -99,7 +100,7 @@ private slots:
         const Cluster cluster = startCluster(u"gui"_s, port).value();
         LiveSession session(DaemonBackendOptions{cluster, *cluster.servers()}, m_host, m_theme, m_language, {});
         const TraceIndex& index = session.run().index;
-        QTRY_VERIFY(index.leader());
+        EVENTUALLY_VERIFY(index.leader());
         QElapsedTimer clock;
         clock.start();
         Writer writer(port);
@@ -111,12 +112,11 @@ private slots:
                   memoryMiB(pid, "VmHWM"), longest, qulonglong{index.extent().lastSeq - index.records().lastSeq()});
         }
         QCOMPARE(writer.acknowledged(), writeCount());
-        QTRY_VERIFY_WITH_TIMEOUT(index.node(NodeId{1}).lastAppliedZxid.counter() > static_cast<unsigned>(writeCount()),
-                                 60'000);
+        EVENTUALLY_VERIFY(index.node(NodeId{1}).lastAppliedZxid.counter() > static_cast<unsigned>(writeCount()));
         QVERIFY2(index.violations().empty(),
                  index.violations().empty() ? "" : index.violations()[0].text.english.c_str());
         emit session.window().runFiles().recordingSaveRequested(recordingPath());
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(recordingPath()), 60'000);
+        EVENTUALLY_VERIFY(QFile::exists(recordingPath()));
         QCOMPARE(manage(u"remove gui"_s), 0);
     }
 

@@ -7,8 +7,9 @@
 #include "app/gui/views/sequence/sequence_diagram.h"
 #include "app/model/run/run.h"
 #include "tests/support/allocations.h"
-#include "tests/support/batches.h"
 #include "tests/support/cpu_clock.h"
+#include "tests/support/handwritten_trace.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::model;
@@ -22,33 +23,34 @@ constexpr std::uint64_t Records = 1'000'000;
 /// Returns a synthetic trace of five replicas: bursts of writes that are proposed, acknowledged and committed, with an
 /// occasional election.
 trace::Batch longRun() {
-    test::Batches b;
-    for (int n = 1; n <= 5; ++n)
-        b.add({}, n, trace::NodeStarted{1});
-    VirtualTime at;
-    std::uint64_t last = 5;
-    for (std::uint32_t i = 1; last < Records; ++i) {
-        at = at + VirtualTime::ofMs(i % 100 == 0 ? 400 : 3);
+    test::HandwrittenTrace trace;
+    trace.startNodes(5);
+
+    VirtualTime start;
+    for (std::uint32_t i = 1; trace.records().size() < Records; ++i) {
+        start = start + test::Time(i % 100 == 0 ? 400ms : 3ms);
+        const VirtualTime arrival = start + test::Time(2ms);
         const auto zxid = Zxid::of(Epoch{1 + i / 5000}, i);
+        trace.at(start);
         if (i % 5000 == 1) {
-            for (int n = 1; n <= 5; ++n) {
-                const auto role = n == 3 ? trace::Role::Leading : trace::Role::Following;
-                b.add(at, n, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
-                b.add(at, n, trace::RoleChanged{role, trace::Phase::Broadcast, NodeId{3}, zxid.epoch(), zxid});
+            for (int node = 1; node <= 5; ++node) {
+                const auto role = node == 3 ? trace::Role::Leading : trace::Role::Following;
+                trace.add(node, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
+                trace.add(node, trace::RoleChanged{role, trace::Phase::Broadcast, NodeId{3}, zxid.epoch(), zxid});
             }
         }
-        const trace::TxnRef txn = b.create(zxid, "/znode");
-        b.add(at, 3, trace::Proposed{txn, zxid});
+
+        const trace::TxnRef txn = trace.createTxn(zxid, "/znode");
+        trace.add(3, trace::Proposed{txn, zxid});
         for (const int to : {1, 2, 4, 5}) {
-            const auto sent = b.add(at, 3, b.message(to, MessageKind::Proposal, zxid, at + VirtualTime::ofMs(2)));
-            b.add(at + VirtualTime::ofMs(2), to, trace::MessageReceived{sent, NodeId{3}, MessageKind::Proposal, {}});
-            const auto ack = b.add(at + VirtualTime::ofMs(2), to, b.message(3, MessageKind::Ack, zxid, {}));
-            last = b.add(at + VirtualTime::ofMs(2), 3,
-                         trace::MessageReceived{ack, NodeId{static_cast<std::uint8_t>(to)}, MessageKind::Ack, {}});
+            const auto sent = trace.at(start).add(3, trace.message(to, MessageKind::Proposal, zxid, arrival));
+            trace.at(arrival).add(to, trace::MessageReceived{sent, NodeId{3}, MessageKind::Proposal, {}});
+            const auto ack = trace.add(to, trace.message(3, MessageKind::Ack, zxid, {}));
+            trace.add(3, trace::MessageReceived{ack, test::nodeId(to), MessageKind::Ack, {}});
         }
-        b.add(at + VirtualTime::ofMs(2), 3, trace::Committed{txn, zxid, 62});
+        trace.add(3, trace::Committed{txn, zxid, 62});
     }
-    return b.take();
+    return trace.takeBatch();
 }
 
 template <class T>
@@ -70,7 +72,7 @@ private slots:
         diagram.resize(1200, 400);
         double begin = cpuMs();
         diagram.show();
-        QTRY_VERIFY_WITH_TIMEOUT(diagram.sequenceIndex().rows().back().seq == run.index.records().lastSeq(), 60'000);
+        EVENTUALLY_VERIFY(diagram.sequenceIndex().rows().back().seq == run.index.records().lastSeq());
         qInfo("sequence diagram: %zu rows indexed in %.0f ms", diagram.sequenceIndex().rows().size(), cpuMs() - begin);
 
         QImage frame(1200, 400, QImage::Format_ARGB32_Premultiplied);

@@ -28,6 +28,7 @@
 #include "tests/support/debug_pages.h"
 #include "tests/support/memory.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::backend;
@@ -173,9 +174,9 @@ private slots:
         FirstPaint paint;
         qApp->installEventFilter(&paint);
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
-        QTRY_VERIFY(paint.ms > 0);
+        EVENTUALLY_VERIFY(paint.ms > 0);
         qApp->removeEventFilter(&paint);
-        QTRY_VERIFY(session.run().index.leader());
+        EVENTUALLY_VERIFY(session.run().index.leader());
         const double leaderMs = msSinceStart();
         QTest::qWait(5000);
         const double idle = test::residentMb();
@@ -196,7 +197,7 @@ private slots:
         simulator.clientPort = 0;
         if (!isSlowMotion) simulator.speed = SpeedSettings{false, false, 1};
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
-        QTRY_VERIFY_WITH_TIMEOUT(session.run().index.leader(), 60'000);
+        EVENTUALLY_VERIFY(session.run().index.leader());
         runEventLoop(isSlowMotion ? 15'000 : 3000);  // lets the followers synchronize and the animations end
         const FrameCounter counter(*session.window().window());
         const std::clock_t before = std::clock();
@@ -299,7 +300,7 @@ private slots:
             value += "订单 of the day, with a port and more in its line\\n";
         LiveSession session(optionsFor("client ada: create /large \"" + value + "\"\n"), m_screen, m_theme, m_language,
                             {});
-        QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/large"), 60'000);
+        EVENTUALLY_VERIFY(atLeader(session, "/large"));
         auto* editor = showZnode(session, "/large").findChild<ZnodeEditor*>();
         editor->editBytesWithConfirmation(std::string(ValueBytes, 'x'));
         QTest::qWait(1000);

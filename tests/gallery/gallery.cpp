@@ -31,6 +31,7 @@
 #include "tests/support/compare_pages.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/widgets.h"
 
 using namespace qs;
 using namespace qs::backend;
@@ -134,7 +135,7 @@ Arrange recipe(const QString& name) {
 
 QWidget* pendingMessages(SnapshotWindow& scene) {
     scene.window().frame().panelColumn().open(u"events"_s);
-    scene.window().findChild<EventsPanel*>()->showMessages();
+    test::child<EventsPanel>(scene.window()).showMessages();
     return &scene.window();
 }
 
@@ -153,7 +154,7 @@ Arrange comparison(ComparisonPhase what) {
         // virtual time on every invocation.
         const auto press = [page](const char* name, int forMs) {
             const VirtualTime from = page->displayedState() ? page->displayedState()->now : VirtualTime();
-            if (name) page->findChild<QAbstractButton*>(QLatin1String(name))->click();
+            if (name) test::child<QAbstractButton>(*page, name).click();
             for (const auto& [speed, ms] :
                  {std::pair(8.0, forMs - 2500), std::pair(1.0, forMs - 250), std::pair(0.2, forMs)}) {
                 page->comparisonThread().setSpeed(speed);
@@ -182,7 +183,7 @@ QWidget* dataCenters(SnapshotWindow& scene) {
 
 QWidget* learnSearch(SnapshotWindow& scene) {
     scene.window().frame().open(u"learn"_s);
-    scene.window().frame().currentView()->findChild<QLineEdit*>()->setText(u"lo"_s);
+    test::child<QLineEdit>(*scene.window().frame().currentView()).setText(u"lo"_s);
     return &scene.window();
 }
 
@@ -196,10 +197,10 @@ void selectLast(SnapshotWindow& scene) {
 /// Selects a znode and a tab of its details.
 std::function<void(SnapshotWindow&)> details(const QString& path, int tab) {
     return [=](SnapshotWindow& scene) {
-        scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
+        test::child<QTreeView>(scene.window(), "znodeTree").expandToDepth(2);
         scene.run().viewState.selectZnode(path);
-        scene.window().findChild<QAbstractButton*>(u"znodeEdit"_s)->click();
-        scene.window().findChild<QTabWidget*>(u"znodeDetails"_s)->setCurrentIndex(tab);
+        test::child<QAbstractButton>(scene.window(), "znodeEdit").click();
+        test::child<QTabWidget>(scene.window(), "znodeDetails").setCurrentIndex(tab);
     };
 }
 
@@ -358,7 +359,7 @@ QList<Shot> shotsOfPaxos() {
 }
 
 QWidget* lessonList(SnapshotWindow& scene) {
-    scene.window().findChild<QAbstractButton*>(u"lessonName"_s)->click();
+    test::child<QAbstractButton>(scene.window(), "lessonName").click();
     return &scene.window();
 }
 
@@ -421,7 +422,7 @@ QWidget* debugging(SnapshotWindow& scene) {
     test::openDebugPage(scene.window(), "showPrograms");
     scene.waitForStableLayout();
     scene.run().viewState.selectClient("billing");
-    scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
+    test::child<QTreeView>(scene.window(), "znodeTree").expandToDepth(2);
     scene.run().viewState.selectZnode(u"/config/billing"_s);
     return &scene.window();
 }
@@ -431,10 +432,10 @@ QWidget* newestIncident(SnapshotWindow& scene) {
     MainWindow& window = scene.window();
     test::openDebugPage(window, "showIncidents");
     if (!test::waitForReport(window, "incidentDetails")) qFatal("the history was not read");
-    window.findChild<QListWidget*>(u"incidentList"_s)->setCurrentRow(1);
+    test::child<QListWidget>(window, "incidentList").setCurrentRow(1);
 
-    const auto* waterfall = window.findChild<QWidget*>(u"waterfall"_s);
-    if (!QTest::qWaitFor([waterfall] { return waterfall->isVisible(); })) qFatal("the incident has no waterfall");
+    const auto& waterfall = test::child(window, "waterfall");
+    if (!test::eventually([&waterfall] { return waterfall.isVisible(); })) qFatal("the incident has no waterfall");
     scene.waitForStableLayout();
     return &window;
 }

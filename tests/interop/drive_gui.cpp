@@ -27,6 +27,7 @@
 #include "app/gui/window/main_window.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::cli;
@@ -36,8 +37,6 @@ using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int TimeoutMs = 60'000;
 
 MainWindow& mainWindow() {
     for (QWidget* each : QApplication::topLevelWidgets())
@@ -53,7 +52,7 @@ QAbstractButton* findEnabledButton(const QString& label) {
 
 void press(const QString& label) {
     test::openDebugPage(mainWindow(), "showPrograms");
-    if (!QTest::qWaitFor([&] { return findEnabledButton(label) != nullptr; }, TimeoutMs))
+    if (!test::eventually([&] { return findEnabledButton(label) != nullptr; }))
         qFatal("no enabled button is labeled: %s", qPrintable(label));
     QTest::mouseClick(findEnabledButton(label), Qt::LeftButton);
 }
@@ -64,7 +63,7 @@ void click(const QString& name) {
         button = mainWindow().findChild<QAbstractButton*>(name);
         return button && button->isVisible() && button->isEnabled();
     };
-    if (!QTest::qWaitFor(isReady, TimeoutMs)) qFatal("no enabled button is named: %s", qPrintable(name));
+    if (!test::eventually(isReady)) qFatal("no enabled button is named: %s", qPrintable(name));
     button->click();
 }
 
@@ -118,7 +117,8 @@ void execute(const QString& line) {
     if (line.startsWith(u"@type")) return mainWindow().findChild<QLineEdit*>(argument)->setText(line.section(u' ', 2));
     if (line.startsWith(u"@path")) return enterPath(argument);
     if (line == u"@close") return void(mainWindow().window()->close());
-    line == u"@show" ? show() : press(line);
+    if (line == u"@show") return show();
+    press(line);
 }
 
 }  // namespace

@@ -17,6 +17,7 @@
 #include "tests/bench/servers/client.h"
 #include "tests/support/ports.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::backend;
@@ -157,7 +158,7 @@ class PointerTour : public QObject {
     }
 
     void click(const char* name) {
-        QVERIFY2(QTest::qWaitFor([&] { return find<QAbstractButton>(name) != nullptr; }, 60'000), name);
+        QVERIFY2(test::eventually([&] { return find<QAbstractButton>(name) != nullptr; }), name);
         QAbstractButton& button = *find<QAbstractButton>(name);
         clickAt(button, button.rect().center());
     }

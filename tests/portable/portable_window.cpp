@@ -5,6 +5,7 @@
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/session_switcher.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
 
 using namespace qs;
 using namespace qs::backend;
@@ -21,7 +22,7 @@ private slots:
         SessionSwitcher sessions(ui);
         sessions.start(SimulatorBackendOptions(), LiveSession::StartMode::Immediately);
         WindowFrame& frame = sessions.session().window().frame();
-        QTRY_VERIFY_WITH_TIMEOUT(frame.findChild<QWidget*>(u"largeCrash"_s)->isEnabled(), 60'000);
+        EVENTUALLY_VERIFY(frame.findChild<QWidget*>(u"largeCrash"_s)->isEnabled());
         for (const QString& tab : {u"debug"_s, u"clusters"_s}) {
             frame.open(tab);
             QVERIFY(frame.currentView()->findChild<QWidget*>(u"getDesktop"_s));
