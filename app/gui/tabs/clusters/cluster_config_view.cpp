@@ -21,9 +21,12 @@ ClusterConfigView::ClusterConfigView(QWidget* parent)
     m_table->setAccessibleName(tr("Settings"));
     m_table->setRootIsDecorated(false);
     m_table->setColumnWidth(0, ui::scaled(280));
+
     m_setting->setPlaceholderText(tr("KEY=VALUE, such as maxSessionTimeout=60000"));
     m_setting->setAccessibleName(tr("Setting"));
+
     ui::vbox(this, {0, 8, 0, 0}, {ui::hbox({{m_setting, 1}, m_set, m_unset}), {m_table, 1}});
+
     connect(m_table, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem* item) {
         m_setting->setText(item->text(0) + u'=' +
                            (cluster::isSecretSetting(item->text(0)) ? QString() : item->text(2)));
@@ -33,11 +36,13 @@ ClusterConfigView::ClusterConfigView(QWidget* parent)
     connect(m_setting, &QLineEdit::returnPressed, m_set, &QPushButton::click);
     connect(m_set, &QPushButton::clicked, this, [this] { emit changeRequested({m_setting->text().trimmed()}); });
     connect(m_unset, &QPushButton::clicked, this, [this] { emit changeRequested({u"--unset"_s, typedKey()}); });
+
     updateButtons();
 }
 
 void ClusterConfigView::setSettings(const QList<cluster::ConfigEntry>& settings) {
     if (std::exchange(m_settings, settings) == settings) return;
+
     m_table->clear();
     for (const cluster::ConfigEntry& entry : settings) {
         auto* item =
@@ -46,6 +51,7 @@ void ClusterConfigView::setSettings(const QList<cluster::ConfigEntry>& settings)
         item->setToolTip(0, cluster::isEditableKey(entry.key) ? tr("Double-click to edit")
                                                               : tr("To change this setting, edit the zoo.cfg files."));
     }
+
     updateButtons();
 }
 

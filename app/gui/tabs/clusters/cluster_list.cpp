@@ -28,27 +28,33 @@ public:
         const Theme theme = ui::themeOf(option.palette);
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
+
         if (option.state & QStyle::State_Selected) {
             ui::drawRoundedRect(*painter, QPen(theme.accent, option.state & QStyle::State_HasFocus ? 2 : 1),
                                 theme.selectionBackground, QRectF(option.rect).adjusted(1.5, 1.5, -1.5, -1.5), 6);
         }
+
         QRectF line = option.rect.adjusted(ui::scaled(Padding), ui::scaled(Padding), -ui::scaled(Padding), 0);
         line.setHeight(ui::scaled(LineHeight));
+
         const QString state = index.data(ClusterList::StateRole).toString();
         const auto color = index.data(ClusterList::StateColorRole).value<QColor>();
         ui::drawText(*painter, ui::uiFont(ui::FontSize::Small), color.isValid() ? color : theme.mutedText, line,
                      Qt::AlignRight | Qt::AlignVCenter, state);
         const int stateWidth = painter->fontMetrics().horizontalAdvance(state) + ui::scaled(Padding);
+
         const bool isHeading = !(index.flags() & Qt::ItemIsSelectable);
         painter->setFont(ui::uiFont(isHeading ? ui::FontSize::Small : ui::FontSize::Body, true));
         painter->setPen(isHeading ? theme.mutedText : theme.text);
         ui::drawTextLine(*painter, line.adjusted(0, 0, -stateWidth, 0), index.data().toString(), Qt::ElideRight);
+
         painter->setFont(ui::uiFont(ui::FontSize::Small));
         painter->setPen(theme.mutedText);
         for (const QString& detail : index.data(ClusterList::DetailsRole).toStringList()) {
             line.translate(0, line.height());
             ui::drawTextLine(*painter, line, detail, Qt::ElideRight);
         }
+
         painter->restore();
     }
 
@@ -108,6 +114,7 @@ ClusterList::ClusterList(QWidget* parent) : QListWidget(parent) {
 QList<ClusterList::Entry> ClusterList::entriesFor(const QList<cluster::ClusterStatus>& clusters) const {
     const Theme theme = ui::themeOf(palette());
     QList<Entry> out{{{Qt::DisplayRole, tr("Local clusters")}}};
+
     for (const cluster::ClusterStatus& cluster : clusters) {
         const QList<ServerStatus>& servers = cluster.report.servers;
         QStringList details{tr("Invalid configuration")};
@@ -115,6 +122,7 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<cluster::ClusterSt
             details = {tr("%1, %n server(s)", nullptr, static_cast<int>(servers.size())).arg(protocolTitle(cluster)),
                        clientPortsText(servers)};
         }
+
         const QColor color = clusterStateColor(cluster, theme);
         const QString state = clusterStateText(cluster);
         out.append({{Qt::DisplayRole, cluster.name},
@@ -124,6 +132,7 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<cluster::ClusterSt
                     {StateColorRole, color},
                     {Qt::AccessibleDescriptionRole, (QStringList{state} + details).join(u", ")}});
     }
+
     const QList<client::SavedConnection> connections = client::savedConnections();
     if (!connections.isEmpty()) out.append({{Qt::DisplayRole, tr("Connections")}});
     for (const client::SavedConnection& each : connections) {
@@ -140,6 +149,7 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<cluster::ClusterSt
 void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
     const QList<Entry> entries = entriesFor(clusters);
     if (std::exchange(m_entries, entries) == entries) return;
+
     int row = -1;
     {
         const QSignalBlocker blocker(this);
@@ -147,6 +157,7 @@ void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
         for (const Entry& entry : entries) {
             auto* added = new QListWidgetItem(this);
             model()->setItemData(indexFromItem(added), entry);
+
             const std::pair key{entry.value(ClusterRole).toString(), entry.value(AddressRole).toString()};
             if (key.first.isEmpty() && key.second.isEmpty()) {
                 added->setFlags(Qt::NoItemFlags);
@@ -156,6 +167,7 @@ void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
         }
         setCurrentRow(row);
     }
+
     select(m_wanted.first, m_wanted.second);
     announceSelection();
 }
@@ -163,6 +175,7 @@ void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
 void ClusterList::select(const QString& cluster, const QString& address) {
     m_wanted = {cluster, address};
     if (cluster.isEmpty() && address.isEmpty()) return;
+
     for (int row = 0; row < count(); ++row) {
         if (item(row)->data(ClusterRole).toString() != cluster || item(row)->data(AddressRole).toString() != address)
             continue;

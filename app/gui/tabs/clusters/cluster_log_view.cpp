@@ -27,10 +27,12 @@ ClusterLogView::ClusterLogView(QWidget* parent)
     m_level->addItems({tr("All levels"), tr("Warnings and errors"), tr("Errors")});
     m_level->setAccessibleName(tr("Level"));
     ui::setUpFilterField(*m_search, tr("Search logs"));
+
     m_text->setAccessibleName(tr("Logs"));
     m_text->setPlaceholderText(tr("No matching entries at the end of the logs."));
     m_text->setReadOnly(true);
     m_text->setMaximumBlockCount(MaxEntries);
+
     // Scrolls only if the view was at the end, so that the user can read older entries.
     QScrollBar* bar = m_text->verticalScrollBar();
     connect(bar, &QScrollBar::actionTriggered, this,
@@ -40,10 +42,12 @@ ClusterLogView::ClusterLogView(QWidget* parent)
     };
     connect(bar, &QScrollBar::rangeChanged, this, scroll, Qt::QueuedConnection);
     connect(m_text, &QPlainTextEdit::textChanged, this, scroll, Qt::QueuedConnection);
+
     auto* folder = new QPushButton(tr("Open folder"));
     connect(folder, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_directory)); });
     ui::vbox(this, {0, 8, 0, 0}, {ui::hbox({m_source, m_level, m_search, folder}), {m_text, 1}});
+
     ui::onEvent(this, QEvent::PaletteChange, [this] { refilter(); });
     for (QComboBox* box : {m_source, m_level})
         connect(box, &QComboBox::currentIndexChanged, this, &ClusterLogView::refilter);
@@ -53,9 +57,11 @@ ClusterLogView::ClusterLogView(QWidget* parent)
 void ClusterLogView::reset(const QString& directory) {
     m_directory = directory;
     m_entries.clear();
+
     m_source->setCurrentIndex(0);
     while (m_source->count() > 1)
         m_source->removeItem(1);
+
     refilter();
 }
 
@@ -74,8 +80,10 @@ void ClusterLogView::listServer(NodeId server) {
 
 void ClusterLogView::append(const QList<cluster::LogEntry>& entries) {
     if (entries.isEmpty()) return;
+
     for (const cluster::LogEntry& entry : entries)
         listServer(entry.server);
+
     m_entries += entries;
     m_entries.remove(0, std::max<qsizetype>(0, m_entries.size() - MaxEntries));
     showMatching(m_entries.last(std::min(entries.size(), m_entries.size())));
@@ -85,6 +93,7 @@ void ClusterLogView::showMatching(const QList<cluster::LogEntry>& entries) {
     const Theme theme = ui::themeOf(palette());
     const std::array levelColors{theme.text, theme.statusWarning, theme.statusError};
     const int server = m_source->currentData().toInt();
+
     QTextCursor end(m_text->document());
     end.movePosition(QTextCursor::End);
     end.beginEditBlock();
@@ -93,8 +102,10 @@ void ClusterLogView::showMatching(const QList<cluster::LogEntry>& entries) {
         if ((server != 0 && entry.server.value != server) || static_cast<int>(entry.level) < m_level->currentIndex() ||
             !text.contains(m_search->text(), Qt::CaseInsensitive))
             continue;
+
         if (!end.atStart()) end.insertBlock();
         const QString source = entry.server ? tr("server %1").arg(entry.server.value) : tr("cluster");
+
         QTextCharFormat format;
         format.setForeground(theme.mutedText);
         end.insertText(u"%1  %2  "_s.arg(entry.time.section(u' ', 1), source), format);

@@ -45,9 +45,11 @@ void ClusterMonitor::select(const QString& name) {
 
 void ClusterMonitor::poll() {
     if (m_running || !m_view.isVisible()) return;
+
     m_running = m_next;
     const auto promise = std::make_shared<QPromise<void>>();
     m_watcher.setFuture(promise->future());
+
     std::function<void()> task = [promise, running = m_running] {
         handoff::acquireFence();
         promise->start();
@@ -55,6 +57,7 @@ void ClusterMonitor::poll() {
         handoff::releaseFence();
         promise->finish();
     };
+
     handoff::releaseFence();
     pool().start(std::move(task));
 }
@@ -62,9 +65,11 @@ void ClusterMonitor::poll() {
 void ClusterMonitor::Poll::run() {
     constexpr int DaemonTimeoutMs = 4'000;  // A daemon does not respond while it waits for a server to stop.
     constexpr qint64 MaxLogBytes = 128 << 10;
+
     clusters = cluster::readAllClusters();
     details = {};
     if (!selected) return;
+
     details.status = cluster::readClusterStatus(*selected, DaemonTimeoutMs);
     details.directory = selected->directory();
     details.ownerPid = selected->owner();
@@ -72,10 +77,12 @@ void ClusterMonitor::Poll::run() {
         details.isBusy = true;
         details.progress = cluster::RestartProgress::fromNote(command->note);
     }
+
     const auto set = selected->servers();
     if (const auto entries = set ? cluster::readConfigEntries(*set) : set.error()) details.settings = *entries;
     if (set) details.servers = *set;
     if (!set && !details.status.error) details.status.error = set.error();
+
     for (const QString& folder : {selected->recordingsDirectory(), selected->historyDirectory()})
         for (const QString& name : QDir(folder).entryList({QStringLiteral("*.qsrec")}, QDir::Files, QDir::Time))
             details.recordings << QDir(folder).dirName() + u'/' + name;
@@ -85,6 +92,7 @@ void ClusterMonitor::Poll::run() {
 void ClusterMonitor::onPolled() {
     constexpr int DetailsIntervalMs = 250;
     constexpr int ListIntervalMs = 1'000;
+
     handoff::acquireFence();
     const std::shared_ptr<Poll> done = m_running;
     emit clustersRead(done->clusters);

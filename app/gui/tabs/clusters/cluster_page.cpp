@@ -48,6 +48,7 @@ ClusterPage::ClusterPage(QWidget* parent)
     m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
     for (ui::PageButton* button : {m_startStop, m_rolling, m_add, m_remove, m_open, m_bannerButton, m_record})
         button->setCompact(true);
+
     QLayout* header = createHeader();
     QLayout* address = ui::hbox({new ui::Label(m_address->accessibleName()),
                                  {m_address, 1},
@@ -55,6 +56,7 @@ ClusterPage::ClusterPage(QWidget* parent)
                                  m_rolling,
                                  m_add});
     ui::vbox(this, {20, 12, 20, 8}, {header, address, createBanner(), m_servers, {createTabs(), 1}})->setSpacing(10);
+
     connect(m_servers, &ClusterServerTable::commandRequested, this, &ClusterPage::commandRequested);
     connect(m_servers, &ClusterServerTable::removalRequested, this, [this](NodeId server) {
         confirm(tr("Remove server"),
@@ -64,6 +66,7 @@ ClusterPage::ClusterPage(QWidget* parent)
                 {u"remove-server"_s, m_details.status.name, QString::number(server.value)});
     });
     connect(m_background, &QCheckBox::clicked, this, &ClusterPage::setRunsInBackground);
+
     reset({});
 }
 
@@ -73,6 +76,7 @@ QLayout* ClusterPage::createHeader() {
     m_title->setMaximumWidth(ui::scaled(220));
     m_rolling->setToolTip(tr("Restart one server at a time, the leader last, without losing the quorum"));
     m_open->setPrimary(true);
+
     connect(m_startStop, &QPushButton::clicked, this, [this] {
         if (m_details.status.state == cluster::Cluster::State::Running) {
             request(u"stop"_s);
@@ -81,13 +85,16 @@ QLayout* ClusterPage::createHeader() {
         }
     });
     connect(m_rolling, &QPushButton::clicked, this, [this] { request(u"restart"_s, {u"--rolling"_s}); });
+
     auto* roles = ui::named(new QMenu(m_add), u"addServerMenu"_s);
     roles->addAction(tr("Add a &voter"), this, [this] { request(u"add-server"_s); });
     roles->addAction(tr("Add an &observer"), this, [this] { request(u"add-server"_s, {u"--observer"_s}); });
     connect(m_add, &QPushButton::clicked, this,
             [this, roles] { roles->popup(m_add->mapToGlobal(m_add->rect().bottomLeft())); });
+
     connect(m_remove, &QPushButton::clicked, this, &ClusterPage::confirmRemove);
     connect(m_open, &QPushButton::clicked, this, [this] { emit openRequested(m_details.status.name); });
+
     QLayout* out = ui::hbox({m_title, {m_summary, 1}, m_startStop, m_remove, m_open});
     out->setSpacing(10);
     return out;
@@ -98,6 +105,7 @@ QWidget* ClusterPage::createBanner() {
     frame->setFrameShape(QFrame::StyledPanel);
     m_progress->setTextVisible(false);
     ui::hbox(frame, {12, 6, 8, 6}, {{m_bannerText, 2}, {m_progress, 1}, m_bannerButton});
+
     connect(m_bannerButton, &QPushButton::clicked, this, [this] {
         if (m_details.progress.total == 0)
             return request(u"restart"_s, canRestartRolling() ? QStringList{u"--rolling"_s} : QStringList());
@@ -110,11 +118,13 @@ QTabWidget* ClusterPage::createTabs() {
     auto* tabs = ui::named(new QTabWidget, u"clusterTabs"_s);
     tabs->setDocumentMode(true);
     tabs->setCornerWidget(m_background);
+
     tabs->addTab(m_logs, tr("Logs"));
     auto* configuration = new QWidget;
     ui::vbox(configuration, ui::NoMargins, {{m_config, 1}, m_prometheus});
     tabs->addTab(configuration, tr("Configuration"));
     tabs->addTab(createRecordings(), tr("Recordings"));
+
     connect(m_config, &ClusterConfigView::changeRequested, this,
             [this](const QStringList& arguments) { request(u"config"_s, arguments); });
     return tabs;
@@ -127,6 +137,7 @@ QWidget* ClusterPage::createRecordings() {
         tr("Double-click a file to open it. The oldest history files are deleted; saved recordings are kept."));
     m_recordings->setAccessibleName(tr("Recordings"));
     ui::vbox(out, {0, 8, 0, 0}, {ui::hbox({m_record, {hint, 1}}), {m_recordings, 1}});
+
     connect(m_record, &QPushButton::clicked, this, [this] {
         const QString folder = cluster::Cluster(m_details.directory).recordingsDirectory();
         QDir().mkdir(folder);
@@ -136,6 +147,7 @@ QWidget* ClusterPage::createRecordings() {
     connect(m_recordings, &QListWidget::itemActivated, this, [this](const QListWidgetItem* item) {
         emit recordingRequested(m_details.directory + u'/' + item->text());
     });
+
     return out;
 }
 
@@ -150,6 +162,7 @@ bool ClusterPage::canRestartRolling() const {
 void ClusterPage::setRunsInBackground(bool on) {
     setKeepsClustersRunning(on);
     if (m_details.status.state != cluster::Cluster::State::Running) return;
+
     if (const auto error =
             cluster::Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()).failure())
         ui::showWarning(this, tr("Not saved"), translated(*error));
@@ -175,6 +188,7 @@ void ClusterPage::confirm(const QString& title, const QString& text, const QStri
 
 void ClusterPage::reset(const QString& name) {
     m_logs->reset(cluster::Cluster::rootDirectory() + u'/' + name);
+
     ClusterDetails empty;
     empty.status.name = name;
     empty.isBusy = true;  // disables the actions
@@ -186,6 +200,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
         m_recordings->clear();
         m_recordings->addItems(details.recordings);
     }
+
     const ServersReport& report = details.status.report;
     const bool isRunning = details.status.state == cluster::Cluster::State::Running;
     const bool isBusy = details.isBusy;
@@ -196,19 +211,23 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
                        .arg(std::ranges::count_if(report.servers, &ServerStatus::isHealthy))
                        .arg(report.servers.size());
     m_summary->setText(report.servers.isEmpty() ? QString() : summary.join(u" · "));
+
     m_startStop->setPlainText(isRunning ? tr("Stop") : tr("Start"));
     m_startStop->setEnabled(!isBusy);
     m_rolling->setEnabled(!isBusy && canRestartRolling());
     m_remove->setEnabled(!isBusy);
     m_open->setEnabled(isRunning);
     m_record->setEnabled(isRunning || !m_details.recordings.isEmpty());
+
     if (m_address->toPlainText() != report.address()) m_address->setPlainText(report.address());
     m_background->setChecked(isRunning ? details.ownerPid != QCoreApplication::applicationPid()
                                        : keepsClustersRunning());
+
     const QString fixedReason =
         isRunning ? translated(details.servers.fixedMembershipReason()) : tr("The cluster is not running.");
     m_add->setEnabled(!isBusy && fixedReason.isEmpty());
     m_add->setToolTip(fixedReason);
+
     m_servers->setStatus(details.status, isBusy, fixedReason);
     m_logs->append(details.newLogEntries);
     m_config->setSettings(details.settings);
@@ -219,6 +238,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
 void ClusterPage::updateBanner() {
     const ServersReport& report = m_details.status.report;
     const cluster::RestartProgress& progress = m_details.progress;
+
     QString text;
     QString button;
     if (progress.total > 0) {
@@ -242,9 +262,11 @@ void ClusterPage::updateBanner() {
     } else if (!report.historyProblem.isEmpty()) {
         text = tr("The history is not being stored. The log has the details.");
     }
+
     m_bannerText->setText(text);
     m_bannerButton->setPlainText(button);
     m_bannerButton->setVisible(!button.isEmpty());
+
     m_progress->setRange(0, std::max(progress.total, 1));
     m_progress->setValue(progress.done);
     m_progress->setVisible(progress.total > 0);

@@ -36,9 +36,11 @@ QString parentCommandOf(const QStringList& arguments) {
 void runClusterProcess(const QStringList& arguments, QObject* context,
                        const std::function<void(bool ok, const QString& message)>& done) {
     auto* process = new QProcess(qApp);
+
     QObject::connect(process, &QProcess::finished, context, [process, done](int code, QProcess::ExitStatus status) {
         if (status == QProcess::NormalExit && code == 0)
             return done(true, QString::fromUtf8(process->readAllStandardOutput()).trimmed());
+
         const QString error = process::readStructuredError(*process);
         done(false, error.isEmpty() ? process->errorString() : error);
     });
@@ -47,15 +49,18 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
         process->deleteLater();
         done(false, process->program() + u": "_s + process->errorString());
     });
+
     QObject::connect(process, &QProcess::finished, process, &QObject::deleteLater);
     // SIGTERM lets a rolling restart finish its current server.
     QObject::connect(qApp, &QCoreApplication::aboutToQuit, process, [process] {
         process->terminate();
         process->waitForFinished();
     });
+
     QStringList all =
         QStringList{parentCommandOf(arguments), arguments.first()} + languageArguments() + arguments.mid(1);
     const QByteArray secrets = takeSecrets(all);
+
     process::requestStructuredError(*process);
     process->start(cluster::quorumscopeProgramPath(), all);
     if (!secrets.isEmpty()) process->write(secrets);

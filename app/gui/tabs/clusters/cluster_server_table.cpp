@@ -60,11 +60,13 @@ QColor serverRoleColor(const ServerStatus& server, const Theme& theme) {
 ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Actions + 1, parent) {
     setObjectName(u"clusterServers"_s);
     setAccessibleName(tr("Servers"));
+
     setHorizontalHeaderLabels({tr("ID"), tr("State"), tr("Role"), tr("Port"), tr("PID"), tr("Last zxid"),
                                tr("Connections"), tr("Memory"), tr("Uptime"), tr("Actions")});
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setStretchLastSection(true);
     setItemDelegateForColumn(Id, new BadgeDelegate(this));
+
     ui::setUpPlainTable(*this, NoSelection);
     setEditTriggers(NoEditTriggers);
     setFocusPolicy(Qt::NoFocus);
@@ -79,6 +81,7 @@ void ClusterServerTable::fitColumns() {
         setColumnHidden(column, excess > 0);
         excess -= ui::scaled(Widths[column]);
     }
+
     for (int column = 0; column < Actions; ++column)
         setColumnWidth(column, ui::scaled(Widths[static_cast<std::size_t>(column)]));
     verticalHeader()->setDefaultSectionSize(ui::scaled(38));
@@ -116,6 +119,7 @@ QWidget* ClusterServerTable::createButtons(int row) {
     auto* out = new QWidget;
     QHBoxLayout* layout = ui::hbox(out, {2, 2, 2, 2}, {});
     layout->setSpacing(4);
+
     const auto add = [&](const QString& name, const QString& text, const QString& toolTip, const QStringList& words) {
         QToolButton* button = ui::makeToolButton(name + QString::number(row + 1), text, toolTip, out);
         button->setAutoRaise(false);
@@ -134,6 +138,7 @@ QWidget* ClusterServerTable::createButtons(int row) {
     layout->addWidget(remove);
     connect(remove, &QToolButton::clicked, this,
             [this, row] { emit removalRequested(m_status.report.servers.value(row).id); });
+
     layout->addStretch();
     return out;
 }
@@ -143,18 +148,22 @@ void ClusterServerTable::setStatus(const cluster::ClusterStatus& status, bool is
     const Theme theme = ui::themeOf(palette());
     const int oldCount = rowCount();
     setRowCount(static_cast<int>(status.report.servers.size()));
+
     for (int row = 0; row < rowCount(); ++row) {
         const ServerStatus& server = status.report.servers.at(row);
         const QStringList texts = cellTexts(server);
+
         if (row >= oldCount) setCellWidget(row, Actions, createButtons(row));
         for (int column = 0; column < Actions; ++column) {
             if (row >= oldCount) setItem(row, column, new QTableWidgetItem);
             item(row, column)->setText(texts.value(column));
         }
+
         item(row, State)->setForeground(serverStateColor(server, theme));
         for (const Column column : {Id, Role})
             item(row, column)->setForeground(serverRoleColor(server, theme));
         item(row, Role)->setFont(ui::uiFont(ui::FontSize::Table, server.role == trace::Role::Leading));
+
         const auto buttons = cellWidget(row, Actions)->findChildren<QToolButton*>();
         buttons[0]->setText(server.pid == 0 ? tr("Start") : tr("Restart"));
         buttons[0]->setMinimumWidth(ui::scaled(70));
@@ -165,6 +174,7 @@ void ClusterServerTable::setStatus(const cluster::ClusterStatus& status, bool is
         buttons[3]->setToolTip(fixedReason.isEmpty() ? tr("Remove the server from the cluster, and delete its data")
                                                      : fixedReason);
     }
+
     fitColumns();
     updateGeometry();
 }

@@ -38,11 +38,13 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
     m_pages->addWidget(createEmptyPage());
     m_pages->addWidget(m_page);
     m_pages->addWidget(createConnectionPage());
+
     m_command->setAccessibleName(tr("Equivalent command"));
     m_command->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_command->setPlainText(clusterCommandLine({u"list"_s}));
     m_result->setContentsMargins(20, 0, 20, 0);
     m_result->hide();
+
     QWidget* sidebar = createSidebar();
     auto* right = new QWidget;
     right->setBackgroundRole(QPalette::Base);
@@ -54,6 +56,7 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
     ui::vbox(right, ui::NoMargins, {{m_pages, 1}, m_result, command});
     ui::hbox(this, ui::NoMargins, {sidebar, {right, 1}})->setSpacing(0);
     setFocusProxy(m_list);
+
     connect(m_monitor, &ClusterMonitor::clustersRead, m_list, &ClusterList::setClusters);
     connect(m_monitor, &ClusterMonitor::detailsRead, m_page, &ClusterPage::setDetails);
     connect(m_list, &ClusterList::entrySelected, this, &ClustersTab::onSelected);
@@ -64,6 +67,7 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
     connect(m_remotes.get(), &RemoteEnsembles::pageClosed, this, [this] {
         if (!m_address.isEmpty()) showConnectionPage();
     });
+
     m_list->select(m_hooks.currentCluster, {});
 }
 
@@ -84,6 +88,7 @@ void ClustersTab::showConnection(const QString& address) {
 void ClustersTab::showConnectionPage() {
     RemoteEnsemblePage* page = m_remotes->find(m_address);
     if (!page) return m_pages->setCurrentIndex(ConnectionPageIndex);
+
     if (m_pages->indexOf(page) < 0) m_pages->addWidget(page);
     m_pages->setCurrentWidget(page);
 }
@@ -93,6 +98,7 @@ QWidget* ClustersTab::createSidebar() {
     connect(create, &QPushButton::clicked, this, m_hooks.promptForNewCluster);
     auto* remote = ui::named(new QPushButton(tr("Connect...")), u"newConnection"_s);
     connect(remote, &QPushButton::clicked, this, [this] { m_remotes->showConnectDialog(window()); });
+
     auto* out = new QWidget;
     const auto fitWidth = [out] { out->setFixedWidth(ui::scaled(256)); };
     fitWidth();
@@ -112,14 +118,17 @@ QWidget* ClustersTab::createEmptyPage() {
 
 QWidget* ClustersTab::createConnectionPage() {
     m_connectionTitle->setFont(ui::uiFont(ui::FontSize::Heading, true));
+
     auto* open = ui::named(new QPushButton(tr("Connect")), u"openConnection"_s);
     open->setDefault(true);
     connect(open, &QPushButton::clicked, this, [this] { m_remotes->connectTo(m_address, window()); });
+
     auto* forget = ui::named(new QPushButton(tr("Forget")), u"forgetConnection"_s);
     connect(forget, &QPushButton::clicked, this, [this] {
         client::forgetConnection(m_address);
         m_monitor->poll();
     });
+
     auto* out = new QWidget;
     ui::vbox(out, {20, 12, 20, 8},
              {ui::hbox({{m_connectionTitle, 1}, forget, open}),
@@ -154,12 +163,14 @@ void ClustersTab::start(const cluster::ClusterStatus& cluster) {
     if (std::ranges::any_of(cluster.report.servers,
                             [&](const auto& server) { return held.contains(server.clientPort); }))
         return m_hooks.showCluster(cluster.name);
+
     run(clusterStartArguments(cluster.name));
 }
 
 void ClustersTab::run(const QStringList& arguments) {
     m_command->setPlainText(clusterCommandLine(arguments));
     m_result->hide();
+
     // The page itself shows the effect of most commands.
     const bool showsOutput = arguments.first() == u"remove" || arguments.first() == u"record";
     runClusterProcess(arguments, this, [this, showsOutput](bool ok, const QString& message) {
@@ -173,6 +184,7 @@ void ClustersTab::showResult(bool ok, const QString& message) {
     if (!ok) colors.setColor(QPalette::Text, ui::themeOf(colors).statusError);
     m_result->setForegroundRole(QPalette::Text);
     m_result->setPalette(colors);
+
     m_result->setText(ok ? message : tr("Failed: %1").arg(message));
     m_result->show();
 }

@@ -76,31 +76,38 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
       m_error(ui::named(new ui::WrappedLabel, u"newClusterError"_s)) {
     constexpr int SettingLinesShown = 4;
     constexpr int MaxTypedLength = 80;  // above the limit, so that a longer name gets an error message
+
     setWindowTitle(tr("New local cluster"));
     setMinimumWidth(ui::scaled(560));
+
     for (const Protocol each : protocolsWith(&ProtocolTraits::hasLeader))
         m_protocol->addItem(QString::fromUtf8(traitsOf(each).name), QString::fromUtf8(toString(each)));
     m_protocol->addItem(tr("ZAB, with Apache ZooKeeper servers"));
     m_apacheHome->setAccessibleName(tr("Apache ZooKeeper folder"));
     m_apacheHome->setToolTip(tr("An unpacked binary release of Apache ZooKeeper, or the folder of Debian's package."));
     m_port->setToolTip(tr("The client port of server 1. The other servers use consecutive ports."));
+
     m_settings->setPlaceholderText(u"maxSessionTimeout=60000"_s);
     m_settings->setFont(ui::monospaceFont(font()));
     m_settings->setTabChangesFocus(true);
     m_settings->setFixedHeight(SettingLinesShown * m_settings->fontMetrics().lineSpacing());
+
     m_production->setToolTip(tr(
         "Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable "
         "for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
     m_backup->setPlaceholderText(tr("Optional snapshot or data directory"));
     m_backupZxid->setPlaceholderText(tr("The newest transaction"));
     m_existing->setPlaceholderText(tr("Optional folder with your own files"));
+
     m_background->setChecked(keepsClustersRunning());
     m_name->setMaxLength(MaxTypedLength);
     m_command->setAccessibleName(tr("Equivalent command"));
+
     QPalette colors = m_error->palette();
     colors.setColor(QPalette::WindowText, ui::themeOf(colors).statusError);
     m_error->setPalette(colors);
     createForm();
+
     for (QLineEdit* field : {m_name, m_apacheHome, m_backup, m_backupZxid, m_existing})
         connect(field, &QLineEdit::textChanged, this, &NewClusterDialog::refresh);
     for (QSpinBox* box : {m_voters, m_observers, m_port})
@@ -108,6 +115,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewClusterDialog::refresh);
     connect(m_settings, &QPlainTextEdit::textChanged, this, &NewClusterDialog::refresh);
     connect(m_production, &QCheckBox::toggled, this, &NewClusterDialog::refresh);
+
     m_name->selectAll();
     m_name->setFocus();
     refresh();
@@ -117,6 +125,7 @@ void NewClusterDialog::createForm() {
     QLayout* existing = withBrowseButton(m_existing, tr("&Browse..."), tr("Configuration folder"));
     QLayout* backup = withBrowseButton(m_backup, tr("Choose &file..."), tr("Snapshot or transaction log"), true);
     m_apacheRow = withBrowseButton(m_apacheHome, tr("Bro&wse..."), m_apacheHome->accessibleName());
+
     QFormLayout* form = m_form = new QFormLayout;
     form->addRow(tr("&Name"), m_name);
     form->addRow(tr("P&rotocol"), m_protocol);
@@ -130,14 +139,17 @@ void NewClusterDialog::createForm() {
     form->addRow(tr("As of z&xid"), m_backupZxid);
     form->addRow(tr("&Existing zoo.cfg files"), existing);
     form->addRow({}, m_background);
+
     qobject_cast<QLabel*>(form->labelForField(existing))->setBuddy(m_existing);
     qobject_cast<QLabel*>(form->labelForField(m_apacheRow))->setBuddy(m_apacheHome);
     qobject_cast<QLabel*>(form->labelForField(backup))->setBuddy(m_backup);
+
     m_backup->setAccessibleName(m_backup->placeholderText());
     m_existing->setAccessibleName(m_existing->placeholderText());
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_name, m_protocol, m_voters, m_observers, m_port, m_settings, m_backupZxid})
         field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
+
     QDialogButtonBox* buttons = ui::makeDialogButtons(this);
     m_create = ui::named(buttons->addButton(tr("Create and &start"), QDialogButtonBox::AcceptRole), u"createCluster"_s);
     m_create->setDefault(true);
@@ -148,6 +160,7 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
                                             bool picksFile) {
     auto* browse = new QPushButton(buttonText);
     browse->setAutoDefault(false);
+
     connect(browse, &QPushButton::clicked, this, [this, field, title, picksFile] {
         const ui::FileRequest request{.kind = picksFile ? ui::FileRequest::Open : ui::FileRequest::Directory,
                                       .title = title,
@@ -160,6 +173,7 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
             field->setText(hasLogs ? file.path() : path);
         });
     });
+
     return ui::hbox({{field, 1}, browse});
 }
 
@@ -174,17 +188,20 @@ QString NewClusterDialog::clusterName() const {
 QStringList NewClusterDialog::arguments() const {
     QStringList out{u"create"_s, clusterName()};
     if (const QString folder = folderIn(*m_existing); !folder.isEmpty()) return out << u"--from-configs"_s << folder;
+
     if (protocolIn(*m_protocol) != DefaultProtocol) out << u"--protocol"_s << m_protocol->currentData().toString();
     if (usesApache()) out << u"--apache"_s << folderIn(*m_apacheHome);
     out << u"--servers"_s << QString::number(m_voters->value());
     if (m_observers->value() != 0) out << u"--observers"_s << QString::number(m_observers->value());
     out << u"--port"_s << QString::number(m_port->value());
     if (m_production->isChecked()) out << u"--production-times"_s;
+
     if (const QString backup = folderIn(*m_backup);
         !backup.isEmpty() && traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats) {
         out << u"--restore"_s << backup;
         if (const QString zxid = m_backupZxid->text().trimmed(); !zxid.isEmpty()) out << u"--zxid"_s << zxid;
     }
+
     for (const QString& line : m_settings->toPlainText().split(u'\n'))
         if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) out << u"--set"_s << line.trimmed();
     return out;
@@ -193,9 +210,11 @@ QStringList NewClusterDialog::arguments() const {
 QString NewClusterDialog::validationError() const {
     if (QString problem = cluster::Cluster::nameError(clusterName()); !problem.isEmpty() || !m_port->isEnabled())
         return problem;
+
     const int count = m_voters->value() + m_observers->value();
     const net::PortBlockResult clients = net::probePortBlock(static_cast<quint16>(m_port->value()), count, m_closing);
     if (clients.busyPort == 0) return {};
+
     if (clients.nextFreePort == 0)
         return tr("Port %1 is in use, and there are not enough free ports above it.").arg(clients.busyPort);
     return tr("Port %1 is in use. Ports %2 to %3 are free.")
@@ -212,6 +231,7 @@ void NewClusterDialog::refresh() {
     m_backup->setEnabled(m_existing->text().trimmed().isEmpty() &&
                          traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats);
     m_form->setRowVisible(m_backupZxid, m_backup->isEnabledTo(this) && !folderIn(*m_backup).isEmpty());
+
     const QString problem = validationError();
     m_error->setWrappedText(problem);
     m_create->setEnabled(problem.isEmpty() && !m_isCreating);
@@ -221,13 +241,16 @@ void NewClusterDialog::refresh() {
 void NewClusterDialog::accept() {
     refresh();  // Another program may have taken a port since the last change.
     if (!m_create->isEnabled()) return;
+
     m_isCreating = true;
     setEnabled(false);
+
     const QStringList portCheck = m_port->isEnabledTo(this) ? QStringList{u"--skip-port-check"_s} : QStringList();
     runClusterProcess(arguments() + portCheck, this, [this](bool ok, const QString& message) {
         m_isCreating = false;
         setEnabled(true);
         if (!ok) return m_error->setWrappedText(message);
+
         setKeepsClustersRunning(m_background->isChecked());
         QDialog::accept();
     });

@@ -27,16 +27,19 @@ QString capConclusion(const ComparisonState& state, std::size_t partition) {
     NodeSet stopped;
     for (const SystemState& system : state.systems)
         stopped = stopped.unite(system.metrics.partitionImpacts.at(partition).stoppedServers);
+
     const QString sizes = partitionSizesText(state.partitions[partition]);
     const QString sentence =
         stopped.empty()
             ? CompareText::tr("CAP, partition %1: %2.").arg(sizes)
             : CompareText::tr("CAP, partition %1 with %2 crashed or frozen: %3.").arg(sizes, nodesText(stopped));
+
     QStringList parts;
     for (const SystemState& system : state.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());
         const PartitionImpact& cost = system.metrics.partitionImpacts.at(partition);
         if (!cost.isConclusive) return sentence.arg(CompareText::tr("too few requests so far to measure the impact"));
+
         const QString name = systemNameInSentence(system.plan);
         const QString first = availabilityGivenUp(cost, servers);
         const QString second = consistencyGivenUp(cost);

@@ -37,10 +37,12 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
         menu->addAction(text, this, [this, chosen = preset] { emit presetRequested(chosen); });
     }
     m_partition->setMenu(menu);
+
     connect(m_start, &ui::LargeButton::clicked, this, &CompareButtonRow::startRequested);
     connect(m_partition, &ui::LargeButton::clicked, this,
             [this] { emit presetRequested(FaultPreset::LeaderInMajority); });
     connect(m_heal, &ui::LargeButton::clicked, this, &CompareButtonRow::healRequested);
+
     refresh(nullptr);
 }
 
@@ -53,8 +55,10 @@ void CompareButtonRow::refresh(const ComparisonState* state) {
     const bool isFinished = state && state->isFinished;
     const bool hasFaults = state && (!state->faults.isEmpty() || !state->nextCommandTime().isNever());
     const QString disabledReason = faultsDisabledReason(state);
+
     setStatusText(state && state->activePartition() ? tr("Partitions are inevitable. You choose the trade-off.")
                                                     : m_workloadText);
+
     setButtonState(*m_start, state ? QString() : disabledReason,
                    tr("Start both systems from scratch with the same workload"));
     setButtonState(*m_partition, disabledReason,

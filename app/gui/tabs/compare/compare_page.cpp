@@ -47,16 +47,19 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
     zab.config.seed = base.config.seed;
     zab.config.latency = base.config.latency;
     zab.config.fsyncTime = base.config.fsyncTime;
+
     compare::SystemPlan synced = zab;
     synced.syncsBeforeReads = true;
     compare::SystemPlan readOnly = zab;
     readOnly.config.isReadOnlyModeEnabled = true;
+
     compare::SystemPlan store = zab;
     store.config.protocol = Protocol::Eventual;
     compare::SystemPlan leaderless = store;
     leaderless.config.eventualSettings.rules = {2, 2};
     compare::SystemPlan siblings = store;
     siblings.config.eventualSettings.rules.keepsSiblings = true;
+
     std::vector out{zab, synced, readOnly};
     for (const Protocol protocol : protocolsWith(&ProtocolTraits::hasRequestLog))
         for (const compare::SystemPlan& model : {zab, synced})
@@ -93,6 +96,7 @@ ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidge
     setObjectName(u"comparePage"_s);
     m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
     m_conclusion->setAutoFillBackground(true);
+
     auto* panes = new QHBoxLayout;
     panes->setSpacing(1);  // leaves space for the separator line
     for (ComparePane* pane : m_panes)
@@ -100,6 +104,7 @@ ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidge
     ui::vbox(this, ui::NoMargins,
              {{panes, 1}, m_conclusion, m_caption, new ui::ControlBar(m_playback, m_row), m_timeBar})
         ->setSpacing(0);
+
     connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::startOver);
     connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
     connect(m_row, &CompareButtonRow::healRequested, this, &ComparePage::heal);
@@ -107,8 +112,10 @@ ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidge
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         connectPane(i);
     setUpActions();
+
     m_pollTimer.setInterval(ComparePollMs);
     connect(&m_pollTimer, &QTimer::timeout, this, &ComparePage::pollState);
+
     setFocusProxy(m_panes.front()->topologyView());
     refresh();
     ui::onFontChange(this, [this] { updateHeights(); });
@@ -130,13 +137,16 @@ void ComparePage::connectPane(std::size_t system) {
 void ComparePage::populateSystemMenu(std::size_t pane) {
     const std::vector<compare::SystemPlan>& shown = m_run.thread.plan().systems;
     QMenu& menu = m_panes[pane]->systemMenu();
+
     menu.clear();
     delete menu.findChild<QActionGroup*>();
     auto* group = new QActionGroup(&menu);
+
     for (const compare::SystemPlan& each : availableSystems(shown[pane])) {
         const auto isSame = [&each](const compare::SystemPlan& s) {
             return compare::format(s) == compare::format(each);
         };
+
         QAction* action = menu.addAction(systemName(each), this, [this, pane, each] { selectSystem(pane, each); });
         action->setCheckable(true);
         action->setActionGroup(group);
@@ -144,6 +154,7 @@ void ComparePage::populateSystemMenu(std::size_t pane) {
         action->setEnabled(action->isChecked() || std::ranges::none_of(shown, isSame));
         action->setToolTip(action->isEnabled() ? systemDescription(each) : tr("Already shown in the other pane."));
     }
+
     menu.addSeparator();
     menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreRequested);
 }
@@ -151,6 +162,7 @@ void ComparePage::populateSystemMenu(std::size_t pane) {
 void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& system) {
     compare::ComparisonPlan plan = m_run.thread.plan();
     if (compare::format(plan.systems[pane]) == compare::format(system)) return;
+
     plan.systems[pane] = system;
     goLive();
     m_run.thread.startPlan(std::move(plan), m_run.thread.latestState());
@@ -160,6 +172,7 @@ void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& syst
 void ComparePage::setUpActions() {
     m_why->setToolTip(tr("Show the reads and writes behind the metrics, including anomalies and lost writes"));
     m_goLive->setToolTip(tr("Return to the live state"));
+
     connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
     connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
@@ -171,6 +184,7 @@ void ComparePage::execute(const QStringList& commands) {
     std::vector<compare::TimedCommand> timedCommands;
     for (const QString& each : commands)
         timedCommands.push_back({{}, each.toStdString()});
+
     goLive();
     m_run.thread.execute(timedCommands);
 }
@@ -179,6 +193,7 @@ QWidget* ComparePage::createTimeBar() {
     auto* out = new QWidget(this);
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
+
     addAction(m_pause);
     m_playback->clockLabel().setToolTip(tr("Virtual time, shared by both systems"));
     ui::hbox(out, {TimeMargin, 0, 0, 0}, {{m_timeline, 1}});
@@ -189,6 +204,7 @@ void ComparePage::updateHeights() {
     const bool isCompact = window()->height() < ui::scaled(CompactHeightThreshold);
     for (ComparePane* pane : m_panes)
         pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < ui::scaled(MinHeightForDetails));
+
     m_conclusion->setFont(ui::uiFont(ui::FontSize::Body));
     m_conclusion->setFixedHeight(ui::scaled(ConclusionHeight));
     m_timeBar->setVisible(!m_isPresenting || window()->height() >= ui::scaled(MinHeightForTimeBar));
@@ -221,6 +237,7 @@ std::vector<ComparePage::PresenterShortcut> ComparePage::presenterShortcuts() {
 
 void ComparePage::heal() {
     if (!m_row->canInjectFaults()) return;
+
     QStringList recoveryCommands;
     // Cancels faults that are scheduled but not yet active.
     if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;
@@ -251,9 +268,11 @@ void ComparePage::setPaused(bool paused) {
 
 void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
     if (!m_displayedState || moment.time >= m_displayedState->liveTime) return;
+
     const bool wasRunning = !m_run.isPaused || m_run.isPausedForHistory;
     setPaused(true);
     m_run.isPausedForHistory = wasRunning;
+
     m_eventAt = moment.time;
     m_event = event;
     m_run.thread.requestState(moment);
@@ -261,9 +280,11 @@ void ComparePage::showHistory(const HistoryCursor& moment, const QString& event)
 
 void ComparePage::goToMoment(bool isForward) {
     if (!m_latest) return;
+
     std::set<VirtualTime> moments{m_latest->plan.workload.startTime};
     for (const FaultPeriod& fault : m_latest->faultHistory)
         moments.insert({fault.startTime, fault.endTime});
+
     // A phase that begins with a fault is measured a little later, but is the same moment.
     constexpr VirtualTime MinGap = VirtualTime::ofMs(500);
     for (const SystemState& system : m_latest->systems)
@@ -271,6 +292,7 @@ void ComparePage::goToMoment(bool isForward) {
             if (moments.lower_bound(phase.startTime - MinGap) == moments.upper_bound(phase.startTime + MinGap))
                 moments.insert(phase.startTime);
     moments.erase(moments.lower_bound(m_latest->liveTime), moments.end());
+
     if (isForward) {
         const auto next = moments.upper_bound(m_eventAt);
         if (next == moments.end()) {
@@ -292,15 +314,18 @@ void ComparePage::goLive() {
 void ComparePage::showWhyMenu() {
     auto* menu = ui::named(new QMenu(this), u"compareReasons"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
+
     const auto add = [&](const QString& text, const HistoryCursor& moment) {
         menu->addAction(text, this, [this, moment, text] { showHistory(moment, text); });
     };
+
     for (const SystemState& system : m_latest->systems) {
         if (!system.counterexample.empty()) views::addMenuTitle(*menu, anomalyText(system));
         for (const compare::Operation& op : system.counterexample) {
             const VirtualTime seen = op.outcome == compare::OperationOutcome::Ok ? op.completedAt : op.invokedAt;
             add(operationText(op), {seen, op.key});
         }
+
         if (!system.lostWrites.empty())
             views::addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
         const std::span last =
@@ -314,6 +339,7 @@ void ComparePage::showWhyMenu() {
         for (const compare::LostWrite& lost : last)
             addLost(lost);
     }
+
     const QSize size = menu->sizeHint();
     menu->popup(m_caption->mapToGlobal(m_caption->rect().topRight()) - QPoint(size.width(), size.height()));
 }
@@ -334,14 +360,18 @@ void ComparePage::updateRunning() {
 void ComparePage::pollState() {
     const ComparisonStatePtr newest = m_run.thread.latestState();
     if (!newest || newest == m_displayedState) return;
+
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         if (isReplayPending(i, newest.get()) != isReplayPending(i, m_displayedState.get()))
             m_panes[i]->setSystem(newest->systems[i].plan);
+
     m_displayedState = newest;
     if (!m_displayedState->isViewingHistory()) m_latest = m_displayedState;
+
     const bool animate = !m_live.appearance().reducedMotion;
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         m_panes[i]->showComparison(*m_displayedState, i, animate);
+
     m_timeline->showComparison(m_displayedState);
     refresh();
 }
@@ -357,6 +387,7 @@ void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
     m_row->refresh(m_displayedState.get());
     if (m_timeBar->isHidden() && isPaused) m_row->setStatusText(tr("Paused. Press Space to resume."));
+
     m_pause->setState(isPaused ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
     m_pause->setEnabled(isVisible() && m_displayedState && !m_displayedState->isFinished);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
@@ -364,14 +395,17 @@ void ComparePage::refresh() {
                       }));
     m_goLive->setEnabled(m_displayedState && m_displayedState->isViewingHistory());
     if (!m_displayedState) return;
+
     m_conclusion->setText(latestCapConclusion(*m_displayedState));
     m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capTheoremExplanation());
+
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         if (isReplayPending(i, m_displayedState.get()))
             return m_caption->setCaption({tr("Please wait."),
                                           asSentence(tr("%1 is replaying the same run", "a system name")
                                                          .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
                                           {}});
+
     m_caption->setCaption(
         comparisonCaption(*m_displayedState, m_displayedState->now == m_eventAt ? m_event : QString()));
     m_playback->showTime(m_displayedState->now.us);
@@ -394,6 +428,7 @@ void ComparePage::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = ui::themeOf(palette());
     p.fillRect(rect(), theme.surface);
+
     for (std::size_t i = 1; i < m_panes.size(); ++i)
         p.fillRect(m_panes[i]->x() - 1, 0, 1, m_conclusion->y(), theme.border);
 }

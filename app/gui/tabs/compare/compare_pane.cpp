@@ -34,9 +34,11 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_name->setAutoRaise(true);
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);
+
     auto* head = ui::hbox({m_name, {m_description, 1}});
     head->setSpacing(12);
     ui::vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, m_metrics})->setSpacing(0);
+
     connect(m_topologyView, &CompareTopologyView::faultRequested, this, &ComparePane::faultRequested);
     setLayoutMode(false, false);
 }
@@ -45,6 +47,7 @@ void ComparePane::setLayoutMode(bool isCompact, bool isBrief) {
     m_name->setFont(ui::uiFont(ui::FontSize::Heading, true));
     m_description->setFont(ui::uiFont(ui::FontSize::Body));
     m_name->setFixedHeight(ui::scaled(PaneHeaderHeight));
+
     m_metrics->setBriefMode(isBrief);
     const int rows = isBrief ? BriefMetricRows : MetricRows;
     const int rowHeight = isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight;

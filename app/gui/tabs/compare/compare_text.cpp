@@ -29,6 +29,7 @@ FailingServers findFailingServers(const compare::Availability& availability) {
             found == availability.writesByServer.end() ? compare::SuccessRate() : found->second;
         const compare::SuccessRate reads{all.eligibleRequestCount - writes.eligibleRequestCount,
                                          all.successCount - writes.successCount};
+
         const bool noWrite = writes.eligibleRequestCount > 0 && writes.successCount == 0;
         const bool noRead = reads.eligibleRequestCount > 0 && reads.successCount == 0;
         if (noWrite && noRead) out.unavailable.insert(node);
@@ -45,6 +46,7 @@ NodeSet lowAvailabilityServers(const compare::Availability& availability) {
     int best = 0;
     for (const auto& [node, all] : availability.byServer)
         best = std::max(best, all.percent());
+
     NodeSet out;
     for (const auto& [node, all] : availability.byServer)
         if (all.percent() + MinGapPercent <= best) out.insert(node);
@@ -72,6 +74,7 @@ MetricRow availabilityRow(const SystemMetrics& metrics) {
             .arg(overall.successCount)
             .arg(overall.eligibleRequestCount) +
         u' ' + CompareText::tr("Requests to crashed or frozen nodes are not counted.");
+
     const NodeSet& stopped = metrics.recentAvailability.stoppedServers;
     if (recent.eligibleRequestCount == 0 && !stopped.empty()) {
         out.value = CompareText::tr("%1%").arg(0);
@@ -85,13 +88,16 @@ MetricRow availabilityRow(const SystemMetrics& metrics) {
         out.details = CompareText::tr("waiting for responses");
         return out;
     }
+
     out.gauge = MetricRow::Gauge{recent.percent(), 100};
     out.value = CompareText::tr("%1%").arg(recent.percent());
     out.isError = recent.successCount < recent.eligibleRequestCount;
+
     const FailingServers failing = findFailingServers(metrics.recentAvailability);
     const auto at = [&metrics](const NodeSet& nodes, const QString& all, const QString& some) {
         return nodes.size() == std::ssize(metrics.recentAvailability.byServer) ? all : some.arg(nodesText(nodes));
     };
+
     if (failing.anyFailed.empty()) {
         out.details =
             stopped.empty() ? CompareText::tr("all nodes respond") : CompareText::tr("all running nodes respond");
@@ -115,6 +121,7 @@ MetricRow consistencyRow(const SystemMetrics& metrics) {
     const auto line = [&tip](int strength, const QString& value, const QString& details) {
         return MetricRow{CompareText::tr("Consistency"), value, details, tip, MetricRow::Gauge{strength, 3}};
     };
+
     switch (metrics.consistency) {
         case compare::ConsistencyLevel::Linearizable:
             // Even the AP store produces such a history until a fault occurs.
@@ -170,6 +177,7 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
         "now would cause its loss. Outside a partition, writes overwritten by a concurrent write are counted "
         "separately, because clients cannot distinguish that from an ordinary overwrite.");
     out.isError = lostCount > 0;
+
     if (isReconciling(state) && traitsOf(system.plan.config.protocol).isLeaderless()) {
         out.value = CompareText::tr("...", "unknown");
         out.details = CompareText::tr("the sides are exchanging writes");
@@ -203,6 +211,7 @@ MetricRow latencyRow(const SystemMetrics& metrics) {
         "Time from request to response, measured since the last fault was injected or cleared. The first value is the "
         "median write latency.");
     if (metrics.writeLatency.count == 0) return out;
+
     out.value = CompareText::tr("%1 per write").arg(durationText(metrics.writeLatency.median));
     out.details = metrics.readLatency.count == 0
                       ? CompareText::tr("p99 %1; no successful reads").arg(durationText(metrics.writeLatency.p99))
@@ -217,6 +226,7 @@ QString availabilityClause(const SystemState& system) {
     const QString name = systemNameInSentence(system.plan);
     if (availability.overall.eligibleRequestCount == 0)
         return availability.stoppedServers.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
+
     const FailingServers failing = findFailingServers(availability);
     const auto isAll = [&availability](const NodeSet& nodes) {
         return nodes.size() == std::ssize(availability.byServer);
@@ -229,6 +239,7 @@ QString availabilityClause(const SystemState& system) {
         return CompareText::tr("%1 was unavailable on %2").arg(name, nodesText(failing.unavailable));
     if (!failing.noRead.empty())
         return CompareText::tr("%1 served no reads on %2").arg(name, nodesText(failing.noRead));
+
     const NodeSet behind = lowAvailabilityServers(availability);
     if (!behind.empty() && behind != failing.anyFailed) {
         NodeSet others;
@@ -242,6 +253,7 @@ QString availabilityClause(const SystemState& system) {
             .arg(nodesText(behind))
             .arg(shareOf(availability, others).percent());
     }
+
     if (!failing.anyFailed.empty())
         return CompareText::tr("%1 failed some requests on %2").arg(name, nodesText(failing.anyFailed));
     if (!availability.stoppedServers.empty()) return CompareText::tr("%1 was available on all running nodes").arg(name);
@@ -251,6 +263,7 @@ QString availabilityClause(const SystemState& system) {
 QString writeLatencyClause(const SystemState& system) {
     const SystemMetrics& metrics = system.metrics;
     if (metrics.writeLatency.count == 0) return {};
+
     QString clause = CompareText::tr("a write to %1 takes %2")
                          .arg(systemNameInSentence(system.plan), durationText(metrics.writeLatency.median));
     if (metrics.slowServers.empty()) return clause;
@@ -275,6 +288,7 @@ QString lossClause(const SystemState& system) {
     const compare::LostWriteCounts& lost = system.metrics.lostWriteCounts;
     const int count = static_cast<int>(lost.countExcludingConcurrent());
     if (count == 0) return CompareText::tr("%1 lost no acknowledged writes").arg(systemNameInSentence(system.plan));
+
     if (lost.lostAcrossPartition == lost.countExcludingConcurrent())
         return CompareText::tr("%1 lost %n acknowledged write(s) to the partition", nullptr, count)
             .arg(systemNameInSentence(system.plan));
@@ -337,6 +351,7 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
         return recent.eligibleRequestCount > 0 && recent.successCount == recent.eligibleRequestCount &&
                recent.excludedCount == 0;
     });
+
     const QString clauses = isFullyAvailable ? CompareText::tr("both systems were fully available")
                                              : joinClauses(state, availabilityClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
@@ -382,6 +397,7 @@ const compare::LostWrite* exampleLostWrite(const SystemState& system, const Comp
     VirtualTime since;
     for (const FaultPeriod& span : state.faultHistory)
         if (span.startTime <= state.now) since = span.startTime;
+
     const compare::LostWrite* out = nullptr;
     int best = 0;
     for (const compare::LostWrite& lost : system.lostWrites) {
@@ -405,6 +421,7 @@ QString partitionSizesText(const compare::PartitionPeriod& cut) {
     sizes.reserve(cut.sides.size());
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
+
     std::ranges::sort(sizes, std::greater());
     return toStringList(sizes, [](int size) { return QString::number(size); }).join(QStringLiteral(" | "));
 }
@@ -447,8 +464,10 @@ QString availabilityText(const AvailabilitySpan& span, int servers) {
 
 QString activeFaultText(const ComparisonState& state) {
     if (state.faults.isEmpty()) return {};
+
     if (const compare::PartitionPeriod* cut = state.activePartition())
         return CompareText::tr("Partition %1", "sizes of the sides").arg(partitionSizesText(*cut));
+
     const views::ActiveFault& first = state.faults.first();
     if (state.faults.size() == 1) return first.shortLabel.isEmpty() ? first.label : first.shortLabel;
     return CompareText::tr("%n fault(s)", nullptr, static_cast<int>(state.faults.size()));
@@ -456,6 +475,7 @@ QString activeFaultText(const ComparisonState& state) {
 
 QString anomalyText(const SystemState& system) {
     if (system.counterexample.empty()) return {};
+
     const QString text = anomalyPattern(system);
     const QString name = systemName(system.plan);
     return text.arg(
@@ -468,6 +488,7 @@ QString operationText(const compare::Operation& op) {
     const QString what =
         op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
     const QString text = what.arg(op.node.value).arg(op.key).arg(value);
+
     if (op.outcome != compare::OperationOutcome::Ok)
         return CompareText::tr("from %1 s: %2").arg(second(op.invokedAt), text);
     return CompareText::tr("%1 to %2 s: %3").arg(second(op.invokedAt), second(op.completedAt), text);
@@ -481,6 +502,7 @@ ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString
     if (state.isFinished)
         return {CompareText::tr("Comparison finished."), what,
                 CompareText::tr("Click \"Start over\" to compare again.")};
+
     const QString fault = asSentence(activeFaultText(state));
     if (state.activePartition()) return {fault, what, joinAsSentence(state, atRiskClause)};
     if (hasOnlyDelayFaults(state)) {
@@ -489,6 +511,7 @@ ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString
         return {fault, time, cost == time ? what : cost};
     }
     if (!fault.isEmpty()) return {fault, what, costSentence(state)};
+
     if (!state.nextCommandTime().isNever())
         return {CompareText::tr("No faults for now."), what,
                 CompareText::tr("The next fault is at %1. Click Heal to cancel it.", "a time")

@@ -62,6 +62,7 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
         }
         return out;
     }
+
     const SystemState& system = m_state->systems[static_cast<std::size_t>(row) - 1];
     const auto servers = static_cast<int>(system.scene.nodes.size());
     for (const AvailabilitySpan& span : system.availabilityHistory) {
@@ -84,6 +85,7 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
                        shortAvailabilityText(span, servers),
                        {color, fill, !isGood}});
     }
+
     if (!out.empty() && out.back().endTime < m_state->now)
         out.push_back(
             {out.back().endTime, m_state->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
@@ -92,9 +94,11 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
 
 void CompareTimeline::paintEvent(QPaintEvent*) {
     if (!m_state) return;
+
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = ui::themeOf(palette());
+
     const auto rowCount = static_cast<int>(m_state->systems.size()) + 1;
     for (int row = 0; row < rowCount; ++row) {
         const std::size_t system = static_cast<std::size_t>(std::max(row, 1)) - 1;
@@ -102,6 +106,7 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
         ui::drawText(p, ui::uiFont(ui::FontSize::Small, row > 0), row == 0 ? theme.mutedText : theme.text,
                      QRect(0, top, nameColumnWidth() - ui::scaled(NamesGap), rowHeight()), Qt::AlignVCenter,
                      row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
+
         p.setFont(ui::uiFont(ui::FontSize::Small));
         for (const Bar& bar : barsForRow(row, theme)) {
             const double left = timeToX(bar.startTime);
@@ -110,6 +115,7 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
             ui::paintBarLabel(p, {bar.text, bar.shortText}, {box.adjusted(ui::scaled(7), 0, -3, 0)});
         }
     }
+
     const double now = timeToX(m_state->now);
     p.setPen(QPen(theme.accent, 2));
     p.drawLine(QPointF(now, 0), QPointF(now, height()));
@@ -117,6 +123,7 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
 
 void CompareTimeline::seek(double x) {
     if (!m_state) return;
+
     const double left = timeToX({});
     const double second = timeToX(VirtualTime::ofMs(1000)) - left;
     emit seekRequested(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / second * 1e6))});
@@ -124,6 +131,7 @@ void CompareTimeline::seek(double x) {
 
 QString CompareTimeline::toolTipAt(QPointF point) const {
     if (!m_state) return {};
+
     const int row = std::min(point.toPoint().y() / rowHeight(), static_cast<int>(m_state->systems.size()));
     QString tip;
     for (const Bar& bar : barsForRow(row, ui::themeOf(palette())))

@@ -40,9 +40,11 @@ void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
     if (system.scene == m_scene && system.statusText == m_status && system.lastReadValues == m_values &&
         system.registerKey == m_key)
         return;
+
     m_status = system.statusText;
     m_values = system.lastReadValues;
     m_key = system.registerKey;
+
     setScene(system.scene, m_membership, animate);
     setAccessibleDescription(accessibleText());
     ui::refreshToolTip(*this);
@@ -66,6 +68,7 @@ QRectF CompareTopologyView::valueArea(std::size_t side) const {
     const QRectF strip(0, contentsRect().bottom(), width(), ui::scaled(ValueHeight));
     const QRectF box = camera().transform().mapRect(sides[side].box);
     if (box.isNull()) return strip.adjusted(strip.width() - ui::scaled(MinValueWidth + 2 * ValueMargin), 0, 0, 0);
+
     if (sides.front().box.top() == sides.back().box.top())
         return {box.left(), strip.top(), box.width(), strip.height()};
     const qreal share = strip.width() / static_cast<qreal>(sides.size());
@@ -74,6 +77,7 @@ QRectF CompareTopologyView::valueArea(std::size_t side) const {
 
 bool CompareTopologyView::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     QString tip;
     for (std::size_t side = 0; side < m_values.size(); ++side)
@@ -81,9 +85,11 @@ bool CompareTopologyView::event(QEvent* event) {
             tip = valueText(side) + u"\n\n"_s +
                   tr("The value of this key as last read by a client on this side. Writes are numbered, so a higher "
                      "number means a later write.");
+
     if (const QPointF point = camera().toScene(help->pos());
         views::nodeAt(m_layout, point) || views::linkAt(m_layout, point))
         tip = tr("Right-click to inject a fault into both systems.");
+
     QToolTip::showText(help->globalPos(), tip, this);
     return true;
 }
@@ -99,6 +105,7 @@ QString CompareTopologyView::valueText(std::size_t side) const {
 /// whether the sides agree.
 void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
     if (!m_values[side]) return;
+
     const qreal high = ui::scaled(ValueHeight);
     const QPointF middle = valueArea(side).center();
     const QFont font = ui::uiFont(ui::FontSize::Body, true);
@@ -107,9 +114,11 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
         line.add(valueText(side), font, theme.statusError).paintCentered(p, middle);
         return;
     }
+
     const auto same = std::ranges::find(m_values, m_values[side]);
     const auto number = static_cast<int>(same - m_values.begin());
     line.add(ui::IndexedPaxosValue{{}, number}, font).add(valueText(side), font, ui::valueColor(number, theme));
+
     const qreal minWidth = std::min<qreal>(ui::scaled(MinValueWidth), valueArea(side).width() - 2 * ValueMargin);
     const qreal wide = std::max(line.width() + ui::scaled(ValueMargin), minWidth);
     ui::drawRoundedRect(p, QPen(ui::valueColor(number, theme), 1.5), theme.surface,
@@ -119,15 +128,18 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
 
 void CompareTopologyView::paintEvent(QPaintEvent* event) {
     views::TopologyView::paintEvent(event);
+
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = views::TopologyView::theme();
+
     for (std::size_t side = 0; side < m_values.size(); ++side)
         paintValue(p, side, theme);
     if (hasFocus() && m_showsFocusRing) {
         ui::drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
     }
     if (!m_scene.sides.empty() || m_scene.connectivity) return;
+
     const QRectF status(ValueMargin, contentsRect().bottom(), valueArea(0).left() - ValueMargin,
                         ui::scaled(ValueHeight));
     ui::drawText(p, ui::uiFont(ui::FontSize::Body), theme.mutedText, status,
@@ -156,10 +168,12 @@ void CompareTopologyView::fillMenu(QMenu& menu, views::DirectedLink link) {
     });
     const bool isCut = item != m_scene.links.end() && item->isCut();
     const bool isDelayed = item != m_scene.links.end() && item->hasNonCutFault();
+
     addFaultAction(
         menu, isCut ? views::FaultMenuItem{ui::Icon::Heal, tr("Heal"), command::clear(FaultKind::Cut, one, other, true)}
                     : views::FaultMenuItem{ui::Icon::Partition, tr("Cut"),
                                            command::inject(FaultKind::Cut, one, other, true)});
+
     addFaultAction(menu,
                    {ui::Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),
                     command::inject(FaultKind::Delay, one, other, true).withAmount(isDelayed ? 0 : AddedLinkDelay.us)});
@@ -172,9 +186,11 @@ void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const auto node = views::nodeAt(m_layout, camera().toScene(event->pos()));
     const auto link = views::linkAt(m_layout, camera().toScene(event->pos()));
     if (m_faultActions.empty() || (!byKey && !node && !link)) return event->ignore();
+
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
+
     if (byKey) {
         for (const views::NodeItem& each : m_scene.nodes)
             fillMenu(*menu->addMenu(tr("Node &%1").arg(each.name)), each.id);
@@ -186,6 +202,7 @@ void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
                             tr("Link %1 ↔ %2 (both systems)").arg(toQString(link->first), toQString(link->second)));
         fillMenu(*menu, *link);
     }
+
     menu->popup(byKey ? mapToGlobal(rect().center()) : event->globalPos());
 }
 

@@ -52,6 +52,7 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
                                           VirtualTime since, VirtualTime now) {
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
         if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
+
         if (op->outcome == compare::OperationOutcome::Ok && op->completedAt <= now) {
             QStringList out{toQString(op->value)};
             for (const std::string& value : op->siblings)
@@ -69,6 +70,7 @@ views::TopologyScene staticSceneOf(const model::TraceIndex& index) {
     views::TopologyScene out = views::buildScene(index, noSelection, {});
     views::makeCompact(out, {}, {});
     out.connectivity = model::connectivitySummaryOf(index.shownState());
+
     for (views::PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
         side.title = CompareText::tr("No node is running");
@@ -82,6 +84,7 @@ void findSlowServers(SystemMetrics& out, const compare::OperationHistory& histor
     std::map<NodeId, compare::OperationHistory> writes;
     for (const compare::Operation& op : history)
         if (op.isWrite && op.invokedAt >= since) writes[op.node].push_back(op);
+
     for (const auto& [node, own] : writes) {
         const VirtualTime median = compare::latencyOf(own, true).median;
         if (median <= out.writeLatency.median + out.writeLatency.median) continue;
@@ -109,6 +112,7 @@ PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::Opera
                        const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
     const VirtualTime end = std::min(cut.endTime, now);
     const compare::Availability requested = compare::availabilityOf(history, deadline, cut.startTime, end);
+
     PartitionImpact out;
     out.successRate = requested.overall;
     out.stoppedServers = requested.stoppedServers;
@@ -118,6 +122,7 @@ PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::Opera
         });
     for (const auto& [node, writes] : requested.writesByServer)
         if (writes.successCount == 0) out.unwritableServers.insert(node);
+
     std::map<std::uint32_t, NodeSet> writers;  // for each register, the servers that acknowledged a write
     for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
         const compare::Operation& op = history[i];
@@ -126,6 +131,7 @@ PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::Opera
         if (ages[i] > VirtualTime{}) ++out.staleReadCount;
         if (op.isWrite) writers[op.key].insert(op.node);
     }
+
     for (const auto& [key, nodes] : writers)
         for (const NodeSet& side : cut.sides)
             if (!nodes.intersect(side).empty() && !nodes.without(side).empty()) out.hasDiverged = true;
@@ -137,11 +143,13 @@ PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::Opera
 std::vector<PartitionImpact> costsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
     const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
     if (cuts.empty()) return {};
+
     const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
     std::vector<PartitionImpact> out;
     out.reserve(cuts.size());
     for (const compare::PartitionPeriod& cut : cuts)
         out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
+
     for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
         const auto cut = std::ranges::find_if(cuts, [&lost](const compare::PartitionPeriod& each) {
             return each.startTime < each.endTime && each.endTime >= lost.write.completedAt;
@@ -160,6 +168,7 @@ SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadl
     const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
     const VirtualTime now = system.simulator().now();
     SystemMetrics out;
+
     // Exclude the window's start time so that the window always contains the same number of periodic requests.
     const VirtualTime from = now - deadline - RecentWindow + VirtualTime{1};
     const VirtualTime changed = system.lastFaultChangeTime();
@@ -171,16 +180,20 @@ SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadl
             out.recentAvailability = {};
             break;
         }
+
     out.overallAvailability = compare::availabilityOf(history, deadline, {}, now);
     out.consistency = compare::classifyConsistency(history, lineage);
     out.staleReads = compare::countStaleReads(history);
+
     out.partitionImpacts = costsOf(system, deadline);
     if (!cuts.empty() && cuts.back().endTime.isNever())
         out.atRiskWriteCount = out.partitionImpacts.back().atRiskWriteCount =
             compare::writesAtRisk(history, lineage, cuts.back().sides).size();
+
     out.lostWriteCounts = compare::countLostWrites(history, lineage, cuts);
     out.siblingMergeCount = lineage.mergeCount();
     out.lastMergedSiblings = out.siblingMergeCount > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
+
     out.writeLatency = compare::latencyOf(history, true, changed);
     out.readLatency = compare::latencyOf(history, false, changed);
     findSlowServers(out, history, changed);
@@ -195,15 +208,18 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory&
             return op.invokedAt < cut.endTime && cut.endTime <= op.completedAt;
         });
     };
+
     std::vector<AvailabilitySpan> out;
     for (auto op = history.begin(); op != history.end();) {
         AvailabilitySpan span;
         span.startTime = VirtualTime{op->invokedAt.us / MinSpanLength.us * MinSpanLength.us};
         span.endTime = span.startTime + MinSpanLength;
         if (span.endTime > now) return out;
+
         // At a low request rate, some servers receive no request in a time slice. Those servers keep their previous
         // state.
         const AvailabilitySpan previous = out.empty() ? AvailabilitySpan() : out.back();
+
         NodeSet excluded;
         NodeSet due;
         NodeSet receivedWrite;
@@ -215,12 +231,14 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory&
                 excluded.insert(op->node);
                 continue;
             }
+
             due.insert(op->node);
             if (op->isWrite) receivedWrite.insert(op->node);
             if (!succeededInTime(*op, deadline) || waitedForHealing(*op)) continue;
             responded.insert(op->node);
             if (op->isWrite) wrote.insert(op->node);
         }
+
         // If a partition begins or ends during a time slice, the slice mixes results from before and after the change.
         // Such a slice extends the previous span instead of starting a new one.
         const auto isInside = [&span](VirtualTime at) { return span.startTime <= at && at < span.endTime; };
@@ -231,10 +249,12 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory&
             out.back().endTime = span.endTime;
             continue;
         }
+
         span.stoppedServers = previous.stoppedServers.unite(excluded).without(due);
         span.unavailableServers =
             previous.unavailableServers.unite(due).without(responded).without(span.stoppedServers);
         span.readOnlyServers = receivedWrite.intersect(responded).without(wrote);
+
         const bool extendsPrevious = !out.empty() && out.back().endTime == span.startTime &&
                                      out.back().unavailableServers == span.unavailableServers &&
                                      out.back().readOnlyServers == span.readOnlyServers &&
@@ -266,11 +286,13 @@ VirtualTime ComparisonState::nextCommandTime() const {
 SystemState systemStateOf(const compare::ComparedSystem& system, const model::TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key) {
     const VirtualTime now = index.now();
+
     SystemState out;
     out.plan = system.plan();
     out.registerKey = key;
     out.scene = staticSceneOf(index);
     out.statusText = model::writeAvailabilityText(index.shownState());
+
     std::vector<NodeSet> sides;
     sides.reserve(out.scene.sides.size());
     for (const views::PartitionSideItem& side : out.scene.sides)
@@ -279,16 +301,19 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const model::Tr
     for (const NodeSet& side : sides)
         out.lastReadValues.push_back(
             lastReadResult(side, key, system.history(), deadline, lastPartitionChange(system.partitions(), now), now));
+
     // Show "no response" as soon as a partition side loses its quorum. The displayed register is read too rarely for a
     // failed read to reveal this promptly.
     for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
         if (out.scene.sides[i].status == model::SideStatus::NoQuorum) out.lastReadValues[i] = QStringList();
     for (std::size_t i = 0; i < sides.size(); ++i)
         if (!hasRunningNode(out.scene, sides[i])) out.lastReadValues[i].reset();
+
     for (const auto& [id, node] : index.nodes())
         out.faultActions[id] = views::faultMenuItems(node, index.shownState());
     out.availabilityHistory =
         availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
+
     out.lostWrites = compare::lostWrites(system.history(), system.lineage(), system.partitions());
     std::erase_if(out.lostWrites,
                   [now](const compare::LostWrite& lost) { return lost.isConcurrentOverwrite() || lost.lostAt > now; });

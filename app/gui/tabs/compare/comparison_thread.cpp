@@ -112,11 +112,13 @@ ComparisonThread::Requests ComparisonThread::takeRequests() {
         return m_requests.shouldStop || m_requests.shouldRestart || !m_requests.commands.empty() ||
                m_requests.needsState;
     };
+
     if (m_requests.isRunning && !m_isFinished) {
         m_wakeUp.wait_for(lock, Tick, hasWork);
     } else {
         m_wakeUp.wait(lock, [&] { return hasWork() || (m_requests.isRunning && !m_isFinished); });
     }
+
     Requests out = m_requests;
     m_requests.shouldRestart = false;
     m_requests.previousState.reset();
@@ -130,12 +132,15 @@ void ComparisonThread::runLoop() {
         const std::lock_guard lock(m_mutex);
         return m_requests.shouldStop || m_requests.shouldRestart;
     };
+
     bool wasRunning = false;
     Clock::time_point last;
     Clock::time_point nextStateTime;
+
     for (;;) {
         const Requests requests = takeRequests();
         if (requests.shouldStop) return;
+
         const std::lock_guard working(m_runMutex);
         const Clock::time_point now = Clock::now();
         if (requests.shouldRestart) m_run = startRun(*requests.plan, requests.previousState.get(), isObsolete);
@@ -145,16 +150,19 @@ void ComparisonThread::runLoop() {
             m_run->runFor(VirtualTime{static_cast<std::int64_t>(wallUs * requests.speed)});
         }
         if (m_run->isStopped()) continue;
+
         if (!requests.commands.empty()) m_run->execute(requests.commands);
         const bool isNew = requests.shouldRestart || !requests.commands.empty() || requests.needsState ||
                            requests.isRunning != wasRunning || m_run->isFinished();
         last = now;
         wasRunning = requests.isRunning;
         if (!isNew && now < nextStateTime) continue;
+
         const Clock::time_point buildStart = Clock::now();
         const ComparisonStatePtr state = m_run->buildState(requests.cursor);
         const Clock::time_point done = Clock::now();
         nextStateTime = done + std::max<Clock::duration>(StateInterval, (done - buildStart) * RunToBuildRatio);
+
         const std::lock_guard lock(m_mutex);
         m_isFinished = m_run->isFinished();
         if (!m_requests.shouldRestart) m_latestState = state;

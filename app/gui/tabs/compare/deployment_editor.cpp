@@ -110,6 +110,7 @@ void DeploymentEditor::setDeployment(const compare::Deployment& deployment) {
     m_preset->setText(voterSumText(deployment));
     m_addVoter->setText(hasVoters ? tr("Add voter") : tr("Add server"));
     m_addObserver->setVisible(hasVoters);
+
     m_deployment = deployment;
     m_map->setPlacement(placementOf(deployment));
 }

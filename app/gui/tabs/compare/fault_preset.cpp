@@ -30,6 +30,7 @@ NodeGroups nodeGroupsOf(const ComparisonState& state) {
     out.leader.insert(leaderFaultTarget(state));
     for (const views::NodeItem& node : state.systems.front().scene.nodes)
         if (!out.leader.contains(node.id)) out.others.insert(node.id);
+
     for (const NodeId node : out.others.nodes())
         if (out.firstTwoOthers.size() < 2) out.firstTwoOthers.insert(node);
     return out;
@@ -59,6 +60,7 @@ std::vector<compare::TimedCommand> partitionCommands(const std::vector<NodeSet>&
     NodeSet rest;
     for (const NodeSet& side : sides)
         rest = rest.unite(side);
+
     for (std::size_t i = 0; i + 1 < sides.size(); ++i) {
         rest = rest.without(sides[i]);
         out.push_back({{}, "cut " + selectionOf(sides[i]) + "<->" + selectionOf(rest)});
@@ -71,6 +73,7 @@ std::vector<compare::TimedCommand> partitionCommands(const std::vector<NodeSet>&
 std::vector<compare::TimedCommand> flappingCommands(const NodeGroups& groups) {
     constexpr VirtualTime Downtime = VirtualTime::ofMs(3000);
     const std::string link = selectionOf(groups.leader) + "<->" + toString(groups.others.nodes().front());
+
     std::vector<compare::TimedCommand> out;
     VirtualTime next;
     for (int time = 0; time < 3; ++time) {
@@ -103,6 +106,7 @@ std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const
     const std::vector<NodeSet> sides = sidesOf(preset, groups);
     const compare::PartitionPeriod* cut = state.activePartition();
     if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
+
     std::vector<compare::TimedCommand> out = partitionCommands(sides);
     if (preset == FaultPreset::FlappingLink) out = flappingCommands(groups);
     if (!state.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});

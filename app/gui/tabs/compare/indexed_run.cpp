@@ -60,6 +60,7 @@ void IndexedRun::fastForward(VirtualTime until) {
     constexpr VirtualTime MinStep = VirtualTime::ofMs(500);
     // Limits the number of metric samples, which get more expensive as the run grows.
     constexpr std::int64_t MaxSteps = 60;
+
     const VirtualTime end = std::min(until, m_comparison.plan().endTime);
     const VirtualTime step = std::max(MinStep, VirtualTime{(end - m_comparison.now()).us / MaxSteps});
     while (m_comparison.now() < end) {
@@ -83,6 +84,7 @@ void IndexedRun::recordMetrics() {
         out.counterexamples.push_back(
             findCounterexample(system, now, before ? before->counterexamples[i] : compare::OperationHistory(), isSame));
     }
+
     if (!m_samples.empty() && m_samples.back().time == out.time) m_samples.pop_back();
     m_samples.push_back(std::move(out));
 }
@@ -95,12 +97,14 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
         m_faultHistory.clear();
         m_processedCommands = 0;
     }
+
     const std::vector<compare::TimedCommand>& script = m_comparison.plan().script;
     const compare::ComparedSystem& system = m_comparison.systems().front();
     for (; m_processedCommands < script.size() && script[m_processedCommands].scheduledTime <= m_comparison.now();
          ++m_processedCommands) {
         const VirtualTime at = script[m_processedCommands].scheduledTime;
         if (m_processedCommands + 1 < script.size() && script[m_processedCommands + 1].scheduledTime == at) continue;
+
         ComparisonState partial;
         partial.now = at;
         partial.partitions = system.partitions();
@@ -108,6 +112,7 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
         partial.faults = views::activeFaults(m_indices.front());
         m_indices.front().goLive();
         const QString text = activeFaultText(partial);
+
         if (!m_faultHistory.empty() && m_faultHistory.back().endTime.isNever()) {
             if (m_faultHistory.back().text == text) continue;
             m_faultHistory.back().endTime = at;
@@ -127,6 +132,7 @@ scenario::Scenario IndexedRun::exportScenario(std::size_t system, VirtualTime un
 /// include the effect of an event at the cursor.
 ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     recordMetrics();
+
     auto out = std::make_shared<ComparisonState>();
     out->liveTime = m_comparison.now();
     out->now = cursor ? std::min(cursor->time, out->liveTime) : out->liveTime;
@@ -134,15 +140,18 @@ ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     out->plan = m_comparison.plan();
     out->partitions = m_comparison.systems().front().partitions();
     out->faultHistory = faultHistory();
+
     const MetricsSample& sample = *std::ranges::lower_bound(m_samples, out->now, {}, &MetricsSample::time);
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
         model::TraceIndex& index = m_indices[i];
         if (out->isViewingHistory()) index.seekToTime(out->now);
         if (i == 0) out->faults = views::activeFaults(index);
+
         out->systems.push_back(systemStateOf(m_comparison.systems()[i], index, out->plan.workload.deadline,
                                              cursor ? cursor->registerKey : DefaultRegister));
         out->systems.back().metrics = sample.metrics[i];
         out->systems.back().counterexample = sample.counterexamples[i];
+
         index.goLive();
     }
     return out;

@@ -36,6 +36,7 @@ void paintGauge(QPainter& p, const MetricRow::Gauge& gauge, QPoint left, const T
                    theme.statusOk);
         return;
     }
+
     const int side = ui::scaled(BoxSide);
     for (int i = 0; i < gauge.totalSegments; ++i) {
         ui::drawRoundedRect(p, QPen(theme.followerNode, 1.5),
@@ -53,11 +54,13 @@ MetricTable::MetricTable(QWidget* parent) : QWidget(parent) {
 
 void MetricTable::setMetrics(std::vector<MetricRow> lines) {
     if (lines == m_rows) return;
+
     m_rows = std::move(lines);
     QStringList text;
     for (const MetricRow& line : m_rows)
         text << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
     setAccessibleDescription(text.join(u'\n'));
+
     update();
     ui::refreshToolTip(*this);
 }
@@ -72,6 +75,7 @@ MetricTable::ColumnOffsets MetricTable::columns() const {
     int names = 0;
     for (const MetricRow& line : m_rows)
         names = std::max(names, plain.horizontalAdvance(line.name));
+
     ColumnOffsets out;
     out.valueOffset = names + ui::scaled(m_isBrief ? GaugeGap : ColumnGap);
     out.detailsOffset = m_isBrief ? width() / 2 : out.valueOffset + ui::scaled(ValueWidth);
@@ -92,6 +96,7 @@ QStringList MetricTable::elidedTexts() const {
         const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + ui::scaled(GaugeGap) : 0;
         const int value = gauge + QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(line.value);
         if (at.valueOffset + value > at.detailsOffset - ui::scaled(GaugeGap)) out << line.value;
+
         if (!m_isBrief &&
             QFontMetrics(ui::uiFont(ui::FontSize::Table)).horizontalAdvance(line.details) > width() - at.detailsOffset)
             out << line.details;
@@ -104,15 +109,18 @@ void MetricTable::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = ui::themeOf(palette());
     const ColumnOffsets at = columns();
+
     const auto draw = [&p](const QRect& box, const QFont& font, const QColor& color, const QString& text) {
         ui::drawText(p, font, color, box, Qt::AlignVCenter | Qt::TextDontClip, ui::elideWords(text, font, box.width()));
     };
+
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const MetricRow& line = m_rows[i];
         const QRect row = rowRect(i);
         p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
         draw(row.adjusted(0, 0, at.valueOffset - row.width(), 0), ui::uiFont(ui::FontSize::Body), theme.mutedText,
              line.name);
+
         QRect value(row.left() + at.valueOffset, row.top(), at.detailsOffset - at.valueOffset - ui::scaled(GaugeGap),
                     row.height());
         if (line.gauge && !m_isBrief) {
@@ -120,6 +128,7 @@ void MetricTable::paintEvent(QPaintEvent*) {
             value.setLeft(value.left() + widthOf(*line.gauge) + ui::scaled(GaugeGap));
         }
         draw(value, ui::uiFont(ui::FontSize::Body, true), line.isError ? theme.statusError : theme.text, line.value);
+
         if (!m_isBrief)
             draw(row.adjusted(at.detailsOffset, 0, 0, 0), ui::uiFont(ui::FontSize::Table), theme.mutedText,
                  line.details);
@@ -128,6 +137,7 @@ void MetricTable::paintEvent(QPaintEvent*) {
 
 bool MetricTable::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip || m_rows.empty()) return QWidget::event(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     for (std::size_t i = 0; i < m_rows.size(); ++i)
         if (rowRect(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_rows[i].toolTip, this);

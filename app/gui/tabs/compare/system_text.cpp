@@ -27,16 +27,19 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
            "quorum accepts no writes. This makes writes consistent (the C in CAP). ZAB is CP only for writes: reads do "
            "not go through a quorum, so ZAB as a whole is not linearizable.") +
         u' ';
+
     if (system.syncsBeforeReads)
         return {tr("ZAB with sync"), tr("ZAB with sync", "within a sentence"), tr("sync, then read (CP for writes)"),
                 zab + tr("In this variant, each client calls sync before it reads. The client's node first catches up "
                          "with the leader, so reads are slower and a side without a leader cannot serve them. A stale "
                          "read is possible only if an isolated leader has not yet detected the partition.")};
+
     if (system.config.isReadOnlyModeEnabled)
         return {
             tr("ZAB, read-only"), tr("ZAB in read-only mode", "within a sentence"), tr("reads on any node"),
             zab + tr("In this variant, a node starts serving reads to read-only sessions two seconds after it loses "
                      "its leader. Those reads may return stale values or writes that were never acknowledged.")};
+
     return {tr("ZAB"), tr("ZAB", "within a sentence"), tr("needs a majority (CP for writes)"),
             zab + tr("Reads are served by the client's local node and may be stale.")};
 }
@@ -46,10 +49,12 @@ SystemTexts SystemTexts::forRequestLog(const compare::SystemPlan& system) {
     const QString common = tr("A leader puts each request into the log, and a quorum must store it, so a side without "
                               "a quorum accepts no writes.") +
                            u' ';
+
     if (system.syncsBeforeReads)
         return {tr("%1 with sync").arg(name), tr("%1 with sync").arg(name), tr("linearizable (CP)"),
                 common + tr("In this variant, each client calls sync before it reads. A sync is a log entry, so every "
                             "read needs a quorum and is never stale. Unlike ZAB with sync, this is linearizable.")};
+
     return {name, name, tr("needs a majority (CP for writes)"),
             common + tr("Reads are served by the client's local node and may be stale.")};
 }
@@ -68,12 +73,14 @@ SystemTexts SystemTexts::forStore(const StoreRules& rules) {
                 (rules.keepsSiblings ? tr("Concurrent writes are kept as siblings.")
                                      : tr("The write with the latest timestamp wins (last-writer-wins). With clock "
                                           "skew, an earlier write can win."))};
+
     if (rules.keepsSiblings)
         return {tr("AP store, siblings"), tr("the store with siblings", "within a sentence"), tr("keeps siblings (AP)"),
                 tr("Every node serves reads and writes without contacting other nodes. This makes the store available "
                    "(the A in CAP). Concurrent writes are kept as siblings, so only a disk failure can lose a write. "
                    "After a partition, a read can return several values. A write replaces the values that its client "
                    "has read, so each client reads before it writes.")};
+
     return {
         tr("AP store"), tr("the AP store", "within a sentence"), tr("always available (AP)"),
         tr("Every node serves reads and writes without contacting other nodes. This makes the store available (the A "

@@ -66,6 +66,7 @@ void ApStoreFields::readOptionsInto(EnsembleFormResult& out) const {
     simulator.eventualSettings.hintedHandoff = m_handoff->isChecked();
     out.readDuration(*m_antiEntropy, simulator.eventualSettings.antiEntropyInterval);
     out.readDuration(*m_grace, simulator.eventualSettings.tombstoneGracePeriod);
+
     if (std::max(m_reads->value(), m_writes->value()) > simulator.voterCount)
         out.setError(tr("The read and write quorums cannot exceed the number of nodes."));
 }

@@ -37,6 +37,7 @@ void DurationSpinBox::setValue(VirtualTime value) {
 void DurationSpinBox::stepBy(int steps) {
     auto at = value();
     if (!at) return;
+
     for (int i = 0; i < std::abs(steps); ++i)
         at = std::clamp(nextDurationStep(*at, steps > 0), m_range.min, m_range.max);
     setValue(*at);

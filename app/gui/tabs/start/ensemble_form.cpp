@@ -27,6 +27,7 @@ template <class T>
 void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to, EnsembleFormResult& out) {
     const QString text = field.text().simplified().remove(u' ');
     if (text.isEmpty()) return;
+
     const auto value = parse(text.toStdString());
     to = value.value_or(T{});
     if (!value)
@@ -47,6 +48,7 @@ bool hasCustomSettings(const EnsembleOptions& options) {
     PaxosRules& roles = plain.paxosSettings.rules;
     roles = PaxosRules::withSeparateRoles(roles.proposers.size(), config.paxosSettings.rules.acceptors.size(),
                                           roles.learners.size());
+
     return options.startsPaused || options.clientPort == 0 ||
            scenarioEnsembleLine(options) != scenarioEnsembleLine({plain});
 }
@@ -163,25 +165,31 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
       m_store(*m_page) {
     for (const ProtocolChoice& each : m_choices)
         m_protocol->addSegment(u"newProtocol-"_s + QString::fromUtf8(toString(each.protocol)), each.name, each.summary);
+
     m_sizeLabel->setBuddy(m_size);
     m_sizeLabel->setMinimumWidth(5 * fontMetrics().height());  // The fields must not move when the label changes.
+
     m_more->setCheckable(true);
     m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_more->setIcon(ui::lineIcon(ui::Icon::DropDown));
+
     auto* basics = new QFormLayout;
     basics->addRow(tr("Protocol"), m_protocol);
     basics->addRow(m_sizeLabel, ui::hbox({m_size, ui::Spacer{1}, m_more}));
+
     auto* inside = new QWidget;
     ui::vbox(inside, {0, 8, 4, 0}, {{m_page, 1}, footer});
     auto* details = new ui::StableScrollArea(this);
     details->setWidget(inside);
     details->hide();
     ui::vbox(this, ui::NoMargins, {basics, {details, 1}});
+
     connect(m_more, &QToolButton::toggled, details, &QWidget::setVisible);
     connect(m_more, &QToolButton::toggled, this, &EnsembleForm::unfolded);
     connect(m_protocol, &ui::SegmentedControl::activated, this, &EnsembleForm::showProtocol);
     connect(m_size, &QSpinBox::valueChanged, this, &EnsembleForm::changed);
     connect(m_page, &FormPage::changed, this, &EnsembleForm::changed);
+
     setOptions({});
     setTabOrder(m_protocol->findChildren<QPushButton*>().last(), m_size);
     setTabOrder(m_size, m_more);
@@ -192,8 +200,10 @@ void EnsembleForm::showProtocol() {
     const ProtocolTraits& traits = traitsOf(protocol());
     m_sizeLabel->setText(ensembleSizeLabel(traits));
     m_size->setAccessibleName(m_sizeLabel->text().remove(u'&'));
+
     const auto range = traits.hasRoles ? bounds::PaxosRoleCountRange : bounds::VoterCountRange;
     m_size->setRange(range.min, range.max);
+
     m_page->showFieldsOf(traits);
     emit changed();
 }
@@ -203,26 +213,32 @@ void EnsembleForm::setOptions(const EnsembleOptions& value) {
     const auto choice = std::ranges::find(m_choices, simulator.protocol, &ProtocolChoice::protocol);
     m_protocol->setCurrentIndex(static_cast<int>(choice - m_choices.begin()));
     showProtocol();
+
     m_size->setValue(traitsOf(protocol()).hasRoles ? simulator.paxosSettings.rules.acceptors.size()
                                                    : simulator.voterCount);
     if (hasCustomSettings(value)) m_more->setChecked(true);
+
     m_paxos.setOptions(value);
     m_store.setOptions(value);
+
     m_observers->setValue(simulator.observerCount);
     m_port.checkBox->setChecked(value.clientPort != 0);
     if (value.clientPort != 0) m_port.spinBox->setValue(value.clientPort);
     m_readOnly->setChecked(simulator.isReadOnlyModeEnabled);
     m_preVote->setChecked(!simulator.variant.isOff(Rule::RaftPreVote));
     m_checkQuorum->setChecked(!simulator.variant.isOff(Rule::RaftCheckQuorum));
+
     m_simulator.setOptions(value);
     m_tick->setValue(simulator.tickTime);
     m_initLimit->setValue(simulator.initLimit);
     m_syncLimit->setValue(simulator.syncLimit);
     m_finalizeWait->setValue(simulator.finalizeWait);
+
     m_snapCount->setValue(static_cast<int>(simulator.snapCount));
     m_commitLogCount->setValue(static_cast<int>(simulator.commitLogCount));
     m_startCounter->setText(QString::number(simulator.zxidCounterAtEpochStart));
     m_firstSequence->setValue(simulator.initialSequenceNumber);
+
     m_weights->setText(toQString(scenario::formatWeights(simulator.weights)));
     m_groups->setText(toQString(scenario::formatGroups(simulator.groups)));
 }
@@ -232,6 +248,7 @@ EnsembleFormResult EnsembleForm::readOptions() const {
     simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.protocol = protocol();
     const ProtocolTraits& traits = traitsOf(protocol());
+
     m_simulator.readOptionsInto(out);
     if (traits.hasRoles) {
         m_paxos.readOptionsInto(out, m_size->value());
@@ -240,6 +257,7 @@ EnsembleFormResult EnsembleForm::readOptions() const {
     }
     if (traits.hasLeader) readLeaderOptionsInto(out);
     if (traits.isLeaderless()) m_store.readOptionsInto(out);
+
     const int replicas = simulator.voterCount + simulator.observerCount;
     out.options.clientPort =
         traits.hasZnodes && m_port.checkBox->isChecked() ? static_cast<quint16>(m_port.spinBox->value()) : 0;
@@ -253,20 +271,24 @@ void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
     if (hasOptionalPreVote(traitsOf(protocol())))
         simulator.variant = variantWith(m_preVote->isChecked(), m_checkQuorum->isChecked());
+
     simulator.observerCount = m_observers->value();
     out.readDuration(*m_tick, simulator.tickTime);
     simulator.initLimit = m_initLimit->value();
     simulator.syncLimit = m_syncLimit->value();
     simulator.snapCount = static_cast<std::size_t>(m_snapCount->value());
     simulator.commitLogCount = static_cast<std::size_t>(m_commitLogCount->value());
+
     simulator.isReadOnlyModeEnabled = traitsOf(protocol()).hasReadOnlyMode && m_readOnly->isChecked();
     if (traitsOf(protocol()).hasZooKeeperFormats) {
         out.readDuration(*m_finalizeWait, simulator.finalizeWait);
         out.readNumber(*m_startCounter, bounds::InitialZxidCounterRange, simulator.zxidCounterAtEpochStart);
     }
     simulator.initialSequenceNumber = m_firstSequence->value();
+
     readList(*m_weights, scenario::parseWeights, simulator.weights, out);
     readList(*m_groups, scenario::parseGroups, simulator.groups, out);
+
     const Text membershipError = simulator.membership().validate();
     if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(translated(membershipError)));
 }

@@ -21,6 +21,7 @@ public:
     void setError(const QString& message) {
         if (error.isEmpty()) error = message;
     }
+
     template <class T>
     void readNumber(const QLineEdit& field, const simulator::Bounds<T>& range, T& to) {
         bool good = false;
@@ -29,13 +30,16 @@ public:
             to = static_cast<T>(number);
             return;
         }
+
         setError(
             tr("%1: enter a whole number from %2 to %3.").arg(field.accessibleName()).arg(range.min).arg(range.max));
     }
+
     void readDuration(const DurationSpinBox& field, VirtualTime& to) {
         const auto time = field.value();
         to = time.value_or(to);
         if (time) return;
+
         const auto format = [](VirtualTime t) { return toQString(formatDuration(t)); };
         setError(tr("%1: enter a duration from %2 to %3, such as 10ms or 2s.")
                      .arg(field.accessibleName(), format(field.bounds().min), format(field.bounds().max)));

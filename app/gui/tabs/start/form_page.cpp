@@ -64,10 +64,12 @@ QLineEdit* FormPage::addLineEdit(Column column, const FieldSpec& spec, const QSt
     line->setPlaceholderText(hint);
     applySpec(*line, spec);
     connect(line, &QLineEdit::textChanged, this, &FormPage::changed);
+
     QHBoxLayout* row = ui::hbox({{line, 1}});
     if (button) row->addWidget(button);
     auto* label = new ui::Label(spec.label, this);
     label->setBuddy(line);
+
     m_columns[column]->addRow(label, row);
     m_specs[column] << spec;
     return line;
@@ -104,6 +106,7 @@ FormPage::OptionalNumberField FormPage::addOptionalNumberField(Column column, co
     QSpinBox* field = makeNumber(number, range);
     field->setEnabled(false);
     connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
+
     box->setMinimumHeight(field->sizeHint().height());
     m_columns[column]->addRow(box, field);
     m_specs[column] << isOn;

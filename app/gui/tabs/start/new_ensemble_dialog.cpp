@@ -30,24 +30,28 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
     const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
     m_start = ui::named(buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole), u"newStart"_s);
     m_start->setDefault(true);
+
     auto* texts = new QFormLayout;
     m_form = new EnsembleForm(texts, this);
     m_scenario = addText(*texts, tr("Scenario line"), u"newScenarioLine"_s);
     m_command = addText(*texts, tr("Command"), u"newCommandLine"_s);
     m_command->setPlaceholderText(tr("use a scenario file that starts with the line above"));
     ui::vbox(this, {{m_form, 1}, m_problem, buttons})->addStrut(ui::scaled(FormWidth));
+
     const int unfoldedHeight = std::min(ui::scaled(UnfoldedHeight), ui::maxSizeOnScreen(*this).height());
     connect(m_form, &EnsembleForm::unfolded, this, [this, unfoldedHeight](bool isUnfolded) {
         m_form->layout()->activate();
         layout()->activate();
         resize(width(), isUnfolded ? unfoldedHeight : sizeHint().height());
     });
+
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
     connect(restore, &QPushButton::clicked, this, [this] {
         EnsembleOptions defaults;
         defaults.simulatorConfig.protocol = options().simulatorConfig.protocol;
         m_form->setOptions(defaults);
     });
+
     m_form->setOptions(initial);
     m_form->setFocus();
     // Center the unfolded size, so that the dialog need not move to stay on the screen.

@@ -24,12 +24,14 @@ void paintSketch(QPainter& p, const QList<SketchNode>& nodes, const QRectF& area
     const auto centerOf = [&](const SketchNode& node) {
         return area.center() + node.position * (area.height() / 2 - radius);
     };
+
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(QPen(theme.linkStroke, 1.2));
     for (const SketchNode& a : nodes)
         for (const SketchNode& b : nodes)
             if (a.role == Leader || (a.role == Peer && &a < &b) || (a.role == Acceptor && b.role != Acceptor))
                 p.drawLine(centerOf(a), centerOf(b));
+
     for (const SketchNode& node : nodes) {
         const auto [line, fill] = sketchColorsOf(node.role, theme);
         const QRectF box(centerOf(node) - QPointF(radius, radius), QSizeF(radius, radius) * 2);
@@ -53,9 +55,11 @@ void ProtocolTile::paintEvent(QPaintEvent*) {
     const Theme theme = ui::themeOf(palette());
     ui::paintRoundedBox(p, rect(), isDown() ? theme.selectionBackground : theme.surface,
                         hasFocus() || underMouse() ? theme.accent : theme.border, hasFocus() ? 2 : 1);
+
     const qreal em = font().pixelSize();
     const QRectF inside = QRectF(rect()).adjusted(em, 0.9 * em, -em, -0.8 * em);
     paintSketch(p, m_choice.sketch, inside.adjusted(0, 0, 0, -2.6 * em), theme);
+
     ui::drawText(p, font(), theme.text, inside.adjusted(0, 0, 0, -1.1 * em), Qt::AlignBottom, text());
     QFont small = ui::scaledFont(font(), 0.82);
     small.setBold(false);

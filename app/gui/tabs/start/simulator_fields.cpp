@@ -23,6 +23,7 @@ SimulatorFields::SimulatorFields(FormPage& page) {
     auto* dice = ui::makeToolButton(u"newSeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), &page);
     dice->setAccessibleName(dice->toolTip());
     dice->setFocusPolicy(Qt::StrongFocus);
+
     m_seed = page.addLineEdit(
         Left,
         {tr("S&eed"), u"newSeed"_s,
@@ -31,6 +32,7 @@ SimulatorFields::SimulatorFields(FormPage& page) {
     QObject::connect(dice, &QToolButton::clicked, m_seed, [seed = m_seed] {
         seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, MaxRandomSeed)));
     });
+
     m_paused = page.addCheckBox(Left, {tr("Start &paused"), u"newPaused"_s});
     m_latency = page.addDurationField(
         Right,

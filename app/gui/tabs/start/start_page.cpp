@@ -49,6 +49,7 @@ protected:
         QPainter p(this);
         const Theme theme = ui::themeOf(palette());
         ui::paintRoundedBox(p, rect(), theme.surface, theme.border);
+
         const qreal side = layout()->contentsMargins().left() / 2.0;
         if (m_icon) ui::paintIcon(p, *m_icon, QRectF(side / 2, (height() - side) / 2, side, side), theme.accent);
     }
@@ -83,6 +84,7 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent), m_simulation(new StartS
                                       createContinueRow()});
     column->setSpacing(8);
     column->setSizeConstraint(QLayout::SetNoConstraint);
+
     setFocusProxy(m_lesson);
     setNextLesson(1);
     ui::onFontChange(this, [this] { updateZoom(); });
@@ -99,17 +101,21 @@ QWidget* StartPage::createIntroduction() {
     m_lesson = withTextSize(createButton(u"startLesson"_s, {}, &StartPage::lessonRequested), 16, true);
     m_lesson->setPrimary(true);
     m_lesson->setLineIcon(ui::Icon::Resume);
+
     auto* all =
         withTextSize(createButton(u"startLessons"_s, tr("Browse lessons"), &StartPage::lessonListRequested), 16);
     all->setLineIcon(ui::Icon::Book);
+
     QLayout* headline = ui::vbox(nullptr, {withTextSize(new ui::Label(tr("See how servers agree,")), 32, true),
                                            withTextSize(new ui::Label(tr("then try to break them.")), 32, true)});
     headline->setSpacing(0);
     auto* hint = ui::muted(new ui::Label(tr("This is a live simulation. Click a node to crash it.")));
     hint->setContentsMargins(0, 0, 0, StartGap);
+
     QLayout* text = ui::vbox(nullptr, {ui::Spacer{1}, headline, withTextSize(hint, 15),
                                        ui::hbox({m_lesson, all, ui::Spacer{1}}), ui::Spacer{1}});
     text->setSpacing(StartGap);
+
     auto* card = new StartCard;
     ui::hbox(card, {12, 6, 12, 6}, {ui::Spacer{1}, text, ui::Spacer{2}, {m_simulation, 30}, ui::Spacer{1}});
     return card;
@@ -136,12 +142,14 @@ QLayout* StartPage::createProgramRow() {
         ui::hbox(card, {56, 6, 14, 6}, {withTextSize(ui::wrappingLabel(text, card), 14)});
         return ui::hbox({card});
     }
+
     QWidget* local = programCard(ui::Icon::Servers, tr("Local cluster"), tr("Three servers on this computer"),
                                  createButton(u"startServers"_s, tr("Start"), &StartPage::localClusterRequested));
     QWidget* test = programCard(ui::Icon::Simulator, tr("Fault test"), tr("Find bugs in your error handling"),
                                 createButton(u"startFaultTest"_s, tr("Set up..."), &StartPage::faultTestRequested));
     QWidget* remote = programCard(ui::Icon::Plug, tr("Existing ensemble"), tr("Inspect servers and znodes"),
                                   createButton(u"startConnect"_s, tr("Connect..."), &StartPage::connectRequested));
+
     QLayout* row = ui::hbox({{local, 1}, {test, 1}, {remote, 1}});
     row->setSpacing(StartGap);
     return row;
@@ -157,6 +165,7 @@ QLayout* StartPage::createContinueRow() {
         connect(button, &QPushButton::clicked, this, [this, i] { m_entries.value(i).open(); });
     }
     ui::onEvent(m_continueButtons, QEvent::Resize, [this] { updateContinueRow(); });
+
     ui::PageButton* open = createButton(u"startOpen"_s, tr("Open..."), &StartPage::openFileRequested);
     open->setLineIcon(ui::Icon::Folder);
     return ui::hbox({m_continueLabel, {m_continueButtons, 1}, open});
@@ -185,6 +194,7 @@ void StartPage::updateContinueRow() {
         button->setLineIcon(entry.icon);
         button->setPlainText(
             tr("%1 (%2)").arg(ui::elideWords(entry.name, button->font(), available / 3.0), entry.note));
+
         button->setGeometry(left, 0, button->sizeHint().width(), button->height());
         button->setVisible(entry.open && left + button->width() <= available);
         left += button->width() + layout()->spacing();
@@ -198,14 +208,17 @@ void StartPage::resizeEvent(QResizeEvent*) {
 void StartPage::updateZoom() {
     const auto ratioTo = [this](QSizeF base) { return std::min(width() / base.width(), height() / base.height()); };
     const qreal zoom = std::max({1.0, ratioTo(RoomyPageSize), std::min(ui::fontScale(), ratioTo(TightPageSize))});
+
     for (QWidget* each : findChildren<QWidget*>()) {
         const int pixels = qRound(each->property(TextSizeProperty).toInt() * zoom);
         if (pixels == 0) continue;
+
         QFont font = each->font();
         font.setPixelSize(pixels);
         each->setFont(font);
         if (qobject_cast<ui::PageButton*>(each)) each->setFixedHeight(pixels * 5 / 2);
     }
+
     const QSize margin = ((size() - MaxContentSize * zoom) / 2).expandedTo({StartGap, StartGap});
     layout()->setContentsMargins(margin.width(), margin.height(), margin.width(), margin.height());
     updateContinueRow();

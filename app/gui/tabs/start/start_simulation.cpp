@@ -21,6 +21,7 @@ StartSimulation::StartSimulation(QWidget* parent) : QWidget(parent) {
     setAccessibleName(tr("Simulation of three nodes"));
     setToolTip(tr("Click a node to crash or restart it"));
     setCursor(Qt::PointingHandCursor);
+
     connect(&m_timer, &QTimer::timeout, this, [this] { advance(1000 * m_frameTime.restart()); });
     restart();
 }
@@ -30,9 +31,11 @@ void StartSimulation::restart() {
     m_picture.emplace(m_simulator.ensembleSettings());
     m_version = 1;
     m_nextWrite = {};
+
     execute("kill 3");  // Lets node 2 win, which is drawn at the top.
     skipAhead();
     execute("restart 3");
+
     execute("client writer at 1,2,3");
     execute("client writer: create /config v1");
     skipAhead();
@@ -56,6 +59,7 @@ void StartSimulation::skipAhead() {
 
 void StartSimulation::publish() {
     if (index().records().lastSeq() > MaxRecords) return restart();
+
     (void)m_simulator.takeClientResponses();
     m_picture->run.append(m_simulator.takeBatch());
     update();
@@ -65,8 +69,10 @@ void StartSimulation::advance(qint64 wallUs) {
     m_idleUs += wallUs;
     // Let the messages arrive first, so that the resting picture does not look stuck.
     if (m_idleUs >= MaxIdleUs && !m_simulator.activity().isActive()) return m_timer.stop();
+
     if (m_simulator.now() >= m_nextWrite) write();
     m_clock.addBudget(wallUs);
+
     // Advance from event to event, because each event can change the speed.
     for (VirtualTime now = m_simulator.now();; now = m_simulator.now()) {
         m_clock.updateSpeed(m_simulator.activity(), now);
@@ -75,6 +81,7 @@ void StartSimulation::advance(qint64 wallUs) {
         m_simulator.runUntil(std::min(end, m_simulator.nextEventAt().value_or(end)));
         m_clock.spendBudget(m_simulator.now() - now);
     }
+
     publish();
 }
 
@@ -87,6 +94,7 @@ void StartSimulation::wake() {
     m_idleUs = 0;
     if (m_reducedMotion || !isVisible()) return m_timer.stop();
     if (isRunning()) return;
+
     m_frameTime.start();
     m_timer.start(StartFrameMs);
 }
@@ -128,6 +136,7 @@ void StartSimulation::mousePressEvent(QMouseEvent* event) {
 void StartSimulation::paintEvent(QPaintEvent*) {
     const QRect area = pictureRect();
     if (area.isEmpty()) return;
+
     QImage image = m_picture->draw(StartSceneSize, area.width() * devicePixelRatioF(), ui::themeOf(palette()));
     image.setDevicePixelRatio(devicePixelRatioF());
     QPainter(this).drawImage(area.topLeft(), image);

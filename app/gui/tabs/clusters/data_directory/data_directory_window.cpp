@@ -40,12 +40,15 @@ DataDirectoryWindow::DataDirectoryWindow(const QString& path, const HistoryLimit
       m_body(new QWidget(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Data directory - Quorumscope"));
+
     m_problems->setReadOnly(true);
     m_problems->setAccessibleName(tr("Problems in the files"));
     m_problems->hide();
     m_layout = ui::vbox(this, {ui::hbox({{m_summary, 1}, m_addDirectory}), m_problems, {m_body, 1}});
+
     connect(m_addDirectory, &QPushButton::clicked, this, &DataDirectoryWindow::promptForDirectory);
     connect(new QShortcut(QKeySequence::Close, this), &QShortcut::activated, this, &QWidget::close);
+
     resize(QSize(1200, 760).boundedTo(ui::maxSizeOnScreen(*this)));
     load({path}, NewestZxid);
 }
@@ -55,11 +58,13 @@ void DataDirectoryWindow::load(const QStringList& paths, Zxid zxid) {
     const auto read = [this, paths, zxid, maxBytes = m_maxBytes](const ui::BackgroundTask::Progress& progress) {
         return [this, paths, zxid, contents = cluster::DirectoryContents::read(paths, {maxBytes, zxid, progress})] {
             if (!contents) return showProblems(QStringList{translated(contents.error())} + m_contentProblems);
+
             m_paths = paths;
             showContents(*contents);
             showTxn(m_contents->history.indexOf(zxid));
         };
     };
+
     m_task = new ui::BackgroundTask(tr("Open"), tr("Reading %1").arg(abbreviated(paths.last())), *this, read);
     m_task->setParent(this);
 }
@@ -71,6 +76,7 @@ void DataDirectoryWindow::promptForDirectory() {
 
 void DataDirectoryWindow::showProblems(const QStringList& problems) {
     constexpr qsizetype MaxLines = 4;
+
     m_problems->setPlainText(problems.join(u'\n'));
     m_problems->setVisible(!problems.isEmpty());
     const auto lines = static_cast<int>(std::clamp<qsizetype>(problems.size(), 2, MaxLines));
@@ -82,6 +88,7 @@ void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& cont
     const QString filter = m_filter ? m_filter->text() : QString();
     delete m_body;
     destroyAsync(std::exchange(m_contents, contents));
+
     QStringList directories{contents->snapshotDirectory, contents->logDirectory};
     directories.removeAll(QString());
     directories.removeDuplicates();
@@ -95,6 +102,7 @@ void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& cont
     if (lacksSnapshots) problems << tr("There are no snapshots here. If this is a dataLogDir, add the dataDir.");
     m_addDirectory->setText(lacksLogs ? tr("Add data&LogDir...") : tr("Add dataDi&r..."));
     m_addDirectory->setVisible(lacksLogs || lacksSnapshots);
+
     for (const Error& problem : contents->history.problems)
         problems << translated(problem);
     if (!problems.isEmpty()) problems.prepend(tr("This history may be partial."));
@@ -108,10 +116,12 @@ void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& cont
     splitter->setHandleWidth(8);
     splitter->setSizes({3000, 2000});
     m_layout->addWidget(splitter, 1);
+
     // Queued, because the zxid may be in a part of the history that replaces the view.
     connect(m_treeView, &HistoricalTreeView::zxidActivated, this, &DataDirectoryWindow::goToZxid, Qt::QueuedConnection);
     connect(m_treeView, &HistoricalTreeView::sessionActivated, this,
             [this](SessionId session) { m_filter->setText(toQString(session)); });
+
     m_treeView->selectPath(path);
     m_filter->setText(filter);
 }
@@ -124,19 +134,24 @@ QWidget* DataDirectoryWindow::createTxnList() {
     m_txnView->setModel(m_txns);
     m_txnView->setSelectionBehavior(QAbstractItemView::SelectRows);
     ui::setUpPlainTable(*m_txnView, QAbstractItemView::SingleSelection);
+
     m_txnView->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
     m_txnView->horizontalHeader()->setStretchLastSection(true);
+
     int column = 0;
     for (const QString& sample :
          {u"00:0000000 (0x0000000000)"_s, model::timestampText(1, false), u"0x0000000000000000"_s})
         m_txnView->setColumnWidth(column++, fontMetrics().horizontalAdvance(sample + u"0000"_s));
+
     ui::vbox(page, ui::NoMargins, {createTxnTools(page), {m_txnView, 1}});
+
     connect(m_txns, &QAbstractItemModel::modelReset, this, &DataDirectoryWindow::selectShownTxn);
     connect(m_txnView->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             [this](const QItemSelection& rows) {
                 if (!rows.isEmpty() && m_txns->txnIndexAt(rows.first().top()) != m_txnIndex)
                     showTxn(m_txns->txnIndexAt(rows.first().top()));
             });
+
     return page;
 }
 
@@ -144,11 +159,13 @@ QLayout* DataDirectoryWindow::createTxnTools(QWidget* parent) {
     const storage::DirectoryHistory& history = m_contents->history;
     auto* count = ui::named(new ui::Label(parent), u"txnCount"_s);
     const auto isLogged = [](const tree::TxnPtr& txn) { return !tree::isPlaceholder(*txn); };
+
     const auto showCount = [this, count, total = static_cast<int>(std::ranges::count_if(history.txns, isLogged))] {
         const int rows = m_txns->rowCount();
         count->setText(m_filter->text().trimmed().isEmpty() ? tr("%n transaction(s)", nullptr, total)
                                                             : tr("%1 of %n transaction(s)", nullptr, total).arg(rows));
     };
+
     m_filter = ui::named(new QLineEdit(parent), u"txnFilter"_s);
     ui::setUpFilterField(*m_filter, tr("Filter by path, type, session ID or time"));
     connect(m_filter, &QLineEdit::textChanged, m_txns, &TxnListModel::setFilter);
@@ -183,6 +200,7 @@ void DataDirectoryWindow::goToZxid(Zxid zxid) {
     const bool isOutside = (history.hasEarlierTxns && zxid < history.txns.front()->zxid) ||
                            (history.hasLaterTxns && zxid > history.txns.back()->zxid);
     if (isOutside) return load(m_paths, zxid);
+
     showTxn(history.indexOf(zxid));
     if (const Zxid shown = history.txns.at(m_txnIndex)->zxid; shown != zxid)
         QToolTip::showText(m_txnView->mapToGlobal(QPoint()),
@@ -199,6 +217,7 @@ void DataDirectoryWindow::showTxn(std::size_t index) {
 void DataDirectoryWindow::selectShownTxn() {
     const QModelIndex row = m_txns->index(m_txns->rowOf(m_txnIndex), 0);
     if (!row.isValid()) return m_txnView->clearSelection();
+
     m_txnView->setCurrentIndex(row);
     // Deferred, because a new view does not have its size yet.
     QTimer::singleShot(0, m_txnView, [view = m_txnView] { view->scrollTo(view->currentIndex()); });

@@ -61,10 +61,12 @@ HistoricalTreeView::HistoricalTreeView(cluster::DirectoryContentsPtr contents, Q
     m_details->addTab(m_data, tr("&Data"));
     m_details->addTab(m_stat, tr("St&at"));
     m_details->addTab(createHistoryPage(), tr("Histor&y"));
+
     auto* search = ui::makeToolButton(u"znodeSearch"_s, {}, tr("Search all znodes (Ctrl+Shift+F)"), this);
     search->setIcon(ui::lineIcon(ui::Icon::Search));
     search->setAccessibleName(search->toolTip());
     search->setShortcut(QKeySequence(u"Ctrl+Shift+F"_s));
+
     auto* browser = new QWidget(this);
     ui::vbox(browser, ui::NoMargins, {ui::hbox({{m_pathBar, 1}, search}), {m_tree, 1}});
     auto* splitter = new QSplitter(this);
@@ -99,6 +101,7 @@ QWidget* HistoricalTreeView::createHistoryPage() {
     view->setModel(m_history);
     view->setRootIsDecorated(false);
     view->setUniformRowHeights(true);
+
     const auto fit = [view](int column, const QString& sample) {
         view->setColumnWidth(column, view->fontMetrics().horizontalAdvance(sample + u"0000"_s));
     };
@@ -108,6 +111,7 @@ QWidget* HistoricalTreeView::createHistoryPage() {
     fit(views::HistoryModel::Author, u"0x0000000000000000"_s);
     view->header()->moveSection(views::HistoryModel::Value, views::HistoryModel::Author);
     ui::vbox(page, {0, 4, 0, 0}, {ui::hbox({{summary, 1}, children}), {view, 1}});
+
     connect(children, &QCheckBox::toggled, m_history, &views::HistoryModel::setIncludeChildren);
     connect(m_history, &views::HistoryModel::scanProgressed, this, [this, summary] {
         const int count = m_history->rowCount();
@@ -122,6 +126,7 @@ QWidget* HistoricalTreeView::createHistoryPage() {
     connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this](const QItemSelection& rows) {
         if (!rows.isEmpty()) emit zxidActivated(m_contents->tables.zxid(m_history->txnAt(rows.first().top())));
     });
+
     return page;
 }
 
@@ -136,11 +141,13 @@ void HistoricalTreeView::showResult() {
     const auto& [zxid, state] = *m_result.result();
     const QString position = model::longZxidText(zxid);
     const QSignalBlocker blocker(m_tree);
+
     if (!state) {
         m_position->setText(tr("The tree after zxid %1 is unknown, because no snapshot precedes it.").arg(position));
         m_tree->clear({});
         return showDetails();
     }
+
     QStringList text{tr("The tree after zxid %1 has %n znode(s).", nullptr, int(state->tree.size())).arg(position)};
     if (state->accuracy == FuzzySnapshot)
         text << tr("It also contains later changes, because the server was writing a snapshot at the time.");
@@ -148,6 +155,7 @@ void HistoricalTreeView::showResult() {
     if (state->accuracy == DigestMismatch)
         text << tr("It may be wrong: its digest differs from the one that the server logged.");
     m_position->setText(joinSentences(text));
+
     if (!state->tree.find(m_path)) m_tree->clearSelection();
     m_tree->setTrees(state->tree, std::nullopt);
     m_tree->selectIfVisible(m_path);
@@ -181,6 +189,7 @@ void HistoricalTreeView::exportTo(const QString& file) {
 void HistoricalTreeView::showDetails() {
     const bool isKnown = m_result.result() && m_result.result()->state;
     const tree::Znode* znode = isKnown ? m_tree->source().find(m_path) : nullptr;
+
     m_pathBar->showPath(toQString(m_path));
     m_export->setEnabled(znode && !model::isReservedPath(m_path));
     m_data->setHistoricalZnode(m_path, znode);

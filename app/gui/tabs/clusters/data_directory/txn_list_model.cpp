@@ -13,6 +13,7 @@ namespace {
 
 bool txnMatches(const tree::Txn& txn, const std::string& word) {
     if (tree::isPlaceholder(txn)) return false;
+
     const auto containsWord = [&word](std::string_view text) { return text.find(word) != std::string_view::npos; };
     // Formatting a time is slow, and only a word with a hyphen or a colon is meant as one.
     const bool canBeTime =
@@ -26,6 +27,7 @@ QString descriptionOf(const tree::Txn& txn) {
     constexpr std::size_t MaxListedPaths = 5;
     const std::vector<std::string_view> paths = tree::pathsOf(txn.body);
     if (paths.empty() || !tree::pathOf(txn.body).empty()) return model::TxnText::describe(txn.body);
+
     QStringList listed;
     for (std::size_t i = 0; i < std::min(paths.size(), MaxListedPaths); ++i)
         listed << toQString(paths[i]);
@@ -48,8 +50,10 @@ void TxnListModel::setFilter(const QString& text) {
     std::vector<std::string> words;
     for (const QString& word : text.split(u' ', Qt::SkipEmptyParts))
         words.push_back(word.toStdString());
+
     m_search.submit(!words.empty(), [contents = m_contents, words]() -> Rows {
         if (words.empty()) return std::nullopt;
+
         const auto& txns = contents->history.txns;
         std::vector<std::size_t> out;
         for (std::size_t i = 0; i < txns.size(); ++i)
@@ -65,12 +69,14 @@ std::size_t TxnListModel::txnIndexAt(int row) const {
 
 int TxnListModel::rowOf(std::size_t txnIndex) const {
     if (!m_rows) return static_cast<int>(txnIndex);
+
     const auto found = std::ranges::lower_bound(*m_rows, txnIndex);
     return found != m_rows->end() && *found == txnIndex ? static_cast<int>(found - m_rows->begin()) : -1;
 }
 
 QVariant TxnListModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || role != Qt::DisplayRole) return {};
+
     const tree::Txn& txn = *m_contents->history.txns.at(txnIndexAt(index.row()));
     const bool isSnapshot = tree::isPlaceholder(txn);
     switch (static_cast<Column>(index.column())) {

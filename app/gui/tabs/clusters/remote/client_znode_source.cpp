@@ -51,19 +51,24 @@ void ClientZnodeSource::fetch(const std::string& path) {
     ChildListing& requested = m_folders[path];
     requested.isStale = requested.isBusy;
     if (std::exchange(requested.isBusy, true)) return;
+
     const client::Request request{.verb = client::Verb::List, .path = path, .watch = true};
     QElapsedTimer latency;
     if (m_client.isConnected()) latency.start();  // Time spent waiting for a connection is not load on the server.
+
     m_client.sendRequest(request, this, [this, path, latency](client::Response& response) {
         if (!m_folders.contains(path)) return;  // The znode was deleted in the meantime.
+
         ChildListing& folder = m_folders[path];
         const bool isTimed = latency.isValid() && !response.withdrawn && !response.connectionLoss;
         folder.cooldownMs = std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
+
         folder.error = client::failureReason(response);
         if (!folder.error.isEmpty()) {
             finishFetch(path, folder);
             return emit fetchFailed(path);
         }
+
         dropDeleted(path, response.children);
         folder.childNames = std::move(response.children);
         emit childrenFetched(path);
@@ -83,6 +88,7 @@ void ClientZnodeSource::finishFetch(const std::string& path, ChildListing& folde
     QTimer::singleShot(folder.cooldownMs, this, [this, path] {
         const auto found = m_folders.find(path);
         if (found == m_folders.end()) return;
+
         found->second.isBusy = false;
         if (found->second.isStale) fetch(path);
     });
@@ -98,11 +104,13 @@ std::optional<views::ZnodeSource::Page> ClientZnodeSource::children(const std::s
         fetch(path);
         return std::nullopt;
     }
+
     Page page;
     for (auto name = std::ranges::lower_bound(*folder.childNames, from); name != folder.childNames->end(); ++name) {
         if (page.entries.size() == MaxEntriesPerPage) return Page{std::move(page.entries), *name};
         page.entries.push_back({*name});
     }
+
     folder.childCount = folder.childNames->size();
     destroyAsync(std::exchange(folder.childNames, std::nullopt));
     finishFetch(path, folder);
@@ -121,6 +129,7 @@ QVariant ClientZnodeSource::data(const std::string& path, int column, int role) 
     if (role == Qt::DisplayRole && column == Name) return percentDecoded(QString::fromUtf8(views::znodeName(path)));
     if (role == Qt::TextAlignmentRole && column == Children) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
+
     const ChildListing& folder = listingAt(path);
     if (!folder.error.isEmpty()) return folder.error;
     if (role == Qt::ToolTipRole) return views::pathToolTip(path);

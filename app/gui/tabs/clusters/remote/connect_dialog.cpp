@@ -47,6 +47,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     auto* intro = new ui::WrappedLabel(this);
     intro->setWrappedText(tr(
         "Enter the connect string: host:port,host:port/chroot. The connection is read-only until you allow changes."));
+
     m_address->setPlaceholderText(u"127.0.0.1:2181"_s);
     m_address->setMinimumWidth(AddressWidthChars * fontMetrics().averageCharWidth());
     m_name->setPlaceholderText(tr("Optional, e.g. Production"));
@@ -54,21 +55,26 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     for (const client::SavedConnection::Color color : client::SavedConnection::Colors)
         m_color->addItem(swatch(backgroundColorOf(color)), colorNames.value(static_cast<int>(color)));
     m_encrypted->setToolTip(tr("The address must use each server's secureClientPort."));
+
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);
     form->addRow(tr("&Name"), m_name);
     form->addRow(tr("C&olor"), m_color);
     form->addRow({}, m_encrypted);
+
     QWidget* files = createTlsForm();  // created before the buttons to get the correct tab order
     QDialogButtonBox* buttons = ui::makeDialogButtons(this);
     m_connect = ui::named(buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole), u"attachConnect"_s);
     m_connect->setDefault(true);
+
     auto* right = ui::vbox(nullptr, {intro, form, files, m_errorLabel, ui::Spacer{1}});
     auto* both = ui::hbox({createRecentList(), {right, 1}});
     ui::vbox(this, {{both, 1}, buttons});
+
     for (const QLineEdit* field : findChildren<QLineEdit*>())
         connect(field, &QLineEdit::textChanged, this, &ConnectDialog::validate);
     connect(m_encrypted, &QCheckBox::toggled, files, &QWidget::setVisible);
+
     files->hide();
     populateRecentList();
     if (const QList<client::SavedConnection> saved = client::savedConnections(); !saved.isEmpty())
@@ -83,9 +89,11 @@ QWidget* ConnectDialog::createRecentList() {
     m_saved->setAccessibleName(tr("Recent connections"));
     m_saved->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_saved->setMinimumWidth(AddressWidthChars / 2 * fontMetrics().averageCharWidth());
+
     m_removeButton = ui::named(new QPushButton(tr("&Remove from list"), container), u"attachForget"_s);
     m_removeButton->setAutoDefault(false);
     ui::vbox(container, {0, 0, 8, 0}, {{m_saved, 1}, m_removeButton});
+
     connect(m_removeButton, &QPushButton::clicked, this, &ConnectDialog::removeSelected);
     connect(m_saved, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
         if (item) setConnection(client::connectionFor(item->data(Qt::UserRole).toString()));
@@ -98,14 +106,17 @@ QWidget* ConnectDialog::createTlsForm() {
     auto* container = new QWidget(this);
     auto* form = new QFormLayout(container);
     form->setContentsMargins(0, 0, 0, 0);
+
     m_authorities = addFileField(*form, tr("CA certi&ficates"), u"attachAuthorities"_s, tr("PEM; default: system CAs"));
     m_certificate =
         addFileField(*form, tr("C&lient certificate"), u"attachCertificate"_s, tr("PEM or PKCS #12; optional"));
     m_key = addFileField(*form, tr("Private &key"), u"attachKey"_s, tr("PEM; default: certificate file"));
+
     m_passphrase = ui::named(new QLineEdit(container), u"attachPassphrase"_s);
     m_passphrase->setEchoMode(QLineEdit::Password);
     m_passphrase->setPlaceholderText(tr("Never saved"));
     form->addRow(tr("&Passphrase"), m_passphrase);
+
     m_verifyHostName = ui::named(new QCheckBox(tr("Verify server &host names"), container), u"attachNames"_s);
     m_verifyHostName->setChecked(true);
     form->addRow({}, m_verifyHostName);
@@ -118,9 +129,11 @@ QLineEdit* ConnectDialog::addFileField(QFormLayout& form, const QString& label, 
     field->setPlaceholderText(hint);
     auto* browse = new QPushButton(tr("Browse..."), this);
     browse->setAutoDefault(false);
+
     auto* row = ui::hbox({{field, 1}, browse});
     form.addRow(label, row);
     qobject_cast<QLabel*>(form.labelForField(row))->setBuddy(field);
+
     connect(browse, &QPushButton::clicked, this, [this, field, label] {
         ui::chooseFile(this, {ui::FileRequest::Open, QString(label).remove(u'&')},
                        std::bind_front(&QLineEdit::setText, field));
@@ -131,12 +144,14 @@ QLineEdit* ConnectDialog::addFileField(QFormLayout& form, const QString& label, 
 void ConnectDialog::populateRecentList() {
     const QSignalBlocker quiet(m_saved);
     m_saved->clear();
+
     const QList<client::SavedConnection> saved = client::savedConnections();
     for (const client::SavedConnection& each : saved) {
         auto* item = new QListWidgetItem(swatch(backgroundColorOf(each.color)), each.title(), m_saved);
         item->setToolTip(each.address);
         item->setData(Qt::UserRole, each.address);
     }
+
     findChild<QWidget*>(u"attachSavedPart"_s)->setVisible(!saved.isEmpty());
 }
 
@@ -150,6 +165,7 @@ void ConnectDialog::setConnection(const client::SavedConnection& connection) {
     m_address->setText(connection.address);
     m_name->setText(connection.name);
     m_color->setCurrentIndex(static_cast<int>(connection.color));
+
     m_encrypted->setChecked(connection.tls.enabled);
     m_authorities->setText(connection.tls.caCertificatesPath);
     m_certificate->setText(connection.tls.certificatePath);
@@ -171,9 +187,11 @@ void ConnectDialog::validate() {
     const auto parsed = client::parseConnectString(address.toStdString());
     m_connect->setEnabled(parsed.ok());
     m_errorLabel->setWrappedText(parsed.ok() || address.isEmpty() ? QString() : translated(parsed.error()));
+
     int row = -1;
     for (int i = 0; i < m_saved->count(); ++i)
         if (m_saved->item(i)->data(Qt::UserRole).toString() == address) row = i;
+
     const QSignalBlocker quiet(m_saved);
     m_saved->setCurrentRow(row);
     m_removeButton->setEnabled(row >= 0);
@@ -181,6 +199,7 @@ void ConnectDialog::validate() {
 
 void ConnectDialog::accept() {
     if (!m_connect->isEnabled()) return;
+
     const client::SavedConnection chosen = connection();
     m_tls.reset();
     if (chosen.tls.enabled) {
@@ -189,6 +208,7 @@ void ConnectDialog::accept() {
         if (!loaded.error.isEmpty()) return;
         m_tls = loaded.tls;
     }
+
     client::saveConnection(chosen);
     QDialog::accept();
 }

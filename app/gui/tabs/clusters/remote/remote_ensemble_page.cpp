@@ -66,6 +66,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const client::SavedConnection& connection
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"attachWindow"_s);
     setUpActions();
+
     QHBoxLayout* tools = ui::hbox({{m_state, 1}});
     if (!backgroundColorOf(connection.color).isValid()) tools->addWidget(m_accessLabel);
     auto* disconnect = ui::named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
@@ -75,18 +76,22 @@ RemoteEnsemblePage::RemoteEnsemblePage(const client::SavedConnection& connection
         button->setDefaultAction(action);
         tools->addWidget(button);
     }
+
     auto* inner = new QWidget(this);
     inner->setAutoFillBackground(true);
     ui::vbox(inner, {tools, {createTabs(tls), 1}, m_messageLabel});
+
     auto* whole = new QVBoxLayout(this);
     const int frame = backgroundColorOf(connection.color).isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
     whole->setSpacing(0);
     if (backgroundColorOf(connection.color).isValid()) whole->addWidget(createBanner());
     whole->addWidget(inner, 1);
+
     m_messageTimer.setSingleShot(true);
     connect(&m_messageTimer, &QTimer::timeout, m_messageLabel, &QLabel::clear);
     connect(&m_client, &client::RemoteClient::stateChanged, this, &RemoteEnsemblePage::showState);
+
     showState();
     setChangesAllowed(false);
 }
@@ -96,6 +101,7 @@ void RemoteEnsemblePage::setUpActions() {
     m_allow->setToolTip(tr("The connection is read-only until you turn on this option."));
     m_signIn->setToolTip(
         tr("Authenticate the session with a user name and password to access znodes protected by an ACL."));
+
     connect(m_allow, &QAction::toggled, this, &RemoteEnsemblePage::setChangesAllowed);
     connect(m_allow, &QAction::triggered, this, &ui::ignoreSecondClick);
     connect(m_signIn, &QAction::triggered, this, &RemoteEnsemblePage::showSignInDialog);
@@ -109,6 +115,7 @@ QWidget* RemoteEnsemblePage::createBanner() {
     QFont bold = name->font();
     bold.setBold(true);
     name->setFont(bold);
+
     ui::hbox(band, {8, 4, 8, 4}, {{name, 1}, m_accessLabel});
     for (QLabel* label : {static_cast<QLabel*>(name), m_accessLabel}) {
         QPalette white = label->palette();
@@ -127,6 +134,7 @@ QWidget* RemoteEnsemblePage::createServerTable() {
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     view->horizontalHeader()->setStretchLastSection(true);
+
     const int rows = std::min(MaxVisibleServers, static_cast<int>(m_ensemble.servers.size()));
     const auto fitHeight = [view, rows] {
         view->setFixedHeight(view->horizontalHeader()->sizeHint().height() +
@@ -143,6 +151,7 @@ QWidget* RemoteEnsemblePage::createTopology() {
     note->setText(
         tr("Each server is polled every five seconds. The lag is the approximate number of transactions behind the "
            "leader."));
+
     const views::TopologyScene first = remoteSceneOf(*m_servers);
     // Observers are placed like voters, so that a server does not move when it stops responding.
     const Membership members = Membership::ofSize(static_cast<int>(first.nodes.size()), 0);
@@ -150,6 +159,7 @@ QWidget* RemoteEnsemblePage::createTopology() {
     topology->setScene(first, members, false);
     connect(m_servers, &QAbstractItemModel::dataChanged, topology,
             [this, topology, members] { topology->setScene(remoteSceneOf(*m_servers), members, false); });
+
     ui::vbox(out, {0, 8, 0, 0}, {{topology, 1}, createServerTable(), note});
     return out;
 }
@@ -157,17 +167,21 @@ QWidget* RemoteEnsemblePage::createTopology() {
 QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<net::TlsOptions>& tls) {
     auto* pages = ui::named(new QTabWidget(this), u"attachPages"_s);
     pages->setDocumentMode(true);
+
     auto* charts = new ServerCharts(namesOf(m_ensemble), this);
     auto* watches = new RemoteWatchPage(m_ensemble.servers, tls, this);
     setFocusProxy(pages);
+
     pages->addTab(createTopology(), tr("&Topology"));
     pages->addTab(m_znodes, tr("Zn&odes"));
     pages->addTab(charts, tr("Cha&rts"));
     pages->addTab(m_sessions, tr("Sess&ions"));
     pages->addTab(watches, tr("&Watches"));
+
     connect(m_servers, &ServerTableModel::reportReceived, charts,
             qOverload<int, const std::optional<client::ServerReport>&>(&ServerCharts::addSample));
     connect(m_znodes, &RemoteZnodePanel::statusMessageChanged, this, &RemoteEnsemblePage::showMessage);
+
     const auto showSession = [this, pages](SessionId session) {
         pages->setCurrentWidget(m_sessions);
         m_sessions->selectSession(session);
@@ -199,6 +213,7 @@ void RemoteEnsemblePage::showState() {
 void RemoteEnsemblePage::showSignInDialog() {
     auto* dialog = new SignInDialog(views::userNamesOf(m_client.identities()), m_client.isRefused(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+
     connect(dialog, &SignInDialog::signOutRequested, this, [this] { m_client.signOut(); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         if (dialog->usesSasl()) return m_client.signInWithSasl(dialog->user(), dialog->password());
@@ -228,12 +243,15 @@ bool RemoteEnsemblePage::hasUnsavedInput() const {
 void RemoteEnsemblePage::confirmClose(const std::function<void()>& onClosed) {
     for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
         if (dialog && !dialog->close()) return;
+
     const auto finish = [this, onClosed] {
         close();
         onClosed();
     };
+
     const QString unsaved = m_znodes->unsavedChangesSummary();
     if (unsaved.isEmpty()) return finish();
+
     auto* box = new QMessageBox(
         QMessageBox::Question, tr("Unsaved changes"),
         tr("Disconnect from %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),

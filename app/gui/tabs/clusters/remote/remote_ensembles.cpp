@@ -18,10 +18,12 @@ RemoteEnsemblePage* RemoteEnsembles::find(const QString& address) const {
 
 void RemoteEnsembles::connectTo(const QString& address, QWidget* parent) {
     if (find(address)) return emit showRequested(address);
+
     const client::SavedConnection connection = client::connectionFor(address);
     if (!connection.tls.enabled) return open(connection, std::nullopt);
     if (const client::TlsLoadResult loaded = client::loadTls(connection.tls, {}); loaded.error.isEmpty())
         return open(connection, loaded.tls);
+
     ConnectDialog* dialog = makeDialog(parent);
     dialog->setConnection(connection);
     dialog->open();
@@ -43,9 +45,11 @@ ConnectDialog* RemoteEnsembles::makeDialog(QWidget* parent) {
 void RemoteEnsembles::open(const client::SavedConnection& connection, const std::optional<net::TlsOptions>& tls) {
     if (RemoteEnsemblePage* previous = find(connection.address))
         return close(previous, [this, connection, tls] { open(connection, tls); });
+
     m_pages.removeAll(nullptr);
     m_pages << new RemoteEnsemblePage(connection, tls);
     connect(m_pages.last(), &QObject::destroyed, this, &RemoteEnsembles::pageClosed, Qt::QueuedConnection);
+
     client::saveConnection(connection);
     emit showRequested(connection.address);
 }

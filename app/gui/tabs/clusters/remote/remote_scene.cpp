@@ -32,8 +32,10 @@ views::NodeItem nodeOf(const ServerTableModel& servers, int row) {
     out.roleText = cell(ServerTableModel::Role);
     out.data.path = RemoteSceneText::tr("address");
     out.data.value = cell(ServerTableModel::Address);
+
     const std::optional<client::ServerReport>& report = servers.reportAt(row);
     if (!report) return out;
+
     out.hasStarted = out.alive = true;
     out.isVoter = report->mode != u"observer";
     out.role = roleOfMode(report->mode);
@@ -49,6 +51,7 @@ views::TopologyScene remoteSceneOf(const ServerTableModel& servers) {
     views::TopologyScene out;
     const int count = std::min(servers.rowCount(), MaxDrawnServers);
     const int leader = servers.leaderRow();
+
     for (int row = 0; row < count; ++row) {
         const trace::Role role = out.nodes.emplace_back(nodeOf(servers, row)).role;
         const bool isLearner = role == trace::Role::Following || role == trace::Role::Observing;

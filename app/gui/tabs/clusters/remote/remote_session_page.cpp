@@ -69,6 +69,7 @@ void RemoteSessionPage::poll() {
 
 void RemoteSessionPage::onTableUpdated() {
     const QStringList restricted = m_table->serversDenyingQueries();
+
     m_warning->setVisible(!restricted.isEmpty() || !m_table->sizeLimitError().isEmpty());
     m_warning->setWrappedText(restricted.isEmpty()
                                   ? m_table->sizeLimitError()

@@ -33,19 +33,23 @@ public:
                          parent) {}
 
     const client::ListedWatch& at(int row) const { return m_rows[static_cast<std::size_t>(row)].first; }
+
     void clear() {
         beginResetModel();
         m_rows.clear();
         endResetModel();
     }
+
     void append(const QList<client::ListedWatch>& watches, const QString& server) {
         beginResetModel();
         for (const client::ListedWatch& watch : watches)
             m_rows.emplace_back(watch, server);
         endResetModel();
     }
+
     QVariant data(const QModelIndex& index, int role) const override {
         if (role != Qt::DisplayRole) return {};
+
         constexpr qsizetype MaxPathLength = 1000;
         const auto& [watch, server] = m_rows[static_cast<std::size_t>(index.row())];
         if (index.column() == Path) return abbreviated(watch.path, MaxPathLength);
@@ -70,24 +74,29 @@ RemoteWatchPage::RemoteWatchPage(std::vector<client::ServerAddress> servers, con
     warning->setWrappedText(
         tr("⚠ Listing watches can stall a server that has many of them, so it is done only on request. "
            "ZooKeeper lists data watches and exists watches, but not child watches."));
+
     auto* filter = new QLineEdit(this);
     ui::setUpFilterField(*filter, tr("Path, session or server"));
     auto* proxy = new QSortFilterProxyModel(this);
     proxy->setSourceModel(m_model);
     proxy->setFilterKeyColumn(-1);
+
     auto* view = ui::named(new QTableView(this), u"attachWatches"_s);
     view->setAccessibleName(tr("Watches"));
     view->setModel(proxy);
     ui::setUpPlainTable(*view, QAbstractItemView::SingleSelection);
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
     ui::vbox(this, {0, 8, 0, 0}, {warning, ui::hbox({m_list, {filter, 1}}), {view, 1}, m_status});
+
     connect(filter, &QLineEdit::textChanged, proxy, &QSortFilterProxyModel::setFilterFixedString);
     connect(m_list, &QPushButton::clicked, this, [this] {
         m_model->clear();
         m_problems.clear();
         query(0, "wchp");
     });
+
     connect(view, &QTableView::activated, this, [this, proxy](const QModelIndex& index) {
         const client::ListedWatch& watch = m_model->at(proxy->mapToSource(index).row());
         if (index.column() == Model::Session) {
@@ -103,10 +112,13 @@ void RemoteWatchPage::query(std::size_t server, const QByteArray& word) {
     if (server == m_servers.size())
         return m_status->setWrappedText(
             (QStringList{tr("%n watch(es) listed.", nullptr, m_model->rowCount())} + m_problems).join(u'\n'));
+
     const QString name = nameOf(m_servers[server]);
     m_status->setWrappedText(tr("Querying %1...").arg(name));
+
     const auto onResponse = [this, server, word, name](const QByteArray& response, const QString& error) {
         if (client::isWhitelistRejection(response) && word == "wchp") return query(server, "wchc");
+
         if (client::isWhitelistRejection(response)) {
             m_problems
                 << tr("%1 does not allow the query. Add wchp to 4lw.commands.whitelist in its zoo.cfg.").arg(name);
@@ -115,8 +127,10 @@ void RemoteWatchPage::query(std::size_t server, const QByteArray& word) {
         } else {
             m_model->append(client::parseWatches(response), name);
         }
+
         query(server + 1, "wchp");
     };
+
     client::sendFourLetterWord({toQString(m_servers[server].host), m_servers[server].port}, m_tls, word,
                                MaxWatchResponseBytes, this, onResponse);
 }

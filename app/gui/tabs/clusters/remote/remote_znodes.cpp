@@ -63,12 +63,14 @@ RemoteZnodePanel::RemoteZnodePanel(client::RemoteClient& client, const std::stri
     auto* parts = new QSplitter(this);
     ui::addPanes(*parts, {{createTree(), 2}, {createDetails(), 3}});
     ui::vbox(this, {0, 8, 0, 0}, {createToolBar(), {parts, 1}, m_unsaved, new views::BatchProgressBar(m_batch, this)});
+
     connect(m_unsaved, &views::UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);
     });
     connect(&m_dialogs, &views::PendingDialogTracker::submitted, this, &RemoteZnodePanel::submitDialog);
     connect(&m_dialogs, &views::PendingDialogTracker::pathsChanged, this, &RemoteZnodePanel::updateUnsavedList);
     connect(m_editor, &views::ZnodeEditor::stateChanged, this, &RemoteZnodePanel::updateUnsavedList);
+
     connect(&m_client, &client::RemoteClient::stateChanged, m_editor,
             [this] { m_editor->setSaveDelayReason(pendingReason()); });
     connect(&m_client, &client::RemoteClient::resyncNeeded, this, &RemoteZnodePanel::loadSelected);
@@ -76,12 +78,14 @@ RemoteZnodePanel::RemoteZnodePanel(client::RemoteClient& client, const std::stri
             [this](const std::string& path, tree::WatchEventType type) {
                 if (path == m_path && type != tree::WatchEventType::NodeChildrenChanged) loadSelected();
             });
+
     connect(&m_batch, &views::WriteBatch::changed, this, &RemoteZnodePanel::refresh);
     connect(&m_batch, &views::WriteBatch::finished, this, [this](bool ok, const QString& message) {
         const std::string created = std::exchange(m_batchTarget, {});
         if (ok && !created.empty() && created != "/") goToCreatedZnode(created);
         emit statusMessageChanged(message);
     });
+
     m_view->expand(m_browser->model().index(0, 0));
     setSearchRoot("/");
     setFocusProxy(m_view);
@@ -94,14 +98,17 @@ void RemoteZnodePanel::setUpActions() {
         m_pathEdit->selectAll();
         m_pathEdit->setFocus(Qt::ShortcutFocusReason);
     };
+
     addAction(QString(), QKeySequence::Save, this, [this] {
         if (!m_changesAllowed) return emit statusMessageChanged(tr("To edit, click Allow changes."));
         if (m_editor->path() == m_path) m_editor->save();
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
     addAction(m_search);
+
     ui::showActionsInContextMenu(*m_view);
     m_view->addActions(QList{m_create} + m_actions->allActions() + QList{m_delete});
+
     connect(m_actions, &views::SubtreeActions::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
     connect(m_actions, &views::SubtreeActions::aboutToCreate, this, [this](const std::string& path) {
         m_batchTarget = path;
@@ -110,6 +117,7 @@ void RemoteZnodePanel::setUpActions() {
     connect(m_actions, &views::SubtreeActions::dataImported, this, [this](const std::string& bytes) {
         if (m_editor->path() == m_path) m_editor->editBytesWithConfirmation(bytes);
     });
+
     connect(&m_dialogs, &views::PendingDialogTracker::succeeded, this, [this](const views::RequestDialog& dialog) {
         const auto* access = qobject_cast<const views::AclDialog*>(&dialog);
         if (access && access->isRecursive()) m_actions->applyAclBelow(access->request().path, access->acl());
@@ -121,6 +129,7 @@ QWidget* RemoteZnodePanel::createToolBar() {
     QHBoxLayout* row = ui::hbox(bar, ui::NoMargins, {{m_pathEdit, 1}});
     m_pathEdit->setPlaceholderText(tr("Znode path"));
     m_pathEdit->setAccessibleName(tr("Znode path"));
+
     m_search->setToolTip(tr("Search names or data in the selected subtree (Ctrl+Shift+F)"));
     m_search->setShortcuts({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F), QKeySequence(Qt::CTRL | Qt::Key_F)});
     for (QAction* action : {m_search, m_create, m_delete}) {
@@ -128,11 +137,13 @@ QWidget* RemoteZnodePanel::createToolBar() {
         button->setDefaultAction(action);
         row->addWidget(button);
     }
+
     QToolButton* more = ui::makeToolButton(u"attachMore"_s, tr("More"), tr("Copy, paste and export znodes"), bar);
     ui::openMenuOnPress(*more);
     more->setMenu(new QMenu(more));
     more->menu()->addActions(m_actions->allActions());
     row->addWidget(more);
+
     connect(m_search, &QAction::triggered, m_browser, &views::ZnodeBrowser::openSearch);
     connect(m_create, &QAction::triggered, this, &RemoteZnodePanel::showCreateDialog);
     connect(m_delete, &QAction::triggered, this, &RemoteZnodePanel::prepareDeletion);
@@ -145,6 +156,7 @@ QWidget* RemoteZnodePanel::createTree() {
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Name, QHeaderView::Stretch);
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Children, QHeaderView::Fixed);
     m_view->header()->resizeSection(ClientZnodeSource::Children, fontMetrics().averageCharWidth() * 14);
+
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
         selectZnode(m_browser->model().pathOf(now));
@@ -152,20 +164,24 @@ QWidget* RemoteZnodePanel::createTree() {
         setSearchRoot(m_path);
         m_browser->showTree();
     });
+
     connect(m_browser, &views::ZnodeBrowser::resultSelected, this, [this](const std::string& path) {
         m_editor->setSearchTerms(m_browser->dataSearchTerms());
         selectWithoutRow(path);
     });
+
     // Keep showing a deleted znode, so that the user's text remains visible.
     connect(m_browser, &views::ZnodeBrowser::currentAboutToBeRemoved, this, [this] {
         m_view->setCurrentIndex({});
         emit statusMessageChanged(tr("%1 was deleted.").arg(abbreviated(serverPath(m_path))));
     });
+
     connect(m_browser, &views::ZnodeBrowser::findBarClosed, this, [this] {
         m_browser->showTree();
         m_view->setFocus();
         if (!m_path.empty() && !m_view->currentIndex().isValid()) goTo(m_path);
     });
+
     connect(&m_browser->model(), &views::ZnodeTreeModel::fetchFinished, this, &RemoteZnodePanel::continueNavigation);
     return m_browser;
 }
@@ -173,17 +189,21 @@ QWidget* RemoteZnodePanel::createTree() {
 QTabWidget* RemoteZnodePanel::createDetails() {
     auto* details = new QTabWidget(this);
     details->setDocumentMode(true);
+
     m_placeholder->setAlignment(Qt::AlignCenter);
     m_data->addWidget(m_placeholder);
     m_data->addWidget(m_editor);
+
     details->addTab(m_data, tr("&Data"));
     details->addTab(m_stat, tr("St&at"));
     details->addTab(createAclPage(), tr("A&CL"));
+
     connect(m_editor, &views::ZnodeEditor::saveRequested, this, &RemoteZnodePanel::save);
     connect(m_editor, &views::ZnodeEditor::createRequested, this,
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
                 write(model::createRequest(path, bytes, model::CreateMode::Persistent, 0, acl));
             });
+
     connect(m_stat, &views::StatView::sessionClicked, this, &RemoteZnodePanel::showSessionRequested);
     connect(m_stat, &views::StatView::zxidClicked, this, [this] {
         emit statusMessageChanged(tr("Cannot jump to this zxid because the ensemble's history is not recorded."));
@@ -194,13 +214,16 @@ QTabWidget* RemoteZnodePanel::createDetails() {
 QWidget* RemoteZnodePanel::createAclPage() {
     auto* whole = new QWidget(this);
     auto* scrolled = new ui::StableScrollArea(whole);
+
     m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_acl->setAlignment(Qt::AlignTop);
     m_acl->setMargin(8);
     scrolled->setWidget(m_acl);
+
     auto* button = new QToolButton(whole);
     button->setDefaultAction(m_changeAcl);
     connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodePanel::showAclDialog);
+
     ui::vbox(whole, {{scrolled, 1}, button});
     return whole;
 }
@@ -212,6 +235,7 @@ void RemoteZnodePanel::selectZnode(const std::string& path) {
     m_znode.reset();
     m_withAcl.reset();
     emit statusMessageChanged({});
+
     if (hasUnsavedText(path)) {
         m_editor->showUnsavedText(path);
         m_data->setCurrentWidget(m_editor);
@@ -219,6 +243,7 @@ void RemoteZnodePanel::selectZnode(const std::string& path) {
         m_placeholder->setText(tr("Not connected. %1 will load when a server is reachable.").arg(serverPath(path)));
         m_data->setCurrentWidget(m_placeholder);
     }
+
     refresh();
     updateUnsavedList();
     loadSelected();
@@ -240,10 +265,12 @@ void RemoteZnodePanel::reload() {
 
 void RemoteZnodePanel::loadSelected() {
     if (m_path.empty()) return;
+
     const client::Request request{.verb = client::Verb::Get, .path = m_path, .watch = true};
     m_client.sendRequest(request, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) onDataLoaded(response);
     });
+
     m_client.sendRequest({client::Verb::GetAcl, m_path}, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) onAclLoaded(response);
     });
@@ -252,19 +279,23 @@ void RemoteZnodePanel::loadSelected() {
 void RemoteZnodePanel::onDataLoaded(const client::Response& response) {
     const QString problem = client::failureReason(response);
     const bool isGone = response.error == tree::ErrorCode::NoNode;
+
     m_znode.reset();
     if (problem.isEmpty()) {
         m_znode = client::znodeOf(response.stat);
         m_znode->data = tree::Data(response.data);
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
+
     // If the znode has no children, search from its parent instead. Selecting a search result does not change the
     // search root.
     if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
         setSearchRoot(std::string(tree::parentPath(m_path)));
+
     const QString hint =
         response.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user authorized by the ACL.") : QString();
     m_placeholder->setText(tr("Cannot read %1: %2. %3").arg(serverPath(m_path), problem, hint).trimmed());
+
     // Unsaved text is kept when its znode is deleted.
     const bool isEdited = isGone ? hasUnsavedText(m_path) : m_editor->path() == m_path;
     if (znode || (isGone && isEdited)) m_editor->setZnode(m_path, znode);
@@ -276,10 +307,12 @@ void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
     const QString problem = client::failureReason(response);
     m_withAcl = client::znodeWithAcl(response);
     if (m_withAcl) m_editor->recordAcl(m_path, m_withAcl->acl);
+
     // Combine the earlier getData response, which contains no ACL, with the ACL from the getACL response.
     std::optional<tree::Znode> shown = m_znode;
     if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
+
     m_acl->setWrappedText(problem.isEmpty() ? toQString(response.data).replace(u',', u'\n') : problem);
     refresh();
 }
@@ -293,11 +326,13 @@ void RemoteZnodePanel::goTo(const std::string& path) {
     if (const char* problem = tree::validatePathStructure(path))
         return emit statusMessageChanged(
             tr("%1 is not a valid path: %2.").arg(toQString(path), QString::fromUtf8(problem)));
+
     // Limit the depth, because the path may come from an untrusted server and navigation takes time quadratic in the
     // depth.
     constexpr int MaxDepth = 1000;
     if (std::ranges::count(path, '/') > MaxDepth)
         return emit statusMessageChanged(tr("The path exceeds the limit of %1 levels.").arg(MaxDepth));
+
     m_targetPath = path;
     m_input.startMonitoring();
     continueNavigation();
@@ -315,17 +350,21 @@ void RemoteZnodePanel::goToCreatedZnode(const std::string& path) {
 /// left unchanged.
 void RemoteZnodePanel::continueNavigation() {
     if (m_targetPath.empty()) return;
+
     if (!m_input.isUserIdle()) {
         if (!m_pathEdit->hasFocus()) m_pathEdit->setText(toQString(m_path));
         return m_targetPath.clear();
     }
+
     views::ZnodeTreeModel& model = m_browser->model();
     std::string nearest = m_targetPath;
     while (!model.indexOf(nearest).isValid())
         nearest = tree::parentPath(nearest);
+
     const QModelIndex at = model.indexOf(nearest);
     if (nearest != m_targetPath && model.canFetchMore(at)) return model.fetchMore(at);
     if (nearest != m_targetPath && m_source->isPending(nearest)) return;
+
     const std::string wanted = std::exchange(m_targetPath, {});
     if (nearest != wanted) {
         const QString problem = m_source->errorAt(nearest);
@@ -335,6 +374,7 @@ void RemoteZnodePanel::continueNavigation() {
                                     .arg(serverPath(wanted), serverPath(nearest))
                               : tr("Cannot list the children of %1: %2.").arg(serverPath(nearest), problem));
     }
+
     m_browser->showTree();  // call this explicitly, because selecting a row that is already current emits no signal
     m_view->setCurrentIndex(at);
     m_view->scrollTo(at);
@@ -403,6 +443,7 @@ void RemoteZnodePanel::save(const std::string& path, const std::string& bytes, s
 /// Writes the editor's text and reports the result to the editor.
 void RemoteZnodePanel::write(const command::ClientRequest& request) {
     if (!m_changesAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
+
     m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
         finishSave(request.path, request.data, client::failureReason(response, request), !response.connectionLoss);
     });
@@ -412,6 +453,7 @@ void RemoteZnodePanel::finishSave(const std::string& path, const std::string& by
                                   bool isKnown) {
     m_editor->handleResponse(path, bytes, problem, isKnown);
     updateUnsavedList();
+
     if (path == m_path) return loadSelected();
     if (problem.isEmpty()) return;
     emit statusMessageChanged(
@@ -430,22 +472,26 @@ void RemoteZnodePanel::prepareDeletion() {
         tree::Tree::Builder znodes;  ///< The znodes to delete and their ancestors, without data or ACLs.
         std::size_t count = 0;
     };
+
     const auto subtree = std::make_shared<Subtree>();
     for (std::string ancestor = m_path; ancestor != "/";) {
         ancestor = tree::parentPath(ancestor);
         subtree->znodes.add(ancestor, client::znodeOf(tree::Stat{}));
     }
+
     auto* walk = new client::SubtreeWalk(m_client, m_path, {}, this);
     auto* progress = new QProgressDialog(tr("Counting znodes..."), tr("Cancel"), 0, 0, this);
     // An indeterminate QProgressDialog does not appear automatically.
     QTimer::singleShot(500, progress, &QWidget::show);
     connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
+
     connect(walk, &model::ZnodeWalk::znodeVisited, progress,
             [subtree, progress](const std::string& path, const tree::Znode& znode) {
                 subtree->znodes.add(path, znode);
                 progress->setLabelText(tr("Counting znodes: %1").arg(++subtree->count));
             });
+
     connect(walk, &model::ZnodeWalk::finished, this, [this, walk, subtree, path = m_path](const QString& problem) {
         walk->deleteLater();
         if (!problem.isEmpty()) return emit statusMessageChanged(problem);
@@ -461,6 +507,7 @@ void RemoteZnodePanel::showDeleteDialog() {
     model::WritePlan& plan = made.second;
     if (!m_changesAllowed) return;
     if (plan.deleteCount == 0) return emit statusMessageChanged(tr("%1 cannot be deleted.").arg(serverPath(path)));
+
     auto* dialog = new views::DeleteDialog({serverPath(path)}, plan, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, path, requests = std::move(plan.requests)]() mutable {
@@ -484,6 +531,7 @@ void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request, c
 void RemoteZnodePanel::showAclDialog() {
     auto* dialog = new views::AclDialog(m_path, *m_withAcl, m_client.identities(), this);
     if (m_withAcl->childCount > 0 && !model::isReservedPath(m_path)) dialog->enableRecursiveOption(std::nullopt);
+
     connect(dialog, &views::AclDialog::signInRequested, this, [this](const std::string& credentials) {
         const QString both = toQString(credentials);
         m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {
@@ -491,6 +539,7 @@ void RemoteZnodePanel::showAclDialog() {
         });
     });
     connect(dialog, &views::AclDialog::signOutRequested, this, [this] { m_client.signOut(); });
+
     m_dialogs.track(dialog);
     dialog->open();
 }
@@ -499,11 +548,14 @@ void RemoteZnodePanel::submitDialog(const views::RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
     emit statusMessageChanged({});
     m_input.startMonitoring();
+
     const QPointer access = qobject_cast<const views::AclDialog*>(&dialog);
     if (!access) return send(request, std::nullopt);
+
     const client::Request check{client::Verb::GetAcl, request.path};
     m_client.sendRequest(check, this, [this, request, access](const client::Response& response) {
         if (!access) return;  // the user closed the dialog in the meantime
+
         const std::optional<tree::Znode> current = client::znodeWithAcl(response);
         const QString problem = current ? access->znodeMismatchError(&*current) : client::failureReason(response);
         if (problem.isEmpty()) {
@@ -518,11 +570,14 @@ void RemoteZnodePanel::send(const command::ClientRequest& request, const std::op
     if (!m_changesAllowed) return reportFailure(request, tr("changes are no longer allowed"), true, current);
     m_client.sendRequest(client::requestOf(request), this, [this, request, current](const client::Response& response) {
         if (request.path == m_path) loadSelected();
+
         const QString problem = client::failureReason(response, request);
         if (!problem.isEmpty()) return reportFailure(request, problem, !response.connectionLoss, current);
+
         m_dialogs.handleResponse(request, {});
         if (request.verb != command::ClientVerb::Create)
             return emit statusMessageChanged(tr("Saved the ACL of %1.").arg(serverPath(request.path)));
+
         emit statusMessageChanged(tr("Created: %1").arg(serverPath(response.path)));
         if (m_targetPath.empty()) goToCreatedZnode(response.path);
     });

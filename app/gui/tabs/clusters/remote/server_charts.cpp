@@ -31,6 +31,7 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent) : QWidget(
         connect(chart, &views::TimeChart::windowMoved, this, &ServerCharts::draw);
         grid->addWidget(chart, grid->count() / 2, grid->count() % 2);
     }
+
     ui::onEvent(this, QEvent::Show, [this] { draw(); });
 }
 

@@ -23,6 +23,7 @@ ServerTableModel::ServerTableModel(const std::vector<client::ServerAddress>& ser
       m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_rows.push_back({server});
+
     connect(&m_timer, &QTimer::timeout, this, &ServerTableModel::pollAll);
     m_timer.start(ServerPollMs);
     pollAll();
@@ -49,6 +50,7 @@ void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, c
     entry.report = client::parseServerReport(response);
     entry.errorSummary.clear();
     entry.errorDetails = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
+
     if (entry.report) {
         entry.errorDetails.clear();
     } else if (response.isEmpty()) {
@@ -59,6 +61,7 @@ void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, c
     } else {
         entry.errorSummary = tr("not serving");
     }
+
     emit dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));  // The leader's report affects every lag.
     emit reportReceived(static_cast<int>(row), entry.report);
 }
@@ -76,6 +79,7 @@ QVariant ServerTableModel::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows[static_cast<std::size_t>(index.row())];
     if (role == Qt::ToolTipRole && !row.errorDetails.isEmpty()) return row.errorDetails;
     if (role != Qt::DisplayRole) return {};
+
     if (index.column() == Address) return nameOf(row.address);
     if (row.report) return cellText(*row.report, index.column());
     if (index.column() != Role) return QString();

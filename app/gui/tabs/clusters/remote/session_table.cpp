@@ -34,6 +34,7 @@ net::ServerEndpoint SessionTableModel::endpointOf(std::size_t server) const {
 
 void SessionTableModel::poll() {
     if (m_pendingServers > 0) return;
+
     m_hasOwners = false;
     m_limitError.clear();
     m_pendingServers = static_cast<int>(m_servers.size());
@@ -76,12 +77,15 @@ void SessionTableModel::queryAdminServer(std::size_t server) {
     const std::string& host = m_servers[server].address.host;
     const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
     if (std::ranges::count_if(m_servers, sharesHost) > 1) return finishServer();
+
     queryAdminServer(server, u"connections"_s, [this, server](const QByteArray& response) {
         const auto clients = client::parseAdminConnections(response);
         if (!clients) return finishServer();
+
         m_servers[server].isRestricted = false;
         m_servers[server].clients = *clients;
         if (std::exchange(m_hasOwners, true)) return finishServer();
+
         queryAdminServer(server, u"dump"_s, [this](const QByteArray& dump) {
             const auto owners = client::parseAdminEphemerals(dump);
             m_hasOwners = owners.has_value();
@@ -98,12 +102,15 @@ void SessionTableModel::queryAdminServer(std::size_t server, const QString& comm
     url.setHost(endpointOf(server).host);
     url.setPort(AdminPort);
     url.setPath(u"/commands/"_s + command);
+
     QNetworkRequest request(url);
     request.setTransferTimeout(AdminTimeoutMs);
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     request.setRawHeader("Accept-Encoding", "identity");  // Turns off automatic decompression.
+
     QNetworkReply* reply = m_network.get(request);
     reply->setReadBufferSize(client::MaxListingResponseBytes + 1);
+
     connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
         if (reply->bytesAvailable() <= client::MaxListingResponseBytes) return;
         recordError(server, client::responseTooLargeMessage(client::MaxListingResponseBytes));

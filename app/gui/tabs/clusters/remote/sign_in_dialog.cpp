@@ -23,13 +23,16 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
     m_password->setEchoMode(QLineEdit::Password);
     constexpr int FieldColumns = 32;
     m_user->setMinimumWidth(FieldColumns * fontMetrics().averageCharWidth());
+
     auto* intro = new ui::WrappedLabel(this);
     intro->setWrappedText(users.isEmpty()
                               ? tr("Sign in to access znodes protected by an ACL.")
                               : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
+
     auto* note = ui::muted(new ui::WrappedLabel(this));
     m_method->addItems({tr("Digest (addauth)"), tr("SASL (DIGEST-MD5)")});
     m_method->setCurrentIndex(suggestsSasl ? 1 : 0);
+
     const auto explain = [this, note] {
         note->setWrappedText(
             usesSasl()
@@ -38,15 +41,18 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
     };
     connect(m_method, &QComboBox::currentIndexChanged, this, explain);
     explain();
+
     m_user->setFocus();
     auto* form = new QFormLayout;
     form->addRow(tr("&Method"), m_method);
     form->addRow(tr("&User"), m_user);
     form->addRow(tr("&Password"), m_password);
+
     QDialogButtonBox* buttons = ui::makeDialogButtons(this);
     QPushButton* signIn = buttons->addButton(tr("&Sign in"), QDialogButtonBox::AcceptRole);
     signIn->setDefault(true);
     signIn->setEnabled(false);
+
     if (!users.isEmpty()) {
         QPushButton* out = ui::named(buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole), u"signOut"_s);
         out->setAutoDefault(false);
@@ -56,6 +62,7 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
             reject();
         });
     }
+
     ui::vbox(this, {intro, form, note, buttons});
     connect(m_user, &QLineEdit::textChanged, this,
             [signIn](const QString& text) { signIn->setEnabled(!text.trimmed().isEmpty() && !text.contains(u':')); });
