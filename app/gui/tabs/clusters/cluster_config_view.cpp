@@ -28,8 +28,8 @@ ClusterConfigView::ClusterConfigView(QWidget* parent)
     ui::vbox(this, {0, 8, 0, 0}, {ui::hbox({{m_setting, 1}, m_set, m_unset}), {m_table, 1}});
 
     connect(m_table, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem* item) {
-        m_setting->setText(item->text(0) + u'=' +
-                           (cluster::isSecretSetting(item->text(0)) ? QString() : item->text(2)));
+        const QString key = item->text(0);
+        m_setting->setText(key + u'=' + (cluster::isSecretSetting(key) ? QString() : item->text(2)));
         m_setting->setFocus();
     });
     connect(m_setting, &QLineEdit::textChanged, this, &ClusterConfigView::updateButtons);
@@ -45,9 +45,9 @@ void ClusterConfigView::setSettings(const QList<cluster::ConfigEntry>& settings)
 
     m_table->clear();
     for (const cluster::ConfigEntry& entry : settings) {
-        auto* item =
-            new QTreeWidgetItem(m_table, {entry.key, entry.server ? QString::number(entry.server.value) : tr("All"),
-                                          cluster::isSecretSetting(entry.key) ? u"••••••••"_s : entry.value});
+        const QString servers = entry.server ? QString::number(entry.server.value) : tr("All");
+        const QString value = cluster::isSecretSetting(entry.key) ? u"••••••••"_s : entry.value;
+        auto* item = new QTreeWidgetItem(m_table, {entry.key, servers, value});
         item->setToolTip(0, cluster::isEditableKey(entry.key) ? tr("Double-click to edit")
                                                               : tr("To change this setting, edit the zoo.cfg files."));
     }

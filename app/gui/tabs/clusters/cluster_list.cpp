@@ -3,6 +3,7 @@
 #include <QStyledItemDelegate>
 
 #include "app/client/saved_connection.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/connection_color.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
@@ -63,6 +64,11 @@ private:
     static constexpr int Padding = 9;
 };
 
+/// Returns the cluster's name and the connection's address. Both are empty for a heading.
+std::pair<QString, QString> selectionKeyOf(const QMap<int, QVariant>& entry) {
+    return {entry.value(ClusterList::ClusterRole).toString(), entry.value(ClusterList::AddressRole).toString()};
+}
+
 bool isDegraded(const cluster::ClusterStatus& status) {
     return status.state == cluster::Cluster::State::Running &&
            !std::ranges::all_of(status.report.servers, &ServerStatus::isHealthy);
@@ -98,7 +104,7 @@ QString clusterStateText(const cluster::ClusterStatus& status) {
 
 QString protocolTitle(const cluster::ClusterStatus& status) {
     if (status.isApache) return u"Apache ZooKeeper"_s;
-    return QString::fromUtf8(traitsOf(status.report.protocol).name);
+    return toQString(traitsOf(status.report.protocol).name);
 }
 
 ClusterList::ClusterList(QWidget* parent) : QListWidget(parent) {
@@ -123,13 +129,12 @@ QList<ClusterList::Entry> ClusterList::entriesFor(const QList<cluster::ClusterSt
                        clientPortsText(servers)};
         }
 
-        const QColor color = clusterStateColor(cluster, theme);
         const QString state = clusterStateText(cluster);
         out.append({{Qt::DisplayRole, cluster.name},
                     {ClusterRole, cluster.name},
                     {DetailsRole, details},
                     {StateRole, state},
-                    {StateColorRole, color},
+                    {StateColorRole, clusterStateColor(cluster, theme)},
                     {Qt::AccessibleDescriptionRole, (QStringList{state} + details).join(u", ")}});
     }
 
@@ -158,8 +163,9 @@ void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
             auto* added = new QListWidgetItem(this);
             model()->setItemData(indexFromItem(added), entry);
 
-            const std::pair key{entry.value(ClusterRole).toString(), entry.value(AddressRole).toString()};
-            if (key.first.isEmpty() && key.second.isEmpty()) {
+            const std::pair key = selectionKeyOf(entry);
+            const bool isHeading = key.first.isEmpty() && key.second.isEmpty();
+            if (isHeading) {
                 added->setFlags(Qt::NoItemFlags);
             } else if (row < 0 || key == m_selected) {
                 row = count() - 1;
@@ -177,16 +183,15 @@ void ClusterList::select(const QString& cluster, const QString& address) {
     if (cluster.isEmpty() && address.isEmpty()) return;
 
     for (int row = 0; row < count(); ++row) {
-        if (item(row)->data(ClusterRole).toString() != cluster || item(row)->data(AddressRole).toString() != address)
-            continue;
+        if (selectionKeyOf(m_entries[row]) != m_wanted) continue;
+
         m_wanted = {};
         return setCurrentRow(row);
     }
 }
 
 void ClusterList::announceSelection() {
-    const Entry entry = m_entries.value(currentRow());
-    const std::pair key{entry.value(ClusterRole).toString(), entry.value(AddressRole).toString()};
+    const std::pair key = selectionKeyOf(m_entries.value(currentRow()));
     if (std::exchange(m_selected, key) != key) emit entrySelected(key.first, key.second);
 }
 

@@ -34,8 +34,9 @@ private:
     void announceSelection();
 
     QList<Entry> m_entries;
+    // The following are pairs of a cluster's name and a connection's address.
     std::pair<QString, QString> m_selected;
-    std::pair<QString, QString> m_wanted;
+    std::pair<QString, QString> m_wanted;  ///< The arguments of select(), until their item is listed.
 };
 
 }  // namespace qs::tabs

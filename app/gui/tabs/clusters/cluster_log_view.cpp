@@ -98,10 +98,12 @@ void ClusterLogView::showMatching(const QList<cluster::LogEntry>& entries) {
     end.movePosition(QTextCursor::End);
     end.beginEditBlock();
     for (const cluster::LogEntry& entry : entries) {
+        const bool matchesSource = server == 0 || entry.server.value == server;
+        const bool matchesLevel = static_cast<int>(entry.level) >= m_level->currentIndex();
+        if (!matchesSource || !matchesLevel) continue;
+
         const QString text = entry.levelName() + u"  "_s + entry.message;
-        if ((server != 0 && entry.server.value != server) || static_cast<int>(entry.level) < m_level->currentIndex() ||
-            !text.contains(m_search->text(), Qt::CaseInsensitive))
-            continue;
+        if (!text.contains(m_search->text(), Qt::CaseInsensitive)) continue;
 
         if (!end.atStart()) end.insertBlock();
         const QString source = entry.server ? tr("server %1").arg(entry.server.value) : tr("cluster");

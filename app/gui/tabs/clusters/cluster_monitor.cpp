@@ -39,7 +39,10 @@ ClusterMonitor::ClusterMonitor(QWidget& view) : QObject(&view), m_view(view) {
 
 void ClusterMonitor::select(const QString& name) {
     m_next = std::make_shared<Poll>();
-    if (!name.isEmpty()) m_next->log.emplace(m_next->selected.emplace(cluster::Cluster::rootDirectory() + u'/' + name));
+    if (!name.isEmpty()) {
+        m_next->selected.emplace(cluster::Cluster::rootDirectory() + u'/' + name);
+        m_next->log.emplace(*m_next->selected);
+    }
     poll();
 }
 
@@ -78,10 +81,12 @@ void ClusterMonitor::Poll::run() {
         details.progress = cluster::RestartProgress::fromNote(command->note);
     }
 
-    const auto set = selected->servers();
-    if (const auto entries = set ? cluster::readConfigEntries(*set) : set.error()) details.settings = *entries;
-    if (set) details.servers = *set;
-    if (!set && !details.status.error) details.status.error = set.error();
+    if (const auto servers = selected->servers()) {
+        details.servers = *servers;
+        if (const auto entries = cluster::readConfigEntries(*servers)) details.settings = *entries;
+    } else if (!details.status.error) {
+        details.status.error = servers.error();
+    }
 
     for (const QString& folder : {selected->recordingsDirectory(), selected->historyDirectory()})
         for (const QString& name : QDir(folder).entryList({QStringLiteral("*.qsrec")}, QDir::Files, QDir::Time))

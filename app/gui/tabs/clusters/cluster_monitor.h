@@ -19,7 +19,7 @@ struct ClusterDetails {
     bool isBusy = false;  ///< Whether a command is changing the cluster.
     cluster::RestartProgress progress;
     QList<cluster::ConfigEntry> settings;
-    QStringList recordings;  ///< File names, newest first.
+    QStringList recordings;  ///< Paths relative to `directory`. Those of each folder are ordered newest first.
     QList<cluster::LogEntry> newLogEntries;
 };
 

@@ -102,16 +102,18 @@ QLayout* ClusterPage::createHeader() {
 
 QWidget* ClusterPage::createBanner() {
     auto* frame = new QFrame;
+    m_banner = frame;
     frame->setFrameShape(QFrame::StyledPanel);
     m_progress->setTextVisible(false);
     ui::hbox(frame, {12, 6, 8, 6}, {{m_bannerText, 2}, {m_progress, 1}, m_bannerButton});
 
+    // The button starts a restart, or cancels the rolling restart that is in progress.
     connect(m_bannerButton, &QPushButton::clicked, this, [this] {
         if (m_details.progress.total == 0)
             return request(u"restart"_s, canRestartRolling() ? QStringList{u"--rolling"_s} : QStringList());
         cluster::Cluster(m_details.directory).interruptCommand();
     });
-    return m_banner = frame;
+    return frame;
 }
 
 QTabWidget* ClusterPage::createTabs() {
@@ -163,15 +165,16 @@ void ClusterPage::setRunsInBackground(bool on) {
     setKeepsClustersRunning(on);
     if (m_details.status.state != cluster::Cluster::State::Running) return;
 
-    if (const auto error =
-            cluster::Cluster(m_details.directory).setOwner(on ? 0 : QCoreApplication::applicationPid()).failure())
+    const qint64 ownerPid = on ? 0 : QCoreApplication::applicationPid();
+    if (const auto error = cluster::Cluster(m_details.directory).setOwner(ownerPid).failure())
         ui::showWarning(this, tr("Not saved"), translated(*error));
 }
 
 void ClusterPage::confirmRemove() {
     const QString name = m_details.status.name;
+    const bool deletesData = m_details.servers.ownsData || m_details.servers.servers.empty();
     const QString text =
-        m_details.servers.ownsData || m_details.servers.servers.empty()
+        deletesData
             ? tr("The cluster %1 will stop. Its logs, its recordings and the data in its directory will be deleted.")
             : tr("The cluster %1 will stop. Its logs and recordings will be deleted. Your own configuration files and "
                  "data directories will be kept.");
@@ -201,12 +204,14 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
         m_recordings->addItems(details.recordings);
     }
 
-    const ServersReport& report = details.status.report;
-    const bool isRunning = details.status.state == cluster::Cluster::State::Running;
+    const cluster::ClusterStatus& status = details.status;
+    const ServersReport& report = status.report;
+    const bool isRunning = status.state == cluster::Cluster::State::Running;
     const bool isBusy = details.isBusy;
-    m_title->setText(details.status.name);
-    QStringList summary{clusterStateText(details.status), protocolTitle(details.status)};
-    if (isRunning && !details.status.error)
+
+    m_title->setText(status.name);
+    QStringList summary{clusterStateText(status), protocolTitle(status)};
+    if (isRunning && !status.error)
         summary << tr("%1 of %2 serving")
                        .arg(std::ranges::count_if(report.servers, &ServerStatus::isHealthy))
                        .arg(report.servers.size());
@@ -228,7 +233,7 @@ void ClusterPage::setDetails(const ClusterDetails& details) {
     m_add->setEnabled(!isBusy && fixedReason.isEmpty());
     m_add->setToolTip(fixedReason);
 
-    m_servers->setStatus(details.status, isBusy, fixedReason);
+    m_servers->setStatus(status, isBusy, fixedReason);
     m_logs->append(details.newLogEntries);
     m_config->setSettings(details.settings);
     updateBanner();

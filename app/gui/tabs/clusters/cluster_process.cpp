@@ -25,7 +25,7 @@ QByteArray takeSecrets(QStringList& arguments) {
     return out;
 }
 
-/// Returns the command that has the subcommand.
+/// Returns the top-level command to which the subcommand in `arguments` belongs.
 QString parentCommandOf(const QStringList& arguments) {
     if (arguments.first() == u"record") return u"history"_s;
     return u"cluster"_s;
@@ -57,12 +57,12 @@ void runClusterProcess(const QStringList& arguments, QObject* context,
         process->waitForFinished();
     });
 
-    QStringList all =
+    QStringList words =
         QStringList{parentCommandOf(arguments), arguments.first()} + languageArguments() + arguments.mid(1);
-    const QByteArray secrets = takeSecrets(all);
+    const QByteArray secrets = takeSecrets(words);
 
     process::requestStructuredError(*process);
-    process->start(cluster::quorumscopeProgramPath(), all);
+    process->start(cluster::quorumscopeProgramPath(), words);
     if (!secrets.isEmpty()) process->write(secrets);
     process->closeWriteChannel();
 }

@@ -33,8 +33,8 @@ public:
 
 QString serverStateText(const ServerStatus& server, const cluster::ClusterStatus& cluster) {
     if (server.pid == 0) {
-        if (cluster.error && cluster.state == cluster::Cluster::State::Running)
-            return ClusterServerTable::tr("Unknown");
+        const bool isStatusUnreadable = cluster.error && cluster.state == cluster::Cluster::State::Running;
+        if (isStatusUnreadable) return ClusterServerTable::tr("Unknown");
         if (cluster.state == cluster::Cluster::State::Crashed) return ClusterServerTable::tr("Down");
         return server.hasCrashed ? ClusterServerTable::tr("Crashed") : ClusterServerTable::tr("Stopped");
     }
@@ -106,7 +106,7 @@ QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
 
     return {id,
             state,
-            toQString(trace::toString(server.role)),
+            toQString(server.role),
             port,
             QString::number(server.pid),
             toQString(formatPosition(m_status.report.protocol, Zxid{server.lastZxid})),
@@ -120,23 +120,27 @@ QWidget* ClusterServerTable::createButtons(int row) {
     QHBoxLayout* layout = ui::hbox(out, {2, 2, 2, 2}, {});
     layout->setSpacing(4);
 
-    const auto add = [&](const QString& name, const QString& text, const QString& toolTip, const QStringList& words) {
+    const auto addButton = [&](const QString& name, const QString& text, const QString& toolTip) {
         QToolButton* button = ui::makeToolButton(name + QString::number(row + 1), text, toolTip, out);
         button->setAutoRaise(false);
         layout->addWidget(button);
+        return button;
+    };
+    const auto requestOnClick = [&](QToolButton* button, const QStringList& words) {
         connect(button, &QToolButton::clicked, this, [this, row, words] {
             const ServerStatus server = m_status.report.servers.value(row);
             const QString verb = words.first() == u"restart" && server.pid == 0 ? u"start"_s : words.first();
             emit commandRequested(QStringList{verb, m_status.name} + words.mid(1) << QString::number(server.id.value));
         });
     };
-    add(u"restartServer"_s, {}, tr("Start the server, after a graceful shutdown if it is running"), {u"restart"_s});
-    add(u"stopServer"_s, tr("Stop"), tr("Shut the server down gracefully (SIGTERM)"), {u"stop"_s});
-    add(u"killServer"_s, tr("Crash"), tr("Crash the server (SIGKILL)"), {u"exec"_s, u"kill"_s});
-    QToolButton* remove = ui::makeToolButton(u"removeServer"_s + QString::number(row + 1), tr("Remove..."), {}, out);
-    remove->setAutoRaise(false);
-    layout->addWidget(remove);
-    connect(remove, &QToolButton::clicked, this,
+
+    requestOnClick(
+        addButton(u"restartServer"_s, {}, tr("Start the server, after a graceful shutdown if it is running")),
+        {u"restart"_s});
+    requestOnClick(addButton(u"stopServer"_s, tr("Stop"), tr("Shut the server down gracefully (SIGTERM)")),
+                   {u"stop"_s});
+    requestOnClick(addButton(u"killServer"_s, tr("Crash"), tr("Crash the server (SIGKILL)")), {u"exec"_s, u"kill"_s});
+    connect(addButton(u"removeServer"_s, tr("Remove..."), {}), &QToolButton::clicked, this,
             [this, row] { emit removalRequested(m_status.report.servers.value(row).id); });
 
     layout->addStretch();
@@ -164,15 +168,17 @@ void ClusterServerTable::setStatus(const cluster::ClusterStatus& status, bool is
             item(row, column)->setForeground(serverRoleColor(server, theme));
         item(row, Role)->setFont(ui::uiFont(ui::FontSize::Table, server.role == trace::Role::Leading));
 
+        enum { Restart, Stop, Crash, Remove };  // in the order of createButtons()
         const auto buttons = cellWidget(row, Actions)->findChildren<QToolButton*>();
-        buttons[0]->setText(server.pid == 0 ? tr("Start") : tr("Restart"));
-        buttons[0]->setMinimumWidth(ui::scaled(70));
-        buttons[0]->setEnabled(status.state == cluster::Cluster::State::Running && !isBusy);
-        buttons[1]->setEnabled(server.pid != 0 && !isBusy);
-        buttons[2]->setEnabled(server.pid != 0);
-        buttons[3]->setEnabled(fixedReason.isEmpty() && !isBusy);
-        buttons[3]->setToolTip(fixedReason.isEmpty() ? tr("Remove the server from the cluster, and delete its data")
-                                                     : fixedReason);
+        const bool isUp = server.pid != 0;
+        buttons[Restart]->setText(isUp ? tr("Restart") : tr("Start"));
+        buttons[Restart]->setMinimumWidth(ui::scaled(70));
+        buttons[Restart]->setEnabled(status.state == cluster::Cluster::State::Running && !isBusy);
+        buttons[Stop]->setEnabled(isUp && !isBusy);
+        buttons[Crash]->setEnabled(isUp);
+        buttons[Remove]->setEnabled(fixedReason.isEmpty() && !isBusy);
+        buttons[Remove]->setToolTip(
+            fixedReason.isEmpty() ? tr("Remove the server from the cluster, and delete its data") : fixedReason);
     }
 
     fitColumns();

@@ -160,9 +160,8 @@ void ClustersTab::onSelected(const QString& cluster, const QString& address) {
 void ClustersTab::start(const cluster::ClusterStatus& cluster) {
     // If the simulator holds the cluster's ports, the cluster must replace it.
     const std::set<quint16> held = m_hooks.simulatorPorts();
-    if (std::ranges::any_of(cluster.report.servers,
-                            [&](const auto& server) { return held.contains(server.clientPort); }))
-        return m_hooks.showCluster(cluster.name);
+    const auto usesHeldPort = [&](const auto& server) { return held.contains(server.clientPort); };
+    if (std::ranges::any_of(cluster.report.servers, usesHeldPort)) return m_hooks.showCluster(cluster.name);
 
     run(clusterStartArguments(cluster.name));
 }

@@ -1,5 +1,5 @@
 // The Clusters tab. It lists the local clusters and saved connections, and manages the selected cluster or shows the
-// selected remote ensemble. It shows changes that are made from a shell as well as its own.
+// selected remote ensemble. It shows changes that are made on the command line as well as its own.
 #pragma once
 
 #include <QWidget>

@@ -81,7 +81,7 @@ NewClusterDialog::NewClusterDialog(quint16 preferredPort, std::set<quint16> clos
     setMinimumWidth(ui::scaled(560));
 
     for (const Protocol each : protocolsWith(&ProtocolTraits::hasLeader))
-        m_protocol->addItem(QString::fromUtf8(traitsOf(each).name), QString::fromUtf8(toString(each)));
+        m_protocol->addItem(toQString(traitsOf(each).name), toQString(each));
     m_protocol->addItem(tr("ZAB, with Apache ZooKeeper servers"));
     m_apacheHome->setAccessibleName(tr("Apache ZooKeeper folder"));
     m_apacheHome->setToolTip(tr("An unpacked binary release of Apache ZooKeeper, or the folder of Debian's package."));
@@ -126,34 +126,35 @@ void NewClusterDialog::createForm() {
     QLayout* backup = withBrowseButton(m_backup, tr("Choose &file..."), tr("Snapshot or transaction log"), true);
     m_apacheRow = withBrowseButton(m_apacheHome, tr("Bro&wse..."), m_apacheHome->accessibleName());
 
-    QFormLayout* form = m_form = new QFormLayout;
-    form->addRow(tr("&Name"), m_name);
-    form->addRow(tr("P&rotocol"), m_protocol);
-    form->addRow(tr("&Apache ZooKeeper folder"), m_apacheRow);
-    form->addRow(tr("&Voters"), m_voters);
-    form->addRow(tr("&Observers"), m_observers);
-    form->addRow(tr("First client &port"), m_port);
-    form->addRow(tr("Extra &zoo.cfg lines"), m_settings);
-    form->addRow({}, m_production);
-    form->addRow(tr("Res&tore from"), backup);
-    form->addRow(tr("As of z&xid"), m_backupZxid);
-    form->addRow(tr("&Existing zoo.cfg files"), existing);
-    form->addRow({}, m_background);
+    m_form = new QFormLayout;
+    m_form->addRow(tr("&Name"), m_name);
+    m_form->addRow(tr("P&rotocol"), m_protocol);
+    m_form->addRow(tr("&Apache ZooKeeper folder"), m_apacheRow);
+    m_form->addRow(tr("&Voters"), m_voters);
+    m_form->addRow(tr("&Observers"), m_observers);
+    m_form->addRow(tr("First client &port"), m_port);
+    m_form->addRow(tr("Extra &zoo.cfg lines"), m_settings);
+    m_form->addRow({}, m_production);
+    m_form->addRow(tr("Res&tore from"), backup);
+    m_form->addRow(tr("As of z&xid"), m_backupZxid);
+    m_form->addRow(tr("&Existing zoo.cfg files"), existing);
+    m_form->addRow({}, m_background);
 
-    qobject_cast<QLabel*>(form->labelForField(existing))->setBuddy(m_existing);
-    qobject_cast<QLabel*>(form->labelForField(m_apacheRow))->setBuddy(m_apacheHome);
-    qobject_cast<QLabel*>(form->labelForField(backup))->setBuddy(m_backup);
+    const auto labelOf = [this](auto* field) { return qobject_cast<QLabel*>(m_form->labelForField(field)); };
+    labelOf(existing)->setBuddy(m_existing);
+    labelOf(m_apacheRow)->setBuddy(m_apacheHome);
+    labelOf(backup)->setBuddy(m_backup);
 
     m_backup->setAccessibleName(m_backup->placeholderText());
     m_existing->setAccessibleName(m_existing->placeholderText());
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_name, m_protocol, m_voters, m_observers, m_port, m_settings, m_backupZxid})
-        field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
+        field->setAccessibleName(labelOf(field)->text().remove(u'&'));
 
     QDialogButtonBox* buttons = ui::makeDialogButtons(this);
     m_create = ui::named(buttons->addButton(tr("Create and &start"), QDialogButtonBox::AcceptRole), u"createCluster"_s);
     m_create->setDefault(true);
-    ui::vbox(this, {form, m_command, m_error, buttons});
+    ui::vbox(this, {m_form, m_command, m_error, buttons});
 }
 
 QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& buttonText, const QString& title,
@@ -168,8 +169,7 @@ QLayout* NewClusterDialog::withBrowseButton(QLineEdit* field, const QString& but
         ui::chooseFile(this, request, [field](const QString& path) {
             // A file of a data directory stands for that directory, because a snapshot alone lacks the newest writes.
             const QFileInfo file(path);
-            const bool hasLogs =
-                file.isFile() && !file.dir().entryList({QStringLiteral("log.*")}, QDir::Files).isEmpty();
+            const bool hasLogs = file.isFile() && !file.dir().entryList({u"log.*"_s}, QDir::Files).isEmpty();
             field->setText(hasLogs ? file.path() : path);
         });
     });
@@ -196,20 +196,22 @@ QStringList NewClusterDialog::arguments() const {
     out << u"--port"_s << QString::number(m_port->value());
     if (m_production->isChecked()) out << u"--production-times"_s;
 
-    if (const QString backup = folderIn(*m_backup);
-        !backup.isEmpty() && traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats) {
+    const QString backup = folderIn(*m_backup);
+    if (!backup.isEmpty() && traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats) {
         out << u"--restore"_s << backup;
         if (const QString zxid = m_backupZxid->text().trimmed(); !zxid.isEmpty()) out << u"--zxid"_s << zxid;
     }
 
-    for (const QString& line : m_settings->toPlainText().split(u'\n'))
-        if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) out << u"--set"_s << line.trimmed();
+    for (const QString& line : m_settings->toPlainText().split(u'\n')) {
+        const QString setting = line.trimmed();
+        if (!setting.isEmpty() && !setting.startsWith(u'#')) out << u"--set"_s << setting;
+    }
     return out;
 }
 
 QString NewClusterDialog::validationError() const {
-    if (QString problem = cluster::Cluster::nameError(clusterName()); !problem.isEmpty() || !m_port->isEnabled())
-        return problem;
+    if (QString problem = cluster::Cluster::nameError(clusterName()); !problem.isEmpty()) return problem;
+    if (!m_port->isEnabled()) return {};
 
     const int count = m_voters->value() + m_observers->value();
     const net::PortBlockResult clients = net::probePortBlock(static_cast<quint16>(m_port->value()), count, m_closing);
@@ -224,12 +226,12 @@ QString NewClusterDialog::validationError() const {
 }
 
 void NewClusterDialog::refresh() {
+    const bool createsConfigs = m_existing->text().trimmed().isEmpty();
     m_form->setRowVisible(m_apacheRow, usesApache());
     for (QWidget* field :
          std::initializer_list<QWidget*>{m_protocol, m_voters, m_observers, m_port, m_settings, m_production})
-        field->setEnabled(m_existing->text().trimmed().isEmpty());
-    m_backup->setEnabled(m_existing->text().trimmed().isEmpty() &&
-                         traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats);
+        field->setEnabled(createsConfigs);
+    m_backup->setEnabled(createsConfigs && traitsOf(protocolIn(*m_protocol)).hasZooKeeperFormats);
     m_form->setRowVisible(m_backupZxid, m_backup->isEnabledTo(this) && !folderIn(*m_backup).isEmpty());
 
     const QString problem = validationError();

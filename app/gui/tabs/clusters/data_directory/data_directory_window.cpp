@@ -148,8 +148,10 @@ QWidget* DataDirectoryWindow::createTxnList() {
     connect(m_txns, &QAbstractItemModel::modelReset, this, &DataDirectoryWindow::selectShownTxn);
     connect(m_txnView->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             [this](const QItemSelection& rows) {
-                if (!rows.isEmpty() && m_txns->txnIndexAt(rows.first().top()) != m_txnIndex)
-                    showTxn(m_txns->txnIndexAt(rows.first().top()));
+                if (rows.isEmpty()) return;
+
+                const std::size_t selected = m_txns->txnIndexAt(rows.first().top());
+                if (selected != m_txnIndex) showTxn(selected);
             });
 
     return page;

@@ -18,27 +18,31 @@ bool txnMatches(const tree::Txn& txn, const std::string& word) {
     // Formatting a time is slow, and only a word with a hyphen or a colon is meant as one.
     const bool canBeTime =
         word.find_first_not_of("0123456789-:.") == std::string::npos && word.find_first_of("-:") != std::string::npos;
-    return containsWord(tree::txnTypeName(txn.body)) || std::ranges::any_of(tree::pathsOf(txn.body), containsWord) ||
-           (word.starts_with("0x") && containsWord(toString(txn.session))) ||
-           (canBeTime && containsWord(model::timestampText(txn.timeMs, false).toStdString()));
+
+    if (containsWord(tree::txnTypeName(txn.body))) return true;
+    if (std::ranges::any_of(tree::pathsOf(txn.body), containsWord)) return true;
+    if (word.starts_with("0x") && containsWord(toString(txn.session))) return true;
+    return canBeTime && containsWord(model::timestampText(txn.timeMs, false).toStdString());
 }
 
 QString descriptionOf(const tree::Txn& txn) {
     constexpr std::size_t MaxListedPaths = 5;
     const std::vector<std::string_view> paths = tree::pathsOf(txn.body);
-    if (paths.empty() || !tree::pathOf(txn.body).empty()) return model::TxnText::describe(txn.body);
+    QString description = model::TxnText::describe(txn.body);
+    if (paths.empty() || !tree::pathOf(txn.body).empty()) return description;
 
+    // The description of a transaction without a path of its own, such as a multi, does not name its znodes.
     QStringList listed;
     for (std::size_t i = 0; i < std::min(paths.size(), MaxListedPaths); ++i)
         listed << toQString(paths[i]);
     if (paths.size() > MaxListedPaths) listed << QStringLiteral("\u2026");
-    return model::TxnText::describe(txn.body) + QStringLiteral(": ") + listed.join(u", ");
+    return description + QStringLiteral(": ") + listed.join(u", ");
 }
 
 }  // namespace
 
 TxnListModel::TxnListModel(cluster::DirectoryContentsPtr contents, QObject* parent)
-    : ui::TableModel({tr("zxid"), tr("Time"), tr("Session"), tr("Transaction")}, parent),
+    : TableModel({tr("zxid"), tr("Time"), tr("Session"), tr("Transaction")}, parent),
       m_contents(std::move(contents)),
       m_search([this] {
           beginResetModel();

@@ -9,6 +9,7 @@
 #include "app/client/subtree_walk.h"
 #include "app/common/async.h"
 #include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree.h"
 
 namespace qs::tabs {
@@ -21,34 +22,34 @@ constexpr int CooldownFactor = 20;   ///< The cooldown as a multiple of the late
 }  // namespace
 
 ClientZnodeSource::ClientZnodeSource(client::RemoteClient& client, QObject* parent)
-    : views::ZnodeSource(parent), m_client(client) {
+    : ZnodeSource(parent), m_client(client) {
     connect(&client, &client::RemoteClient::watchFired, this,
             [this](const std::string& path, tree::WatchEventType type) {
                 if (type == tree::WatchEventType::NodeChildrenChanged) refetch(path);
             });
     connect(&client, &client::RemoteClient::resyncNeeded, this, [this] {
-        for (const auto& [path, folder] : m_folders)
+        for (const auto& [path, listing] : m_listings)
             refetch(path);
     });
 }
 
 const ClientZnodeSource::ChildListing& ClientZnodeSource::listingAt(const std::string& path) const {
     static const ChildListing none;
-    const auto found = m_folders.find(path);
-    return found == m_folders.end() ? none : found->second;
+    const auto found = m_listings.find(path);
+    return found == m_listings.end() ? none : found->second;
 }
 
 void ClientZnodeSource::refetch(const std::string& path) {
-    if (const ChildListing& folder = listingAt(path); folder.hasFetched || folder.childNames) fetch(path);
+    if (const ChildListing& listing = listingAt(path); listing.hasFetched || listing.childNames) fetch(path);
 }
 
 bool ClientZnodeSource::isPending(const std::string& path) const {
-    const ChildListing& folder = listingAt(path);
-    return folder.isStale || folder.childNames || (folder.isBusy && !folder.hasFetched);
+    const ChildListing& listing = listingAt(path);
+    return listing.isStale || listing.childNames || (listing.isBusy && !listing.hasFetched);
 }
 
 void ClientZnodeSource::fetch(const std::string& path) {
-    ChildListing& requested = m_folders[path];
+    ChildListing& requested = m_listings[path];
     requested.isStale = requested.isBusy;
     if (std::exchange(requested.isBusy, true)) return;
 
@@ -57,37 +58,39 @@ void ClientZnodeSource::fetch(const std::string& path) {
     if (m_client.isConnected()) latency.start();  // Time spent waiting for a connection is not load on the server.
 
     m_client.sendRequest(request, this, [this, path, latency](client::Response& response) {
-        if (!m_folders.contains(path)) return;  // The znode was deleted in the meantime.
+        if (!m_listings.contains(path)) return;  // The znode was deleted in the meantime.
 
-        ChildListing& folder = m_folders[path];
+        ChildListing& listing = m_listings[path];
         const bool isTimed = latency.isValid() && !response.withdrawn && !response.connectionLoss;
-        folder.cooldownMs = std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
+        listing.cooldownMs =
+            std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
 
-        folder.error = client::failureReason(response);
-        if (!folder.error.isEmpty()) {
-            finishFetch(path, folder);
+        listing.error = client::failureReason(response);
+        if (!listing.error.isEmpty()) {
+            finishFetch(path, listing);
             return emit fetchFailed(path);
         }
 
         dropDeleted(path, response.children);
-        folder.childNames = std::move(response.children);
+        listing.childNames = std::move(response.children);
         emit childrenFetched(path);
     });
 }
 
 void ClientZnodeSource::dropDeleted(const std::string& path, const std::vector<std::string>& names) {
     const std::string prefix = model::childPath(path, {});
-    for (auto it = m_folders.upper_bound(prefix); it != m_folders.end() && it->first.starts_with(prefix);) {
+    auto it = m_listings.upper_bound(prefix);
+    while (it != m_listings.end() && it->first.starts_with(prefix)) {
         const std::string name = it->first.substr(prefix.size(), it->first.find('/', prefix.size()) - prefix.size());
-        it = std::ranges::binary_search(names, name) ? std::next(it) : m_folders.erase(it);
+        it = std::ranges::binary_search(names, name) ? std::next(it) : m_listings.erase(it);
     }
 }
 
-void ClientZnodeSource::finishFetch(const std::string& path, ChildListing& folder) {
-    folder.hasFetched = true;
-    QTimer::singleShot(folder.cooldownMs, this, [this, path] {
-        const auto found = m_folders.find(path);
-        if (found == m_folders.end()) return;
+void ClientZnodeSource::finishFetch(const std::string& path, ChildListing& listing) {
+    listing.hasFetched = true;
+    QTimer::singleShot(listing.cooldownMs, this, [this, path] {
+        const auto found = m_listings.find(path);
+        if (found == m_listings.end()) return;
 
         found->second.isBusy = false;
         if (found->second.isStale) fetch(path);
@@ -99,21 +102,21 @@ std::optional<views::ZnodeSource::Entry> ClientZnodeSource::entry(const std::str
 }
 
 std::optional<views::ZnodeSource::Page> ClientZnodeSource::children(const std::string& path, const std::string& from) {
-    ChildListing& folder = m_folders[path];
-    if (!folder.childNames) {
+    ChildListing& listing = m_listings[path];
+    if (!listing.childNames) {
         fetch(path);
         return std::nullopt;
     }
 
     Page page;
-    for (auto name = std::ranges::lower_bound(*folder.childNames, from); name != folder.childNames->end(); ++name) {
+    for (auto name = std::ranges::lower_bound(*listing.childNames, from); name != listing.childNames->end(); ++name) {
         if (page.entries.size() == MaxEntriesPerPage) return Page{std::move(page.entries), *name};
         page.entries.push_back({*name});
     }
 
-    folder.childCount = folder.childNames->size();
-    destroyAsync(std::exchange(folder.childNames, std::nullopt));
-    finishFetch(path, folder);
+    listing.childCount = listing.childNames->size();
+    destroyAsync(std::exchange(listing.childNames, std::nullopt));
+    finishFetch(path, listing);
     return page;
 }
 
@@ -126,15 +129,15 @@ QStringList ClientZnodeSource::columnTitles() const {
 }
 
 QVariant ClientZnodeSource::data(const std::string& path, int column, int role) const {
-    if (role == Qt::DisplayRole && column == Name) return percentDecoded(QString::fromUtf8(views::znodeName(path)));
+    if (role == Qt::DisplayRole && column == Name) return percentDecoded(toQString(views::znodeName(path)));
     if (role == Qt::TextAlignmentRole && column == Children) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
 
-    const ChildListing& folder = listingAt(path);
-    if (!folder.error.isEmpty()) return folder.error;
+    const ChildListing& listing = listingAt(path);
+    if (!listing.error.isEmpty()) return listing.error;
     if (role == Qt::ToolTipRole) return views::pathToolTip(path);
-    if (!folder.hasFetched) return folder.isBusy ? tr("loading...") : QString();
-    return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);
+    if (!listing.hasFetched) return listing.isBusy ? tr("loading...") : QString();
+    return listing.childCount == 0 ? QString() : QLocale().toString(listing.childCount);
 }
 
 }  // namespace qs::tabs

@@ -49,10 +49,10 @@ private:
     /// Discards the cached listings of the deleted children of `path` and of their descendants. `names` lists the
     /// children that still exist.
     void dropDeleted(const std::string& path, const std::vector<std::string>& names);
-    void finishFetch(const std::string& path, ChildListing& folder);
+    void finishFetch(const std::string& path, ChildListing& listing);
 
     client::RemoteClient& m_client;
-    std::map<std::string, ChildListing> m_folders;  ///< Keyed by path.
+    std::map<std::string, ChildListing> m_listings;  ///< Keyed by path.
 };
 
 }  // namespace qs::tabs

@@ -37,7 +37,7 @@ QIcon swatch(const QColor& shade) {
 
 ConnectDialog::ConnectDialog(QWidget* parent)
     : QDialog(parent),
-      m_saved(ui::named(new QListWidget(this), u"attachSaved"_s)),
+      m_recent(ui::named(new QListWidget(this), u"attachSaved"_s)),
       m_address(ui::named(new QLineEdit(this), u"attachAddress"_s)),
       m_name(ui::named(new QLineEdit(this), u"attachName"_s)),
       m_color(ui::named(new QComboBox(this), u"attachColor"_s)),
@@ -86,19 +86,19 @@ ConnectDialog::ConnectDialog(QWidget* parent)
 
 QWidget* ConnectDialog::createRecentList() {
     auto* container = ui::named(new QWidget(this), u"attachSavedPart"_s);
-    m_saved->setAccessibleName(tr("Recent connections"));
-    m_saved->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_saved->setMinimumWidth(AddressWidthChars / 2 * fontMetrics().averageCharWidth());
+    m_recent->setAccessibleName(tr("Recent connections"));
+    m_recent->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_recent->setMinimumWidth(AddressWidthChars / 2 * fontMetrics().averageCharWidth());
 
     m_removeButton = ui::named(new QPushButton(tr("&Remove from list"), container), u"attachForget"_s);
     m_removeButton->setAutoDefault(false);
-    ui::vbox(container, {0, 0, 8, 0}, {{m_saved, 1}, m_removeButton});
+    ui::vbox(container, {0, 0, 8, 0}, {{m_recent, 1}, m_removeButton});
 
     connect(m_removeButton, &QPushButton::clicked, this, &ConnectDialog::removeSelected);
-    connect(m_saved, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
+    connect(m_recent, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
         if (item) setConnection(client::connectionFor(item->data(Qt::UserRole).toString()));
     });
-    connect(m_saved, &QListWidget::itemActivated, this, &ConnectDialog::accept);
+    connect(m_recent, &QListWidget::itemActivated, this, &ConnectDialog::accept);
     return container;
 }
 
@@ -142,12 +142,12 @@ QLineEdit* ConnectDialog::addFileField(QFormLayout& form, const QString& label, 
 }
 
 void ConnectDialog::populateRecentList() {
-    const QSignalBlocker quiet(m_saved);
-    m_saved->clear();
+    const QSignalBlocker blocker(m_recent);
+    m_recent->clear();
 
     const QList<client::SavedConnection> saved = client::savedConnections();
     for (const client::SavedConnection& each : saved) {
-        auto* item = new QListWidgetItem(swatch(backgroundColorOf(each.color)), each.title(), m_saved);
+        auto* item = new QListWidgetItem(swatch(backgroundColorOf(each.color)), each.title(), m_recent);
         item->setToolTip(each.address);
         item->setData(Qt::UserRole, each.address);
     }
@@ -189,11 +189,11 @@ void ConnectDialog::validate() {
     m_errorLabel->setWrappedText(parsed.ok() || address.isEmpty() ? QString() : translated(parsed.error()));
 
     int row = -1;
-    for (int i = 0; i < m_saved->count(); ++i)
-        if (m_saved->item(i)->data(Qt::UserRole).toString() == address) row = i;
+    for (int i = 0; i < m_recent->count(); ++i)
+        if (m_recent->item(i)->data(Qt::UserRole).toString() == address) row = i;
 
-    const QSignalBlocker quiet(m_saved);
-    m_saved->setCurrentRow(row);
+    const QSignalBlocker blocker(m_recent);
+    m_recent->setCurrentRow(row);
     m_removeButton->setEnabled(row >= 0);
 }
 

@@ -42,7 +42,7 @@ private:
     void removeSelected();
     void validate();
 
-    QListWidget* m_saved;
+    QListWidget* m_recent;
     QLineEdit* m_address;
     QLineEdit* m_name;
     QComboBox* m_color;

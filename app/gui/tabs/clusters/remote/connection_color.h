@@ -11,8 +11,9 @@ namespace qs::tabs {
 inline QColor backgroundColorOf(client::SavedConnection::Color color) {
     constexpr std::array<QRgb, client::SavedConnection::Colors.size()> Shades{0,        0xb3261e, 0xa8560b,
                                                                               0x2b7148, 0x2a66ab, 0x7448a0};
-    return color == client::SavedConnection::Color::None ? QColor()
-                                                         : QColor(Shades.at(static_cast<std::size_t>(color)));
+
+    if (color == client::SavedConnection::Color::None) return {};
+    return Shades.at(static_cast<std::size_t>(color));
 }
 
 }  // namespace qs::tabs

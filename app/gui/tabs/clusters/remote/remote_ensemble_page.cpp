@@ -67,8 +67,9 @@ RemoteEnsemblePage::RemoteEnsemblePage(const client::SavedConnection& connection
     setObjectName(u"attachWindow"_s);
     setUpActions();
 
+    const bool hasFrame = backgroundColorOf(connection.color).isValid();
     QHBoxLayout* tools = ui::hbox({{m_state, 1}});
-    if (!backgroundColorOf(connection.color).isValid()) tools->addWidget(m_accessLabel);
+    if (!hasFrame) tools->addWidget(m_accessLabel);
     auto* disconnect = ui::named(new QAction(tr("Disconnect"), this), u"attachDisconnect"_s);
     connect(disconnect, &QAction::triggered, this, [this] { confirmClose([] {}); });
     for (QAction* action : {m_allow, m_signIn, disconnect}) {
@@ -81,11 +82,10 @@ RemoteEnsemblePage::RemoteEnsemblePage(const client::SavedConnection& connection
     inner->setAutoFillBackground(true);
     ui::vbox(inner, {tools, {createTabs(tls), 1}, m_messageLabel});
 
-    auto* whole = new QVBoxLayout(this);
-    const int frame = backgroundColorOf(connection.color).isValid() ? FrameWidth : 0;
-    whole->setContentsMargins(frame, 0, frame, frame);
+    const int frame = hasFrame ? FrameWidth : 0;
+    QVBoxLayout* whole = ui::vbox(this, {frame, 0, frame, frame}, {});
     whole->setSpacing(0);
-    if (backgroundColorOf(connection.color).isValid()) whole->addWidget(createBanner());
+    if (hasFrame) whole->addWidget(createBanner());
     whole->addWidget(inner, 1);
 
     m_messageTimer.setSingleShot(true);
@@ -109,20 +109,20 @@ void RemoteEnsemblePage::setUpActions() {
 
 /// Creates the banner at the top of the frame, which shows the ensemble's name.
 QWidget* RemoteEnsemblePage::createBanner() {
-    auto* band = ui::named(new QWidget(this), u"attachBand"_s);
-    auto* name = new ui::ElidedLabel(band);
+    auto* banner = ui::named(new QWidget(this), u"attachBand"_s);
+    auto* name = new ui::ElidedLabel(banner);
     name->setText(m_connection.title());
     QFont bold = name->font();
     bold.setBold(true);
     name->setFont(bold);
 
-    ui::hbox(band, {8, 4, 8, 4}, {{name, 1}, m_accessLabel});
+    ui::hbox(banner, {8, 4, 8, 4}, {{name, 1}, m_accessLabel});
     for (QLabel* label : {static_cast<QLabel*>(name), m_accessLabel}) {
         QPalette white = label->palette();
         white.setColor(QPalette::WindowText, Qt::white);
         label->setPalette(white);
     }
-    return band;
+    return banner;
 }
 
 QWidget* RemoteEnsemblePage::createServerTable() {
@@ -232,8 +232,9 @@ void RemoteEnsemblePage::showMessage(const QString& message) {
 
 void RemoteEnsemblePage::paintEvent(QPaintEvent* event) {
     QWidget::paintEvent(event);
-    if (backgroundColorOf(m_connection.color).isValid())
-        QPainter(this).fillRect(rect(), backgroundColorOf(m_connection.color));
+
+    const QColor frameColor = backgroundColorOf(m_connection.color);
+    if (frameColor.isValid()) QPainter(this).fillRect(rect(), frameColor);
 }
 
 bool RemoteEnsemblePage::hasUnsavedInput() const {

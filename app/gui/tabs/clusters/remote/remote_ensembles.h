@@ -31,7 +31,7 @@ signals:
     void pageClosed();
 
 private:
-    /// Shows the page first if it may ask the user.
+    /// Closes the page. If the page has unsaved input, it is shown first, because it will ask for confirmation.
     void close(RemoteEnsemblePage* page, const std::function<void()>& onClosed);
     ConnectDialog* makeDialog(QWidget* parent);
     void open(const client::SavedConnection& connection, const std::optional<net::TlsOptions>& tls);

@@ -55,9 +55,12 @@ views::TopologyScene remoteSceneOf(const ServerTableModel& servers) {
     for (int row = 0; row < count; ++row) {
         const trace::Role role = out.nodes.emplace_back(nodeOf(servers, row)).role;
         const bool isLearner = role == trace::Role::Following || role == trace::Role::Observing;
-        if (isLearner && leader >= 0 && leader < count)
-            out.links.push_back(
-                {nodeIdOfRow(std::min(row, leader)), nodeIdOfRow(std::max(row, leader)), true, false, false, {}});
+        const bool isLeaderDrawn = leader >= 0 && leader < count;
+        if (isLearner && isLeaderDrawn)
+            out.links.push_back({.from = nodeIdOfRow(std::min(row, leader)),
+                                 .to = nodeIdOfRow(std::max(row, leader)),
+                                 .isActive = true,
+                                 .faults = {}});
     }
     return out;
 }

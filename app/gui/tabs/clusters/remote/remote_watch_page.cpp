@@ -29,8 +29,8 @@ public:
     enum Column { Path, Session, Server };
 
     explicit Model(QObject* parent)
-        : ui::TableModel({RemoteWatchPage::tr("Znode"), RemoteWatchPage::tr("Session"), RemoteWatchPage::tr("Server")},
-                         parent) {}
+        : TableModel({RemoteWatchPage::tr("Znode"), RemoteWatchPage::tr("Session"), RemoteWatchPage::tr("Server")},
+                     parent) {}
 
     const client::ListedWatch& at(int row) const { return m_rows[static_cast<std::size_t>(row)].first; }
 
@@ -108,8 +108,9 @@ RemoteWatchPage::RemoteWatchPage(std::vector<client::ServerAddress> servers, con
 }
 
 void RemoteWatchPage::query(std::size_t server, const QByteArray& word) {
-    m_list->setEnabled(server == m_servers.size());
-    if (server == m_servers.size())
+    const bool isFinished = server == m_servers.size();
+    m_list->setEnabled(isFinished);
+    if (isFinished)
         return m_status->setWrappedText(
             (QStringList{tr("%n watch(es) listed.", nullptr, m_model->rowCount())} + m_problems).join(u'\n'));
 

@@ -94,16 +94,14 @@ RemoteZnodePanel::RemoteZnodePanel(client::RemoteClient& client, const std::stri
 }
 
 void RemoteZnodePanel::setUpActions() {
-    const auto toPath = [this] {
-        m_pathEdit->selectAll();
-        m_pathEdit->setFocus(Qt::ShortcutFocusReason);
-    };
-
     addAction(QString(), QKeySequence::Save, this, [this] {
         if (!m_changesAllowed) return emit statusMessageChanged(tr("To edit, click Allow changes."));
         if (m_editor->path() == m_path) m_editor->save();
     });
-    addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
+    addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, [this] {
+        m_pathEdit->selectAll();
+        m_pathEdit->setFocus(Qt::ShortcutFocusReason);
+    });
     addAction(m_search);
 
     ui::showActionsInContextMenu(*m_view);
@@ -119,8 +117,9 @@ void RemoteZnodePanel::setUpActions() {
     });
 
     connect(&m_dialogs, &views::PendingDialogTracker::succeeded, this, [this](const views::RequestDialog& dialog) {
-        const auto* access = qobject_cast<const views::AclDialog*>(&dialog);
-        if (access && access->isRecursive()) m_actions->applyAclBelow(access->request().path, access->acl());
+        const auto* aclDialog = qobject_cast<const views::AclDialog*>(&dialog);
+        if (aclDialog && aclDialog->isRecursive())
+            m_actions->applyAclBelow(aclDialog->request().path, aclDialog->acl());
     });
 }
 
@@ -228,7 +227,7 @@ QWidget* RemoteZnodePanel::createAclPage() {
     return whole;
 }
 
-// --- The selected znode ---
+// --- The selected znode --------------------------------------------------------------------------------------------
 
 void RemoteZnodePanel::selectZnode(const std::string& path) {
     m_path = path;
@@ -289,8 +288,8 @@ void RemoteZnodePanel::onDataLoaded(const client::Response& response) {
 
     // If the znode has no children, search from its parent instead. Selecting a search result does not change the
     // search root.
-    if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
-        setSearchRoot(std::string(tree::parentPath(m_path)));
+    const bool isLeaf = znode && znode->childCount == 0 && m_path != "/";
+    if (isLeaf && m_view->currentIndex().isValid()) setSearchRoot(std::string(tree::parentPath(m_path)));
 
     const QString hint =
         response.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user authorized by the ACL.") : QString();
@@ -340,10 +339,12 @@ void RemoteZnodePanel::goTo(const std::string& path) {
 
 void RemoteZnodePanel::goToCreatedZnode(const std::string& path) {
     m_targetPath = path;
-    const std::string above(tree::parentPath(path));
-    const QModelIndex at = m_browser->model().indexOf(above);
-    if (!at.isValid() || m_browser->model().canFetchMore(at)) return continueNavigation();
-    m_source->refetch(above);
+    const std::string parentPath(tree::parentPath(path));
+    const QModelIndex at = m_browser->model().indexOf(parentPath);
+    const bool isParentListed = at.isValid() && !m_browser->model().canFetchMore(at);
+    if (!isParentListed) return continueNavigation();
+
+    m_source->refetch(parentPath);
 }
 
 /// Continues navigating toward the target znode. If that znode does not exist, the selection and the typed path are
@@ -362,11 +363,12 @@ void RemoteZnodePanel::continueNavigation() {
         nearest = tree::parentPath(nearest);
 
     const QModelIndex at = model.indexOf(nearest);
-    if (nearest != m_targetPath && model.canFetchMore(at)) return model.fetchMore(at);
-    if (nearest != m_targetPath && m_source->isPending(nearest)) return;
+    const bool hasArrived = nearest == m_targetPath;
+    if (!hasArrived && model.canFetchMore(at)) return model.fetchMore(at);
+    if (!hasArrived && m_source->isPending(nearest)) return;
 
     const std::string wanted = std::exchange(m_targetPath, {});
-    if (nearest != wanted) {
+    if (!hasArrived) {
         const QString problem = m_source->errorAt(nearest);
         if (problem.isEmpty() && hasUnsavedText(wanted)) return selectWithoutRow(wanted);
         return emit statusMessageChanged(
@@ -404,8 +406,7 @@ QString RemoteZnodePanel::unsavedChangesSummary() const {
 }
 
 bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {
-    const std::vector<std::string> unsaved = m_editor->unsavedPaths();
-    return std::ranges::find(unsaved, path) != unsaved.end();
+    return std::ranges::count(m_editor->unsavedPaths(), path) > 0;
 }
 
 /// Selects a znode that has no row in the tree, such as a search result or a deleted znode with unsaved text.
@@ -450,14 +451,15 @@ void RemoteZnodePanel::write(const command::ClientRequest& request) {
 }
 
 void RemoteZnodePanel::finishSave(const std::string& path, const std::string& bytes, const QString& problem,
-                                  bool isKnown) {
-    m_editor->handleResponse(path, bytes, problem, isKnown);
+                                  bool isOutcomeKnown) {
+    m_editor->handleResponse(path, bytes, problem, isOutcomeKnown);
     updateUnsavedList();
 
     if (path == m_path) return loadSelected();
     if (problem.isEmpty()) return;
-    emit statusMessageChanged(
-        (isKnown ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.")).arg(serverPath(path), problem));
+
+    const QString text = isOutcomeKnown ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
+    emit statusMessageChanged(text.arg(serverPath(path), problem));
 }
 
 void RemoteZnodePanel::showCreateDialog() {
@@ -482,7 +484,8 @@ void RemoteZnodePanel::prepareDeletion() {
     auto* walk = new client::SubtreeWalk(m_client, m_path, {}, this);
     auto* progress = new QProgressDialog(tr("Counting znodes..."), tr("Cancel"), 0, 0, this);
     // An indeterminate QProgressDialog does not appear automatically.
-    QTimer::singleShot(500, progress, &QWidget::show);
+    constexpr int ProgressDelayMs = 500;
+    QTimer::singleShot(ProgressDelayMs, progress, &QWidget::show);
     connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
 
@@ -502,9 +505,9 @@ void RemoteZnodePanel::prepareDeletion() {
 }
 
 void RemoteZnodePanel::showDeleteDialog() {
-    std::pair<std::string, model::WritePlan> made = m_deletion.takeResult();
-    const std::string& path = made.first;
-    model::WritePlan& plan = made.second;
+    auto deletion = m_deletion.takeResult();
+    const std::string& path = deletion.first;
+    model::WritePlan& plan = deletion.second;
     if (!m_changesAllowed) return;
     if (plan.deleteCount == 0) return emit statusMessageChanged(tr("%1 cannot be deleted.").arg(serverPath(path)));
 
@@ -533,8 +536,8 @@ void RemoteZnodePanel::showAclDialog() {
     if (m_withAcl->childCount > 0 && !model::isReservedPath(m_path)) dialog->enableRecursiveOption(std::nullopt);
 
     connect(dialog, &views::AclDialog::signInRequested, this, [this](const std::string& credentials) {
-        const QString both = toQString(credentials);
-        m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {
+        const QString login = toQString(credentials);  // user:password
+        m_client.signIn(login.section(u':', 0, 0), login.section(u':', 1), this, [this](const QString& problem) {
             if (!problem.isEmpty()) emit statusMessageChanged(problem);
         });
     });
@@ -549,15 +552,15 @@ void RemoteZnodePanel::submitDialog(const views::RequestDialog& dialog) {
     emit statusMessageChanged({});
     m_input.startMonitoring();
 
-    const QPointer access = qobject_cast<const views::AclDialog*>(&dialog);
-    if (!access) return send(request, std::nullopt);
+    const QPointer aclDialog = qobject_cast<const views::AclDialog*>(&dialog);
+    if (!aclDialog) return send(request, std::nullopt);
 
     const client::Request check{client::Verb::GetAcl, request.path};
-    m_client.sendRequest(check, this, [this, request, access](const client::Response& response) {
-        if (!access) return;  // the user closed the dialog in the meantime
+    m_client.sendRequest(check, this, [this, request, aclDialog](const client::Response& response) {
+        if (!aclDialog) return;  // the user closed the dialog in the meantime
 
         const std::optional<tree::Znode> current = client::znodeWithAcl(response);
-        const QString problem = current ? access->znodeMismatchError(&*current) : client::failureReason(response);
+        const QString problem = current ? aclDialog->znodeMismatchError(&*current) : client::failureReason(response);
         if (problem.isEmpty()) {
             send(request, current);
         } else {
@@ -583,10 +586,10 @@ void RemoteZnodePanel::send(const command::ClientRequest& request, const std::op
     });
 }
 
-void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, const QString& problem, bool isKnown,
+void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, const QString& problem, bool isOutcomeKnown,
                                      const std::optional<tree::Znode>& current) {
-    m_dialogs.handleResponse(request, problem, isKnown, current ? &*current : nullptr);
-    const QString text = isKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
+    m_dialogs.handleResponse(request, problem, isOutcomeKnown, current ? &*current : nullptr);
+    const QString text = isOutcomeKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
     emit statusMessageChanged(text.arg(serverPath(request.path), problem));
 }
 

@@ -75,7 +75,7 @@ private:
 
     void save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created);
     void write(const command::ClientRequest& request);
-    void finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown);
+    void finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isOutcomeKnown);
     bool hasUnsavedText(const std::string& path) const;
     void selectWithoutRow(const std::string& path);
     void updateUnsavedList();
@@ -83,13 +83,14 @@ private:
     void showCreateDialog();
     void prepareDeletion();
     void showDeleteDialog();
+    /// Opens the dialog that changes the ACL. Requires: m_withAcl is set.
     void showAclDialog();
     /// Sends a dialog's request and reports the result. Before an ACL is changed, the current ACL is read.
     void submitDialog(const views::RequestDialog& dialog);
     /// Sends the request to the server. `current` is the target znode with its current ACL, or nullopt if the request
     /// creates a znode.
     void send(const command::ClientRequest& request, const std::optional<tree::Znode>& current);
-    void reportFailure(const command::ClientRequest& request, const QString& problem, bool isKnown,
+    void reportFailure(const command::ClientRequest& request, const QString& problem, bool isOutcomeKnown,
                        const std::optional<tree::Znode>& current);
     void sendBatchRequest(const command::ClientRequest& request, const client::Request& exact);
     QString serverPath(const std::string& path) const;

@@ -1,4 +1,4 @@
-// Charts of the metrics that the servers have reported since the window was opened: latency, connections, outstanding
+// Charts of the metrics that the servers have reported since the page was opened: latency, connections, outstanding
 // requests and znode count.
 #pragma once
 
@@ -26,7 +26,7 @@ public:
     /// Adds a sample at the current time. A `report` of nullopt means that the server did not respond, which leaves a
     /// gap in that server's curves.
     void addSample(int server, const std::optional<client::ServerReport>& report);
-    /// Adds a sample at the given time since the window was opened. Times must be ascending.
+    /// Adds a sample at the given time since the page was opened. Times must be ascending.
     void addSample(int server, const std::optional<client::ServerReport>& report, VirtualTime at);
 
 private:

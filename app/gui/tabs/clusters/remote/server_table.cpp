@@ -1,6 +1,7 @@
 #include "app/gui/tabs/clusters/remote/server_table.h"
 
 #include <QLocale>
+#include <functional>
 
 #include "app/client/four_letter_word.h"
 #include "app/client/saved_connection.h"
@@ -17,9 +18,9 @@ constexpr int ServerPollMs = 5000;
 
 ServerTableModel::ServerTableModel(const std::vector<client::ServerAddress>& servers,
                                    const std::optional<net::TlsOptions>& tls, QObject* parent)
-    : ui::TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Lag"), tr("Latency"), tr("Connections"),
-                      tr("Outstanding"), tr("Znodes"), tr("Version")},
-                     parent),
+    : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Lag"), tr("Latency"), tr("Connections"),
+                  tr("Outstanding"), tr("Znodes"), tr("Version")},
+                 parent),
       m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_rows.push_back({server});
@@ -39,17 +40,15 @@ void ServerTableModel::poll(std::size_t row) {
     entry.isPolling = true;
     client::sendFourLetterWord({toQString(entry.address.host), entry.address.port}, m_tls, "srvr",
                                client::MaxSrvrResponseBytes, this,
-                               [this, row](const QByteArray& response, const QString& problem) {
-                                   m_rows[row].isPolling = false;
-                                   onResponse(row, response, problem);
-                               });
+                               std::bind_front(&ServerTableModel::onResponse, this, row));
 }
 
-void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, const QString& why) {
+void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, const QString& problem) {
     Row& entry = m_rows[row];
+    entry.isPolling = false;
     entry.report = client::parseServerReport(response);
     entry.errorSummary.clear();
-    entry.errorDetails = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
+    entry.errorDetails = response.isEmpty() ? problem : QString::fromUtf8(response).trimmed();
 
     if (entry.report) {
         entry.errorDetails.clear();
@@ -68,10 +67,12 @@ void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, c
 
 int ServerTableModel::leaderRow() const {
     int out = -1;
-    for (int row = 0; row < rowCount(); ++row)
-        if (const auto& report = reportAt(row);
-            report && report->mode == u"leader" && (out < 0 || report->zxid > reportAt(out)->zxid))
-            out = row;
+    for (int row = 0; row < rowCount(); ++row) {
+        const auto& report = reportAt(row);
+        if (!report || report->mode != u"leader") continue;
+
+        if (out < 0 || report->zxid > reportAt(out)->zxid) out = row;
+    }
     return out;
 }
 
@@ -94,10 +95,11 @@ QString ServerTableModel::cellText(const client::ServerReport& report, int colum
         case Zxid:
             return toQString(report.zxid);
         case Lag: {
+            if (report.mode == u"leader" || report.mode == u"standalone") return QChar(0x2013);  // en dash
+
             const int leader = leaderRow();
-            if (report.mode == u"leader" || report.mode == u"standalone") return QString(QChar(0x2013));
-            const auto lag =
-                leader < 0 || report.mode == u"read-only" ? std::nullopt : client::lagBehind(*reportAt(leader), report);
+            const bool isComparable = leader >= 0 && report.mode != u"read-only";
+            const auto lag = isComparable ? client::lagBehind(*reportAt(leader), report) : std::nullopt;
             return lag ? locale.toString(*lag) : tr("unknown", "lag");
         }
         case Latency:

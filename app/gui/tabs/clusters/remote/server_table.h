@@ -45,7 +45,7 @@ private:
 
     void pollAll();
     void poll(std::size_t row);
-    void onResponse(std::size_t row, const QByteArray& response, const QString& why);
+    void onResponse(std::size_t row, const QByteArray& response, const QString& problem);
     QString cellText(const client::ServerReport& report, int column) const;
 
     std::vector<Row> m_rows;

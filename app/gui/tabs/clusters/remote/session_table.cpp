@@ -49,26 +49,30 @@ void SessionTableModel::recordError(std::size_t server, const QString& problem) 
 }
 
 void SessionTableModel::queryFourLetterWords(std::size_t server) {
-    client::sendFourLetterWord(endpointOf(server), m_tls, "cons", client::MaxListingResponseBytes, this,
-                               [this, server](const QByteArray& response, const QString& problem) {
-                                   recordError(server, problem);
-                                   m_servers[server].clients = client::parseConnections(response);
-                                   m_servers[server].isRestricted = client::isWhitelistRejection(response);
-                                   if (m_servers[server].isRestricted) return queryAdminServer(server);
-                                   if (response.isEmpty() || m_hasOwners) return finishServer();
-                                   m_hasOwners = true;
-                                   client::sendFourLetterWord(
-                                       endpointOf(server), m_tls, "dump", client::MaxListingResponseBytes, this,
-                                       [this, server](const QByteArray& dump, const QString& dumpProblem) {
-                                           recordError(server, dumpProblem);
-                                           if (dump.isEmpty() || client::isWhitelistRejection(dump)) {
-                                               m_hasOwners = false;
-                                           } else {
-                                               m_owners = client::parseEphemerals(dump);
-                                           }
-                                           finishServer();
-                                       });
-                               });
+    const auto onDump = [this, server](const QByteArray& response, const QString& problem) {
+        recordError(server, problem);
+        if (response.isEmpty() || client::isWhitelistRejection(response)) {
+            m_hasOwners = false;
+        } else {
+            m_owners = client::parseEphemerals(response);
+        }
+        finishServer();
+    };
+
+    const auto onCons = [this, server, onDump](const QByteArray& response, const QString& problem) {
+        recordError(server, problem);
+        ServerEntry& entry = m_servers[server];
+        entry.clients = client::parseConnections(response);
+        entry.isRestricted = client::isWhitelistRejection(response);
+        if (entry.isRestricted) return queryAdminServer(server);
+        if (response.isEmpty() || m_hasOwners) return finishServer();
+
+        // Every server knows all ephemeral znodes, so one dump is enough.
+        m_hasOwners = true;
+        client::sendFourLetterWord(endpointOf(server), m_tls, "dump", client::MaxListingResponseBytes, this, onDump);
+    };
+
+    client::sendFourLetterWord(endpointOf(server), m_tls, "cons", client::MaxListingResponseBytes, this, onCons);
 }
 
 /// Queries a server's AdminServer on the default port. Skips servers that share a host, because the port could belong
@@ -127,19 +131,19 @@ void SessionTableModel::finishServer() {
     if (--m_pendingServers > 0) return;
     if (!m_hasOwners) m_owners.clear();
 
-    std::vector<views::SessionRow> fresh;
-    client::EphemeralsBySession others = m_owners;
+    std::vector<views::SessionRow> rows;
+    client::EphemeralsBySession unlistedOwners = m_owners;
     for (const ServerEntry& server : m_servers) {
         for (const client::ConnectedClient& client : server.clients) {
-            fresh.push_back(rowOf(client, server));
-            others.erase(client.session);
+            rows.push_back(rowOf(client, server));
+            unlistedOwners.erase(client.session);
         }
     }
-    for (const auto& [session, paths] : others)
-        fresh.push_back({.id = session, .name = tr("unknown"), .ephemerals = paths});
+    for (const auto& [session, paths] : unlistedOwners)
+        rows.push_back({.id = session, .name = tr("unknown"), .ephemerals = paths});
 
-    std::ranges::sort(fresh, {}, &views::SessionRow::id);
-    setRows(std::move(fresh));
+    std::ranges::sort(rows, {}, &views::SessionRow::id);
+    setRows(std::move(rows));
     emit pollFinished();
 }
 

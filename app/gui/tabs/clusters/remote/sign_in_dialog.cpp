@@ -54,10 +54,11 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
     signIn->setEnabled(false);
 
     if (!users.isEmpty()) {
-        QPushButton* out = ui::named(buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole), u"signOut"_s);
-        out->setAutoDefault(false);
-        out->setToolTip(tr("Start a new session. Ephemeral znodes that you have created are deleted."));
-        connect(out, &QPushButton::clicked, this, [this] {
+        QPushButton* signOut =
+            ui::named(buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole), u"signOut"_s);
+        signOut->setAutoDefault(false);
+        signOut->setToolTip(tr("Start a new session. Ephemeral znodes that you have created are deleted."));
+        connect(signOut, &QPushButton::clicked, this, [this] {
             emit signOutRequested();
             reject();
         });
