@@ -8,19 +8,19 @@ namespace {
 
 /// Describes the availability that a system gave up during a partition. Returns an empty string if every request
 /// succeeded.
-QString availabilityGivenUp(const PartitionImpact& cost, int servers) {
-    if (cost.successRate.successCount == cost.successRate.eligibleRequestCount) return {};
-    if (cost.unwritableServers.empty()) return CompareText::tr("some availability");
-    if (cost.unwritableServers.size() == servers) return CompareText::tr("availability on all nodes");
-    return CompareText::tr("availability on %1").arg(nodesText(cost.unwritableServers));
+QString availabilityGivenUp(const PartitionImpact& impact, int servers) {
+    if (impact.successRate.successCount == impact.successRate.eligibleRequestCount) return {};
+    if (impact.unwritableServers.empty()) return CompareText::tr("some availability");
+    if (impact.unwritableServers.size() == servers) return CompareText::tr("availability on all nodes");
+    return CompareText::tr("availability on %1").arg(nodesText(impact.unwritableServers));
 }
 
 /// Describes the consistency that a system gave up during a partition. Returns an empty string if no client could
 /// observe an inconsistency.
-QString consistencyGivenUp(const PartitionImpact& cost) {
-    const bool losesWrites = cost.lostWriteCount + cost.atRiskWriteCount > 0;
-    if (cost.staleReadCount == 0) return losesWrites ? CompareText::tr("acknowledged writes") : QString();
-    return losesWrites || cost.hasDiverged ? CompareText::tr("consistency") : CompareText::tr("fresh reads");
+QString consistencyGivenUp(const PartitionImpact& impact) {
+    const bool losesWrites = impact.lostWriteCount + impact.atRiskWriteCount > 0;
+    if (impact.staleReadCount == 0) return losesWrites ? CompareText::tr("acknowledged writes") : QString();
+    return losesWrites || impact.hasDiverged ? CompareText::tr("consistency") : CompareText::tr("fresh reads");
 }
 
 QString capConclusion(const ComparisonState& state, std::size_t partition) {
@@ -37,18 +37,18 @@ QString capConclusion(const ComparisonState& state, std::size_t partition) {
     QStringList parts;
     for (const SystemState& system : state.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());
-        const PartitionImpact& cost = system.metrics.partitionImpacts.at(partition);
-        if (!cost.isConclusive) return sentence.arg(CompareText::tr("too few requests so far to measure the impact"));
+        const PartitionImpact& impact = system.metrics.partitionImpacts.at(partition);
+        if (!impact.isConclusive) return sentence.arg(CompareText::tr("too few requests so far to measure the impact"));
 
         const QString name = systemNameInSentence(system.plan);
-        const QString first = availabilityGivenUp(cost, servers);
-        const QString second = consistencyGivenUp(cost);
-        if (first.isEmpty() && second.isEmpty()) {
+        const QString availability = availabilityGivenUp(impact, servers);
+        const QString consistency = consistencyGivenUp(impact);
+        if (availability.isEmpty() && consistency.isEmpty()) {
             parts << CompareText::tr("clients of %1 were unaffected").arg(name);
-        } else if (first.isEmpty() || second.isEmpty()) {
-            parts << CompareText::tr("%1 gave up %2").arg(name, first + second);
+        } else if (availability.isEmpty() || consistency.isEmpty()) {
+            parts << CompareText::tr("%1 gave up %2").arg(name, availability + consistency);
         } else {
-            parts << CompareText::tr("%1 gave up %2 as well as %3").arg(name, first, second);
+            parts << CompareText::tr("%1 gave up %2 as well as %3").arg(name, availability, consistency);
         }
     }
     return sentence.arg(parts.join(CompareText::tr("; ", "clause separator")));
@@ -66,10 +66,11 @@ QString capTheoremExplanation() {
 
 QString latestCapConclusion(const ComparisonState& state) {
     const compare::PartitionPeriod* partition = state.lastPartition();
-    return partition
-               ? capConclusion(state, static_cast<std::size_t>(partition - state.partitions.data()))
-               : CompareText::tr(
-                     "CAP is about what a system gives up during a network partition. No partition has occurred.");
+    if (!partition)
+        return CompareText::tr(
+            "CAP is about what a system gives up during a network partition. No partition has occurred.");
+
+    return capConclusion(state, static_cast<std::size_t>(partition - state.partitions.data()));
 }
 
 }  // namespace qs::tabs

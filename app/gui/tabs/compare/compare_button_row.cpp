@@ -23,7 +23,7 @@ QString faultsDisabledReason(const ComparisonState* state) {
 }  // namespace
 
 CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* parent)
-    : ui::ButtonRow(parent),
+    : ButtonRow(parent),
       m_workloadText(
           tr("%1 requests per second per node, %2% reads").arg(load.requestsPerSecond).arg(load.readPercent)),
       m_start(addLargeButton(ui::Icon::Resume, u"compareStart"_s, tr("Start over"))),

@@ -62,8 +62,8 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
 
     std::vector out{zab, synced, readOnly};
     for (const Protocol protocol : protocolsWith(&ProtocolTraits::hasRequestLog))
-        for (const compare::SystemPlan& model : {zab, synced})
-            out.emplace_back(model).config.protocol = protocol;
+        for (const compare::SystemPlan& variant : {zab, synced})
+            out.emplace_back(variant).config.protocol = protocol;
     out.insert(out.end(), {store, siblings, leaderless});
     return out;
 }
@@ -78,18 +78,18 @@ std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidg
 
 }  // namespace
 
-ComparePage::ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidget* parent)
+ComparePage::ComparePage(ComparisonSession& session, model::LiveStatus& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
-      m_run(run),
+      m_session(session),
       m_pause(new ui::PauseAction(this)),
       m_why(ui::named(new QAction(ui::lineIcon(ui::Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
       m_goLive(ui::named(new QAction(ui::lineIcon(ui::Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
       // Created before the buttons so that the panes come first in the tab order.
-      m_panes(createPanes(run.thread.plan(), this)),
+      m_panes(createPanes(session.thread.plan(), this)),
       m_conclusion(ui::named(new ui::ElidedLabel(this), u"compareConclusion"_s)),
       m_caption(new ui::CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
-      m_row(new CompareButtonRow(run.thread.plan().workload, this)),
+      m_row(new CompareButtonRow(session.thread.plan().workload, this)),
       m_playback(new ui::PlaybackControls(u"compare"_s, m_pause, this)),
       m_timeline(new CompareTimeline(this)),
       m_timeBar(createTimeBar()) {
@@ -128,14 +128,15 @@ void ComparePage::connectPane(std::size_t system) {
     connect(pane, &ComparePane::faultRequested, this, [this](const QString& fault) { execute({fault}); });
     connect(pane, &ComparePane::exploreRequested, this, [this, system] {
         if (warnIfBusy()) return;
-        emit exploreRequested(m_run.thread.exportScenario(
-            system,
-            m_displayedState && m_displayedState->isViewingHistory() ? m_displayedState->now : VirtualTime::never()));
+
+        const bool isViewingHistory = m_displayedState && m_displayedState->isViewingHistory();
+        emit exploreRequested(
+            m_session.thread.exportScenario(system, isViewingHistory ? m_displayedState->now : VirtualTime::never()));
     });
 }
 
 void ComparePage::populateSystemMenu(std::size_t pane) {
-    const std::vector<compare::SystemPlan>& shown = m_run.thread.plan().systems;
+    const std::vector<compare::SystemPlan>& shown = m_session.thread.plan().systems;
     QMenu& menu = m_panes[pane]->systemMenu();
 
     menu.clear();
@@ -143,8 +144,8 @@ void ComparePage::populateSystemMenu(std::size_t pane) {
     auto* group = new QActionGroup(&menu);
 
     for (const compare::SystemPlan& each : availableSystems(shown[pane])) {
-        const auto isSame = [&each](const compare::SystemPlan& s) {
-            return compare::format(s) == compare::format(each);
+        const auto isSame = [&each](const compare::SystemPlan& other) {
+            return compare::format(other) == compare::format(each);
         };
 
         QAction* action = menu.addAction(systemName(each), this, [this, pane, each] { selectSystem(pane, each); });
@@ -160,12 +161,12 @@ void ComparePage::populateSystemMenu(std::size_t pane) {
 }
 
 void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& system) {
-    compare::ComparisonPlan plan = m_run.thread.plan();
+    compare::ComparisonPlan plan = m_session.thread.plan();
     if (compare::format(plan.systems[pane]) == compare::format(system)) return;
 
     plan.systems[pane] = system;
     goLive();
-    m_run.thread.startPlan(std::move(plan), m_run.thread.latestState());
+    m_session.thread.startPlan(std::move(plan), m_session.thread.latestState());
     updateRunning();
 }
 
@@ -173,7 +174,7 @@ void ComparePage::setUpActions() {
     m_why->setToolTip(tr("Show the reads and writes behind the metrics, including anomalies and lost writes"));
     m_goLive->setToolTip(tr("Return to the live state"));
 
-    connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
+    connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_session.isPaused); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
     connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
     new QShortcut(Qt::Key_PageDown, this, [this] { goToMoment(true); });
@@ -186,7 +187,7 @@ void ComparePage::execute(const QStringList& commands) {
         timedCommands.push_back({{}, each.toStdString()});
 
     goLive();
-    m_run.thread.execute(timedCommands);
+    m_session.thread.execute(timedCommands);
 }
 
 QWidget* ComparePage::createTimeBar() {
@@ -201,13 +202,15 @@ QWidget* ComparePage::createTimeBar() {
 }
 
 void ComparePage::updateHeights() {
-    const bool isCompact = window()->height() < ui::scaled(CompactHeightThreshold);
+    const int windowHeight = window()->height();
+    const bool isCompact = windowHeight < ui::scaled(CompactHeightThreshold);
+    const bool isBrief = m_isPresenting || windowHeight < ui::scaled(MinHeightForDetails);
     for (ComparePane* pane : m_panes)
-        pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < ui::scaled(MinHeightForDetails));
+        pane->setLayoutMode(isCompact, isBrief);
 
     m_conclusion->setFont(ui::uiFont(ui::FontSize::Body));
     m_conclusion->setFixedHeight(ui::scaled(ConclusionHeight));
-    m_timeBar->setVisible(!m_isPresenting || window()->height() >= ui::scaled(MinHeightForTimeBar));
+    m_timeBar->setVisible(!m_isPresenting || windowHeight >= ui::scaled(MinHeightForTimeBar));
     m_playback->setHidden(m_timeBar->isHidden());
     m_caption->setFixedHeight(ui::scaled(ui::CaptionBar::Height));
     m_timeBar->setFixedHeight(ui::scaled(CompareTimelineHeight));
@@ -246,7 +249,7 @@ void ComparePage::heal() {
 }
 
 void ComparePage::injectFault(FaultPreset preset) {
-    if (m_row->canInjectFaults()) m_run.thread.execute(faultPresetCommands(preset, *m_displayedState));
+    if (m_row->canInjectFaults()) m_session.thread.execute(faultPresetCommands(preset, *m_displayedState));
 }
 
 void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
@@ -255,13 +258,13 @@ void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
 }
 
 void ComparePage::startOver() {
-    m_run.thread.restart();
+    m_session.thread.restart();
     setPaused(false);
 }
 
 void ComparePage::setPaused(bool paused) {
-    m_run.isPaused = paused;
-    m_run.isPausedForHistory = false;
+    m_session.isPaused = paused;
+    m_session.isPausedForHistory = false;
     m_eventAt = VirtualTime::never();
     updateRunning();
 }
@@ -269,29 +272,32 @@ void ComparePage::setPaused(bool paused) {
 void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
     if (!m_displayedState || moment.time >= m_displayedState->liveTime) return;
 
-    const bool wasRunning = !m_run.isPaused || m_run.isPausedForHistory;
+    const bool wasRunning = !m_session.isPaused || m_session.isPausedForHistory;
     setPaused(true);
-    m_run.isPausedForHistory = wasRunning;
+    m_session.isPausedForHistory = wasRunning;
 
     m_eventAt = moment.time;
     m_event = event;
-    m_run.thread.requestState(moment);
+    m_session.thread.requestState(moment);
 }
 
 void ComparePage::goToMoment(bool isForward) {
-    if (!m_latest) return;
+    if (!m_liveState) return;
 
-    std::set<VirtualTime> moments{m_latest->plan.workload.startTime};
-    for (const FaultPeriod& fault : m_latest->faultHistory)
+    std::set<VirtualTime> moments{m_liveState->plan.workload.startTime};
+    for (const FaultPeriod& fault : m_liveState->faultHistory)
         moments.insert({fault.startTime, fault.endTime});
 
     // A phase that begins with a fault is measured a little later, but is the same moment.
     constexpr VirtualTime MinGap = VirtualTime::ofMs(500);
-    for (const SystemState& system : m_latest->systems)
-        for (const AvailabilitySpan& phase : system.availabilityHistory)
-            if (moments.lower_bound(phase.startTime - MinGap) == moments.upper_bound(phase.startTime + MinGap))
-                moments.insert(phase.startTime);
-    moments.erase(moments.lower_bound(m_latest->liveTime), moments.end());
+    for (const SystemState& system : m_liveState->systems) {
+        for (const AvailabilitySpan& phase : system.availabilityHistory) {
+            const bool isSeparate =
+                moments.lower_bound(phase.startTime - MinGap) == moments.upper_bound(phase.startTime + MinGap);
+            if (isSeparate) moments.insert(phase.startTime);
+        }
+    }
+    moments.erase(moments.lower_bound(m_liveState->liveTime), moments.end());
 
     if (isForward) {
         const auto next = moments.upper_bound(m_eventAt);
@@ -307,8 +313,8 @@ void ComparePage::goToMoment(bool isForward) {
 
 void ComparePage::goLive() {
     m_eventAt = VirtualTime::never();
-    m_run.thread.requestState({});
-    if (m_run.isPausedForHistory) setPaused(false);
+    m_session.thread.requestState({});
+    if (m_session.isPausedForHistory) setPaused(false);
 }
 
 void ComparePage::showWhyMenu() {
@@ -319,7 +325,7 @@ void ComparePage::showWhyMenu() {
         menu->addAction(text, this, [this, moment, text] { showHistory(moment, text); });
     };
 
-    for (const SystemState& system : m_latest->systems) {
+    for (const SystemState& system : m_liveState->systems) {
         if (!system.counterexample.empty()) views::addMenuTitle(*menu, anomalyText(system));
         for (const compare::Operation& op : system.counterexample) {
             const VirtualTime seen = op.outcome == compare::OperationOutcome::Ok ? op.completedAt : op.invokedAt;
@@ -328,15 +334,15 @@ void ComparePage::showWhyMenu() {
 
         if (!system.lostWrites.empty())
             views::addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
-        const std::span last =
+        const std::span newest =
             std::span(system.lostWrites).last(std::min(system.lostWrites.size(), MaxListedLostWrites));
-        const compare::LostWrite* example = exampleLostWrite(system, *m_latest);
+        const compare::LostWrite* example = exampleLostWrite(system, *m_liveState);
         const auto addLost = [&add](const compare::LostWrite& lost) {
             add(lostWriteText(lost), {std::max(lost.lostAt, lost.write.completedAt), lost.write.key});
         };
         // Always list the lost write that the caption cites.
-        if (example && example < last.data()) addLost(*example);
-        for (const compare::LostWrite& lost : last)
+        if (example && example < newest.data()) addLost(*example);
+        for (const compare::LostWrite& lost : newest)
             addLost(lost);
     }
 
@@ -347,18 +353,18 @@ void ComparePage::showWhyMenu() {
 /// Shows a notice and returns true while the worker thread is replaying the run on a newly selected system. Reading the
 /// run during the replay would block the UI.
 bool ComparePage::warnIfBusy() {
-    if (m_run.thread.latestState()) return false;
+    if (m_session.thread.latestState()) return false;
     emit m_live.noticePosted(tr("The comparison is still being computed. Try again in a moment."));
     return true;
 }
 
 void ComparePage::updateRunning() {
-    m_run.thread.setRunning(isVisible() && !m_run.isPaused);
+    m_session.thread.setRunning(isVisible() && !m_session.isPaused);
     refresh();
 }
 
 void ComparePage::pollState() {
-    const ComparisonStatePtr newest = m_run.thread.latestState();
+    const ComparisonStatePtr newest = m_session.thread.latestState();
     if (!newest || newest == m_displayedState) return;
 
     for (std::size_t i = 0; i < m_panes.size(); ++i)
@@ -366,7 +372,7 @@ void ComparePage::pollState() {
             m_panes[i]->setSystem(newest->systems[i].plan);
 
     m_displayedState = newest;
-    if (!m_displayedState->isViewingHistory()) m_latest = m_displayedState;
+    if (!m_displayedState->isViewingHistory()) m_liveState = m_displayedState;
 
     const bool animate = !m_live.appearance().reducedMotion;
     for (std::size_t i = 0; i < m_panes.size(); ++i)
@@ -378,33 +384,34 @@ void ComparePage::pollState() {
 
 /// Returns true if the state still contains the pane's previous system instead of the newly selected one.
 bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* moment) const {
-    const compare::SystemPlan& chosen = m_run.thread.plan().systems[pane];
+    const compare::SystemPlan& chosen = m_session.thread.plan().systems[pane];
     return moment && compare::format(moment->systems[pane].plan) != compare::format(chosen);
 }
 
 /// Updates everything that depends on the displayed state or on whether the simulation is running.
 void ComparePage::refresh() {
-    const bool isPaused = m_run.isPaused;
     m_row->refresh(m_displayedState.get());
-    if (m_timeBar->isHidden() && isPaused) m_row->setStatusText(tr("Paused. Press Space to resume."));
+    if (m_timeBar->isHidden() && m_session.isPaused) m_row->setStatusText(tr("Paused. Press Space to resume."));
 
-    m_pause->setState(isPaused ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
+    const auto hasEvidence = [](const SystemState& system) {
+        return !system.counterexample.empty() || !system.lostWrites.empty();
+    };
+    m_pause->setState(m_session.isPaused ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
     m_pause->setEnabled(isVisible() && m_displayedState && !m_displayedState->isFinished);
-    m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
-                          return !system.counterexample.empty() || !system.lostWrites.empty();
-                      }));
+    m_why->setEnabled(m_liveState && std::ranges::any_of(m_liveState->systems, hasEvidence));
     m_goLive->setEnabled(m_displayedState && m_displayedState->isViewingHistory());
     if (!m_displayedState) return;
 
     m_conclusion->setText(latestCapConclusion(*m_displayedState));
     m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capTheoremExplanation());
 
-    for (std::size_t i = 0; i < m_panes.size(); ++i)
-        if (isReplayPending(i, m_displayedState.get()))
-            return m_caption->setCaption({tr("Please wait."),
-                                          asSentence(tr("%1 is replaying the same run", "a system name")
-                                                         .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
-                                          {}});
+    for (std::size_t i = 0; i < m_panes.size(); ++i) {
+        if (!isReplayPending(i, m_displayedState.get())) continue;
+
+        const QString name = systemNameInSentence(m_session.thread.plan().systems[i]);
+        return m_caption->setCaption(
+            {tr("Please wait."), asSentence(tr("%1 is replaying the same run", "a system name").arg(name)), {}});
+    }
 
     m_caption->setCaption(
         comparisonCaption(*m_displayedState, m_displayedState->now == m_eventAt ? m_event : QString()));

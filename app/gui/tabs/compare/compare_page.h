@@ -27,8 +27,8 @@ class ComparePane;
 class ComparePage : public QWidget {
     Q_OBJECT
 public:
-    /// `run` and `live` must outlive the page.
-    ComparePage(ComparisonSession& run, model::LiveStatus& live, QWidget* parent = nullptr);
+    /// `session` and `live` must outlive the page.
+    ComparePage(ComparisonSession& session, model::LiveStatus& live, QWidget* parent = nullptr);
 
     /// A single-key shortcut for presenter mode.
     struct PresenterShortcut {
@@ -42,7 +42,7 @@ public:
 
     /// Returns the displayed state, or null if the systems have not started yet.
     const ComparisonStatePtr& displayedState() const { return m_displayedState; }
-    ComparisonThread& comparisonThread() { return m_run.thread; }
+    ComparisonThread& comparisonThread() { return m_session.thread; }
 
 signals:
     /// Emitted when the user wants to continue one system's run in the Explore tab.
@@ -89,9 +89,9 @@ private:
     void refresh();
 
     model::LiveStatus& m_live;
-    ComparisonSession& m_run;
+    ComparisonSession& m_session;
     ComparisonStatePtr m_displayedState;
-    ComparisonStatePtr m_latest;                   ///< The most recently displayed live state.
+    ComparisonStatePtr m_liveState;                ///< The most recently displayed live state.
     VirtualTime m_eventAt = VirtualTime::never();  ///< The time that the user jumped to, or never() while live.
     QString m_event;  ///< Description of the event that the user jumped to, which occurred at m_eventAt.
     bool m_isPresenting = false;

@@ -66,7 +66,7 @@ compare::SuccessRate shareOf(const compare::Availability& availability, const No
 MetricRow availabilityRow(const SystemMetrics& metrics) {
     const compare::SuccessRate& recent = metrics.recentAvailability.overall;
     const compare::SuccessRate& overall = metrics.overallAvailability.overall;
-    MetricRow out{CompareText::tr("Availability"), {}, {}, {}, {}};
+    MetricRow out{CompareText::tr("Availability")};
     out.toolTip =
         CompareText::tr(
             "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
@@ -94,7 +94,7 @@ MetricRow availabilityRow(const SystemMetrics& metrics) {
     out.isError = recent.successCount < recent.eligibleRequestCount;
 
     const FailingServers failing = findFailingServers(metrics.recentAvailability);
-    const auto at = [&metrics](const NodeSet& nodes, const QString& all, const QString& some) {
+    const auto describe = [&metrics](const NodeSet& nodes, const QString& all, const QString& some) {
         return nodes.size() == std::ssize(metrics.recentAvailability.byServer) ? all : some.arg(nodesText(nodes));
     };
 
@@ -103,15 +103,15 @@ MetricRow availabilityRow(const SystemMetrics& metrics) {
             stopped.empty() ? CompareText::tr("all nodes respond") : CompareText::tr("all running nodes respond");
     } else if (failing.noWrite != failing.unavailable) {
         out.details =
-            at(failing.noWrite, CompareText::tr("no node accepts writes"), CompareText::tr("writes fail on %1"));
+            describe(failing.noWrite, CompareText::tr("no node accepts writes"), CompareText::tr("writes fail on %1"));
     } else if (!failing.unavailable.empty()) {
         out.details =
-            at(failing.unavailable, CompareText::tr("no node responds"), CompareText::tr("no response from %1"));
+            describe(failing.unavailable, CompareText::tr("no node responds"), CompareText::tr("no response from %1"));
     } else if (!failing.noRead.empty()) {
         out.details = CompareText::tr("reads fail on %1").arg(nodesText(failing.noRead));
     } else {
-        out.details = at(failing.anyFailed, CompareText::tr("some requests fail on all nodes"),
-                         CompareText::tr("some requests fail on %1"));
+        out.details = describe(failing.anyFailed, CompareText::tr("some requests fail on all nodes"),
+                               CompareText::tr("some requests fail on %1"));
     }
     return out;
 }
@@ -142,7 +142,7 @@ MetricRow consistencyRow(const SystemMetrics& metrics) {
 }
 
 MetricRow staleReadsRow(const SystemMetrics& metrics) {
-    MetricRow out{CompareText::tr("Stale reads"), QString::number(metrics.staleReads.count), {}, {}, {}};
+    MetricRow out{CompareText::tr("Stale reads"), QString::number(metrics.staleReads.count)};
     out.toolTip = CompareText::tr(
         "The total number of stale reads. A read is stale if it returns an old value even though a newer write was "
         "acknowledged before the read began.");
@@ -160,6 +160,12 @@ bool isReconciling(const ComparisonState& state) {
            state.now - state.lastPartition()->endTime < ReconcileTime;
 }
 
+/// Fills in the key, the value, the node and, if there is one, the value that replaced the write.
+QString formatLostWrite(const QString& pattern, const compare::LostWrite& lost) {
+    const QString text = pattern.arg(lost.write.key).arg(toQString(lost.write.value)).arg(lost.write.node.value);
+    return lost.replacedBy.empty() ? text : text.arg(toQString(lost.replacedBy));
+}
+
 QString shortLostWritePattern(const compare::LostWrite& lost) {
     if (lost.replacedBy.empty()) return CompareText::tr("key %1 = %2 on node %3 was lost");
     if (lost.lostToUnacknowledgedWrite) return CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4");
@@ -170,7 +176,7 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
     const SystemMetrics& metrics = system.metrics;
     const compare::LostWriteCounts& lost = metrics.lostWriteCounts;
     const std::size_t lostCount = lost.countExcludingConcurrent();
-    MetricRow out{CompareText::tr("Lost writes"), QString::number(lostCount), {}, {}, {}};
+    MetricRow out{CompareText::tr("Lost writes"), QString::number(lostCount)};
     out.toolTip = CompareText::tr(
         "Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a "
         "partition, overwritten by an earlier write, or lost from disk. A write is at risk if healing the partition "
@@ -188,10 +194,8 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
                                          .arg(lostCount)
                                          .arg(metrics.atRiskWriteCount);
         out.details = CompareText::tr("will be lost when the partition heals");
-    } else if (const compare::LostWrite* last = exampleLostWrite(system, state)) {
-        const QString text = shortLostWritePattern(*last);
-        out.details = text.arg(last->write.key).arg(toQString(last->write.value)).arg(last->write.node.value);
-        if (!last->replacedBy.empty()) out.details = out.details.arg(toQString(last->replacedBy));
+    } else if (const compare::LostWrite* example = exampleLostWrite(system, state)) {
+        out.details = formatLostWrite(shortLostWritePattern(*example), *example);
     } else if (metrics.siblingMergeCount > 0 && !metrics.lastMergedSiblings.empty()) {
         const QStringList values = toStringList(metrics.lastMergedSiblings);
         out.details = CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr,
@@ -206,7 +210,7 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
 }
 
 MetricRow latencyRow(const SystemMetrics& metrics) {
-    MetricRow out{CompareText::tr("Latency"), CompareText::tr("...", "unknown"), {}, {}, {}};
+    MetricRow out{CompareText::tr("Latency"), CompareText::tr("...", "unknown")};
     out.toolTip = CompareText::tr(
         "Time from request to response, measured since the last fault was injected or cleared. The first value is the "
         "median write latency.");
@@ -245,10 +249,12 @@ QString availabilityClause(const SystemState& system) {
         NodeSet others;
         for (const auto& [node, all] : availability.byServer)
             if (!behind.contains(node)) others.insert(node);
-        return (availability.stoppedServers.empty()
-                    ? CompareText::tr("%1 served %2% of requests on %3 and %4% elsewhere")
-                    : CompareText::tr("%1 served %2% of requests on %3 and %4% on the other running nodes"))
-            .arg(name)
+
+        const QString pattern =
+            availability.stoppedServers.empty()
+                ? CompareText::tr("%1 served %2% of requests on %3 and %4% elsewhere")
+                : CompareText::tr("%1 served %2% of requests on %3 and %4% on the other running nodes");
+        return pattern.arg(name)
             .arg(shareOf(availability, behind).percent())
             .arg(nodesText(behind))
             .arg(shareOf(availability, others).percent());
@@ -272,11 +278,10 @@ QString writeLatencyClause(const SystemState& system) {
 }
 
 QString atRiskClause(const SystemState& system) {
-    if (system.metrics.atRiskWriteCount == 0)
-        return CompareText::tr("%1 has no acknowledged writes at risk").arg(systemNameInSentence(system.plan));
-    return CompareText::tr("%1 has %n acknowledged write(s) at risk", nullptr,
-                           static_cast<int>(system.metrics.atRiskWriteCount))
-        .arg(systemNameInSentence(system.plan));
+    const QString name = systemNameInSentence(system.plan);
+    const int count = static_cast<int>(system.metrics.atRiskWriteCount);
+    if (count == 0) return CompareText::tr("%1 has no acknowledged writes at risk").arg(name);
+    return CompareText::tr("%1 has %n acknowledged write(s) at risk", nullptr, count).arg(name);
 }
 
 QString totalLossClause(const SystemState& system) {
@@ -287,11 +292,11 @@ QString totalLossClause(const SystemState& system) {
 QString lossClause(const SystemState& system) {
     const compare::LostWriteCounts& lost = system.metrics.lostWriteCounts;
     const int count = static_cast<int>(lost.countExcludingConcurrent());
-    if (count == 0) return CompareText::tr("%1 lost no acknowledged writes").arg(systemNameInSentence(system.plan));
-
+    const QString name = systemNameInSentence(system.plan);
+    if (count == 0) return CompareText::tr("%1 lost no acknowledged writes").arg(name);
     if (lost.lostAcrossPartition == lost.countExcludingConcurrent())
-        return CompareText::tr("%1 lost %n acknowledged write(s) to the partition", nullptr, count)
-            .arg(systemNameInSentence(system.plan));
+        return CompareText::tr("%1 lost %n acknowledged write(s) to the partition", nullptr, count).arg(name);
+
     QString all = totalLossClause(system);
     if (lost.lostAcrossPartition == 0) return all;
     return CompareText::tr("%1, %2 of them due to a partition").arg(all).arg(lost.lostAcrossPartition);
@@ -361,8 +366,8 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
 /// Describes one lost write, or returns an empty string if none was lost.
 QString lostWriteExample(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
-        if (const compare::LostWrite* last = exampleLostWrite(system, state))
-            return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) + u' ' +
+        if (const compare::LostWrite* example = exampleLostWrite(system, state))
+            return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*example))) + u' ' +
                    CompareText::tr("Click \"Why?\" to go to that write.");
     return {};
 }
@@ -401,6 +406,7 @@ const compare::LostWrite* exampleLostWrite(const SystemState& system, const Comp
     const compare::LostWrite* out = nullptr;
     int best = 0;
     for (const compare::LostWrite& lost : system.lostWrites) {
+        // Each preference outweighs all that follow it. Of two writes with the same score, the later one wins.
         const int score = (lost.lostAt >= since ? 4 : 0) + (lost.lostAcrossPartition ? 2 : 0) +
                           (lost.write.key == DefaultRegister ? 1 : 0);
         if (out && score < best) continue;
@@ -411,40 +417,40 @@ const compare::LostWrite* exampleLostWrite(const SystemState& system, const Comp
 }
 
 QString lostWriteText(const compare::LostWrite& lost) {
-    const QString what = lostWritePattern(lost);
-    const QString text = what.arg(lost.write.key).arg(toQString(lost.write.value)).arg(lost.write.node.value);
-    return lost.replacedBy.empty() ? text : text.arg(toQString(lost.replacedBy));
+    return formatLostWrite(lostWritePattern(lost), lost);
 }
 
-QString partitionSizesText(const compare::PartitionPeriod& cut) {
+QString partitionSizesText(const compare::PartitionPeriod& partition) {
     std::vector<int> sizes;
-    sizes.reserve(cut.sides.size());
-    for (const NodeSet& side : cut.sides)
+    sizes.reserve(partition.sides.size());
+    for (const NodeSet& side : partition.sides)
         sizes.push_back(side.size());
 
     std::ranges::sort(sizes, std::greater());
-    return toStringList(sizes, [](int size) { return QString::number(size); }).join(QStringLiteral(" | "));
+    return toStringList(sizes, [](int size) { return QString::number(size); }).join(u" | "_s);
 }
 
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state) {
     const SystemMetrics& metrics = system.metrics;
     std::vector<MetricRow> out{availabilityRow(metrics), consistencyRow(metrics), staleReadsRow(metrics),
                                lostWritesRow(system, state), latencyRow(metrics)};
-    if (metrics.writeLatency.count + metrics.readLatency.count +
-            metrics.overallAvailability.overall.eligibleRequestCount >
-        0)
-        return out;
-    for (MetricRow& line : out)  // no responses yet, so there is nothing to measure
-        line = {line.name, CompareText::tr("...", "unknown"), {}, line.toolTip, {}};
+
+    const bool hasResponses = metrics.writeLatency.count > 0 || metrics.readLatency.count > 0 ||
+                              metrics.overallAvailability.overall.eligibleRequestCount > 0;
+    if (hasResponses) return out;
+
+    for (MetricRow& line : out)
+        line = {line.name, CompareText::tr("...", "unknown"), {}, line.toolTip};
     return out;
 }
 
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers) {
     const int responding = servers - span.unavailableServers.size() - span.stoppedServers.size();
-    if (!span.unavailableServers.empty() || span.readOnlyServers.empty())
-        return responding == servers
-                   ? QString()
-                   : CompareText::tr("%1 of %2", "number of available servers").arg(responding).arg(servers);
+    if (!span.unavailableServers.empty() || span.readOnlyServers.empty()) {
+        if (responding == servers) return {};
+        return CompareText::tr("%1 of %2", "number of available servers").arg(responding).arg(servers);
+    }
+
     if (span.readOnlyServers.size() == responding) return CompareText::tr("read-only");
     return CompareText::tr("%1/%2 writable", "number of servers that accept writes")
         .arg(responding - span.readOnlyServers.size())
@@ -465,8 +471,8 @@ QString availabilityText(const AvailabilitySpan& span, int servers) {
 QString activeFaultText(const ComparisonState& state) {
     if (state.faults.isEmpty()) return {};
 
-    if (const compare::PartitionPeriod* cut = state.activePartition())
-        return CompareText::tr("Partition %1", "sizes of the sides").arg(partitionSizesText(*cut));
+    if (const compare::PartitionPeriod* partition = state.activePartition())
+        return CompareText::tr("Partition %1", "sizes of the sides").arg(partitionSizesText(*partition));
 
     const views::ActiveFault& first = state.faults.first();
     if (state.faults.size() == 1) return first.shortLabel.isEmpty() ? first.label : first.shortLabel;
@@ -476,10 +482,9 @@ QString activeFaultText(const ComparisonState& state) {
 QString anomalyText(const SystemState& system) {
     if (system.counterexample.empty()) return {};
 
-    const QString text = anomalyPattern(system);
-    const QString name = systemName(system.plan);
-    return text.arg(
-        traitsOf(system.plan.config.protocol).hasLeader ? CompareText::tr("%1 (CP for writes only)").arg(name) : name);
+    QString name = systemName(system.plan);
+    if (traitsOf(system.plan.config.protocol).hasLeader) name = CompareText::tr("%1 (CP for writes only)").arg(name);
+    return anomalyPattern(system).arg(name);
 }
 
 QString operationText(const compare::Operation& op) {
@@ -495,35 +500,37 @@ QString operationText(const compare::Operation& op) {
 }
 
 ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString& event) {
-    const QString what = recentAvailabilitySentence(state);
+    const QString availability = recentAvailabilitySentence(state);
     if (state.isViewingHistory())
         return {CompareText::tr("Viewing history at %1.", "a time").arg(durationText(state.now)),
-                event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused. Click \"Go to live\" to resume.")};
+                event.isEmpty() ? availability : asSentence(event),
+                CompareText::tr("Paused. Click \"Go to live\" to resume.")};
     if (state.isFinished)
-        return {CompareText::tr("Comparison finished."), what,
+        return {CompareText::tr("Comparison finished."), availability,
                 CompareText::tr("Click \"Start over\" to compare again.")};
 
     const QString fault = asSentence(activeFaultText(state));
-    if (state.activePartition()) return {fault, what, joinAsSentence(state, atRiskClause)};
+    if (state.activePartition()) return {fault, availability, joinAsSentence(state, atRiskClause)};
     if (hasOnlyDelayFaults(state)) {
         const QString cost = costSentence(state);
-        const QString time = joinAsSentence(state, writeLatencyClause);
-        return {fault, time, cost == time ? what : cost};
+        const QString latency = joinAsSentence(state, writeLatencyClause);
+        return {fault, latency, cost == latency ? availability : cost};
     }
-    if (!fault.isEmpty()) return {fault, what, costSentence(state)};
+    if (!fault.isEmpty()) return {fault, availability, costSentence(state)};
 
+    // No fault is active.
     if (!state.nextCommandTime().isNever())
-        return {CompareText::tr("No faults for now."), what,
+        return {CompareText::tr("No faults for now."), availability,
                 CompareText::tr("The next fault is at %1. Click Heal to cancel it.", "a time")
                     .arg(durationText(state.nextCommandTime()))};
     if (isReconciling(state))
-        return {CompareText::tr("Healed."), CompareText::tr("The sides are exchanging writes."), what};
+        return {CompareText::tr("Healed."), CompareText::tr("The sides are exchanging writes."), availability};
     if (state.lastPartition()) {
         const QString example = lostWriteExample(state);
         return {CompareText::tr("Healed."), joinAsSentence(state, lossAfterHealing),
-                example.isEmpty() ? what : example};
+                example.isEmpty() ? availability : example};
     }
-    return {CompareText::tr("No faults."), what, costSentence(state)};
+    return {CompareText::tr("No faults."), availability, costSentence(state)};
 }
 
 }  // namespace qs::tabs

@@ -23,15 +23,15 @@ QString lostWriteText(const compare::LostWrite& lost);
 /// 3. Writes to the displayed register.
 const compare::LostWrite* exampleLostWrite(const SystemState& system, const ComparisonState& state);
 /// Returns the sizes of the sides of a partition, largest first: "3 | 2".
-QString partitionSizesText(const compare::PartitionPeriod& cut);
+QString partitionSizesText(const compare::PartitionPeriod& partition);
 /// Returns the rows of the metrics table for one system.
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state);
 /// Describes the availability during a span. `servers` is the total number of servers.
 QString availabilityText(const AvailabilitySpan& span, int servers);
 /// Returns a short form of availabilityText() for narrow timeline bars. The result may be empty.
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
-/// Returns the caption that summarizes the comparison. `event`
-/// optionally describes what happened at the displayed point in history.
+/// Returns the caption that summarizes the comparison. `event` optionally describes what happened at the displayed
+/// point in history.
 ui::CaptionContent comparisonCaption(const ComparisonState& state, const QString& event = {});
 /// Returns a short description of the fault active at the displayed time, or an empty string if there is none.
 QString activeFaultText(const ComparisonState& state);

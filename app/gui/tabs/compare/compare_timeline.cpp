@@ -22,7 +22,7 @@ constexpr VirtualTime MinSpan = VirtualTime::ofMs(30'000);  ///< Initial length 
 
 }  // namespace
 
-CompareTimeline::CompareTimeline(QWidget* parent) : ui::TimeStrip(parent) {
+CompareTimeline::CompareTimeline(QWidget* parent) : TimeStrip(parent) {
     setObjectName(QStringLiteral("compareBand"));
     setAccessibleName(tr("Comparison timeline"));
 }
@@ -69,21 +69,12 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
         const bool isBad = !span.unavailableServers.empty() || span.stoppedServers.size() == servers;
         const bool isGood = !isBad && span.readOnlyServers.empty();
 
-        QColor color = theme.statusWarning;
-        QColor fill = theme.warningTint;
-        if (isGood) {
-            color = theme.statusOk;
-            fill = theme.okTint;
-        } else if (isBad) {
-            color = theme.statusError;
-            fill = theme.errorTint;
-        }
+        ui::BarStyle style{theme.statusWarning, theme.warningTint, true};
+        if (isGood) style = {theme.statusOk, theme.okTint, false};
+        if (isBad) style = {theme.statusError, theme.errorTint, true};
 
-        out.push_back({span.startTime,
-                       span.endTime,
-                       availabilityText(span, servers),
-                       shortAvailabilityText(span, servers),
-                       {color, fill, !isGood}});
+        out.push_back({span.startTime, span.endTime, availabilityText(span, servers),
+                       shortAvailabilityText(span, servers), style});
     }
 
     if (!out.empty() && out.back().endTime < m_state->now)
@@ -125,8 +116,8 @@ void CompareTimeline::seek(double x) {
     if (!m_state) return;
 
     const double left = timeToX({});
-    const double second = timeToX(VirtualTime::ofMs(1000)) - left;
-    emit seekRequested(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / second * 1e6))});
+    const double pixelsPerSecond = timeToX(VirtualTime::ofMs(1000)) - left;
+    emit seekRequested(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / pixelsPerSecond * 1e6))});
 }
 
 QString CompareTimeline::toolTipAt(QPointF point) const {

@@ -28,8 +28,8 @@ constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay o
 }  // namespace
 
 CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* parent)
-    : views::TopologyView(membership, {}, parent), m_membership(membership) {
-    setObjectName(QStringLiteral("comparedPicture"));
+    : TopologyView(membership, {}, parent), m_membership(membership) {
+    setObjectName(u"comparedPicture"_s);
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Nodes"));
     setCompact(false);
@@ -37,9 +37,10 @@ CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* 
 
 void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
     m_faultActions = system.faultActions;
-    if (system.scene == m_scene && system.statusText == m_status && system.lastReadValues == m_values &&
-        system.registerKey == m_key)
-        return;
+
+    const bool isUnchanged = system.scene == m_scene && system.statusText == m_status &&
+                             system.lastReadValues == m_values && system.registerKey == m_key;
+    if (isUnchanged) return;
 
     m_status = system.statusText;
     m_values = system.lastReadValues;
@@ -58,7 +59,7 @@ QString CompareTopologyView::accessibleText() const {
 /// Reserves a strip at the bottom for the values and the status.
 void CompareTopologyView::relayout() {
     setContentsMargins(0, 0, 0, ui::scaled(ValueHeight + ValueMargin));
-    views::TopologyView::relayout();
+    TopologyView::relayout();
 }
 
 /// Without a partition, the label is at the right end, and the status takes the rest of the strip. If the sides form
@@ -86,8 +87,8 @@ bool CompareTopologyView::event(QEvent* event) {
                   tr("The value of this key as last read by a client on this side. Writes are numbered, so a higher "
                      "number means a later write.");
 
-    if (const QPointF point = camera().toScene(help->pos());
-        views::nodeAt(m_layout, point) || views::linkAt(m_layout, point))
+    const QPointF point = camera().toScene(help->pos());
+    if (views::nodeAt(m_layout, point) || views::linkAt(m_layout, point))
         tip = tr("Right-click to inject a fault into both systems.");
 
     QToolTip::showText(help->globalPos(), tip, this);
@@ -106,7 +107,7 @@ QString CompareTopologyView::valueText(std::size_t side) const {
 void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
     if (!m_values[side]) return;
 
-    const qreal high = ui::scaled(ValueHeight);
+    const qreal labelHeight = ui::scaled(ValueHeight);
     const QPointF middle = valueArea(side).center();
     const QFont font = ui::uiFont(ui::FontSize::Body, true);
     ui::PaxosValueLabel line(theme);
@@ -120,18 +121,18 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
     line.add(ui::IndexedPaxosValue{{}, number}, font).add(valueText(side), font, ui::valueColor(number, theme));
 
     const qreal minWidth = std::min<qreal>(ui::scaled(MinValueWidth), valueArea(side).width() - 2 * ValueMargin);
-    const qreal wide = std::max(line.width() + ui::scaled(ValueMargin), minWidth);
+    const qreal labelWidth = std::max(line.width() + ui::scaled(ValueMargin), minWidth);
     ui::drawRoundedRect(p, QPen(ui::valueColor(number, theme), 1.5), theme.surface,
-                        QRectF(middle - QPointF(wide, high) / 2, QSizeF(wide, high)), 6);
+                        QRectF(middle - QPointF(labelWidth, labelHeight) / 2, QSizeF(labelWidth, labelHeight)), 6);
     line.paintCentered(p, middle);
 }
 
 void CompareTopologyView::paintEvent(QPaintEvent* event) {
-    views::TopologyView::paintEvent(event);
+    TopologyView::paintEvent(event);
 
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = views::TopologyView::theme();
+    const Theme theme = TopologyView::theme();
 
     for (std::size_t side = 0; side < m_values.size(); ++side)
         paintValue(p, side, theme);
@@ -146,17 +147,17 @@ void CompareTopologyView::paintEvent(QPaintEvent* event) {
                  Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, m_status);
 }
 
-void CompareTopologyView::addFaultAction(QMenu& menu, const views::FaultMenuItem& act) {
-    const QString command = model::commandText(act.command);
+void CompareTopologyView::addFaultAction(QMenu& menu, const views::FaultMenuItem& item) {
+    const QString command = model::commandText(item.command);
     QAction* action =
-        menu.addAction(ui::lineIcon(act.icon), act.text, this, [this, command] { emit faultRequested(command); });
+        menu.addAction(ui::lineIcon(item.icon), item.text, this, [this, command] { emit faultRequested(command); });
     action->setToolTip(command);
-    action->setEnabled(act.isEnabled);
+    action->setEnabled(item.isEnabled);
 }
 
 void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
-    for (const views::FaultMenuItem& act : m_faultActions.at(node))
-        addFaultAction(menu, act);
+    for (const views::FaultMenuItem& item : m_faultActions.at(node))
+        addFaultAction(menu, item);
 }
 
 void CompareTopologyView::fillMenu(QMenu& menu, views::DirectedLink link) {
@@ -169,10 +170,11 @@ void CompareTopologyView::fillMenu(QMenu& menu, views::DirectedLink link) {
     const bool isCut = item != m_scene.links.end() && item->isCut();
     const bool isDelayed = item != m_scene.links.end() && item->hasNonCutFault();
 
-    addFaultAction(
-        menu, isCut ? views::FaultMenuItem{ui::Icon::Heal, tr("Heal"), command::clear(FaultKind::Cut, one, other, true)}
-                    : views::FaultMenuItem{ui::Icon::Partition, tr("Cut"),
-                                           command::inject(FaultKind::Cut, one, other, true)});
+    if (isCut) {
+        addFaultAction(menu, {ui::Icon::Heal, tr("Heal"), command::clear(FaultKind::Cut, one, other, true)});
+    } else {
+        addFaultAction(menu, {ui::Icon::Partition, tr("Cut"), command::inject(FaultKind::Cut, one, other, true)});
+    }
 
     addFaultAction(menu,
                    {ui::Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),
@@ -183,8 +185,9 @@ void CompareTopologyView::fillMenu(QMenu& menu, views::DirectedLink link) {
 /// per node instead.
 void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const auto node = views::nodeAt(m_layout, camera().toScene(event->pos()));
-    const auto link = views::linkAt(m_layout, camera().toScene(event->pos()));
+    const QPointF point = camera().toScene(event->pos());
+    const auto node = views::nodeAt(m_layout, point);
+    const auto link = views::linkAt(m_layout, point);
     if (m_faultActions.empty() || (!byKey && !node && !link)) return event->ignore();
 
     auto* menu = new QMenu(this);

@@ -29,7 +29,7 @@ protected:
     void relayout() override;
 
 private:
-    void addFaultAction(QMenu& menu, const views::FaultMenuItem& act);
+    void addFaultAction(QMenu& menu, const views::FaultMenuItem& item);
     void fillMenu(QMenu& menu, NodeId node);
     void fillMenu(QMenu& menu, views::DirectedLink link);
     /// Returns the space for the label that shows the register value of a partition side, in widget coordinates.

@@ -37,11 +37,11 @@ bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime n
 }
 
 /// Returns the time at which a partition last began or healed.
-VirtualTime lastPartitionChange(const std::vector<compare::PartitionPeriod>& cuts, VirtualTime now) {
+VirtualTime lastPartitionChange(const std::vector<compare::PartitionPeriod>& partitions, VirtualTime now) {
     VirtualTime out;
-    for (const compare::PartitionPeriod& cut : cuts) {
-        if (cut.startTime <= now) out = cut.startTime;
-        if (cut.endTime <= now) out = cut.endTime;
+    for (const compare::PartitionPeriod& partition : partitions) {
+        if (partition.startTime <= now) out = partition.startTime;
+        if (partition.endTime <= now) out = partition.endTime;
     }
     return out;
 }
@@ -51,13 +51,11 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
                                           const compare::OperationHistory& history, VirtualTime deadline,
                                           VirtualTime since, VirtualTime now) {
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
-        if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
+        const bool isMatchingRead = !op->isWrite && op->key == key && servers.contains(op->node);
+        if (!isMatchingRead || op->invokedAt > now) continue;
 
         if (op->outcome == compare::OperationOutcome::Ok && op->completedAt <= now) {
-            QStringList out{toQString(op->value)};
-            for (const std::string& value : op->siblings)
-                out << toQString(value);
-            return out;
+            return QStringList{toQString(op->value)} + toStringList(op->siblings);
         }
         if (!isPending(*op, deadline, now) && !isExcluded(*op, deadline)) return QStringList();
     }
@@ -96,22 +94,25 @@ void findSlowServers(SystemMetrics& out, const compare::OperationHistory& histor
 /// Returns the siblings replaced by the most recent write that merged several values, or an empty list if there was
 /// none.
 std::vector<std::string> lastSiblings(const compare::OperationHistory& history, const compare::WriteLineage& lineage) {
-    std::vector<std::string> out;
-    for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
+    for (auto op = history.rbegin(); op != history.rend(); ++op) {
         const auto* write = op->isWrite ? lineage.find(compare::registerPath(op->key), op->value) : nullptr;
         if (!write || write->parents.size() < 2) continue;
-        for (const compare::WriteLineage::WriteId below : write->parents)
-            out.push_back(lineage.writes()[below].value);
+
+        std::vector<std::string> out;
+        out.reserve(write->parents.size());
+        for (const compare::WriteLineage::WriteId parent : write->parents)
+            out.push_back(lineage.writes()[parent].value);
+        return out;
     }
-    return out;
+    return {};
 }
 
 /// Computes the impact of one partition, leaving the counts of lost and at-risk writes at 0. `ages` must be the result
 /// of readStaleness() for `history`.
-PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::OperationHistory& history,
-                       const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
-    const VirtualTime end = std::min(cut.endTime, now);
-    const compare::Availability requested = compare::availabilityOf(history, deadline, cut.startTime, end);
+PartitionImpact impactOf(const compare::PartitionPeriod& partition, const compare::OperationHistory& history,
+                         const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
+    const VirtualTime end = std::min(partition.endTime, now);
+    const compare::Availability requested = compare::availabilityOf(history, deadline, partition.startTime, end);
 
     PartitionImpact out;
     out.successRate = requested.overall;
@@ -126,36 +127,38 @@ PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::Opera
     std::map<std::uint32_t, NodeSet> writers;  // for each register, the servers that acknowledged a write
     for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
         const compare::Operation& op = history[i];
-        if (op.invokedAt < cut.startTime || op.completedAt > end || op.outcome != compare::OperationOutcome::Ok)
-            continue;
+        const bool isInside = op.invokedAt >= partition.startTime && op.completedAt <= end;
+        if (!isInside || op.outcome != compare::OperationOutcome::Ok) continue;
+
         if (ages[i] > VirtualTime{}) ++out.staleReadCount;
         if (op.isWrite) writers[op.key].insert(op.node);
     }
 
+    // The sides have diverged if a register was written both inside and outside one of them.
     for (const auto& [key, nodes] : writers)
-        for (const NodeSet& side : cut.sides)
+        for (const NodeSet& side : partition.sides)
             if (!nodes.intersect(side).empty() && !nodes.without(side).empty()) out.hasDiverged = true;
     return out;
 }
 
 /// Returns the impact of each partition on the system. A lost write is attributed to the first partition that ended at
 /// or after the time the write was acknowledged.
-std::vector<PartitionImpact> costsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
-    const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
-    if (cuts.empty()) return {};
+std::vector<PartitionImpact> impactsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
+    const std::vector<compare::PartitionPeriod>& partitions = system.partitions();
+    if (partitions.empty()) return {};
 
     const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
     std::vector<PartitionImpact> out;
-    out.reserve(cuts.size());
-    for (const compare::PartitionPeriod& cut : cuts)
-        out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
+    out.reserve(partitions.size());
+    for (const compare::PartitionPeriod& partition : partitions)
+        out.push_back(impactOf(partition, system.history(), ages, deadline, system.simulator().now()));
 
-    for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
-        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::PartitionPeriod& each) {
+    for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), partitions)) {
+        const auto partition = std::ranges::find_if(partitions, [&lost](const compare::PartitionPeriod& each) {
             return each.startTime < each.endTime && each.endTime >= lost.write.completedAt;
         });
-        if (lost.lostAcrossPartition && cut != cuts.end())
-            ++out[static_cast<std::size_t>(cut - cuts.begin())].lostWriteCount;
+        if (lost.lostAcrossPartition && partition != partitions.end())
+            ++out[static_cast<std::size_t>(partition - partitions.begin())].lostWriteCount;
     }
     return out;
 }
@@ -165,8 +168,9 @@ std::vector<PartitionImpact> costsOf(const compare::ComparedSystem& system, Virt
 SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
     const compare::OperationHistory& history = system.history();
     const compare::WriteLineage& lineage = system.lineage();
-    const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
-    const VirtualTime now = system.simulator().now();
+    const std::vector<compare::PartitionPeriod>& partitions = system.partitions();
+    const simulator::Simulator& simulator = system.simulator();
+    const VirtualTime now = simulator.now();
     SystemMetrics out;
 
     // Exclude the window's start time so that the window always contains the same number of periodic requests.
@@ -174,25 +178,29 @@ SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadl
     const VirtualTime changed = system.lastFaultChangeTime();
     out.isRecentWindowTruncated = changed > from;
     out.recentAvailability = compare::availabilityOf(history, deadline, std::max(from, changed), now);
-    for (const NodeId node : system.simulator().membership().allMembers().nodes())
-        if (system.simulator().isAlive(node) && !system.simulator().isFrozen(node) &&
-            out.recentAvailability.byServer[node].eligibleRequestCount < MinRequestsPerServer) {
+
+    for (const NodeId node : simulator.membership().allMembers().nodes()) {
+        const bool isRunning = simulator.isAlive(node) && !simulator.isFrozen(node);
+        if (isRunning && out.recentAvailability.byServer[node].eligibleRequestCount < MinRequestsPerServer) {
             out.recentAvailability = {};
             break;
         }
+    }
 
     out.overallAvailability = compare::availabilityOf(history, deadline, {}, now);
     out.consistency = compare::classifyConsistency(history, lineage);
     out.staleReads = compare::countStaleReads(history);
 
-    out.partitionImpacts = costsOf(system, deadline);
-    if (!cuts.empty() && cuts.back().endTime.isNever())
-        out.atRiskWriteCount = out.partitionImpacts.back().atRiskWriteCount =
-            compare::writesAtRisk(history, lineage, cuts.back().sides).size();
+    out.partitionImpacts = impactsOf(system, deadline);
+    const bool isPartitioned = !partitions.empty() && partitions.back().endTime.isNever();
+    if (isPartitioned) {
+        out.atRiskWriteCount = compare::writesAtRisk(history, lineage, partitions.back().sides).size();
+        out.partitionImpacts.back().atRiskWriteCount = out.atRiskWriteCount;
+    }
 
-    out.lostWriteCounts = compare::countLostWrites(history, lineage, cuts);
+    out.lostWriteCounts = compare::countLostWrites(history, lineage, partitions);
     out.siblingMergeCount = lineage.mergeCount();
-    out.lastMergedSiblings = out.siblingMergeCount > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
+    if (out.siblingMergeCount > 0) out.lastMergedSiblings = lastSiblings(history, lineage);
 
     out.writeLatency = compare::latencyOf(history, true, changed);
     out.readLatency = compare::latencyOf(history, false, changed);
@@ -201,11 +209,11 @@ SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadl
 }
 
 std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory& history,
-                                                const std::vector<compare::PartitionPeriod>& cuts, VirtualTime deadline,
-                                                VirtualTime now) {
-    const auto waitedForHealing = [&cuts](const compare::Operation& op) {
-        return std::ranges::any_of(cuts, [&op](const compare::PartitionPeriod& cut) {
-            return op.invokedAt < cut.endTime && cut.endTime <= op.completedAt;
+                                                const std::vector<compare::PartitionPeriod>& partitions,
+                                                VirtualTime deadline, VirtualTime now) {
+    const auto waitedForHealing = [&partitions](const compare::Operation& op) {
+        return std::ranges::any_of(partitions, [&op](const compare::PartitionPeriod& partition) {
+            return op.invokedAt < partition.endTime && partition.endTime <= op.completedAt;
         });
     };
 
@@ -215,10 +223,6 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory&
         span.startTime = VirtualTime{op->invokedAt.us / MinSpanLength.us * MinSpanLength.us};
         span.endTime = span.startTime + MinSpanLength;
         if (span.endTime > now) return out;
-
-        // At a low request rate, some servers receive no request in a time slice. Those servers keep their previous
-        // state.
-        const AvailabilitySpan previous = out.empty() ? AvailabilitySpan() : out.back();
 
         NodeSet excluded;
         NodeSet due;
@@ -242,23 +246,26 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory&
         // If a partition begins or ends during a time slice, the slice mixes results from before and after the change.
         // Such a slice extends the previous span instead of starting a new one.
         const auto isInside = [&span](VirtualTime at) { return span.startTime <= at && at < span.endTime; };
-        const bool isMixed = std::ranges::any_of(cuts, [&](const compare::PartitionPeriod& cut) {
-            return isInside(cut.startTime) || isInside(cut.endTime);
+        const bool isMixed = std::ranges::any_of(partitions, [&](const compare::PartitionPeriod& partition) {
+            return isInside(partition.startTime) || isInside(partition.endTime);
         });
-        if (isMixed && !out.empty() && out.back().endTime == span.startTime) {
+        const bool followsPrevious = !out.empty() && out.back().endTime == span.startTime;
+        if (isMixed && followsPrevious) {
             out.back().endTime = span.endTime;
             continue;
         }
 
+        // At a low request rate, some servers receive no request in a time slice. Those servers keep their previous
+        // state.
+        const AvailabilitySpan previous = out.empty() ? AvailabilitySpan() : out.back();
         span.stoppedServers = previous.stoppedServers.unite(excluded).without(due);
         span.unavailableServers =
             previous.unavailableServers.unite(due).without(responded).without(span.stoppedServers);
         span.readOnlyServers = receivedWrite.intersect(responded).without(wrote);
 
-        const bool extendsPrevious = !out.empty() && out.back().endTime == span.startTime &&
-                                     out.back().unavailableServers == span.unavailableServers &&
-                                     out.back().readOnlyServers == span.readOnlyServers &&
-                                     out.back().stoppedServers == span.stoppedServers;
+        const bool extendsPrevious = followsPrevious && previous.unavailableServers == span.unavailableServers &&
+                                     previous.readOnlyServers == span.readOnlyServers &&
+                                     previous.stoppedServers == span.stoppedServers;
         if (extendsPrevious) {
             out.back().endTime = span.endTime;
         } else {
@@ -298,9 +305,10 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const model::Tr
     for (const views::PartitionSideItem& side : out.scene.sides)
         sides.push_back(side.nodes);
     if (sides.empty()) sides.push_back(index.membership().allMembers());
+
+    const VirtualTime since = lastPartitionChange(system.partitions(), now);
     for (const NodeSet& side : sides)
-        out.lastReadValues.push_back(
-            lastReadResult(side, key, system.history(), deadline, lastPartitionChange(system.partitions(), now), now));
+        out.lastReadValues.push_back(lastReadResult(side, key, system.history(), deadline, since, now));
 
     // Show "no response" as soon as a partition side loses its quorum. The displayed register is read too rarely for a
     // failed read to reveal this promptly.

@@ -88,8 +88,8 @@ struct AvailabilitySpan {
 /// Returns the availability spans up to `now` in chronological order. The last span ends before the first request whose
 /// outcome is still unknown. A request whose response was delayed until a partition healed counts as failed.
 std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory& history,
-                                                const std::vector<compare::PartitionPeriod>& cuts, VirtualTime deadline,
-                                                VirtualTime now);
+                                                const std::vector<compare::PartitionPeriod>& partitions,
+                                                VirtualTime deadline, VirtualTime now);
 
 struct SystemState {
     compare::SystemPlan plan;

@@ -71,8 +71,8 @@ void ComparisonThread::startPlan(compare::ComparisonPlan plan, const ComparisonS
 
 void ComparisonThread::setRunning(bool on) {
     post([on](Requests& requests) {
-        requests.needsState =
-            requests.needsState || requests.isRunning != on;  // show the exact time at which the run was paused
+        // A new state shows the exact time at which the run was paused.
+        if (requests.isRunning != on) requests.needsState = true;
         requests.isRunning = on;
         if (on) requests.cursor.reset();
     });
@@ -113,10 +113,11 @@ ComparisonThread::Requests ComparisonThread::takeRequests() {
                m_requests.needsState;
     };
 
-    if (m_requests.isRunning && !m_isFinished) {
+    const auto isAdvancing = [this] { return m_requests.isRunning && !m_isFinished; };
+    if (isAdvancing()) {
         m_wakeUp.wait_for(lock, Tick, hasWork);
     } else {
-        m_wakeUp.wait(lock, [&] { return hasWork() || (m_requests.isRunning && !m_isFinished); });
+        m_wakeUp.wait(lock, [&] { return hasWork() || isAdvancing(); });
     }
 
     Requests out = m_requests;
@@ -134,7 +135,7 @@ void ComparisonThread::runLoop() {
     };
 
     bool wasRunning = false;
-    Clock::time_point last;
+    Clock::time_point lastTick;
     Clock::time_point nextStateTime;
 
     for (;;) {
@@ -145,18 +146,18 @@ void ComparisonThread::runLoop() {
         const Clock::time_point now = Clock::now();
         if (requests.shouldRestart) m_run = startRun(*requests.plan, requests.previousState.get(), isObsolete);
         if (requests.isRunning && wasRunning && !requests.shouldRestart) {
-            const Clock::duration passed = std::min<Clock::duration>(now - last, MaxTick);
+            const Clock::duration passed = std::min<Clock::duration>(now - lastTick, MaxTick);
             const double wallUs = std::chrono::duration<double, std::micro>(passed).count();
             m_run->runFor(VirtualTime{static_cast<std::int64_t>(wallUs * requests.speed)});
         }
         if (m_run->isStopped()) continue;
 
         if (!requests.commands.empty()) m_run->execute(requests.commands);
-        const bool isNew = requests.shouldRestart || !requests.commands.empty() || requests.needsState ||
-                           requests.isRunning != wasRunning || m_run->isFinished();
-        last = now;
+        const bool needsStateNow = requests.shouldRestart || !requests.commands.empty() || requests.needsState ||
+                                   requests.isRunning != wasRunning || m_run->isFinished();
+        lastTick = now;
         wasRunning = requests.isRunning;
-        if (!isNew && now < nextStateTime) continue;
+        if (!needsStateNow && now < nextStateTime) continue;
 
         const Clock::time_point buildStart = Clock::now();
         const ComparisonStatePtr state = m_run->buildState(requests.cursor);

@@ -72,11 +72,12 @@ std::vector<compare::TimedCommand> partitionCommands(const std::vector<NodeSet>&
 /// leader to time out the follower.
 std::vector<compare::TimedCommand> flappingCommands(const NodeGroups& groups) {
     constexpr VirtualTime Downtime = VirtualTime::ofMs(3000);
+    constexpr int FlapCount = 3;
     const std::string link = selectionOf(groups.leader) + "<->" + toString(groups.others.nodes().front());
 
     std::vector<compare::TimedCommand> out;
     VirtualTime next;
-    for (int time = 0; time < 3; ++time) {
+    for (int flap = 0; flap < FlapCount; ++flap) {
         out.push_back({next, "cut " + link});
         out.push_back({next + Downtime, "heal " + link});
         next = next + Downtime + Downtime;

@@ -16,14 +16,12 @@ bool isFinal(const compare::OperationHistory& counterexample, const SystemMetric
            compare::countStaleReads(counterexample).count > 0;
 }
 
-/// Returns operations that demonstrate the system's consistency violation. If `isSame` is true, returns the previous
-/// counterexample `before` without searching, because a counterexample remains valid as the history grows.
-compare::OperationHistory findCounterexample(const compare::ComparedSystem& system, compare::ConsistencyLevel now,
-                                             const compare::OperationHistory& before, bool isSame) {
-    if (now == compare::ConsistencyLevel::Linearizable) return {};
-    if (isSame) return before;
-    return now == compare::ConsistencyLevel::None ? compare::findMonotonicityAnomaly(system.history(), system.lineage())
-                                                  : compare::findLinearizabilityAnomaly(system.history());
+/// Returns operations that demonstrate why the system has no stronger consistency than `level`.
+compare::OperationHistory findCounterexample(const compare::ComparedSystem& system, compare::ConsistencyLevel level) {
+    if (level == compare::ConsistencyLevel::Linearizable) return {};
+    if (level == compare::ConsistencyLevel::None)
+        return compare::findMonotonicityAnomaly(system.history(), system.lineage());
+    return compare::findLinearizabilityAnomaly(system.history());
 }
 
 }  // namespace
@@ -72,17 +70,21 @@ void IndexedRun::fastForward(VirtualTime until) {
 
 void IndexedRun::recordMetrics() {
     collectTraces();
+
     MetricsSample out{m_comparison.now(), {}, {}};
+    const MetricsSample* previous = m_samples.empty() ? nullptr : &m_samples.back();
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
+        using enum compare::ConsistencyLevel;
         const compare::ComparedSystem& system = m_comparison.systems()[i];
-        out.metrics.push_back(metricsOf(system, m_comparison.plan().workload.deadline));
-        const compare::ConsistencyLevel now = out.metrics.back().consistency;
-        const MetricsSample* before = m_samples.empty() ? nullptr : &m_samples.back();
-        const bool wasNone = before && before->metrics[i].consistency == compare::ConsistencyLevel::None;
-        const bool isSame = before && isFinal(before->counterexamples[i], out.metrics.back()) &&
-                            wasNone == (now == compare::ConsistencyLevel::None);
-        out.counterexamples.push_back(
-            findCounterexample(system, now, before ? before->counterexamples[i] : compare::OperationHistory(), isSame));
+        const SystemMetrics& metrics =
+            out.metrics.emplace_back(metricsOf(system, m_comparison.plan().workload.deadline));
+        const compare::ConsistencyLevel level = metrics.consistency;
+
+        // A counterexample remains valid as the history grows, so the search is not repeated for the same anomaly.
+        const bool isSameAnomaly =
+            previous && level != Linearizable && (previous->metrics[i].consistency == None) == (level == None);
+        const bool keepsPrevious = isSameAnomaly && isFinal(previous->counterexamples[i], metrics);
+        out.counterexamples.push_back(keepsPrevious ? previous->counterexamples[i] : findCounterexample(system, level));
     }
 
     if (!m_samples.empty() && m_samples.back().time == out.time) m_samples.pop_back();
@@ -100,10 +102,13 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
 
     const std::vector<compare::TimedCommand>& script = m_comparison.plan().script;
     const compare::ComparedSystem& system = m_comparison.systems().front();
-    for (; m_processedCommands < script.size() && script[m_processedCommands].scheduledTime <= m_comparison.now();
-         ++m_processedCommands) {
+    for (; m_processedCommands < script.size(); ++m_processedCommands) {
         const VirtualTime at = script[m_processedCommands].scheduledTime;
-        if (m_processedCommands + 1 < script.size() && script[m_processedCommands + 1].scheduledTime == at) continue;
+        if (at > m_comparison.now()) break;
+
+        const std::size_t next = m_processedCommands + 1;
+        const bool isLastAtThisTime = next == script.size() || script[next].scheduledTime != at;
+        if (!isLastAtThisTime) continue;
 
         ComparisonState partial;
         partial.now = at;
@@ -113,7 +118,8 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
         m_indices.front().goLive();
         const QString text = activeFaultText(partial);
 
-        if (!m_faultHistory.empty() && m_faultHistory.back().endTime.isNever()) {
+        const bool hasOpenPeriod = !m_faultHistory.empty() && m_faultHistory.back().endTime.isNever();
+        if (hasOpenPeriod) {
             if (m_faultHistory.back().text == text) continue;
             m_faultHistory.back().endTime = at;
         }

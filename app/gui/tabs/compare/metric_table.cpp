@@ -52,13 +52,13 @@ MetricTable::MetricTable(QWidget* parent) : QWidget(parent) {
     setAccessibleName(tr("Metrics"));
 }
 
-void MetricTable::setMetrics(std::vector<MetricRow> lines) {
-    if (lines == m_rows) return;
+void MetricTable::setMetrics(std::vector<MetricRow> rows) {
+    if (rows == m_rows) return;
 
-    m_rows = std::move(lines);
+    m_rows = std::move(rows);
     QStringList text;
-    for (const MetricRow& line : m_rows)
-        text << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
+    for (const MetricRow& metric : m_rows)
+        text << tr("%1: %2, %3", "metric name, value, details").arg(metric.name, metric.value, metric.details);
     setAccessibleDescription(text.join(u'\n'));
 
     update();
@@ -73,8 +73,8 @@ void MetricTable::setBriefMode(bool on) {
 MetricTable::ColumnOffsets MetricTable::columns() const {
     const QFontMetrics plain(ui::uiFont(ui::FontSize::Body));
     int names = 0;
-    for (const MetricRow& line : m_rows)
-        names = std::max(names, plain.horizontalAdvance(line.name));
+    for (const MetricRow& metric : m_rows)
+        names = std::max(names, plain.horizontalAdvance(metric.name));
 
     ColumnOffsets out;
     out.valueOffset = names + ui::scaled(m_isBrief ? GaugeGap : ColumnGap);
@@ -92,14 +92,13 @@ QRect MetricTable::rowRect(std::size_t row) const {
 QStringList MetricTable::elidedTexts() const {
     const ColumnOffsets at = columns();
     QStringList out;
-    for (const MetricRow& line : m_rows) {
-        const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + ui::scaled(GaugeGap) : 0;
-        const int value = gauge + QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(line.value);
-        if (at.valueOffset + value > at.detailsOffset - ui::scaled(GaugeGap)) out << line.value;
+    for (const MetricRow& metric : m_rows) {
+        const int gauge = metric.gauge && !m_isBrief ? widthOf(*metric.gauge) + ui::scaled(GaugeGap) : 0;
+        const int value = gauge + QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(metric.value);
+        if (at.valueOffset + value > at.detailsOffset - ui::scaled(GaugeGap)) out << metric.value;
 
-        if (!m_isBrief &&
-            QFontMetrics(ui::uiFont(ui::FontSize::Table)).horizontalAdvance(line.details) > width() - at.detailsOffset)
-            out << line.details;
+        const int detailsWidth = QFontMetrics(ui::uiFont(ui::FontSize::Table)).horizontalAdvance(metric.details);
+        if (!m_isBrief && detailsWidth > width() - at.detailsOffset) out << metric.details;
     }
     return out;
 }
@@ -115,23 +114,24 @@ void MetricTable::paintEvent(QPaintEvent*) {
     };
 
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
-        const MetricRow& line = m_rows[i];
+        const MetricRow& metric = m_rows[i];
         const QRect row = rowRect(i);
         p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
         draw(row.adjusted(0, 0, at.valueOffset - row.width(), 0), ui::uiFont(ui::FontSize::Body), theme.mutedText,
-             line.name);
+             metric.name);
 
         QRect value(row.left() + at.valueOffset, row.top(), at.detailsOffset - at.valueOffset - ui::scaled(GaugeGap),
                     row.height());
-        if (line.gauge && !m_isBrief) {
-            paintGauge(p, *line.gauge, {value.left(), row.center().y()}, theme);
-            value.setLeft(value.left() + widthOf(*line.gauge) + ui::scaled(GaugeGap));
+        if (metric.gauge && !m_isBrief) {
+            paintGauge(p, *metric.gauge, {value.left(), row.center().y()}, theme);
+            value.setLeft(value.left() + widthOf(*metric.gauge) + ui::scaled(GaugeGap));
         }
-        draw(value, ui::uiFont(ui::FontSize::Body, true), line.isError ? theme.statusError : theme.text, line.value);
+        draw(value, ui::uiFont(ui::FontSize::Body, true), metric.isError ? theme.statusError : theme.text,
+             metric.value);
 
         if (!m_isBrief)
             draw(row.adjusted(at.detailsOffset, 0, 0, 0), ui::uiFont(ui::FontSize::Table), theme.mutedText,
-                 line.details);
+                 metric.details);
     }
 }
 

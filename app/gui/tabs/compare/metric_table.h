@@ -17,9 +17,9 @@ struct MetricRow {
         bool operator==(const Gauge&) const = default;
     };
     QString name;
-    QString value;
-    QString details;
-    QString toolTip;
+    QString value = {};
+    QString details = {};
+    QString toolTip = {};
     std::optional<Gauge> gauge = {};
     bool isError = false;  ///< Draws the value in the error color.
     bool operator==(const MetricRow&) const = default;
@@ -33,7 +33,7 @@ public:
 
     explicit MetricTable(QWidget* parent);
 
-    void setMetrics(std::vector<MetricRow> lines);
+    void setMetrics(std::vector<MetricRow> rows);
     /// Turns brief mode on or off. Brief mode shows two metrics per row, without gauges or details.
     void setBriefMode(bool on);
     /// Returns the strings that do not fit and are elided.

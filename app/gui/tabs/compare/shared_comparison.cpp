@@ -23,8 +23,8 @@ SharedComparison::SharedComparison() = default;
 SharedComparison::~SharedComparison() = default;
 
 ComparisonSession& SharedComparison::session() {
-    if (!m_run) m_run = std::make_unique<ComparisonSession>(builtInPlan());
-    return *m_run;
+    if (!m_session) m_session = std::make_unique<ComparisonSession>(builtInPlan());
+    return *m_session;
 }
 
 DeploymentComparison& SharedComparison::deployments() {

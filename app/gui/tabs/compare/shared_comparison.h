@@ -35,7 +35,7 @@ public:
     ComparisonPage currentPage = ComparisonPage::Deployments;
 
 private:
-    std::unique_ptr<ComparisonSession> m_run;
+    std::unique_ptr<ComparisonSession> m_session;
     std::unique_ptr<DeploymentComparison> m_deployments;
 };
 

@@ -3,6 +3,8 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
+
 namespace qs::tabs {
 
 namespace {
@@ -45,7 +47,7 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
 }
 
 SystemTexts SystemTexts::forRequestLog(const compare::SystemPlan& system) {
-    const QString name = QString::fromUtf8(traitsOf(system.config.protocol).name);
+    const QString name = toQString(traitsOf(system.config.protocol).name);
     const QString common = tr("A leader puts each request into the log, and a quorum must store it, so a side without "
                               "a quorum accepts no writes.") +
                            u' ';
