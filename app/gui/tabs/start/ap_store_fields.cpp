@@ -51,23 +51,23 @@ ApStoreFields::ApStoreFields(FormPage& page)
           bounds::TombstoneGracePeriodRange)) {}
 
 void ApStoreFields::setOptions(const EnsembleOptions& value) {
-    const simulator::SimulatorConfig& simulator = value.simulatorConfig;
-    m_reads->setValue(simulator.eventualSettings.rules.readQuorum);
-    m_writes->setValue(simulator.eventualSettings.rules.writeQuorum);
-    m_handoff->setChecked(simulator.eventualSettings.hintedHandoff);
-    m_conflicts->setCurrentIndex(simulator.eventualSettings.rules.keepsSiblings ? 1 : 0);
-    m_antiEntropy->setValue(simulator.eventualSettings.antiEntropyInterval);
-    m_grace->setValue(simulator.eventualSettings.tombstoneGracePeriod);
+    const auto& settings = value.simulatorConfig.eventualSettings;
+    m_reads->setValue(settings.rules.readQuorum);
+    m_writes->setValue(settings.rules.writeQuorum);
+    m_handoff->setChecked(settings.hintedHandoff);
+    m_conflicts->setCurrentIndex(settings.rules.keepsSiblings ? 1 : 0);
+    m_antiEntropy->setValue(settings.antiEntropyInterval);
+    m_grace->setValue(settings.tombstoneGracePeriod);
 }
 
 void ApStoreFields::readOptionsInto(EnsembleFormResult& out) const {
-    simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
-    simulator.eventualSettings.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
-    simulator.eventualSettings.hintedHandoff = m_handoff->isChecked();
-    out.readDuration(*m_antiEntropy, simulator.eventualSettings.antiEntropyInterval);
-    out.readDuration(*m_grace, simulator.eventualSettings.tombstoneGracePeriod);
+    auto& settings = out.options.simulatorConfig.eventualSettings;
+    settings.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
+    settings.hintedHandoff = m_handoff->isChecked();
+    out.readDuration(*m_antiEntropy, settings.antiEntropyInterval);
+    out.readDuration(*m_grace, settings.tombstoneGracePeriod);
 
-    if (std::max(m_reads->value(), m_writes->value()) > simulator.voterCount)
+    if (std::max(m_reads->value(), m_writes->value()) > out.options.simulatorConfig.voterCount)
         out.setError(tr("The read and write quorums cannot exceed the number of nodes."));
 }
 

@@ -26,6 +26,7 @@ Result<void> exportServerConfigs(const QString& folder, const EnsembleOptions& o
     plan.settings << u"snapCount=%1"_s.arg(std::max<std::size_t>(config.snapCount, 2));
     if (config.isReadOnlyModeEnabled) plan.settings << u"readonlymode.enabled=true"_s;
 
+    // The client ports come first. They are followed by the quorum port and the election port of each server.
     const int count = plan.membership.allMembers().size();
     const int first = options.clientPort != 0 ? options.clientPort : EnsembleOptions{}.clientPort;
     if (first + 3 * count - 1 > MaxPort)

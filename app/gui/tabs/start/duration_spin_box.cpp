@@ -35,20 +35,20 @@ void DurationSpinBox::setValue(VirtualTime value) {
 }
 
 void DurationSpinBox::stepBy(int steps) {
-    auto at = value();
-    if (!at) return;
+    auto duration = value();
+    if (!duration) return;
 
     for (int i = 0; i < std::abs(steps); ++i)
-        at = std::clamp(nextDurationStep(*at, steps > 0), m_range.min, m_range.max);
-    setValue(*at);
+        duration = std::clamp(nextDurationStep(*duration, steps > 0), m_range.min, m_range.max);
+    setValue(*duration);
     selectAll();
 }
 
 QAbstractSpinBox::StepEnabled DurationSpinBox::stepEnabled() const {
-    const auto at = value();
+    const auto duration = value();
     StepEnabled out = StepNone;
-    if (at && *at < m_range.max) out |= StepUpEnabled;
-    if (at && *at > m_range.min) out |= StepDownEnabled;
+    if (duration && *duration < m_range.max) out |= StepUpEnabled;
+    if (duration && *duration > m_range.min) out |= StepDownEnabled;
     return out;
 }
 

@@ -164,7 +164,7 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
       m_paxos(*m_page),
       m_store(*m_page) {
     for (const ProtocolChoice& each : m_choices)
-        m_protocol->addSegment(u"newProtocol-"_s + QString::fromUtf8(toString(each.protocol)), each.name, each.summary);
+        m_protocol->addSegment(u"newProtocol-"_s + toQString(each.protocol), each.name, each.summary);
 
     m_sizeLabel->setBuddy(m_size);
     m_sizeLabel->setMinimumWidth(5 * fontMetrics().height());  // The fields must not move when the label changes.
@@ -259,8 +259,8 @@ EnsembleFormResult EnsembleForm::readOptions() const {
     if (traits.isLeaderless()) m_store.readOptionsInto(out);
 
     const int replicas = simulator.voterCount + simulator.observerCount;
-    out.options.clientPort =
-        traits.hasZnodes && m_port.checkBox->isChecked() ? static_cast<quint16>(m_port.spinBox->value()) : 0;
+    const bool acceptsClients = traits.hasZnodes && m_port.checkBox->isChecked();
+    out.options.clientPort = acceptsClients ? static_cast<quint16>(m_port.spinBox->value()) : 0;
     if (out.options.clientPort + replicas - 1 > MaxPort)
         out.setError(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
                          .arg(m_port.spinBox->accessibleName()));
@@ -269,8 +269,8 @@ EnsembleFormResult EnsembleForm::readOptions() const {
 
 void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
-    if (hasOptionalPreVote(traitsOf(protocol())))
-        simulator.variant = variantWith(m_preVote->isChecked(), m_checkQuorum->isChecked());
+    const ProtocolTraits& traits = traitsOf(protocol());
+    if (hasOptionalPreVote(traits)) simulator.variant = variantWith(m_preVote->isChecked(), m_checkQuorum->isChecked());
 
     simulator.observerCount = m_observers->value();
     out.readDuration(*m_tick, simulator.tickTime);
@@ -279,8 +279,8 @@ void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
     simulator.snapCount = static_cast<std::size_t>(m_snapCount->value());
     simulator.commitLogCount = static_cast<std::size_t>(m_commitLogCount->value());
 
-    simulator.isReadOnlyModeEnabled = traitsOf(protocol()).hasReadOnlyMode && m_readOnly->isChecked();
-    if (traitsOf(protocol()).hasZooKeeperFormats) {
+    simulator.isReadOnlyModeEnabled = traits.hasReadOnlyMode && m_readOnly->isChecked();
+    if (traits.hasZooKeeperFormats) {
         out.readDuration(*m_finalizeWait, simulator.finalizeWait);
         out.readNumber(*m_startCounter, bounds::InitialZxidCounterRange, simulator.zxidCounterAtEpochStart);
     }

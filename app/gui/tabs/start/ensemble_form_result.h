@@ -24,9 +24,9 @@ public:
 
     template <class T>
     void readNumber(const QLineEdit& field, const simulator::Bounds<T>& range, T& to) {
-        bool good = false;
-        const quint64 number = field.text().trimmed().toULongLong(&good);
-        if (good && number >= range.min && number <= range.max) {
+        bool isNumber = false;
+        const quint64 number = field.text().trimmed().toULongLong(&isNumber);
+        if (isNumber && number >= range.min && number <= range.max) {
             to = static_cast<T>(number);
             return;
         }

@@ -14,22 +14,23 @@ QString scenarioEnsembleLine(const EnsembleOptions& options) {
 }
 
 std::optional<QString> commandLineOf(const EnsembleOptions& options) {
+    const simulator::SimulatorConfig& config = options.simulatorConfig;
     simulator::SimulatorConfig expressible;
-    const Protocol protocol = options.simulatorConfig.protocol;
-    if (traitsOf(protocol).hasLeader) expressible.protocol = protocol;
-    expressible.voterCount = options.simulatorConfig.voterCount;
-    expressible.observerCount = options.simulatorConfig.observerCount;
-    expressible.seed = options.simulatorConfig.seed;
-    if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulatorConfig) ||
-        options.clientPort == 0)
-        return {};
-    const QString line =
-        u"quorumscope --servers %1 --observers %2 --seed %3 --port %4"_s.arg(expressible.voterCount)
-            .arg(expressible.observerCount)
-            .arg(expressible.seed)
-            .arg(options.clientPort) +
-        (protocol != DefaultProtocol ? u" --protocol "_s + QString::fromUtf8(toString(protocol)) : QString());
-    return options.startsPaused ? line + u" --paused"_s : line;
+    if (traitsOf(config.protocol).hasLeader) expressible.protocol = config.protocol;
+    expressible.voterCount = config.voterCount;
+    expressible.observerCount = config.observerCount;
+    expressible.seed = config.seed;
+
+    const bool isExpressible = scenario::formatEnsembleLine(expressible) == scenario::formatEnsembleLine(config);
+    if (!isExpressible || options.clientPort == 0) return {};
+
+    QString line = u"quorumscope --servers %1 --observers %2 --seed %3 --port %4"_s.arg(config.voterCount)
+                       .arg(config.observerCount)
+                       .arg(config.seed)
+                       .arg(options.clientPort);
+    if (config.protocol != DefaultProtocol) line += u" --protocol "_s + toQString(config.protocol);
+    if (options.startsPaused) line += u" --paused"_s;
+    return line;
 }
 
 EnsembleOptions loadEnsembleOptions(const QSettings& settings) {

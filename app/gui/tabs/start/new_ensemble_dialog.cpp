@@ -62,8 +62,7 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
 QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& label, const QString& name) {
     auto* text = ui::named(new ui::CodeSnippetBox(this), name);
     text->setAccessibleName(label);
-    auto* row = ui::hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
-    form.addRow(label, row);
+    form.addRow(label, ui::hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}}));
     return text;
 }
 
@@ -73,12 +72,12 @@ EnsembleOptions NewEnsembleDialog::options() const {
 
 void NewEnsembleDialog::refresh() {
     const auto [value, problem] = m_form->readOptions();
-    const bool good = problem.isEmpty();
-    m_start->setEnabled(good);
+    const bool isValid = problem.isEmpty();
+    m_start->setEnabled(isValid);
     m_problem->setText(problem);
 
-    m_scenario->setPlainText(good ? scenarioEnsembleLine(value) : QString());
-    m_command->setPlainText(good ? commandLineOf(value).value_or(QString()) : QString());
+    m_scenario->setPlainText(isValid ? scenarioEnsembleLine(value) : QString());
+    m_command->setPlainText(isValid ? commandLineOf(value).value_or(QString()) : QString());
 }
 
 }  // namespace qs::tabs

@@ -48,23 +48,22 @@ PaxosFields::PaxosFields(FormPage& page)
 }
 
 void PaxosFields::setOptions(const EnsembleOptions& value) {
-    const simulator::SimulatorConfig& simulator = value.simulatorConfig;
-    const PaxosRules& rules = simulator.paxosSettings.rules;
+    const auto& settings = value.simulatorConfig.paxosSettings;
+    const PaxosRules& rules = settings.rules;
     m_combinedRoles->setChecked(rules.proposers == rules.acceptors);
     m_proposers->setValue(rules.proposers.size());
     m_learners->setValue(rules.learners.size());
-    m_backoff->setCurrentIndex(m_backoff->findData(static_cast<int>(simulator.paxosSettings.backoff)));
-    m_retry->setValue(simulator.paxosSettings.retryInterval);
+    m_backoff->setCurrentIndex(m_backoff->findData(static_cast<int>(settings.backoff)));
+    m_retry->setValue(settings.retryInterval);
 }
 
 void PaxosFields::readOptionsInto(EnsembleFormResult& out, int acceptors) const {
-    simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
-    simulator.paxosSettings.rules =
-        m_combinedRoles->isChecked()
-            ? PaxosRules::withCombinedRoles(acceptors)
-            : PaxosRules::withSeparateRoles(m_proposers->value(), acceptors, m_learners->value());
-    simulator.paxosSettings.backoff = static_cast<BackoffPolicy>(m_backoff->currentData().toInt());
-    out.readDuration(*m_retry, simulator.paxosSettings.retryInterval);
+    auto& settings = out.options.simulatorConfig.paxosSettings;
+    settings.rules = m_combinedRoles->isChecked()
+                         ? PaxosRules::withCombinedRoles(acceptors)
+                         : PaxosRules::withSeparateRoles(m_proposers->value(), acceptors, m_learners->value());
+    settings.backoff = static_cast<BackoffPolicy>(m_backoff->currentData().toInt());
+    out.readDuration(*m_retry, settings.retryInterval);
 }
 
 }  // namespace qs::tabs

@@ -27,10 +27,13 @@ void paintSketch(QPainter& p, const QList<SketchNode>& nodes, const QRectF& area
 
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(QPen(theme.linkStroke, 1.2));
-    for (const SketchNode& a : nodes)
-        for (const SketchNode& b : nodes)
-            if (a.role == Leader || (a.role == Peer && &a < &b) || (a.role == Acceptor && b.role != Acceptor))
-                p.drawLine(centerOf(a), centerOf(b));
+    for (const SketchNode& from : nodes) {
+        for (const SketchNode& to : nodes) {
+            const bool isPeerLink = from.role == Peer && &from < &to;  // drawn once for each pair
+            const bool isAcceptorLink = from.role == Acceptor && to.role != Acceptor;
+            if (from.role == Leader || isPeerLink || isAcceptorLink) p.drawLine(centerOf(from), centerOf(to));
+        }
+    }
 
     for (const SketchNode& node : nodes) {
         const auto [line, fill] = sketchColorsOf(node.role, theme);

@@ -2,6 +2,7 @@
 
 #include <QPainter>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/start/protocol_tile.h"
 #include "app/gui/tabs/start/start_simulation.h"
 #include "app/gui/ui/style/event_watcher.h"
@@ -125,7 +126,7 @@ QLayout* StartPage::createProtocolRow() {
     auto* row = new QHBoxLayout;
     row->setSpacing(StartGap);
     for (const ProtocolChoice& each : protocolChoices()) {
-        auto* tile = ui::named(new ProtocolTile(each), u"start-"_s + QString::fromUtf8(toString(each.protocol)));
+        auto* tile = ui::named(new ProtocolTile(each), u"start-"_s + toQString(each.protocol));
         connect(tile, &ProtocolTile::clicked, this,
                 [this, protocol = each.protocol] { emit ensembleRequested(protocol); });
         row->addWidget(withTextSize(tile, 16, true), 1);

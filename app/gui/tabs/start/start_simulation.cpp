@@ -67,17 +67,19 @@ void StartSimulation::publish() {
 
 void StartSimulation::advance(qint64 wallUs) {
     m_idleUs += wallUs;
-    // Let the messages arrive first, so that the resting picture does not look stuck.
+    // Let the messages arrive first, so that the paused picture does not look stuck.
     if (m_idleUs >= MaxIdleUs && !m_simulator.activity().isActive()) return m_timer.stop();
 
     if (m_simulator.now() >= m_nextWrite) write();
     m_clock.addBudget(wallUs);
 
     // Advance from event to event, because each event can change the speed.
-    for (VirtualTime now = m_simulator.now();; now = m_simulator.now()) {
+    for (;;) {
+        const VirtualTime now = m_simulator.now();
         m_clock.updateSpeed(m_simulator.activity(), now);
         const VirtualTime end = m_clock.budgetEndTime(now);
         if (end == now) break;
+
         m_simulator.runUntil(std::min(end, m_simulator.nextEventAt().value_or(end)));
         m_clock.spendBudget(m_simulator.now() - now);
     }
@@ -126,10 +128,14 @@ QRectF StartSimulation::nodeBounds(NodeId node) const {
 }
 
 void StartSimulation::mousePressEvent(QMouseEvent* event) {
+    if (event->button() != Qt::LeftButton) return;
+
     for (const NodeId node : m_simulator.membership().voters.nodes()) {
-        if (event->button() != Qt::LeftButton || !nodeBounds(node).contains(event->position())) continue;
+        if (!nodeBounds(node).contains(event->position())) continue;
+
         execute((m_simulator.isAlive(node) ? "kill " : "restart ") + std::to_string(node.value));
-        return m_reducedMotion ? skipAhead() : publish();
+        if (m_reducedMotion) return skipAhead();
+        return publish();
     }
 }
 

@@ -1,6 +1,6 @@
 // The simulation on the Start tab: three nodes that replicate a write every few seconds. A click crashes or restarts a
-// node. It has its own simulator without ports, and rests while it is hidden, with reduced motion, and after a minute
-// without input.
+// node. It has its own simulator without ports. It pauses while it is hidden, while motion is reduced, and after a
+// minute without input.
 #pragma once
 
 #include <QElapsedTimer>
