@@ -4,9 +4,20 @@
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/model/diagnostics/history_text.h"
 #include "app/model/store/time_slice.h"
 
 namespace qs::tabs {
+
+namespace {
+
+/// Aligns numbers to the right, and text to the left.
+int requestAlignmentOf(int column) {
+    const bool isNumber = column == RequestModel::Time || column == RequestModel::Latency;
+    return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+}
+
+}  // namespace
 
 RequestModel::RequestModel(const model::Run& run, QObject* parent)
     : QAbstractTableModel(parent), m_run(run), m_formatter(run), m_owners(run.index) {
@@ -34,10 +45,12 @@ Cursor RequestModel::outcomeOf(int row) const {
 int RequestModel::startedCount() const {
     const std::uint64_t shown = m_run.index.shownState().seq();
     const auto hadStarted = [&](const model::ClientCallEntry& call) { return call.beginSeq <= shown; };
+
     if (m_filter.isEmpty()) {
         if (m_run.index.isLive()) return static_cast<int>(calls().size());
         return static_cast<int>(std::ranges::partition_point(calls(), hadStarted) - calls().begin());
     }
+
     const auto end =
         std::ranges::partition_point(m_matches, hadStarted, [this](std::uint32_t i) { return calls()[i]; });
     return static_cast<int>(end - m_matches.begin());
@@ -50,6 +63,7 @@ void RequestModel::refresh() {
         refilterCompleted();
         continueFiltering();
     }
+
     setRows(startedCount());
     if (m_rows > 0) emit dataChanged(index(0, 0), index(m_rows - 1, ColumnCount - 1));
     emit refreshed();
@@ -85,6 +99,7 @@ void RequestModel::rebuild() {
     m_rows = 0;
     m_filterTimer.stop();
     endResetModel();
+
     refresh();
 }
 
@@ -114,6 +129,7 @@ void RequestModel::continueFiltering() {
             m_pendingCalls.push_back(at);
         }
     }
+
     if (m_scannedCount < calls().size()) m_filterTimer.start();
 }
 
@@ -121,9 +137,10 @@ void RequestModel::continueFiltering() {
 void RequestModel::refilterCompleted() {
     const auto completed = std::stable_partition(m_pendingCalls.begin(), m_pendingCalls.end(),
                                                  [this](std::uint32_t i) { return calls()[i].endSeq == 0; });
-    const std::vector<std::uint32_t> again(completed, m_pendingCalls.end());
+    const std::vector<std::uint32_t> completedCalls(completed, m_pendingCalls.end());
     m_pendingCalls.erase(completed, m_pendingCalls.end());
-    for (const std::uint32_t at : again)
+
+    for (const std::uint32_t at : completedCalls)
         if (matchesFilter(calls()[at])) insertMatch(at);
 }
 
@@ -134,6 +151,7 @@ void RequestModel::insertMatch(std::uint32_t call) {
         m_matches.insert(position, call);
         return;
     }
+
     beginInsertRows({}, row, row);
     m_matches.insert(position, call);
     ++m_rows;
@@ -152,15 +170,20 @@ const CallText& RequestModel::textAt(int row) const {
 
 QVariant RequestModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= m_rows) return {};
-    const bool isNumber = index.column() == Time || index.column() == Latency;
-    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    if (role == Qt::TextAlignmentRole) return requestAlignmentOf(index.column());
     if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).beginSeq);
     if (role == ClientNameRole) return toQString(m_formatter.clientNameOf(callAt(index.row())));
+
+    // The remaining roles need the text of the row, which is expensive to format.
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
-    if (!isText && role != StatusRole && role != VerbRole) return {};
+    const bool isTextProperty = role == StatusRole || role == VerbRole || role == HasOperationsRole;
+    if (!isText && !isTextProperty) return {};
+
     const CallText& cells = textAt(index.row());
     if (role == StatusRole) return static_cast<int>(cells.status);
     if (role == VerbRole) return cells.verb;
+    if (role == HasOperationsRole) return !cells.operations.isEmpty();
+
     switch (index.column()) {
         case Time:
             return timeText(cells.time, m_run.index.extent().startUnixMs);
@@ -179,13 +202,11 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
 
 QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
-    const bool isNumber = section == Time || section == Latency;
-    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    if (role == Qt::TextAlignmentRole) return requestAlignmentOf(section);
     if (role != Qt::DisplayRole) return {};
     return QStringList{tr("Time"), tr("Client"), tr("Request"), tr("Result"), tr("Latency")}.value(section);
 }
 
 }  // namespace qs::tabs
 
-#include "app/model/diagnostics/history_text.h"
 #include "moc_request_model.cpp"

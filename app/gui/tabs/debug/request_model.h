@@ -22,7 +22,8 @@ public:
     /// - ClientNameRole: the client's name in commands, or empty if the client is unnamed.
     /// - StatusRole: the CardResponseStatus of the result, as an int.
     /// - VerbRole: the first word of the request.
-    enum Role { SeqRole = Qt::UserRole, ClientNameRole, StatusRole, VerbRole };
+    /// - HasOperationsRole: whether the request is a multi that lists its operations.
+    enum Role { SeqRole = Qt::UserRole, ClientNameRole, StatusRole, VerbRole, HasOperationsRole };
 
     explicit RequestModel(const model::Run& run, QObject* parent = nullptr);
 

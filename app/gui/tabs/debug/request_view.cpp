@@ -30,8 +30,8 @@ constexpr int MinWidthForTime = 520;
 constexpr int MinWidthForLatency = 440;
 
 /// Returns the color and icon for a result.
-std::pair<QColor, std::optional<ui::Icon>> styleOf(views::CardResponseStatus sign, const Theme& theme) {
-    switch (sign) {
+std::pair<QColor, std::optional<ui::Icon>> styleOf(views::CardResponseStatus status, const Theme& theme) {
+    switch (status) {
         case views::CardResponseStatus::Success:
             return {theme.statusOk, ui::Icon::Checkmark};
         case views::CardResponseStatus::Failure:
@@ -54,33 +54,38 @@ public:
     RequestDelegate(const model::ViewState& state, QObject* parent) : QStyledItemDelegate(parent), m_state(state) {}
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        QStyleOptionViewItem whole = option;
-        initStyleOption(&whole, index);
-        const QString text = std::exchange(whole.text, {});
-        option.widget->style()->drawControl(QStyle::CE_ItemViewItem, &whole, painter, option.widget);
+        // The style draws only the background.
+        QStyleOptionViewItem cell = option;
+        initStyleOption(&cell, index);
+        const QString text = std::exchange(cell.text, {});
+        option.widget->style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, option.widget);
+
         const Theme theme = ui::themeOf(option.palette);
         const bool isSelected = (option.state & QStyle::State_Selected) != 0;
         const QColor foreground = isSelected ? option.palette.color(QPalette::HighlightedText) : theme.text;
         QRect textRect = option.rect.adjusted(Gap, 0, -Gap, 0);
         QFont font = option.font;
+
         painter->save();
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QString shown = ui::elideCell(label, font, textRect.width(), elide);
-            ui::drawText(*painter, font, color, textRect, static_cast<int>(whole.displayAlignment), shown);
+            ui::drawText(*painter, font, color, textRect, static_cast<int>(cell.displayAlignment), shown);
             return QFontMetrics(font).horizontalAdvance(label);
         };
+
         if (index.column() == RequestModel::Request) {
             const QString verb = index.data(RequestModel::VerbRole).toString();
             font.setBold(true);
             const int used = draw(verb, foreground);
             font.setBold(false);
             textRect.setLeft(textRect.left() + used);
+
             // Eliding the middle of a multi or of a sentence would join two unrelated parts.
-            const bool isOnePath = text.contains(u'/') && !verb.startsWith(u"multi");
+            const bool isOnePath = text.contains(u'/') && !index.data(RequestModel::HasOperationsRole).toBool();
             draw(text.mid(verb.size()), foreground, isOnePath ? Qt::ElideMiddle : Qt::ElideRight);
         } else if (index.column() == RequestModel::Result) {
-            const auto sign = static_cast<views::CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
-            const auto [color, icon] = styleOf(sign, theme);
+            const auto status = static_cast<views::CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
+            const auto [color, icon] = styleOf(status, theme);
             const QColor shown = isSelected ? foreground : color;
             const int side = ui::scaled(IconSize);
             if (icon)
@@ -119,6 +124,7 @@ RequestView::RequestView(const model::ViewContext& context, QWidget* parent)
     setUpTable();
     ui::vbox(this, ui::NoMargins, {createHeader(), {m_table, 1}, new ReadTracingBar(context.live, this)})
         ->setSpacing(0);
+
     connectTable();
     applyStyle();
     updatePlaceholder();
@@ -129,10 +135,12 @@ void RequestView::applyStyle() {
     m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
     m_title->parentWidget()->setFixedHeight(ui::scaled(RequestHeaderHeight));
     m_table->verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
+
     const int letter = fontMetrics().averageCharWidth();
     const int timeLetters = m_context.live.capabilities().hasTimeControl ? 13 : 15;  // A wall-clock time is longer.
     for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 10}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
+
     const QFontMetrics bold(ui::uiFont(ui::FontSize::Table, true));
     m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope-2"_s) + ui::scaled(12));
 }
@@ -140,6 +148,7 @@ void RequestView::applyStyle() {
 QWidget* RequestView::createHeader() {
     auto* head = new QWidget(this);
     ui::hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_explain});
+
     m_explain->setEnabled(false);
     connect(m_explain, &QToolButton::clicked, this, [this] {
         if (const auto subject = currentSubject()) emit explanationRequested(*subject);
@@ -161,46 +170,57 @@ void RequestView::setUpTable() {
     m_table->setAccessibleName(tr("Activity"));
     m_table->setModel(m_model);
     m_table->setItemDelegate(new RequestDelegate(m_context.run.viewState, m_table));
+
     m_table->setFrameShape(QFrame::NoFrame);
     ui::setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+
     QHeaderView& header = *m_table->horizontalHeader();
     header.setMinimumSectionSize(ui::scaled(40));
     for (const int column : {RequestModel::Request, RequestModel::Result})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
+
     m_placeholder->setAlignment(Qt::AlignCenter);
     ui::vbox(m_table->viewport(), {m_placeholder});
 }
 
 void RequestView::connectTable() {
     QScrollBar& bar = *m_table->verticalScrollBar();
+    // Follow the newest request for as long as the list is scrolled to its end.
     connect(&bar, &QScrollBar::valueChanged, this, [this, &bar](int value) { m_autoScroll = value >= bar.maximum(); });
     connect(&bar, &QScrollBar::rangeChanged, this, [this, &bar](int, int maximum) {
         if (m_autoScroll) bar.setValue(maximum);
     });
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
+
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& row) {
         m_explain->setEnabled(currentSubject().has_value());
-        if (!now.isValid() || m_refreshing) return;
+        if (!row.isValid() || m_refreshing) return;
+
         m_autoScroll = false;  // stop scrolling so that the second click of a double-click hits the same row
-        const QString client = now.data(RequestModel::ClientNameRole).toString();
+        const QString client = row.data(RequestModel::ClientNameRole).toString();
         if (!client.isEmpty()) m_context.run.viewState.selectClient(client.toStdString());
     });
+
     connect(m_table, &QTableView::activated, this, [this](const QModelIndex& row) {
         const Cursor outcome = m_model->outcomeOf(row.row());
         m_context.run.viewState.selectRecord(row.data(RequestModel::SeqRole).toULongLong());
         m_context.run.viewState.setCursor(outcome);
     });
+
     connect(&m_context.run.viewState, &model::ViewState::selectionChanged, m_table->viewport(),
             qOverload<>(&QWidget::update));
+
+    // Returning to the present resumes the scrolling.
     connect(&m_context.run.viewState, &model::ViewState::cursorChanged, this, [this] {
         if (m_context.run.viewState.cursor()) return;
         m_table->setCurrentIndex({});
         m_autoScroll = true;
         m_table->scrollToBottom();
     });
+
     connect(m_model, &RequestModel::refreshed, this, &RequestView::updatePlaceholder);
 }
 
@@ -231,13 +251,14 @@ void RequestView::setFilter(const QString& text) {
 
 void RequestView::updatePlaceholder() {
     m_placeholder->setVisible(m_model->rowCount() == 0);
+
     const model::TraceIndex& index = m_context.run.index;
-    const bool isSearch = !m_filter.isEmpty();
-    const bool isPartial = index.records().firstSeq() > 1 && index.records().contains(index.records().firstSeq());
-    const QString start =
-        isPartial ? timeText(index.records().at(index.records().firstSeq()).at, index.extent().startUnixMs) : QString();
+    const std::uint64_t firstSeq = index.records().firstSeq();
+    const bool isPartial = firstSeq > 1 && index.records().contains(firstSeq);
+    const QString start = isPartial ? timeText(index.records().at(firstSeq).at, index.extent().startUnixMs) : QString();
     m_title->setText(isPartial ? tr("Activity since %1").arg(start) : tr("Activity"));
-    if (!isSearch) {
+
+    if (m_filter.isEmpty()) {
         m_placeholder->setText(tr("Requests and their results appear here when a program sends them."));
     } else if (m_model->isFiltering()) {
         m_placeholder->setText(tr("Searching..."));
