@@ -74,8 +74,10 @@ std::pair<int, tree::ErrorCode> failureOf(const tree::MultiTxn& multi) {
 const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& tables) {
     constexpr int MaxSteps = 4096;
     int steps = 0;
-    for (trace::TxnRef at = last; at && ++steps < MaxSteps && tables.zxid(at) >= zxid; at = tables.previous(at))
+    for (trace::TxnRef at = last; at && tables.zxid(at) >= zxid; at = tables.previous(at)) {
+        if (++steps == MaxSteps) break;
         if (tables.zxid(at) == zxid) return tables.txn(at).get();
+    }
     return nullptr;
 }
 
@@ -91,6 +93,7 @@ bool isCommittedExpiry(const trace::Record& proposal, SessionId session, const m
     const VirtualTime expiredAt = index.clientIndex().expiredAt(session);
     if (expiredAt < proposal.at || expiredAt > index.now() || isFromDeposedLeader(proposal, index)) return false;
 
+    // A later proposal by a leader that was still in office takes precedence.
     const model::RecordStore& records = index.records();
     for (std::uint64_t seq = proposal.seq + 1; records.contains(seq) && records.at(seq).at <= expiredAt; ++seq) {
         const auto* later = trace::as<trace::SessionExpired>(records.at(seq));
@@ -106,6 +109,7 @@ QString CallText::operationList() const {
     constexpr qsizetype MaxLineLength = 160;
     const qsizetype first =
         std::max<qsizetype>(0, std::min(failedOperation - MaxLines / 2, operations.size() - MaxLines));
+
     QStringList lines{CallStrings::tr("%n operation(s)", nullptr, static_cast<int>(operations.size()))};
     for (qsizetype i = first; i < std::min(first + MaxLines, operations.size()); ++i) {
         const QString pattern = i == failedOperation ? CallStrings::tr("%1. %2 (failed)") : QStringLiteral("%1. %2");
@@ -162,6 +166,7 @@ QString CallFormatter::successText(const model::ClientCallEntry& call, const tra
         return txn ? writeResultText(*txn, path) : CallStrings::tr("done");
     }
     if (verb != Get && verb != Exists && verb != List) return CallStrings::tr("done");
+
     const tree::Znode* znode = treeAfter(call.lastApplied).find(path);
     if (!znode) return CallStrings::tr("done");
     return verb == List ? CallStrings::tr("%n child(ren)", nullptr, znode->childCount)
@@ -173,16 +178,19 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
     const model::RecordStore& records = m_run->index.records();
     const VirtualTime now = m_run->index.now();
     const VirtualTime sent = out.time - VirtualTime::ofMs(call.requestDelayMs);
+
     out.verb = verbOfCall(clientCall.opcode);
     const std::string& path = m_run->index.tables().text(clientCall.path);
     const bool hasOperations = trace::hasOperations(clientCall.opcode);
     out.target = toQString(hasOperations ? trace::summarizeOperations(path) : path);
     if (hasOperations) out.operations = toQString(path).split(u'\n', Qt::SkipEmptyParts);
+
     const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run->index.shownState().seq();
     const VirtualTime receivedAt =
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
     out.latency = std::min(receivedAt, now) - sent;
     out.latencyText = durationText(out.latency);
+
     if (receivedAt > now) {
         out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
         return;
@@ -197,19 +205,24 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
 
     if (codec::isWriteOpcode(clientCall.opcode)) out.zxid = response->zxid;
     tree::ErrorCode error = response->error;
+
+    // The response to a failed multi has no error in its header, so only the transaction shows the outcome.
     if (error == tree::ErrorCode::Ok && analysis::verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
         const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run->index.tables());
-        const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
-        if (!txn) {  // The response to a failed multi has no error in its header.
+        if (!txn) {
             out.status = views::CardResponseStatus::Outdated;
             out.result = CallStrings::tr("result not recorded");
             return;
         }
+
+        const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
         if (multi && multi->hasFailed()) std::tie(out.failedOperation, error) = failureOf(*multi);
     }
+
     const bool succeeded = error == tree::ErrorCode::Ok;
     out.status = succeeded ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
     out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
+
     if (out.failedOperation < 0 || out.failedOperation >= out.operations.size()) return;
     out.result = CallStrings::tr("%1: %2 (operation %3 of %4)")
                      .arg(out.operations[out.failedOperation], out.result, QString::number(out.failedOperation + 1),
@@ -225,6 +238,7 @@ void CallFormatter::formatExpiry(const model::ClientCallEntry& call, const trace
     const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
     const bool isCommitted = isCommittedExpiry(records.at(call.beginSeq), expired.session, m_run->index);
+
     out.target =
         isCommitted ? CallStrings::tr("leader expires the session") : CallStrings::tr("leader proposes an expiry");
     out.status = isCommitted ? views::CardResponseStatus::Failure : views::CardResponseStatus::Unknown;
@@ -244,18 +258,22 @@ void CallFormatter::formatDisconnect(const model::ClientCallEntry& call, const t
     const Text& why = m_run->index.tables().translatableText(disconnected.reason);
     const analysis::ConnectionSpan* span = m_run->clients.sessions.connection(disconnected.connection);
     const bool isAttempt = !disconnected.session || (span && !span->session);
+    const bool isExpired = why.phrase == Phrase::SessionExpired;
+    const bool isRefused = !disconnected.session || isExpired;
+
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    const bool isRefused = !disconnected.session || why.phrase == Phrase::SessionExpired;
     out.status = isRefused ? views::CardResponseStatus::Failure : views::CardResponseStatus::Outdated;
     if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
-    if (const auto* broken =
-            call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run->index.records().at(call.endSeq)) : nullptr) {
-        out.result = broken->source == trace::CommandSource::User ? CallStrings::tr("dropped by you")
-                                                                  : CallStrings::tr("dropped by the scenario");
+
+    const auto* dropCommand =
+        call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run->index.records().at(call.endSeq)) : nullptr;
+    if (dropCommand) {
+        out.result = dropCommand->source == trace::CommandSource::User ? CallStrings::tr("dropped by you")
+                                                                       : CallStrings::tr("dropped by the scenario");
+    } else if (isExpired) {
+        out.result = CallStrings::tr("refused: session expired");
     } else if (isRefused) {
-        out.result = why.phrase == Phrase::SessionExpired
-                         ? CallStrings::tr("refused: session expired")
-                         : CallStrings::tr("refused (restart the client): %1").arg(translated(why));
+        out.result = CallStrings::tr("refused (restart the client): %1").arg(translated(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionReconnected || why.phrase == Phrase::ClientClosed)) {
         out.result = CallStrings::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
@@ -267,12 +285,12 @@ void CallFormatter::formatDisconnect(const model::ClientCallEntry& call, const t
 
 void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     const NodeSet cut = fault.unreachableNodes;
-    const bool isFinished = cut.empty() && fault.delay.us == 0;
-    out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
-    out.status = isFinished ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
+    const bool isCleared = cut.empty() && fault.delay.us == 0;
+    out.target = isCleared ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
+    out.status = isCleared ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
     const bool isIsolated = m_run->index.membership().allMembers().without(cut).empty();
 
-    if (isFinished) {
+    if (isCleared) {
         out.result = CallStrings::tr("can reach all servers");
     } else if (isIsolated) {
         out.result = CallStrings::tr("isolated from all servers");
@@ -285,19 +303,20 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
 
 CallText CallFormatter::format(const model::ClientCallEntry& call) {
     const trace::Record& record = m_run->index.records().at(call.beginSeq);
-    const trace::Tables& tables = m_run->index.tables();
+
     CallText out;
     out.time = record.at;
     out.session = sessionOf(call);
     out.clientName = model::clientListName(out.session, m_run->clients.requests);
     out.status = views::CardResponseStatus::Success;
     const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
+
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
         out.status = views::CardResponseStatus::Pending;
         formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
-        out.target = toQString(tables.text(fired->path));
+        out.target = toQString(m_run->index.tables().text(fired->path));
         out.result = watchEventText(fired->type);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");

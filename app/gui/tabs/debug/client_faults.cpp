@@ -18,6 +18,7 @@ using namespace Qt::StringLiterals;
 
 std::optional<model::PlacedClient> findClientByName(const std::string& name, const model::Run& run) {
     if (name.empty()) return std::nullopt;
+
     const std::vector<model::PlacedClient> clients = model::clientsAt(run.index.shownState(), run.clients.requests);
     const auto found = std::ranges::find(clients, name, &model::PlacedClient::name);
     return found == clients.end() ? std::nullopt : std::optional(*found);
@@ -33,6 +34,7 @@ ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context, QWidget* p
     auto* head = ui::hbox({{m_title, 1}, m_location});
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
+
     for (const QString& name : {u"faultBreak"_s, u"faultDropResponse"_s, u"faultExpire"_s, u"faultDelay"_s,
                                 u"faultCut"_s, u"faultCutAll"_s, u"faultCrash"_s, u"faultHeal"_s}) {
         auto* button = ui::named(new ui::PageButton({}, this), name);
@@ -43,6 +45,7 @@ ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context, QWidget* p
         m_buttons.append(button);
     }
     m_column->addStretch(1);
+
     // This fault has no visible effect until the client writes.
     connect(&context.live, &model::LiveStatus::commandFinished, this, [this](const command::Command& command, bool ok) {
         if (ok && m_commands[DropResponse] == command)
@@ -50,6 +53,7 @@ ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context, QWidget* p
                 tr("The client's next write will be committed, and its response will be "
                    "dropped. To cancel, break its connection."));
     });
+
     updateButtonStyle(false);
     ui::onEvent(this, QEvent::Resize, [this] { refresh(); });
 }
@@ -67,11 +71,11 @@ void ClientFaultPanel::trigger(ButtonId id) {
     if (m_commands[id]) m_context.sink.submit(*m_commands[id]);
 }
 
-void ClientFaultPanel::configureButton(ButtonId id, const views::ClientMenuItem& action,
-                                       const QString& disabledReason) {
+void ClientFaultPanel::configureButton(ButtonId id, const views::ClientMenuItem& action, const QString& obstacle) {
     ui::PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
+
     // If the button's note does not fit, replace it with a space. A non-empty note keeps the label left-aligned like
     // those of the other buttons.
     constexpr int NonTextWidth = 66;  // padding, icon and gaps of a button
@@ -79,6 +83,9 @@ void ClientFaultPanel::configureButton(ButtonId id, const views::ClientMenuItem&
                        QFontMetrics(ui::uiFont(ui::FontSize::Body)).horizontalAdvance(action.text) +
                        QFontMetrics(ui::uiFont(ui::FontSize::Small)).horizontalAdvance(action.hint);
     button.setNote(needed <= button.width() && !action.hint.isEmpty() ? action.hint : u" "_s);
+
+    QString disabledReason = m_context.sink.disabledReason(action.command);
+    if (disabledReason.isEmpty()) disabledReason = obstacle;
     button.setEnabled(disabledReason.isEmpty());
     button.setToolTip(disabledReason.isEmpty() ? model::commandText(action.command) : disabledReason);
     m_commands[id] = disabledReason.isEmpty() ? std::optional(action.command) : std::nullopt;
@@ -87,73 +94,74 @@ void ClientFaultPanel::configureButton(ButtonId id, const views::ClientMenuItem&
 void ClientFaultPanel::updateClientButtons(const model::PlacedClient* client) {
     const model::ClusterState& now = m_context.run.index.shownState();
     const bool isUnnamed = client && !command::isValidClientName(client->name);
+
     // Use the selected name even if the client has no session. An isolated client loses its session, but the user must
     // still be able to restore its network.
     const std::string& selected = m_context.run.viewState.selectedClient();
     const std::string name = command::isValidClientName(selected) ? selected : std::string("client");
     const ConnectionId externalConnection = client && client->isExternal ? client->connection : ConnectionId();
-    const bool hasSelection = !selected.empty();
+
+    // Why a button may be disabled. Each reason is empty if it does not apply.
     const QString noSessionText =
-        hasSelection ? tr("This client has no session.") : tr("Select a client in the Sessions list first.");
+        selected.empty() ? tr("Select a client in the Sessions list first.") : tr("This client has no session.");
     const QString noClientReason = client ? QString() : noSessionText;
     const QString noSessionReason = client && !client->sessionLostAt ? QString() : noSessionText;
     const QString disconnectedReason =
         client && !client->connection ? tr("This client is not connected.") : noClientReason;
-    const QString unnamedReason = isUnnamed ? tr("This client needs a name before commands can refer to it. "
-                                                 "Double-click it in the Sessions list to name it.")
-                                            : QString();
-    const auto disabledReason = [&](const command::Command& command, const QString& other) {
-        const QString sinkReason = m_context.sink.disabledReason(command);
-        return sinkReason.isEmpty() ? other : sinkReason;
+    const auto unnamedOr = [isUnnamed](const QString& otherReason) {
+        return isUnnamed ? tr("This client needs a name before commands can refer to it. "
+                              "Double-click it in the Sessions list to name it.")
+                         : otherReason;
     };
+
+    // Three buttons mirror the client's menu. Two of them also work without a name, by session or by connection.
     for (views::ClientMenuItem action : views::clientMenuItems(name, externalConnection, now)) {
         if (std::holds_alternative<command::ExpireSession>(action.command)) {
             const auto entry = now.clients().find(client ? client->connection : ConnectionId());
             if (isUnnamed && entry != now.clients().end())
                 action.command = command::ExpireSession{{}, entry->second.session};
-            configureButton(Expire, action, disabledReason(action.command, noSessionReason));
+            configureButton(Expire, action, noSessionReason);
         }
-        if (action.icon == ui::Icon::Slow)
-            configureButton(Delay, action, disabledReason(action.command, isUnnamed ? unnamedReason : noClientReason));
-        if (action.icon == ui::Icon::Partition && !command::injects(action.command, FaultKind::ClientCut)) {
+
+        if (action.icon == ui::Icon::Slow) configureButton(Delay, action, unnamedOr(noClientReason));
+
+        const bool resetsConnection =
+            action.icon == ui::Icon::Partition && !command::injects(action.command, FaultKind::ClientCut);
+        if (resetsConnection) {
             if (isUnnamed) action.command = model::resetConnectionCommand(client->name, externalConnection);
-            configureButton(ResetConnection, action, disabledReason(action.command, disconnectedReason));
+            configureButton(ResetConnection, action, disconnectedReason);
         }
     }
+
     const command::DropResponse drop{name};
     configureButton(DropResponse, {ui::Icon::Write, tr("Commit the next write, then drop the response"), drop, {}},
-                    disabledReason(drop, isUnnamed ? unnamedReason : disconnectedReason));
+                    unnamedOr(disconnectedReason));
     if (m_buttons[DropResponse]->isElided()) m_buttons[DropResponse]->setPlainText(tr("Drop next write response"));
+
     const NodeId node = client ? client->node : now.nodes().begin()->first;
     const views::ClientMenuItem cut = views::cutClientMenuItem(name, node, now);
     const bool isCut = command::clears(cut.command, FaultKind::ClientCut);
     const QString isolatedReason =
         views::isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
-    const QString cutReason = isCut ? noClientReason : isolatedReason;
-    configureButton(Cut, cut, disabledReason(cut.command, isUnnamed ? unnamedReason : cutReason));
+    configureButton(Cut, cut, unnamedOr(isCut ? noClientReason : isolatedReason));
 
-    const views::ClientMenuItem all = views::isolateClientMenuItem(name, now);
-    const bool heals = command::clears(all.command, FaultKind::ClientCut);
-    const QString isolateReason = heals ? QString() : noClientReason;
-    configureButton(Isolate, all, disabledReason(all.command, isUnnamed ? unnamedReason : isolateReason));
+    const views::ClientMenuItem isolate = views::isolateClientMenuItem(name, now);
+    const bool isIsolated = command::clears(isolate.command, FaultKind::ClientCut);
+    configureButton(Isolate, isolate, unnamedOr(isIsolated ? QString() : noClientReason));
 }
 
 void ClientFaultPanel::updateEnsembleButtons() {
     const model::TraceIndex& index = m_context.run.index;
     const command::Command crash = command::Kill{{command::NodeSelector::leader()}};
     const NodeId leader = index.leader();
-    QString why = m_context.sink.disabledReason(crash);
-    if (why.isEmpty() && !leader) why = tr("There is no leader.");
-    configureButton(
-        Crash,
-        {ui::Icon::Fault, tr("Crash leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
-        why);
-    const auto faults =
-        static_cast<int>(views::activeFaults(index).size()) + (m_context.live.armedTriggerText().isEmpty() ? 0 : 1);
-    why = m_context.sink.disabledReason(command::HealAll{});
-    if (why.isEmpty() && faults == 0) why = tr("There are no active faults.");
+    const QString leaderText = leader ? tr("node %1").arg(leader.value) : tr("none", "a leader");
+    configureButton(Crash, {ui::Icon::Fault, tr("Crash leader"), crash, leaderText},
+                    leader ? QString() : tr("There is no leader."));
+
+    auto faults = static_cast<int>(views::activeFaults(index).size());
+    if (!m_context.live.armedTriggerText().isEmpty()) ++faults;
     configureButton(Heal, {ui::Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)},
-                    why);
+                    faults > 0 ? QString() : tr("There are no active faults."));
 }
 
 void ClientFaultPanel::refresh() {

@@ -32,7 +32,8 @@ public:
 private:
     enum ButtonId { ResetConnection, DropResponse, Expire, Delay, Cut, Isolate, Crash, Heal, ButtonCount };
 
-    void configureButton(ButtonId id, const views::ClientMenuItem& action, const QString& disabledReason);
+    /// Disables the button if the run refuses its command, or else if `obstacle` gives a reason.
+    void configureButton(ButtonId id, const views::ClientMenuItem& action, const QString& obstacle);
     void updateClientButtons(const model::PlacedClient* client);
     void updateEnsembleButtons();
     void trigger(ButtonId id);

@@ -49,10 +49,12 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
       m_exportTask(m_hooks.history,
                    [this](const Error& error) { ui::showWarning(this, tr("Export failed"), translated(error)); }) {
     setObjectName(u"debugTab"_s);
+
     auto* rule = new QWidget;
     rule->setFixedHeight(1);
     rule->setBackgroundRole(QPalette::Mid);
     rule->setAutoFillBackground(true);
+
     ui::vbox(this, ui::NoMargins, {createToolbar(), rule, m_notice, m_verdict})->setSpacing(0);
 
     connect(m_verdict, &VerdictBar::exportRequested, this, &DebugTab::exportFailure);
@@ -95,12 +97,14 @@ QWidget* DebugTab::createToolbar() {
 
     auto* toolbar = new QWidget;
     ui::hbox(toolbar, {16, 0, 16, 0}, {m_switch, {m_search, 3}, m_range, ui::Spacer{}, {m_address, 5}})->setSpacing(8);
+
     const auto fit = [this, toolbar] {
         toolbar->setFixedHeight(ui::scaled(ConnectStringBar::Height));
         fitSearchHint();
         m_search->setMinimumWidth(ui::scaled(MinSearchWidth));
         m_search->setMaximumWidth(ui::scaled(MaxSearchWidth));
     };
+
     fit();
     ui::onFontChange(toolbar, fit);
     return toolbar;
@@ -127,6 +131,7 @@ QWidget* DebugTab::createPage(Page page) {
         connect(test, &FaultTestPage::openRequested, this, m_hooks.openFile);
         return test;
     }
+
     if (!m_hasSessions) return createUnavailablePage();
 
     if (page == Page::Programs) {
@@ -180,7 +185,9 @@ void DebugTab::updateBars() {
     m_notice->setVisible(hasNotice);
     m_verdict->setVisible(showsEnsemble && m_hasSeenVerdict);
 
-    if (isVisible() && m_hasSessions && std::exchange(m_framedPage, m_page) != m_page)
+    // The window follows only while the tab is visible.
+    if (!isVisible() || !m_hasSessions) return;
+    if (std::exchange(m_framedPage, m_page) != m_page)
         m_hooks.setEnsembleShown(showsEnsemble, m_page == Page::Programs);
 }
 

@@ -63,18 +63,22 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks)
       m_replica(context.run.index.nodes().begin()->first) {
     setObjectName(u"debugPage"_s);
     setFocusProxy(m_requests);
+
     m_overview->setObjectName(u"ensembleSketch"_s);
     m_overview->setMinimumWidth(1);  // The column determines the width.
     m_overview->setCompact(true);
     m_overview->setRequestTracker(context.run.clients.requests);
+
     (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);
     auto* middle = new QSplitter(Qt::Vertical);
     middle->setHandleWidth(SplitterHandleWidth);
     ui::addPanes(*middle, {{createSessionPane(), 1}, {m_requests, 1}});
     middle->setSizes({ui::scaled(SessionsHeight), ui::scaled(2 * SessionsHeight)});
+
     m_columns->setHandleWidth(SplitterHandleWidth);
     ui::addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeSurface({m_overview, {m_faults, 1}})});
     ui::vbox(this, ui::NoMargins, {m_columns});
+
     connect(m_requests, &RequestView::explanationRequested, this, &DebugPage::explanationRequested);
     connect(m_sessions, &views::SessionView::znodeSelected, this, m_hooks.goToZnode);
     connect(&context.run.index, &model::TraceIndex::updated, this, &DebugPage::refreshLater);
@@ -83,6 +87,7 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks)
                               &model::LiveStatus::armedTriggerChanged, &model::LiveStatus::ensembleFailed})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.viewState, &model::ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
+
     ui::onFontChange(this, [this, middle] {
         middle->setSizes({window()->height() / 4, window()->height() / 2});
         applyStyle();
@@ -94,6 +99,7 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks)
 QWidget* DebugPage::createSessionPane() {
     if (m_context.run.index.settings().coverage.state == trace::Evidence::Inferred)
         m_title->setText(tr("Sessions (ephemeral znodes and watches inferred)"));
+
     m_title->setContentsMargins(16, 0, 16, 0);
     m_programCount->setContentsMargins(0, 0, 12, 0);
     applyStyle();
@@ -115,9 +121,11 @@ void DebugPage::setFilter(const QString& text) {
 
 void DebugPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
+
     QWidget* znodes = m_hooks.takeZnodePanel();
     m_znodeContainer->layout()->addWidget(znodes);
     znodes->show();
+
     refresh();
 }
 
@@ -137,8 +145,10 @@ void DebugPage::applyStyle() {
 void DebugPage::layoutFaultColumn() {
     const bool isCompact = height() < ui::scaled(CompactDebugHeight);
     m_faults->updateButtonStyle(isCompact);
+
     // A recording accepts no faults, so the overview gets the whole column.
     if (m_context.live.capabilities().isReadOnly) return m_faults->hide();
+
     const int available = height() - m_faults->minimumSizeHint().height();
     m_overview->setVisible(available >= ui::scaled(MinOverviewHeight));
     m_overview->setFixedHeight(
@@ -159,8 +169,10 @@ void DebugPage::refreshLater() {
 
 void DebugPage::refresh() {
     if (!isVisible()) return;
+
     QElapsedTimer work;
     work.start();
+
     const model::TraceIndex& index = m_context.run.index;
     m_replica = model::replicaToShow(index, m_replica);
     m_sessions->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{}));
@@ -168,11 +180,15 @@ void DebugPage::refresh() {
     m_sessions->refresh(m_replica);
     m_lock->refresh();
     m_requests->refresh();
+
     const int programs = m_sessions->connectedProgramCount();
     m_programCount->setText(programs == 0 ? tr("No programs connected")
                                           : tr("%n program(s) connected", nullptr, programs));
+
     followPrograms();
     m_faults->refresh();
+
+    // Back off if refreshes are slow.
     const auto idleMs = static_cast<int>(work.elapsed()) * DebugIdleFactor;
     if (idleMs > DebugRefreshMs) m_refreshTimer.start(idleMs);
 }
@@ -185,13 +201,17 @@ void DebugPage::followPrograms() {
     const std::string selected = run.viewState.selectedClient();
     const model::ClusterState& state = run.index.liveState();
     const std::vector<model::PlacedClient> clients = model::clientsAt(state, run.clients.requests);
+
     std::map<ConnectionId, std::string> programs;
     for (const model::PlacedClient& client : clients)
         if (client.isExternal && !client.name.empty()) programs[client.connection] = client.name;
-    const bool mayReturn = std::ranges::count(clients, selected, &model::PlacedClient::name) > 0 ||
-                           state.faults().ofClient(selected).isActive() ||
-                           run.clients.requests.hasClientStarted(selected) || !state.leader() || !run.index.isLive();
+
+    const bool isPresent = std::ranges::count(clients, selected, &model::PlacedClient::name) > 0;
+    const bool cannotReconnect = state.faults().ofClient(selected).isActive() || !state.leader();
+    const bool mayReturn =
+        isPresent || cannotReconnect || run.clients.requests.hasClientStarted(selected) || !run.index.isLive();
     if (std::exchange(m_followedClient, selected) != selected || mayReturn) m_absentSince = run.index.now();
+
     if (programs.empty()) return;
     if (selected.empty()) return run.viewState.selectClient(programs.begin()->second);
     if (run.index.now() > m_absentSince + ReconnectTime) run.viewState.selectClient(programs.rbegin()->second);

@@ -21,6 +21,7 @@ LockStatusBar::LockStatusBar(const model::ViewContext& context, const std::funct
                              QWidget* parent)
     : QWidget(parent), m_context(context), m_label(ui::named(new ui::WrappedLabel(this), u"lockWords"_s)) {
     m_label->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+
     QToolButton* button = ui::makeToolButton(u"showLock"_s, tr("Show lock"), {}, this);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
     ui::hbox(this, {16, 4, 8, 4}, {{m_label, 1}, button});
@@ -30,6 +31,7 @@ LockStatusBar::LockStatusBar(const model::ViewContext& context, const std::funct
 QString LockStatusBar::holdersText(const model::LockState& lock) {
     constexpr qsizetype MaxListedHolders = 4;
     const QString path = abbreviated(toQString(lock.path));
+
     QStringList holders;
     QString dataText;
     for (const model::LockEntry& entry : lock.queue) {
@@ -37,9 +39,13 @@ QString LockStatusBar::holdersText(const model::LockState& lock) {
         holders << abbreviated(entry.clientLabel);
         dataText = entry.data;
     }
-    if (const QString deadlock = model::describeDeadlock(lock); holders.isEmpty())
+
+    if (holders.isEmpty()) {
+        const QString deadlock = model::describeDeadlock(lock);
         return deadlock.isEmpty() ? tr("Lock %1 is not held.").arg(path)
                                   : tr("Lock %1 is not held (%2).").arg(path, deadlock);
+    }
+
     if (holders.size() > MaxListedHolders)
         return tr("%n client(s) share lock %1.", nullptr, static_cast<int>(holders.size())).arg(path);
     if (holders.size() > 1) return tr("%1 share lock %2.").arg(QLocale().createSeparatedList(holders), path);
@@ -52,6 +58,8 @@ QString LockStatusBar::holdersText(const model::LockState& lock) {
 void LockStatusBar::refresh() {
     model::Run& run = m_context.run;
     const VirtualTime now = run.index.now();
+
+    // Show the lock that a client has lost, or else the one that was acquired last.
     const std::vector<model::LockHold>& holds = run.clients.locks.lockHolds();
     const std::vector<model::LostLock> losses = model::lostLocks({}, run.index, run.clients);
     const auto lost = std::ranges::find_if(losses, &model::LostLock::hasLockRecipeName);
@@ -59,22 +67,27 @@ void LockStatusBar::refresh() {
     const auto newest = std::find_if(holds.rbegin(), holds.rend(), [&](const model::LockHold& each) {
         return each.hasLockRecipeName && each.acquiredAt <= now && (!isLost || each.path == lost->path);
     });
+
     bool isDeadlocked = false;
     if (newest != holds.rend()) {
         const model::LockState lock = model::lockStateOf(newest->path, run.index, run.clients);
         m_path = lock.path;
         isDeadlocked = std::ranges::any_of(lock.queue, &model::LockEntry::isDeadlocked);
+
         QString message =
             model::newestReplica(run.index)
                 ? holdersText(lock)
                 : tr("No server is running, so the holder of lock %1 is unknown.").arg(abbreviated(toQString(m_path)));
+
         if (isLost)
             message += u'\n' + tr("%1 lost the lock earlier. %2", "client name, explanation")
                                    .arg(lost->clientLabel, model::describeLostLock(*lost));
         m_label->setWrappedText(message);
     }
+
     setVisible(newest != holds.rend());
     run.viewState.selectLock(isLost ? m_path : std::string());
+
     const bool warns = isDeadlocked || (isLost && lost->activeUntil.isNever());
     if (std::exchange(m_showsWarning, warns) != warns) update();
 }

@@ -22,14 +22,17 @@ VerdictBar::VerdictBar(model::Run& run, QWidget* parent)
       m_message(ui::named(new ui::WrappedLabel(this), u"verdictMessage"_s)),
       m_faults(ui::named(new ui::WrappedLabel(this), u"verdictFaults"_s)) {
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
+
     QToolButton* goToFailure = ui::makeToolButton(u"goToFailure"_s, tr("Go to failure"), {}, this);
     connect(goToFailure, &QToolButton::clicked, this, [this] {
         m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time});
         emit failureShown();
     });
+
     QToolButton* exportPage = ui::makeToolButton(u"exportFailure"_s, tr("Export"),
                                                  tr("Save this failure as a web page for a bug report"), this);
     connect(exportPage, &QToolButton::clicked, this, &VerdictBar::exportRequested);
+
     auto* texts = new QWidget(this);
     ui::vbox(texts, ui::NoMargins, {m_message, m_faults})->setSpacing(2);
     ui::hbox(this, {26, 6, 8, 6}, {{texts, 1}, goToFailure, exportPage});
@@ -41,10 +44,12 @@ void VerdictBar::refresh() {
     constexpr qsizetype MaxMessageLength = 240;
     const HistoryExtent& extent = m_run.index.extent();
     const auto& faults = extent.verdict->faults;
+
     const QString text = toQString(extent.verdict->message);
     m_message->setFont(ui::uiFont(ui::FontSize::Body, true));
     m_message->setWrappedText(tr("Failed: %1").arg(abbreviated(text.simplified(), MaxMessageLength)));
     m_message->setToolTip(text);
+
     QStringList shown;
     for (const auto& each : std::span(faults).last(std::min(faults.size(), MaxShownFaults)))
         shown << tr("%1 at %2", "a fault and its time")

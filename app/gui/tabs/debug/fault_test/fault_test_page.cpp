@@ -54,35 +54,39 @@ FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session)
     m_command->setAccessibleName(tr("Command"));
     m_equivalent->setAccessibleName(tr("Equivalent command"));
     m_run->setCompact(true);
+
     QLayout* top = ui::hbox({ui::muted(new ui::Label(m_command->accessibleName())), {m_command, 1}, options, m_run});
     top->setContentsMargins(16, 6, 16, 6);
     top->setSpacing(12);
+
     ui::hbox(m_equivalentBar, {16, 6, 16, 6},
              {ui::muted(new ui::Label(m_equivalent->accessibleName())),
               {m_equivalent, 1},
               m_equivalent->makeCopyButton(tr("Copy the command"))})
         ->setSpacing(12);
+
     auto* columns = new QSplitter;
     columns->setHandleWidth(4);
     ui::addPanes(*columns, {{createResults(), 1}, {m_details, 1}});
-    columns->setSizes({8400, 4400});
+    columns->setSizes({8400, 4400});  // Only the ratio matters.
     ui::vbox(this, ui::NoMargins, {top, {columns, 1}, m_equivalentBar})->setSpacing(0);
     setFocusProxy(m_command);
+
     connect(options, &QPushButton::clicked, this, &FaultTestPage::showOptions);
     connect(m_run, &QPushButton::clicked, this, [this] {
-        if (m_session->isRunning()) {
-            m_session->cancel();
-        } else {
-            m_session->start();
-        }
+        if (m_session->isRunning()) return m_session->cancel();
+        m_session->start();
     });
+
     connect(m_command, &QLineEdit::returnPressed, this, [this] {
         if (!m_session->isRunning()) m_run->click();
     });
+
     connect(m_command, &QLineEdit::textChanged, this, &FaultTestPage::refresh);
     connect(m_session.get(), &FaultTestSession::changed, this, &FaultTestPage::refresh);
     connect(m_grid, &ResultGrid::doubleClicked, m_details, &RunDetails::openRecording);
     connect(m_details, &RunDetails::openRequested, this, &FaultTestPage::openRequested);
+
     ui::onFontChange(this, [this] { refresh(); });
     refresh();
 }
@@ -92,10 +96,12 @@ QWidget* FaultTestPage::createResults() {
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setFixedHeight(6);
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
+
     m_notes->setAccessibleName(tr("Notes"));
     m_notes->setReadOnly(true);
     m_notes->setTabChangesFocus(true);
     m_notes->setFrameShape(QFrame::NoFrame);
+
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
@@ -136,6 +142,7 @@ void FaultTestPage::refresh() {
     m_progress->setVisible(isRunning);
     m_progress->setRange(0, m_session->progress()[u"total"].toInt(1));
     m_progress->setValue(m_session->progress()[u"done"].toInt());
+
     std::map<testing::FaultOutcome, int> counts;
     for (const QJsonObject& run : m_session->runs())
         if (!isLeftOut(run)) ++counts[outcomeOf(run)];
@@ -151,6 +158,7 @@ void FaultTestPage::refresh() {
     if (counts.contains(testing::FaultOutcome::Unsafe))
         notes.prepend(
             tr("Unsafe means that two instances led at the same time, or that the invariant command failed."));
+
     if (m_notes->toPlainText() != notes.join(u'\n')) m_notes->setPlainText(notes.join(u'\n'));
     constexpr int NoteLines = 3;
     m_notes->setFixedHeight(NoteLines * m_notes->fontMetrics().lineSpacing() +

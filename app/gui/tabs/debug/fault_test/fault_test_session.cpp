@@ -33,6 +33,7 @@ QStringList faultTestArguments() {
                                 u"faults"_s, u"max-time"_s, u"timeout"_s, u"session-timeout"_s, u"accepted"_s})
         if (const QString value = faultTestSetting(name); !value.isEmpty()) out << u"--"_s + name << value;
     if (!faultTestSetting(u"allow-errors"_s).isEmpty()) out << u"--allow-errors"_s;
+
     const QString command = faultTestSetting(u"command"_s);
     const QStringList words = command.split(u' ', Qt::SkipEmptyParts);
     const bool needsShell = shellCommand(words) != words.join(u' ') || words.value(0).contains(u'=');
@@ -47,6 +48,10 @@ QString faultTestCommandLine(const QString& directory, const QStringList& argume
 testing::FaultOutcome outcomeOf(const QJsonObject& run) {
     return parseEnum<testing::FaultOutcome>(run[u"outcome"].toString().toStdString())
         .value_or(testing::FaultOutcome::NotRun);
+}
+
+bool isOpenFailure(const QJsonObject& run) {
+    return testing::isFailure(outcomeOf(run)) && !run[u"accepted"].toBool();
 }
 
 bool isLeftOut(const QJsonObject& run) {
@@ -88,6 +93,7 @@ Result<void> FaultTestSession::prepareExample() {
     if (!m_exampleDirectory->isValid())
         return plainError(
             tr("cannot create a directory in %1: %2").arg(QDir::tempPath(), m_exampleDirectory->errorString()));
+
     return saveExample(exampleDirectory());
 }
 
@@ -120,10 +126,11 @@ void FaultTestSession::readLines() {
 
 void FaultTestSession::apply(const QJsonObject& object) {
     const QString type = object[u"type"].toString();
+    const int index = object[u"index"].toInt();
     if (type == u"progress") m_progress = object;
     if (type == u"report") onReport(object);
-    if (type == u"run" && object[u"index"].toInt() < m_runs.size()) m_runs[object[u"index"].toInt()] = object;
-    if (m_selectedRun < 0 && testing::isFailure(outcomeOf(object))) m_selectedRun = object[u"index"].toInt();
+    if (type == u"run" && index < m_runs.size()) m_runs[index] = object;
+    if (m_selectedRun < 0 && testing::isFailure(outcomeOf(object))) m_selectedRun = index;
 
     if (type == u"plan") {
         for (const auto& run : object[u"runs"].toArray())
@@ -136,8 +143,7 @@ void FaultTestSession::apply(const QJsonObject& object) {
 /// The run that was selected when it failed may have been cleared or accepted since.
 void FaultTestSession::onReport(const QJsonObject& report) {
     m_report = report;
-    const QJsonObject selected = m_runs.value(m_selectedRun);
-    if (testing::isFailure(outcomeOf(selected)) && !selected[u"accepted"].toBool()) return;
+    if (isOpenFailure(m_runs.value(m_selectedRun))) return;
 
     const QJsonValue firstRun = report[u"findings"][0][u"runs"][0];
     if (firstRun.isObject()) m_selectedRun = firstRun[u"index"].toInt();
@@ -177,9 +183,11 @@ QStringList FaultTestSession::acceptanceLinesOf(qsizetype run) const {
 
 Result<QString> FaultTestSession::accept(qsizetype run) {
     if (faultTestSetting(u"accepted"_s).isEmpty()) setFaultTestSetting(u"accepted"_s, u"accepted-findings.txt"_s);
+
     const QString file = absolutePath(faultTestSetting(u"accepted"_s));
     const QStringList lines = acceptanceLinesOf(run);
     QS_TRY(testing::addAcceptedFindings(file, lines));
+
     for (QJsonObject& each : m_runs)
         if (lines.contains(each.value(u"acceptLine").toString())) each.insert(u"accepted", true);
     emit changed();

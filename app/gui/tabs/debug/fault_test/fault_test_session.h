@@ -21,6 +21,8 @@ QStringList faultTestArguments();
 QString faultTestCommandLine(const QString& directory, const QStringList& arguments);
 
 testing::FaultOutcome outcomeOf(const QJsonObject& run);
+/// Returns true if the run has failed, and the user has not accepted the failure.
+bool isOpenFailure(const QJsonObject& run);
 /// Returns true if the user has not asked for the run, as opposed to a run that exceeds a limit.
 bool isLeftOut(const QJsonObject& run);
 

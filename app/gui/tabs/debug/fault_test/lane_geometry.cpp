@@ -109,6 +109,7 @@ LaneGeometry LaneLayout::layOut() {
     m_y = hasMarkers ? m_margin + m_lineHeight + m_gap : m_margin;
     const qreal left = std::ceil(titleWidth) + 2 * m_margin;
     m_out.plot = QRectF(left, m_y, std::max(m_width - left - 2 * m_margin, 1.0), 0);
+
     for (const Lane& lane : m_lanes.lanes)
         addLane(lane);
     m_out.plot.setBottom(m_y);
@@ -153,6 +154,7 @@ void LaneLayout::addBars(const std::vector<LaneSpan>& spans, qreal height) {
         // Two neighbors share the space between them.
         const qreal left = i == 0 ? m_out.plot.left() : (xOf(spans[i - 1].to) + box.left()) / 2;
         const qreal right = i + 1 == spans.size() ? m_out.plot.right() : (box.right() + xOf(spans[i + 1].from)) / 2;
+
         const qreal inset = 2 * m_gap;
         const qreal labelWidth = std::ceil(m_metrics.horizontalAdvance(Lanes::titleOf(span.kind))) + 1;
         const qreal before = std::min(labelWidth, box.left() - inset - left);
@@ -184,6 +186,7 @@ void LaneLayout::addTicks() {
     const VirtualTime origin = originOf(m_lanes);
     const double from = views::inSeconds(m_lanes.start - origin);
     const double to = views::inSeconds(m_lanes.end - origin);
+
     const int maxTicks = std::max(1, static_cast<int>(m_out.plot.width()) / ui::scaled(48));
     if (to > from) {
         const double step = views::timeTickInterval(to - from, maxTicks);

@@ -8,6 +8,7 @@
 #include <QPushButton>
 #include <QTabWidget>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/debug/fault_test/fault_test_session.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -27,14 +28,16 @@ QWidget* faultChoices() {
 
     const QStringList saved = faultTestSetting(u"faults"_s).split(u',', Qt::SkipEmptyParts);
     for (const RequestFault fault : AllRequestFaults) {
-        auto* box = ui::named(new QCheckBox(testing::faultTitle(fault)), QString::fromUtf8(toString(fault)));
+        auto* box = ui::named(new QCheckBox(testing::faultTitle(fault)), toQString(fault));
         box->setChecked(saved.isEmpty() || saved.contains(box->objectName()));
         grid->addWidget(box, grid->count() / Columns, grid->count() % Columns);
+
         QObject::connect(box, &QCheckBox::clicked, [out, box] {
             QStringList chosen;
             for (const QCheckBox* each : out->findChildren<QCheckBox*>())
                 if (each->isChecked()) chosen << each->objectName();
-            if (chosen.isEmpty()) return box->setChecked(true);
+
+            if (chosen.isEmpty()) return box->setChecked(true);  // A test needs at least one fault.
             setFaultTestSetting(u"faults"_s,
                                 chosen.size() == std::ssize(AllRequestFaults) ? QString() : chosen.join(u','));
         });

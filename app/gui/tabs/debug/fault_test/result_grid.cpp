@@ -60,20 +60,25 @@ public:
         }
         endResetModel();
     }
+
     static std::pair<int, int> cellOf(const QJsonObject& run) {
         const auto fault = parseEnum<RequestFault>(run[u"fault"].toString().toStdString());
         return {run[u"point"].toInt(), 1 + static_cast<int>(fault.value_or(RequestFault::RequestLost))};
     }
+
     /// Returns the index of the cell's run, or -1 if it has none.
     qsizetype runAt(const QModelIndex& cell) const { return m_rows.value(cell.row()).value(cell.column(), -1); }
 
     QVariant data(const QModelIndex& cell, int role) const override {
-        const QJsonObject run =
-            m_session.runs().value(cell.column() == 0 ? m_rows.at(cell.row()).first() : runAt(cell));
+        // The title of a row comes from its first run.
+        const qsizetype index = cell.column() == 0 ? m_rows.at(cell.row()).first() : runAt(cell);
+        const QJsonObject run = m_session.runs().value(index);
+
         if (role == Qt::UserRole) return run;
         if (run.isEmpty()) return {};
         if (role == Qt::ToolTipRole) return Qt::convertFromPlainText(cell.data().toString(), Qt::WhiteSpaceNormal);
         if (role != Qt::DisplayRole) return {};
+
         if (cell.column() == 0) return run[u"request"].toString();
         return run[u"accepted"].toBool() ? ResultGrid::tr("Accepted", "a finding")
                                          : testing::outcomeTitle(outcomeOf(run));
@@ -118,13 +123,16 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& cell) const override {
         const auto& theme = ui::themeOf(option.palette);
         const QRectF box = QRectF(option.rect).adjusted(3, 5, -3, -6);
+
         painter->save();
         painter->fillRect(option.rect.adjusted(0, option.rect.height() - 1, 0, 0), theme.gridLine);
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setFont(ui::uiFont(ui::FontSize::Table));
         painter->setPen(theme.text);
+
         if (cell.column() == 0) paintRowTitle(*painter, box, cell.data().toString(), theme);
         if (cell.column() > 0 && cell.data().isValid()) paintOutcome(*painter, box, cell, option.palette);
+
         if (option.state.testFlag(QStyle::State_Selected)) {
             // The gap keeps the frame visible around a filled cell.
             ui::drawRoundedRect(*painter, QPen(theme.surface, 5), Qt::NoBrush, box, Radius);
@@ -151,14 +159,16 @@ private:
         const auto& theme = ui::themeOf(palette);
         const QJsonObject run = cell.data(Qt::UserRole).toJsonObject();
         const testing::FaultOutcome outcome = outcomeOf(run);
-        const bool isOpen = testing::isFailure(outcome) && !run[u"accepted"].toBool();
+        const QString title = cell.data().toString();
+
         QRectF icon(0, 0, ui::scaled(16), ui::scaled(16));
         icon.moveCenter(box.center());
+
         if (outcome == Passed) return ui::paintIcon(p, ui::Icon::Checkmark, icon, theme.statusOk);
         if (outcome == NotRun) return ui::drawCircle(p, Qt::NoPen, theme.statusIdle, box.center(), 2);
-        if (!isOpen)
+        if (!isOpenFailure(run))
             return ui::drawText(p, ui::uiFont(ui::FontSize::Small), theme.mutedText, box,
-                                Qt::AlignCenter | Qt::TextWordWrap, cell.data().toString());
+                                Qt::AlignCenter | Qt::TextWordWrap, title);
 
         const auto styleOfFailure = [&] {
             if (outcome == Unsafe) return std::tuple(ui::Icon::Warning, theme.surface, theme.statusError);
@@ -168,11 +178,12 @@ private:
         };
         const auto [symbol, color, fill] = styleOfFailure();
         ui::drawRoundedRect(p, Qt::NoPen, fill, box, Radius);
-        const qreal width = p.fontMetrics().horizontalAdvance(cell.data().toString()) + 4;
-        if (width + icon.width() + 4 <= box.width()) {
-            icon.translate(-width / 2, 0);
-            ui::drawText(p, p.font(), color, box.adjusted(icon.width() + 4, 0, 0, 0), Qt::AlignCenter,
-                         cell.data().toString());
+
+        // The title follows the icon if both fit.
+        const qreal titleWidth = p.fontMetrics().horizontalAdvance(title) + 4;
+        if (titleWidth + icon.width() + 4 <= box.width()) {
+            icon.translate(-titleWidth / 2, 0);
+            ui::drawText(p, p.font(), color, box.adjusted(icon.width() + 4, 0, 0, 0), Qt::AlignCenter, title);
         }
         paintIcon(p, symbol, icon, color);
     }
@@ -187,26 +198,32 @@ ResultGrid::ResultGrid(FaultTestSession& session) {
     setHorizontalHeader(new ResultHeader(this));
     setModel(results);
     setItemDelegate(new ResultDelegate(this));
+
     ui::setUpPlainTable(*this, SingleSelection);
     setSelectionBehavior(SelectItems);
     setFrameShape(NoFrame);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+
     QPalette colors;
     colors.setColor(QPalette::Highlight, Qt::transparent);  // The delegate marks the selection.
     setPalette(colors);
+
     const auto showSelection = [this, results, &session] {
         viewport()->update();
         if (results->runAt(currentIndex()) == session.selectedRun() || session.selectedRun() < 0) return;
         const auto [row, column] = ResultModel::cellOf(session.runs().at(session.selectedRun()));
         setCurrentIndex(results->index(row, column));
     };
+
     const auto showPlan = [this, results, &session] {
         results->reload();
         hideUnusedSections(session.runs());
         layoutCells();
     };
+
     showPlan();
     showSelection();
+
     connect(&session, &FaultTestSession::planChanged, this, showPlan);
     connect(&session, &FaultTestSession::changed, this, showSelection);
     connect(selectionModel(), &QItemSelectionModel::currentChanged, this,
@@ -240,15 +257,15 @@ void ResultGrid::layoutCells() {
     QHeaderView* header = horizontalHeader();
     verticalHeader()->setDefaultSectionSize(ui::scaled(40));
 
-    const int faults = std::max(header->count() - header->hiddenSectionCount() - 1, 1);
-    const int wanted = std::min(ui::scaled(104), (viewport()->width() - ui::scaled(240)) / faults);
-    int rest = viewport()->width();
+    const int faultCount = std::max(header->count() - header->hiddenSectionCount() - 1, 1);
+    const int preferredWidth = std::min(ui::scaled(104), (viewport()->width() - ui::scaled(240)) / faultCount);
+    int remainingWidth = viewport()->width();
     for (int column = 1; column < header->count(); ++column) {
         if (isColumnHidden(column)) continue;
-        setColumnWidth(column, std::max(wanted, header->sectionSizeHint(column)));
-        rest -= columnWidth(column);
+        setColumnWidth(column, std::max(preferredWidth, header->sectionSizeHint(column)));
+        remainingWidth -= columnWidth(column);
     }
-    setColumnWidth(0, std::max(rest, ui::scaled(130)));
+    setColumnWidth(0, std::max(remainingWidth, ui::scaled(130)));
 
     // A short grid leaves the space to what follows it.
     const int scrollBar = header->length() > viewport()->width() ? horizontalScrollBar()->sizeHint().height() : 0;

@@ -35,10 +35,9 @@ QString htmlRow(const QStringList& cells, const QColor& text, const QColor& back
 }
 
 QString htmlSection(const QString& title, const QString& rows) {
-    return rows.isEmpty()
-               ? rows
-               : u"<p style='margin-bottom:4px'><b>%1</b></p><table width='100%' cellspacing='0' cellpadding='4'>%2</table>"_s
-                     .arg(title, rows);
+    if (rows.isEmpty()) return {};
+    return u"<p style='margin-bottom:4px'><b>%1</b></p><table width='100%' cellspacing='0' cellpadding='4'>%2</table>"_s
+        .arg(title, rows);
 }
 
 /// Returns a link with the title that the Learn tab shows, or an empty string if there is no such lesson.
@@ -57,9 +56,11 @@ QTextBrowser* createTextBlock(const QString& name, const QString& accessibleName
     out->setFrameShape(QFrame::NoFrame);
     out->viewport()->setAutoFillBackground(false);
     out->setOpenLinks(false);
+
     out->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     out->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     out->document()->setDocumentMargin(0);
+
     QObject::connect(out->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, out,
                      [out](const QSizeF& size) { out->setFixedHeight(qCeil(size.height())); });
     return out;
@@ -120,13 +121,13 @@ void RunDetails::refresh() {
 
     // The files of the example are temporary.
     const bool isOwnTest = !m_session.example();
-    const bool isOpenFailure = testing::isFailure(outcomeOf(run)) && !run[u"accepted"].toBool();
     m_save->setEnabled(isOwnTest && !run[u"scenario"].toString().isEmpty());
-    m_accept->setEnabled(isOwnTest && isOpenFailure && !m_session.isRunning());
+    m_accept->setEnabled(isOwnTest && isOpenFailure(run) && !m_session.isRunning());
 
     showHtml(*m_summary, run.isEmpty() ? tr("Select a cell to see what happened in that run.") : summaryOf(run));
     m_lanes->setLanes(testing::Lanes::fromJson(run[u"lanes"]));
     m_lanes->setVisible(run[u"lanes"].isObject());
+
     const QString evidence = evidenceOf(run);
     showHtml(*m_evidence, evidence);
     m_evidence->setVisible(!evidence.isEmpty());
@@ -135,6 +136,7 @@ void RunDetails::refresh() {
 QString RunDetails::summaryOf(const QJsonObject& run) const {
     const auto& theme = ui::themeOf(palette());
     const auto paragraph = [](const QString& text) { return u"<p>%1</p>"_s.arg(text.toHtmlEscaped()); };
+
     QString out = u"<p style='font-size:%1px'><b>%2</b></p>"_s.arg(ui::scaled(17))
                       .arg(run[u"title"].toString(testing::outcomeTitle(outcomeOf(run))).toHtmlEscaped());
     if (!m_result.isEmpty()) out += u"<div style='color:%1'>%2</div>"_s.arg(theme.accent.name(), paragraph(m_result));
@@ -150,6 +152,7 @@ QString RunDetails::summaryOf(const QJsonObject& run) const {
 QString RunDetails::evidenceOf(const QJsonObject& run) const {
     constexpr qsizetype MaxEventLength = 48;
     const auto& theme = ui::themeOf(palette());
+
     QString znodes;
     for (const QJsonValue row : run[u"data"].toArray())
         znodes += htmlRow({row[u"path"].toString(), row[u"expected"].toString(), row[u"actual"].toString()}, theme.text,
@@ -157,6 +160,7 @@ QString RunDetails::evidenceOf(const QJsonObject& run) const {
     if (!znodes.isEmpty())
         znodes.prepend(htmlRow({tr("Znode or output"), tr("Without faults"), tr("With this fault")}, theme.mutedText,
                                theme.surface));
+
     QString events;
     for (int number = 0; const QJsonValue row : run[u"events"].toArray()) {
         const bool isFault = number++ == run[u"faultEvent"].toInt();
@@ -165,10 +169,12 @@ QString RunDetails::evidenceOf(const QJsonObject& run) const {
                            row[u"result"].toString()},
                           isFault ? theme.statusError : theme.text, isFault ? theme.errorTint : theme.surface);
     }
+
     QString output = run[u"output"].toString().toHtmlEscaped();
     if (!output.isEmpty())
         output = u"<tr bgcolor='%1'><td style='white-space:pre-wrap'><code>%2</code></td></tr>"_s.arg(
             theme.surface.name(), output);
+
     return htmlSection(tr("Differences"), znodes) + htmlSection(tr("Requests around the fault"), events) +
            htmlSection(tr("Program output"), output);
 }
@@ -183,6 +189,7 @@ void RunDetails::saveAsTest() {
     const QString source = run[u"scenario"].toString();
     const auto text = io::readFile(nativePath(m_session.absolutePath(source)), MaxScenarioBytes);
     if (!text) return showResult(text.error());
+
     const ui::FileRequest request{ui::FileRequest::Save, tr("Save as a test"), tr("Scenarios (*.scenario)"),
                                   QFileInfo(source).fileName(), m_session.absolutePath({})};
     ui::chooseFile(this, request, [this, run, source, text](const QString& file) {

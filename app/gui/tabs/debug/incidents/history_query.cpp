@@ -74,7 +74,8 @@ bool HistoryQuery::matches(const analysis::TracedRequest& request) const {
     if (isExact()) {
         const bool isAtTime =
             time && time->overlaps(request.receivedAt - RequestTimeTolerance, request.endTime() + RequestTimeTolerance);
-        return isAtTime || request.session == session || (request.zxid != Zxid{} && request.zxid == zxid);
+        const bool hasZxid = request.zxid != Zxid{} && request.zxid == zxid;
+        return isAtTime || request.session == session || hasZxid;
     }
 
     if (request.endTime() < since) return false;

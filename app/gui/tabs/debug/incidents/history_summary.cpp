@@ -32,11 +32,12 @@ const ListedIncident* HistorySummary::findAt(VirtualTime time) const {
     const auto startsBy = [time](VirtualTime latestStart) {
         return [=](const analysis::Incident& each) {
             // The other kinds are about clients, and do not explain what a server did.
-            const bool isAboutServers = each.kind() <= analysis::IncidentKind::ServerBehind;
-            return (isAboutServers || each.kind() == analysis::IncidentKind::Gap) && each.start <= latestStart &&
-                   time <= each.end;
+            const bool isRelevant =
+                each.kind() <= analysis::IncidentKind::ServerBehind || each.kind() == analysis::IncidentKind::Gap;
+            return isRelevant && each.start <= latestStart && time <= each.end;
         };
     };
+
     const ListedIncident* current = latestIncident(incidents, startsBy(time));
     return current ? current : latestIncident(incidents, startsBy(time + run.settings.timeLimits.syncTimeout()));
 }

@@ -90,7 +90,8 @@ void HistoryFollower::setActive(bool isActive) {
 
 void HistoryFollower::scheduleStep() {
     const bool hasGrown = m_seenEnd != std::pair(m_index.extent().endTime, m_index.extent().lastSeq);
-    if (m_isActive && m_reader && hasGrown && !m_task.isRunning()) m_timer.startIfIdle(m_seenEnd ? m_pauseMs : 0);
+    const bool canStep = m_isActive && m_reader && !m_task.isRunning();
+    if (canStep && hasGrown) m_timer.startIfIdle(m_seenEnd ? m_pauseMs : 0);
 }
 
 void HistoryFollower::startStep() {

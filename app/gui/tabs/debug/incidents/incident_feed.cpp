@@ -42,7 +42,8 @@ void IncidentFeed::restart() {
         while (hasRead && *hasRead && !deadline.hasExpired())
             hasRead = log->readMore(recording);
 
-        HistoryFollower::Step step{log->endTime(), hasRead && *hasRead, !hasRead, {}};
+        HistoryFollower::Step step{
+            .readUntil = log->endTime(), .hasMore = hasRead && *hasRead, .isFinal = !hasRead, .present = {}};
         if (step.hasMore) {
             step.present = [this, time = step.readUntil] { publish(m_summary, progressText(time)); };
             return step;

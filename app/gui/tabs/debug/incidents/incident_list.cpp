@@ -53,14 +53,17 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const Theme theme = ui::themeOf(option.palette);
         const QRect& row = option.rect;
+
         painter->save();
         if (option.state.testFlag(QStyle::State_Selected)) {
             painter->fillRect(row, theme.selectionBackground);
             painter->fillRect(QRect(row.topLeft(), QSize(3, row.height())), theme.accent);
         }
+
         painter->fillRect(row.left(), row.bottom(), row.width(), 1, theme.gridLine);
-        if (option.state.testFlag(QStyle::State_HasFocus) && option.state.testFlag(QStyle::State_KeyboardFocusChange))
-            ui::drawRoundedRect(*painter, theme.accent, Qt::NoBrush, row.adjusted(0, 0, -1, -1), 0);
+        const bool hasKeyboardFocus =
+            option.state.testFlag(QStyle::State_HasFocus) && option.state.testFlag(QStyle::State_KeyboardFocusChange);
+        if (hasKeyboardFocus) ui::drawRoundedRect(*painter, theme.accent, Qt::NoBrush, row.adjusted(0, 0, -1, -1), 0);
 
         const Layout layout = layoutOf(index, row);
         if (index.data(KindRole).isValid()) paintHeading(*painter, index, layout.heading, theme);
@@ -111,6 +114,7 @@ private:
         const QFont font = ui::uiFont(ui::FontSize::Small);
         const QRect chip(box.left() + QFontMetrics(textFont()).horizontalAdvance(time) + ui::scaled(8), box.top(),
                          QFontMetrics(font).horizontalAdvance(label) + ui::scaled(14), box.height());
+
         painter.setRenderHint(QPainter::Antialiasing);
         ui::drawRoundedRect(painter, Qt::NoPen, tint, chip, 4);
         ui::drawText(painter, font, color, chip, Qt::AlignCenter, label);
@@ -143,6 +147,7 @@ void IncidentList::setIncidents(const std::vector<const ListedIncident*>& incide
                                 const QString& overview) {
     const std::string previous = selectedId();
     const QScopedValueRollback updating(m_isUpdating, true);
+
     const int rows = static_cast<int>(incidents.size()) + 1;
     while (count() > rows)
         delete takeItem(count() - 1);

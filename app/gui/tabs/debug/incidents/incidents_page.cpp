@@ -43,6 +43,7 @@ IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& fe
     left->setAutoFillBackground(true);
     m_limitations->setContentsMargins(16, 8, 16, 8);
     ui::vbox(left, ui::NoMargins, {{m_list, 1}, m_limitations})->setSpacing(0);
+
     m_columns->setHandleWidth(4);
     ui::addPanes(*m_columns, {left, {m_details, 1}});
     ui::vbox(this, ui::NoMargins, {m_columns});
@@ -171,6 +172,7 @@ QString IncidentsPage::overviewText(const HistoryQuery& query, std::size_t match
     }
 
     if (matchCount > MaxListedIncidents) out << tr("The newest %1 are listed.").arg(MaxListedIncidents);
+
     const auto earlier = std::ranges::count_if(
         history.incidents, [&query](const ListedIncident& each) { return each.incident.end < query.since; });
     if (earlier > 0 && !query.isExact())
@@ -196,6 +198,7 @@ void IncidentsPage::refreshDetails() {
 
     forgetDetails();
     if (!timeProblem.isEmpty()) return m_details->showMessage(timeProblem);
+
     const VirtualTime since = HistoryQuery({{}, m_filter.range}, *history).since;
     m_details->setReport(Reports::overview(*history, since), history);
 }
@@ -209,19 +212,19 @@ void IncidentsPage::showIncident(const ListedIncident& listed) {
     } else if (const std::pair key(slowest->callSeq, slowest->latency); key != m_slowest) {
         if (key.first != m_slowest.first) m_timeline.reset();
         m_slowest = key;
-        m_task.start(slowest->receivedAt,
-                     [this, request = *slowest](trace::Recording& recording, int) -> Result<Presenter> {
-                         // The log keeps an incident after the recording has dropped its records.
-                         if (request.callSeq < recording.summary(recording.firstSegment()).firstSeq)
-                             return Presenter([] {});
 
-                         const auto timeline = analysis::timelineOf(request, recording);
-                         QS_TRY(timeline);
-                         return Presenter([this, timeline = *timeline] {
-                             m_timeline = timeline;
-                             refreshDetails();
-                         });
-                     });
+        const auto readTimeline = [this, request = *slowest](trace::Recording& recording, int) -> Result<Presenter> {
+            // The log keeps an incident after the recording has dropped its records.
+            if (request.callSeq < recording.summary(recording.firstSegment()).firstSeq) return Presenter([] {});
+
+            const auto timeline = analysis::timelineOf(request, recording);
+            QS_TRY(timeline);
+            return Presenter([this, timeline = *timeline] {
+                m_timeline = timeline;
+                refreshDetails();
+            });
+        };
+        m_task.start(slowest->receivedAt, readTimeline);
     }
 
     Report report = Reports::incident(listed, *history);

@@ -164,8 +164,10 @@ Result<Report> Reports::ofId(const HistoryQuery& query, trace::Recording& record
     if (query.zxid) {
         const auto found = analysis::findTxn(recording, *query.zxid);
         QS_TRY(found);
+
         const std::optional<analysis::TracedTxn>& txn = *found;
         if (txn && txn->request) return request(*txn->request, recording, history);
+
         if (txn) {
             const QString text =
                 tr("This transaction was applied at %1, and belongs to session %2 of %3. The history "

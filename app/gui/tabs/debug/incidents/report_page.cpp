@@ -144,6 +144,7 @@ QList<QStringList> ReportPage::environment() const {
         {u"tickTime"_s, QString::number(settings.timeLimits.tick.ms())},
         {u"initLimit"_s, QString::number(settings.timeLimits.initLimit - extraTicks)},
         {u"syncLimit"_s, QString::number(settings.timeLimits.syncLimit - extraTicks)}};
+
     if (!settings.membership.observers.empty())
         out.append({tr("Initial observers"), nodeListText(settings.membership.observers)});
     if (!settings.variant.isComplete())

@@ -38,8 +38,9 @@ Result<std::optional<TracedRequest>> findRequest(trace::Recording& recording, st
         const std::vector<TracedRequest>& pending = scanner.pendingRequests();
         const auto request = std::ranges::find(pending, callSeq, &TracedRequest::callSeq);
         const bool isPending = request != pending.end();
-        if (isPending && !*hasRead) return std::optional(*request);
-        if (!isPending && (!*hasRead || cursor.readUpTo() > segment.endTime)) return ended;
+        const bool isAtEnd = !*hasRead;
+        if (isPending && isAtEnd) return std::optional(*request);
+        if (!isPending && (isAtEnd || cursor.readUpTo() > segment.endTime)) return ended;
     }
 }
 

@@ -31,6 +31,7 @@ WaterfallGeometry layoutWaterfall(const std::vector<WaterfallRow>& rows, const Q
     std::int64_t lengthUs = 1;
     for (const WaterfallRow& row : rows)
         lengthUs = std::max(lengthUs, row.end.us);
+
     const qreal pixelsPerUs = std::max(plot.width() - MinBarWidth, 1.0) / static_cast<qreal>(lengthUs);
     const auto xOf = [&](VirtualTime time) {
         return plot.left() + static_cast<qreal>(std::max<std::int64_t>(time.us, 0)) * pixelsPerUs;
@@ -91,6 +92,7 @@ void WaterfallView::paintEvent(QPaintEvent*) {
         serverWidth = std::max(serverWidth, QFontMetricsF(bold).horizontalAdvance(serverOf(row)) + gap);
         labelWidth = std::max(labelWidth, QFontMetricsF(font).horizontalAdvance(row.label) + 1);
     }
+
     labelWidth = std::min(labelWidth, width() * 0.4);
     const qreal left = serverWidth + labelWidth + 2 * gap;
     const QRectF plot(left, rowHeight, width() - left, rowHeight * static_cast<qreal>(m_rows.size()));
