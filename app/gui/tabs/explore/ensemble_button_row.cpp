@@ -5,7 +5,6 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/large_button.h"
-#include "app/gui/views/faults/active_fault_list.h"
 
 namespace qs::tabs {
 
@@ -65,17 +64,19 @@ void EnsembleButtonRow::refreshPartitionButton() {
 void EnsembleButtonRow::finishSetup() {
     m_heal = addLargeButton(ui::Icon::Heal, u"largeHeal"_s, tr("Heal"));
     connect(m_heal, &ui::LargeButton::clicked, this, [this] { views::clearAllFaults(m_context); });
+
     connect(&m_context.run.index, &model::TraceIndex::updated, this,
             [this] { m_refreshTimer.startIfIdle(EnsembleRefreshMs); });
-    connect(&m_context.live, &model::LiveStatus::refreshRequested, this, &EnsembleButtonRow::refresh);
     connect(&m_context.run.index, &model::TraceIndex::cursorChanged, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live.branches(), &model::BranchState::changed, this, &EnsembleButtonRow::refresh);
-    connect(&m_context.live, &model::LiveStatus::ensembleFailed, this, &EnsembleButtonRow::refresh);
-    connect(&m_context.live, &model::LiveStatus::armedTriggerChanged, this, &EnsembleButtonRow::refresh);
+    for (const auto signal : {&model::LiveStatus::refreshRequested, &model::LiveStatus::ensembleFailed,
+                              &model::LiveStatus::armedTriggerChanged})
+        connect(&m_context.live, signal, this, &EnsembleButtonRow::refresh);
     connect(&m_context.live, &model::LiveStatus::playbackChanged, this, [this, wasManual = false]() mutable {
         const bool manual = m_context.live.speedSetting().manualDelivery;
         if (std::exchange(wasManual, manual) != manual || !m_context.run.index.isLive()) refresh();
     });
+
     refresh();
 }
 
@@ -92,33 +93,42 @@ void EnsembleButtonRow::refresh() {
     const bool canAct =
         index.isLive() && !m_context.live.capabilities().isReadOnly && !m_context.live.hasClusterStopped();
     const QString historyReason = canAct ? QString() : m_context.sink.disabledReason(command::HealAll{});
+
     refreshButtons(historyReason);
     refreshPartitionButton();
-    const QList<views::ActiveFault> faults = views::activeFaults(index);
-    const bool hasFaults = m_context.sink.isReplayingLiveCluster() ? hasAnyFault(targetState()) : !faults.isEmpty();
-    const bool any = hasFaults || !m_context.live.armedTriggerText().isEmpty();
-    QString why = historyReason;
-    if (why.isEmpty() && !any) why = tr("There are no active faults.");
-    setButtonState(*m_heal, why, formatCommands(views::recoveryCommandsFor(faults)));
 
+    const QList<views::ActiveFault> faults = views::activeFaults(index);
     const QString& trigger = m_context.live.armedTriggerText();
-    if (!historyReason.isEmpty()) return setStatusText(historyStatusText());
+    const bool hasFaults = m_context.sink.isReplayingLiveCluster() ? hasAnyFault(targetState()) : !faults.isEmpty();
+    const bool isHealthy = !hasFaults && trigger.isEmpty();
+    QString healDisabledReason = historyReason;
+    if (healDisabledReason.isEmpty() && isHealthy) healDisabledReason = tr("There are no active faults.");
+    setButtonState(*m_heal, healDisabledReason, formatCommands(views::recoveryCommandsFor(faults)));
+
+    setStatusText(historyReason.isEmpty() ? activityStatusText(faults) : historyStatusText());
+}
+
+QString EnsembleButtonRow::activityStatusText(const QList<views::ActiveFault>& faults) const {
+    const model::TraceIndex& index = m_context.run.index;
     if (m_context.sink.isReplayingLiveCluster()) {
         const double seconds = static_cast<double>((index.extent().endTime - index.now()).ms()) / 1000;
-        return setStatusText(tr("%1 s behind").arg(seconds, 0, 'f', 1));
+        return tr("%1 s behind").arg(seconds, 0, 'f', 1);
     }
     if (!index.isLive() && m_context.live.branches().mode() != model::BranchState::Mode::Unavailable)
-        return setStatusText(tr("Any action starts a branch."));
-    if (!trigger.isEmpty()) return setStatusText(tr("Armed: %1").arg(trigger));
-    if (faults.isEmpty())
-        return setStatusText(m_context.live.speedSetting().manualDelivery ? tr("Manual delivery") : QString());
+        return tr("Any action starts a branch.");
 
-    // The other labels are sentences, for which the row has no room.
-    const views::ActiveFault& first = faults.first();
-    const bool isNodeDown = std::holds_alternative<command::Restart>(first.recoveryCommand);
-    if (faults.size() == 1 && isNodeDown) return setStatusText(first.label);
-    if (faults.size() == 1 && !first.shortLabel.isEmpty()) return setStatusText(tr("Active: %1").arg(first.shortLabel));
-    setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
+    if (const QString& trigger = m_context.live.armedTriggerText(); !trigger.isEmpty())
+        return tr("Armed: %1").arg(trigger);
+    if (faults.isEmpty()) return m_context.live.speedSetting().manualDelivery ? tr("Manual delivery") : QString();
+
+    // A single fault is named if it has a short label. The row has no room for a sentence.
+    if (faults.size() == 1) {
+        const views::ActiveFault& fault = faults.first();
+        const bool isNodeDown = std::holds_alternative<command::Restart>(fault.recoveryCommand);
+        if (isNodeDown) return fault.label;
+        if (!fault.shortLabel.isEmpty()) return tr("Active: %1").arg(fault.shortLabel);
+    }
+    return tr("%n active fault(s)", nullptr, static_cast<int>(faults.size()));
 }
 
 }  // namespace qs::tabs

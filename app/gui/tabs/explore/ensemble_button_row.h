@@ -4,6 +4,7 @@
 
 #include "app/gui/ui/frame/button_row.h"
 #include "app/gui/ui/widgets/single_shot_timer.h"
+#include "app/gui/views/faults/active_fault_list.h"
 #include "app/gui/views/faults/network_shapes.h"
 #include "app/model/run/view_context.h"
 
@@ -35,6 +36,8 @@ protected:
 private:
     /// Returns the status text shown while viewing history. The text states whether the live run is paused.
     QString historyStatusText() const;
+    /// Returns the status text shown while the buttons can be used, such as the active fault.
+    QString activityStatusText(const QList<views::ActiveFault>& faults) const;
     void partition(views::NetworkShape shape);
     void refreshPartitionButton();
 

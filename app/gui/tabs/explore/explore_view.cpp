@@ -45,10 +45,12 @@ void ExploreView::createViewSwitch() {
     m_modes = new ui::SegmentedControl;
     m_modes->addSegment(u"showTopology"_s, tr("Topology"), tr("Show the nodes and the messages in flight (Ctrl+D)"));
     m_modes->addSegment(u"showSequence"_s, tr("Sequence diagram"), tr("Show all messages in order (Ctrl+D)"));
+
     connect(m_modes, &ui::SegmentedControl::activated, this, [this](int segment) {
         m_state.setSequenceDiagramShown(segment == SequenceSegment);
         m_state.setRecipesShown(segment == RecipesSegment);
     });
+
     if (!m_extras.recipes.createView) return;
 
     const bool hasLeader = traitsOf(m_index.settings().protocol).hasLeader;
@@ -70,6 +72,7 @@ QWidget* ExploreView::createToolBar() {
         connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fillShowMenu(*button->menu()); });
         controls->addWidget(button);
     }
+
     if (m_extras.createSideBySideControl) controls->addWidget(m_extras.createSideBySideControl());
 
     auto* bar = new QWidget;

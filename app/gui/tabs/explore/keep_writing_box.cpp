@@ -34,6 +34,7 @@ KeepWritingBox::KeepWritingBox(const model::ViewContext& context, views::QuickWr
         timer->start(KeepWritingIntervalMs);
         writeIfDue();
     });
+
     connect(&context.live, &model::LiveStatus::keepWritingRequested, this, [this] { setChecked(isEnabled()); });
     connect(&context.live, &model::LiveStatus::ensembleFailed, this, [this] { setChecked(false); });
 }

@@ -23,10 +23,12 @@ PaxosButtonRow::PaxosButtonRow(const model::ViewContext& context, views::Proposa
         button->setMenu(new QMenu(this));
         button->menu()->setToolTipsVisible(true);
     }
+
     populateProposeMenu();
     populateCrashMenu();
     connect(m_propose->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateProposeMenu);
     connect(m_crash->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateCrashMenu);
+
     connect(m_propose, &ui::LargeButton::clicked, &m_proposing, &views::ProposalController::proposeNextValue);
     connect(m_crash, &ui::LargeButton::clicked, this, [this] {
         if (const NodeId node = crashTarget()) m_context.sink.submit(command::Kill{command::selectNode(node)});
@@ -35,6 +37,7 @@ PaxosButtonRow::PaxosButtonRow(const model::ViewContext& context, views::Proposa
     connect(m_deliver, &ui::LargeButton::clicked, this, [this] {
         if (const auto next = nextStep()) m_context.sink.submit(*next);
     });
+
     addPartitionButton();
 
     ui::LargeButton* exercises = addLargeButton(ui::Icon::Book, u"largeExercises"_s, tr("Exercises"));
@@ -64,6 +67,7 @@ QString PaxosButtonRow::nextStepText() const {
     const model::ClusterState& cluster = m_context.run.index.shownState();
     const model::InFlightMessage* next = model::nextToDeliver(cluster, m_context.run.viewState.selectedRecord());
     if (!next) return {};
+
     const trace::Tables& tables = m_context.run.index.tables();
     const trace::SentBallot* content = next->message.ballot();
     const QString ballot = content && content->ballot ? u' ' + toQString(content->ballot) : QString();
@@ -76,9 +80,11 @@ NodeId PaxosButtonRow::crashTarget() const {
     const model::ClusterState& cluster = m_context.run.index.shownState();
     const NodeId selected = m_context.run.viewState.selectedNode();
     if (selected && cluster.node(selected).isAlive) return selected;
+
     const auto& ballots = cluster.paxos().ballots();
     for (auto it = ballots.rbegin(); it != ballots.rend(); ++it)
         if (cluster.node(it->first.proposer()).isAlive) return it->first.proposer();
+
     const auto running = std::ranges::find_if(cluster.nodes(), [](const auto& each) { return each.second.isAlive; });
     return running == cluster.nodes().end() ? NodeId() : running->first;
 }
@@ -96,6 +102,7 @@ void PaxosButtonRow::populateCrashMenu() {
     const model::TraceIndex& index = m_context.run.index;
     QMenu& menu = *m_crash->menu();
     menu.clear();
+
     for (const auto& [id, node] : index.shownState().nodes()) {
         const command::Kill command{command::selectNode(id)};
         QAction* action = menu.addAction(model::nodeDisplayName(id, index.tables()), this,
@@ -115,6 +122,7 @@ void PaxosButtonRow::refreshButtons(const QString& historyReason) {
     const trace::Tables& tables = m_context.run.index.tables();
     setButtonState(*m_propose, historyReason.isEmpty() ? disabledReason : historyReason,
                    disabledReason.isEmpty() ? m_proposing.nextProposalLabel() : QString());
+
     const NodeId node = crashTarget();
     const QString noNodeReason = node ? QString() : tr("No node is running.");
     const QString tip =

@@ -28,6 +28,7 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     addDivergingWriteTo(addPartitionButton());
+
     connect(m_write, &ui::LargeButton::clicked, &m_writer, &views::QuickWriteController::writeNextValue);
     connect(m_crash, &ui::LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
     connect(&context.run.viewState, &model::ViewState::selectionChanged, this, &ZabButtonRow::refresh);
@@ -58,15 +59,15 @@ void ZabButtonRow::addDivergingWriteTo(QMenu& menu) {
 QString ZabButtonRow::writeTip() const {
     const QString path = QLatin1String(views::QuickWriteController::DefaultPath);
     const NodeId node = m_writer.defaultWriteNode();
-    return (node
-                ? tr("Write the next value to %1 via node %2. Click the arrow to select a different node.")
-                      .arg(path, QString::number(node.value))
-                : tr("Write the next value to %1 via any available node. Click the arrow to select a node.").arg(path));
+    if (!node)
+        return tr("Write the next value to %1 via any available node. Click the arrow to select a node.").arg(path);
+
+    return tr("Write the next value to %1 via node %2. Click the arrow to select a different node.")
+        .arg(path, QString::number(node.value));
 }
 
 void ZabButtonRow::refreshButtons(const QString& historyReason) {
-    const model::TraceIndex& index = m_context.run.index;
-    const bool isLeaderless = index.liveState().isLeaderless();
+    const bool isLeaderless = m_context.run.index.liveState().isLeaderless();
     const QString noLeaderReason = targetState().leader() || isLeaderless ? QString() : tr("There is no leader.");
     setButtonState(*m_write, m_writer.disabledReason(), writeTip());
     setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, model::commandText(CrashLeader));

@@ -45,21 +45,26 @@ CodePanel::CodePanel(const model::LiveStatus& live, QWidget* parent)
     m_library->addItem(u"Python, kazoo"_s, u"py"_s);
     m_library->addItem(u"Java, Curator"_s, u"java"_s);
     m_library->addItem(u"C"_s, u"c"_s);
+
     m_code->setAccessibleName(tr("Program"));
     m_code->setReadOnly(true);
     ui::showAsCode(*m_code);
     m_code->setTabChangesFocus(true);
+
     m_noPorts->setWrappedText(tr("This ensemble does not accept external clients. The addresses are only examples."));
+
     auto* copy = ui::named(new QPushButton(tr("Copy"), this), u"recipeCodeCopy"_s);
     auto* head = ui::hbox({m_library, ui::Spacer{1}, copy});
     auto* column = ui::vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});
     column->setSpacing(12);
     if (!platform::HasLocalClusters)
         m_noPorts->setText(tr("In the desktop application, this code can connect to the simulated ensemble."));
+
     connect(copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
     connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::loadCode);
     connect(&live, &model::LiveStatus::connectionsChanged, this, &CodePanel::loadCode);
+
     applyStyle();
     loadCode();
     ui::onFontChange(this, [this] { applyStyle(); });
@@ -72,9 +77,11 @@ void CodePanel::showRecipe(command::Recipe recipe) {
 void CodePanel::loadCode() {
     QFile file(u":/code/"_s + fileOf(m_recipe, m_library->currentData().toString()));
     QString code = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+
     const QString servers = connectString(m_live.endpoints());
     if (!servers.isEmpty()) code.replace(DefaultConnectString, servers);
     m_noPorts->setVisible(servers.isEmpty());
+
     if (code != m_code->toPlainText()) m_code->setPlainText(code);
 }
 

@@ -77,18 +77,23 @@ RecipeScene configSceneOf(const model::ConfigState& config, QSizeF size, qreal s
     if (values.empty())
         return FramedSceneBuilder::placeholderScene(
             config.path, ConfigScene::tr("No watch on a value has been seen. Enter a path above to show any znode."));
+
     FramedSceneBuilder out(
         config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"), size, scale);
+
     const auto boxes = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},
                                     values.size(), FramedSceneBuilder::CardFillMode::NewestInRow);
     const std::size_t first = values.size() - boxes.size();
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(config, first + i, boxes[i]));
+
     const auto clients = out.layoutClients({{196, 84}, {196, 72}}, config.readers.size());
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const model::ConfigReader& reader = config.readers[i];
         out.addCard(cardOf(config, reader, clients[i]));
-        if (reader.isUncertain || !reader.valueIndex || *reader.valueIndex < first) continue;
+
+        const bool isValueShown = !reader.isUncertain && reader.valueIndex && *reader.valueIndex >= first;
+        if (!isValueShown) continue;
         const QRectF& value = boxes[*reader.valueIndex - first];
         out.addWatchArrow(clients[i], {value.center().x(), value.bottom()});
     }

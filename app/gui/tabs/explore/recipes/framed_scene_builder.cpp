@@ -21,6 +21,7 @@ std::vector<QRectF> FramedSceneBuilder::gridIn(const QRectF& area, QSizeF card) 
     };
     const int columns = fitting(area.width(), card.width());
     const int rows = fitting(area.height(), card.height());
+
     std::vector<QRectF> out;
     for (int i = 0; i < rows * columns; ++i) {
         const int row = i / columns;
@@ -44,8 +45,10 @@ std::vector<QRectF> FramedSceneBuilder::addFrame(const QString& title, const Car
                                                             : TitleHeight + size.height() + FrameInset;
     const QRectF frame(m_margin, FrameTop, m_size.width() - 2 * m_margin, height);
     m_out.frames.push_back({frame, title});
+
     const QRectF inside = frame.adjusted(FrameInset, TitleHeight, -FrameInset, -FrameInset);
     if (fill == CardFillMode::FirstInRow) return layoutRow(inside, size, count);
+
     std::vector<QRectF> out = gridIn(inside, size);
     if (fill == CardFillMode::NewestInRow) return layoutRow(inside, size, std::min(out.size(), count));
     out.resize(std::min(out.size(), count));
@@ -69,6 +72,7 @@ std::vector<QRectF> FramedSceneBuilder::layoutRow(const QRectF& area, QSizeF car
         m_out.overflowMarkers.push_back({box, count - out.size()});
         return out;
     }
+
     out.resize(count);
     const qreal shift = out.empty() ? 0 : (line.right() - out.back().right()) / 2;
     for (QRectF& box : out)

@@ -36,9 +36,11 @@ protected:
         const Theme theme = ui::themeOf(palette());
         const int maxCount = std::max({m_numbers[0], m_numbers[1], 1});
         p.setFont(ui::uiFont(ui::FontSize::Body));
-        const int label =
+
+        const int labelWidth =
             std::max(p.fontMetrics().horizontalAdvance(m_labels[0]), p.fontMetrics().horizontalAdvance(m_labels[1])) +
             ui::scaled(14);
+
         for (int row = 0; row < 2; ++row) {
             const int number = m_numbers[row];
             const QRect line(0, row * ui::scaled(RowHeight), width(), ui::scaled(RowHeight));
@@ -47,8 +49,9 @@ protected:
             p.setPen(number == 0 ? theme.mutedText : theme.text);
             p.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number == 0 ? m_untried : QString::number(number));
             if (number == 0) continue;
-            const int barSpace = width() - label - ui::scaled(34);
-            const QRect bar(label, line.center().y() - ui::scaled(6), std::max(4, barSpace * number / maxCount),
+
+            const int barSpace = width() - labelWidth - ui::scaled(34);
+            const QRect bar(labelWidth, line.center().y() - ui::scaled(6), std::max(4, barSpace * number / maxCount),
                             ui::scaled(13));
             p.fillRect(bar, row == 0 ? theme.statusOk : theme.statusWarning);
         }
@@ -70,10 +73,11 @@ HerdPanel::HerdPanel(const model::ViewContext& context, QWidget* parent)
       m_chartTitle(new ui::WrappedLabel(this)),
       m_bars(new NotificationChart(tr("next in line"), tr("all waiters"), tr("not tried yet"), this)),
       m_explanation(ui::muted(new ui::WrappedLabel(this))),
-      m_many(ui::named(new QToolButton(this), u"wakeMany"_s)) {
+      m_clientCountButton(ui::named(new QToolButton(this), u"wakeMany"_s)) {
     setObjectName(u"wakePanel"_s);
-    m_many->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_many->setIcon(ui::lineIcon(ui::Icon::Resume));
+    m_clientCountButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_clientCountButton->setIcon(ui::lineIcon(ui::Icon::Resume));
+
     auto* column = ui::vbox(this, {24, 16, 24, 16}, {m_question, m_modes, m_note});
     column->setSpacing(10);
     column->addSpacing(14);
@@ -81,11 +85,13 @@ HerdPanel::HerdPanel(const model::ViewContext& context, QWidget* parent)
     column->addWidget(m_bars);
     column->addWidget(m_explanation);
     column->addStretch(1);
-    column->addWidget(m_many, 0, Qt::AlignLeft);
+    column->addWidget(m_clientCountButton, 0, Qt::AlignLeft);
+
     m_modes->addSegment(u"wakeNext"_s, tr("Next in line"));
     m_modes->addSegment(u"wakeAll"_s, tr("All waiters"));
     connect(m_modes, &ui::SegmentedControl::activated, this, [this](int mode) { setWatchMode(mode == 1); });
-    connect(m_many, &QToolButton::clicked, this, &HerdPanel::toggleClientCount);
+    connect(m_clientCountButton, &QToolButton::clicked, this, &HerdPanel::toggleClientCount);
+
     updateTexts();
     applyStyle();
     ui::onFontChange(this, [this] { applyStyle(); });
@@ -109,6 +115,7 @@ command::RunRecipe HerdPanel::baseCommand() const {
 
 void HerdPanel::setWatchMode(bool wakesAll) {
     if (!group() || group()->wakesAll == wakesAll) return;
+
     command::RunRecipe wanted = baseCommand();
     wanted.wakesAllWaiters = wakesAll;
     m_context.sink.submit(wanted);
@@ -116,6 +123,7 @@ void HerdPanel::setWatchMode(bool wakesAll) {
 
 void HerdPanel::toggleClientCount() {
     if (!group()) return;
+
     command::RunRecipe wanted = baseCommand();
     wanted.clientCount = group()->clients < LargeClientCount ? LargeClientCount : SmallClientCount;
     m_context.sink.submit(wanted);
@@ -128,36 +136,39 @@ void HerdPanel::showLock(const model::LockState& lock, command::Recipe recipe) {
         m_staleCount = lock.notifiedClientCount;
         updateTexts();
     }
-    const bool isBuiltIn = group() && m_context.run.index.tables().text(group()->path) == lock.path;
-    const QString historyReason = m_context.sink.disabledReason(command::RunRecipe{recipe, lock.path});
-    const bool isElection = recipe == command::Recipe::Election;
-    const QString foreign =
-        isElection ? tr("This election belongs to another program.") : tr("This lock belongs to another program.");
-    const QString other = lock.queue.empty() ? tr("The queue is empty.") : foreign;
-    QString why = historyReason;
-    if (why.isEmpty() && !isBuiltIn) why = other;
 
-    const bool herd = isBuiltIn ? group()->wakesAll : lock.hasHerdEffect;
-    m_modes->setCurrentIndex(herd);
+    const bool isBuiltIn = group() && m_context.run.index.tables().text(group()->path) == lock.path;
+    const bool isElection = recipe == command::Recipe::Election;
+    QString disabledReason = m_context.sink.disabledReason(command::RunRecipe{recipe, lock.path});
+    if (disabledReason.isEmpty() && !isBuiltIn) {
+        const QString externalReason =
+            isElection ? tr("This election belongs to another program.") : tr("This lock belongs to another program.");
+        disabledReason = lock.queue.empty() ? tr("The queue is empty.") : externalReason;
+    }
+
+    const bool isHerd = isBuiltIn ? group()->wakesAll : lock.hasHerdEffect;
+    m_modes->setCurrentIndex(isHerd);
     const QString herdNote =
         isElection ? tr("All watch the leader, then retry.") : tr("All watch the holder, then retry.");
-    m_note->setWrappedText(herd ? herdNote : tr("Each waiter watches its predecessor."));
-    recordNotifications(lock, herd);
-    for (QWidget* each : std::initializer_list<QWidget*>{m_modes, m_many}) {
-        each->setEnabled(why.isEmpty());
-        each->setToolTip(why);
+    m_note->setWrappedText(isHerd ? herdNote : tr("Each waiter watches its predecessor."));
+    recordNotifications(lock, isHerd);
+
+    for (QWidget* each : std::initializer_list<QWidget*>{m_modes, m_clientCountButton}) {
+        each->setEnabled(disabledReason.isEmpty());
+        each->setToolTip(disabledReason);
     }
+
     const bool isMany = isBuiltIn && group()->clients >= LargeClientCount;
     const QString fewer = isElection ? tr("Back to %1 candidates") : tr("Back to %1 clients");
     const QString more = isElection ? tr("Run with %1 candidates") : tr("Run with %1 clients");
-    m_many->setText(isMany ? fewer.arg(SmallClientCount) : more.arg(LargeClientCount));
+    m_clientCountButton->setText(isMany ? fewer.arg(SmallClientCount) : more.arg(LargeClientCount));
 }
 
 /// Records how many clients the last lock release woke. Ignores a count that was measured in the previous watch mode.
-void HerdPanel::recordNotifications(const model::LockState& lock, bool herd) {
-    if (std::exchange(m_isHerd, herd) != herd) m_staleCount = lock.notifiedClientCount;
+void HerdPanel::recordNotifications(const model::LockState& lock, bool isHerd) {
+    if (std::exchange(m_isHerd, isHerd) != isHerd) m_staleCount = lock.notifiedClientCount;
     if (lock.notifiedClientCount != m_staleCount) m_staleCount = 0;
-    if (lock.notifiedClientCount > 0 && m_staleCount == 0) m_bars->setCount(herd ? 1 : 0, lock.notifiedClientCount);
+    if (lock.notifiedClientCount > 0 && m_staleCount == 0) m_bars->setCount(isHerd ? 1 : 0, lock.notifiedClientCount);
 }
 
 void HerdPanel::applyStyle() {

@@ -41,7 +41,7 @@ private:
         return m_context.run.index.shownState().recipes().recipeConfig(m_recipe);
     }
     command::RunRecipe baseCommand() const;
-    void recordNotifications(const model::LockState& lock, bool herd);
+    void recordNotifications(const model::LockState& lock, bool isHerd);
     void updateTexts();
     void applyStyle();
 
@@ -57,7 +57,7 @@ private:
     ui::WrappedLabel* m_chartTitle;
     NotificationChart* m_bars;
     ui::WrappedLabel* m_explanation;
-    QToolButton* m_many;
+    QToolButton* m_clientCountButton;
 };
 
 }  // namespace qs::tabs

@@ -21,13 +21,13 @@ constexpr VirtualTime LateWriteDisplayTime = VirtualTime::ofMs(15'000);
 /// Layout dimensions in unscaled pixels.
 struct Dimensions {
     explicit Dimensions(QSizeF available, qreal factor) : scale(factor), size(available / factor) {
-        const bool low = size.height() < 480;
-        const bool veryLow = size.height() < 360;
+        const bool isLow = size.height() < 480;
+        const bool isVeryLow = size.height() < 360;
 
-        if (veryLow) {
+        if (isVeryLow) {
             holderCardSize = {212, 124};
             waiterCardSize = {168, 112};
-        } else if (low) {
+        } else if (isLow) {
             holderCardSize = {212, 142};
             waiterCardSize = {168, 122};
         } else {
@@ -35,8 +35,8 @@ struct Dimensions {
             waiterCardSize = {176, 144};
         }
 
-        holderTop = veryLow ? 60 : 72;
-        resourceHeight = low ? 96 : 116;
+        holderTop = isVeryLow ? 60 : 72;
+        resourceHeight = isLow ? 96 : 116;
         margin = size.width() < 900 ? 24 : 32;
     }
     QRectF scaledRect(qreal x, qreal y, QSizeF of) const { return {QPointF(x, y) * scale, of * scale}; }
@@ -75,44 +75,46 @@ public:
 
     RecipeScene build() {
         m_out.path = toQString(m_lock.path);
-        if (m_lock.queue.empty() && !m_lock.recentLosses.empty()) {
+
+        if (!m_lock.queue.empty()) {
+            m_out.subtitle = subtitleText();
+            m_out.isSubtitleWarning = m_lock.hasMixedLibraries || !model::describeDeadlock(m_lock).isEmpty();
+            addCards();
+            addWatches();
+            if (hasResource() || m_lock.queue.front().isHolder) addResource();
+            addStaleHolder();
+        } else if (!m_lock.recentLosses.empty()) {
             m_out.subtitle = isElection() ? tr("there is no leader") : tr("the lock is free");
             addFormerHolders(m_dimensions.margin, m_dimensions.holderTop);
-            return m_out;
-        }
-        if (m_lock.queue.empty() && isSingleZnode()) {
-            m_out.placeholderText = tr("No client owns this znode now. %1.").arg(m_lock.handoverText);
-            return m_out;
-        }
-        if (m_lock.queue.empty()) {
+        } else {
             m_out.placeholderText = emptyQueueText();
-            return m_out;
         }
-        m_out.subtitle = ruleText();
-        addCards();
-        addWatches();
-        if (hasResource() || m_lock.queue.front().isHolder) addResource();
-        addStaleHolder();
-        if (m_lock.notifiedClientCount > 0)
-            m_out.subtitle = tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.notifiedClientCount);
-        if (const auto lost =
-                std::ranges::find(m_lock.recentLosses, m_lock.queue.front().token, &model::LostLock::nextToken);
-            lost != m_lock.recentLosses.end())
-            m_out.subtitle = (isElection() ? tr("%1 became leader because %2's session expired")
-                                           : tr("%1 acquired the lock because %2's session expired"))
-                                 .arg(lost->nextHolderName, lost->clientLabel);
-        if (!m_lock.handoverText.isEmpty()) m_out.subtitle = m_lock.handoverText;
-        const QString deadlock = model::describeDeadlock(m_lock);
-        m_out.isSubtitleWarning = m_lock.hasMixedLibraries || !deadlock.isEmpty();
-        if (!deadlock.isEmpty()) m_out.subtitle = deadlock;
-        if (m_lock.hasMixedLibraries)
-            m_out.subtitle = tr("kazoo and Curator locks are not mutually exclusive: each ignores the other's znodes");
         return m_out;
     }
 
 private:
     bool isElection() const { return m_recipe == command::Recipe::Election; }
     bool isSingleZnode() const { return m_lock.kind == model::LockState::Kind::SingleZnode; }
+
+    /// Returns the most important remark: a problem, the latest change of holder, or else the rule of the recipe.
+    QString subtitleText() const {
+        if (m_lock.hasMixedLibraries)
+            return tr("kazoo and Curator locks are not mutually exclusive: each ignores the other's znodes");
+        if (const QString deadlock = model::describeDeadlock(m_lock); !deadlock.isEmpty()) return deadlock;
+        if (!m_lock.handoverText.isEmpty()) return m_lock.handoverText;
+
+        const auto lost =
+            std::ranges::find(m_lock.recentLosses, m_lock.queue.front().token, &model::LostLock::nextToken);
+        if (lost != m_lock.recentLosses.end()) {
+            const QString pattern = isElection() ? tr("%1 became leader because %2's session expired")
+                                                 : tr("%1 acquired the lock because %2's session expired");
+            return pattern.arg(lost->nextHolderName, lost->clientLabel);
+        }
+
+        if (m_lock.notifiedClientCount > 0)
+            return tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.notifiedClientCount);
+        return m_lock.hasHerdEffect ? tr("%1, and several clients watch that znode").arg(ruleText()) : ruleText();
+    }
 
     QString ruleText() const {
         if (m_lock.kind == model::LockState::Kind::Semaphore) return tr("a semaphore, held by the lease owners");
@@ -140,10 +142,11 @@ private:
     std::vector<std::size_t> visiblePositions() const {
         std::vector<std::size_t> out(std::min(visibleCardCount(), m_lock.queue.size()));
         std::iota(out.begin(), out.end(), 0);
+
         const auto isExternal = [this](const model::LockEntry& entry) { return !m_tracker.clientOf(entry.session); };
-        const auto other = std::ranges::find_if(m_lock.queue, isExternal);
-        const auto at = static_cast<std::size_t>(other - m_lock.queue.begin());
-        if (other != m_lock.queue.end() && at >= out.size() && out.size() > 1) out.back() = at;
+        const auto external = std::ranges::find_if(m_lock.queue, isExternal);
+        const auto at = static_cast<std::size_t>(external - m_lock.queue.begin());
+        if (external != m_lock.queue.end() && at >= out.size() && out.size() > 1) out.back() = at;
         return out;
     }
 
@@ -157,6 +160,7 @@ private:
             m_out.cards.push_back(cardOf(m_positions[i], m_dimensions.scaledRect(x, y, size)));
             x += size.width() + Dimensions::Gap;
         }
+
         if (shown == m_lock.queueLength) return;
         const qreal left = x - Dimensions::Gap + 16;
         const QRectF rest = m_dimensions.scaledRect(left, m_dimensions.holderTop,
@@ -167,20 +171,24 @@ private:
     RecipeCard cardOf(std::size_t i, const QRectF& box) const {
         const model::LockEntry& entry = m_lock.queue[i];
         const model::RecipeClient* builtIn = m_tracker.clientOf(entry.session);
-        RecipeCard out;
         // The state of an external client is not observable, so assume that the client knows it holds the lock.
         const bool knowsItHolds = !builtIn || builtIn->token == entry.token;
         const bool wasNotified = knowsItHolds || builtIn->lastToken == entry.token;
+
+        RecipeCard out;
         out.style = entry.isHolder && wasNotified ? RecipeCard::Style::Holder : RecipeCard::Style::Waiting;
         out.box = box;
         if (out.style == RecipeCard::Style::Holder) out.icon = isElection() ? ui::Icon::Checkmark : ui::Icon::Key;
         out.title = entry.clientLabel;
         out.znodeName = toQString(entry.znodeName);
         out.znodeData = entry.data;
+
         const bool waitsForTurn = !entry.isHolder && !entry.isUncertain && !entry.isDeadlocked;
         if (i > 0 && waitsForTurn && !isSingleZnode())
-            out.badge = m_lock.queue[i - 1].isHolder && i == 1 ? tr("next", "in the queue")
-                                                               : tr("position %1", "in the queue").arg(i + 1);
+            out.badge = i == 1 && m_lock.queue.front().isHolder ? tr("next", "in the queue")
+                                                                : tr("position %1", "in the queue").arg(i + 1);
+
+        // Each of the following states overrides the previous ones.
         out.stateText = queueStateText(entry, wasNotified, knowsItHolds);
         if (entry.isUncertain && !builtIn) out.stateText = tr("unknown", "whether a client holds the lock");
         if (isSingleZnode()) out.stateText = singleZnodeStateText(entry);
@@ -191,9 +199,11 @@ private:
         if (entry.lifetime.isPartitioned) out.stateText = isolatedStateText(entry);
         if (builtIn && builtIn->state == trace::ClientProcessState::Frozen) out.stateText = tr("frozen");
         if (builtIn && builtIn->state == trace::ClientProcessState::Dead) out.stateText = tr("crashed");
+
         if (builtIn && entry.isHolder && knowsItHolds) out.holdDurationText = secondsSince(builtIn->heldSince);
         out.setSessionState(entry.lifetime, entry.timeoutMs);
         if (entry.znodeName.empty()) return out;
+
         out.toolTip = tr("%1\nsession %2, timeout %3\ntoken (czxid) %4")
                           .arg(out.znodeName, toQString(entry.session),
                                durationText(VirtualTime::ofMs(entry.timeoutMs)), tokenText(entry.token));
@@ -202,6 +212,7 @@ private:
     }
 
     QString emptyQueueText() const {
+        if (isSingleZnode()) return tr("No client owns this znode now. %1.").arg(m_lock.handoverText);
         if (m_isBuiltIn) return isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting.");
         if (isElection()) return tr("No election has been detected. If your program holds one, enter its path above.");
         return tr("No lock has been detected. If your program uses one, enter its path above.");
@@ -231,32 +242,36 @@ private:
     /// Adds an arrow for each watch. A watch on the adjacent card gets a short arrow. Any other watch is routed above
     /// the cards.
     void addWatches() {
-        std::set<std::size_t> far;
+        std::set<std::size_t> cardsWithArrowhead;  // The watches that are routed to one card share an arrowhead.
+
         for (std::size_t i = 0; i < m_positions.size(); ++i) {
             const auto watched = m_lock.queue[m_positions[i]].watchedEntryIndex;
             const auto card = std::ranges::find(m_positions, watched.value_or(m_positions[i]));
-            const auto at = static_cast<std::size_t>(card - m_positions.begin());
-            if (at == i || card == m_positions.end()) continue;  // no watch, or the watched client has no card
+            const auto watchedCard = static_cast<std::size_t>(card - m_positions.begin());
+            if (watchedCard == i || card == m_positions.end()) continue;  // no watch, or the watched client has no card
+
             const QRectF from = m_out.cards[i].box;
-            const QRectF to = m_out.cards[at].box;
-            if (at > i) {
+            const QRectF to = m_out.cards[watchedCard].box;
+            if (watchedCard > i) {
                 addWatchOnLaterCard(from, to);
                 continue;
             }
-            if (at + 1 == i) {
+
+            if (watchedCard + 1 == i) {
                 const qreal y = to.center().y();
                 m_out.arrows.push_back({RecipeArrow::Style::Watch, {from.left(), y, to.right(), y}, {}, tr("watches")});
                 continue;
             }
+
             const qreal x = from.center().x();
             const qreal end = to.right() - 28 * m_dimensions.scale;
             m_out.arrows.push_back({RecipeArrow::Style::Herd, {x, from.top(), x, watchLineY()}, {}, {}});
             m_out.arrows.push_back({RecipeArrow::Style::Herd, {x, watchLineY(), end, watchLineY()}, {}, {}});
-            if (far.insert(at).second)
+            if (cardsWithArrowhead.insert(watchedCard).second)
                 m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, watchLineY(), end, to.top()}, {}, {}});
         }
-        if (m_lock.hasHerdEffect) m_out.subtitle = tr("%1, and several clients watch that znode").arg(m_out.subtitle);
     }
+
     /// The arrow is routed below the cards, so that it stays apart from the watch in the opposite direction.
     void addWatchOnLaterCard(const QRectF& from, const QRectF& to) {
         const qreal y = m_out.cards.front().box.bottom() + 16 * m_dimensions.scale;
@@ -266,6 +281,7 @@ private:
         m_out.arrows.push_back({RecipeArrow::Style::Herd, {start, y, end, y}, {}, tr("watches")});
         m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, y, end, to.bottom()}, {}, {}});
     }
+
     /// Returns the y coordinate of the horizontal line that carries watch arrows above the cards.
     qreal watchLineY() const { return m_out.cards.front().box.top() - 12 * m_dimensions.scale; }
 
@@ -294,6 +310,7 @@ private:
         resource.box = m_dimensions.scaledRect(m_dimensions.margin, m_dimensions.resourceTop(),
                                                {resourceWidth(), m_dimensions.resourceHeight});
         const model::LockEntry& holder = m_lock.queue.front();
+
         if (!hasResource()) {
             resource.representsResource = false;
             resource.title = tr("Fencing token %1").arg(tokenText(holder.token));
@@ -305,6 +322,7 @@ private:
             m_out.resource = resource;
             return;
         }
+
         resource.title = tr("Shared resource");
         resource.tokenText = tr("Highest token seen: %1").arg(tokenText(m_tracker.highestToken()));
         resource.hasFencing = m_group->usesFencing;
@@ -312,8 +330,11 @@ private:
             m_dimensions.margin + 16, m_dimensions.resourceTop() + m_dimensions.resourceHeight / 2 + 12,
             {resourceWidth() - 24, 24});
         m_out.resource = resource;
+
+        // An arrow shows that the holder is writing.
         const model::RecipeClient* builtIn = m_tracker.clientOf(holder.session);
         if (!builtIn || builtIn->token != holder.token || !isWriting(*builtIn)) return;
+
         const QRectF card = m_out.cards.front().box;
         const qreal x = card.center().x();
         const bool labelFits = resource.box.top() - card.bottom() > ArrowLabelHeight * m_dimensions.scale;
@@ -341,9 +362,11 @@ private:
         const auto fit = [](qreal available) {
             return static_cast<std::size_t>(std::max(1.0, (available + Gap) / (FormerHolderCardWidth + Gap)));
         };
+
         qreal available = m_dimensions.right() - left;
         if (fit(available) < all) available -= Dimensions::OverflowWidth;
         const std::size_t shown = std::min(all, fit(available));
+
         for (std::size_t i = 0; i < shown; ++i) {
             const qreal width =
                 std::min(FormerHolderCardWidth * 1.25, (available + Gap) / static_cast<qreal>(shown) - Gap);
@@ -352,6 +375,7 @@ private:
                                 lost.clientLabel, lost.token, model::describeLostLock(lost));
             left += width + Gap;
         }
+
         if (shown < all)
             m_out.overflowMarkers.push_back(
                 {m_dimensions.scaledRect(left - Gap + 1, top,
@@ -365,17 +389,21 @@ private:
         const QRectF box =
             m_dimensions.scaledRect(m_dimensions.right() - StaleHolderCardWidth, m_dimensions.resourceTop(),
                                     {StaleHolderCardWidth, m_dimensions.resourceHeight});
-        const Zxid first = m_lock.queue.front().token;
+
+        const Zxid currentToken = m_lock.queue.front().token;
         const auto& late = m_tracker.lastStaleWrite();
         const bool isNewest =
             late && (m_lock.recentLosses.empty() || late->writtenAt > m_lock.recentLosses.front().lostAt);
-        const bool isLate = isNewest && late->token < first && m_index.now() - late->writtenAt < LateWriteDisplayTime;
-        if (hasResource() && isLate) {
+        const bool showsLateWrite =
+            isNewest && late->token < currentToken && m_index.now() - late->writtenAt < LateWriteDisplayTime;
+        if (hasResource() && showsLateWrite) {
             addFormerHolderCard(box, toQString(late->client), late->token, lateWriteText(*late));
             return addLateWrite(*late, box);
         }
+
         const auto staleHolder = std::ranges::find_if(m_tracker.clients(), [&](const auto& client) {
-            return client.second.recipe == m_recipe && client.second.token != Zxid{} && client.second.token < first;
+            return client.second.recipe == m_recipe && client.second.token != Zxid{} &&
+                   client.second.token < currentToken;
         });
         if (m_isBuiltIn && staleHolder != m_tracker.clients().end())
             return addFormerHolderCard(box, toQString(staleHolder->first), staleHolder->second.token,
@@ -395,6 +423,7 @@ private:
                                  : tr("Frozen for %1. Still believes it holds the lock."))
                 .arg(secondsSince(client.stateSince));
         if (isElection()) return tr("Still believes it is the leader.");
+
         // A client that has just resumed from a freeze has not had time to write yet.
         const bool justResumed = m_index.now() - client.stateSince < WriteActivityWindow;
         return isWriting(client) || justResumed ? tr("Still believes it holds the lock.")
@@ -413,6 +442,7 @@ private:
                                 {card.left(), y, m_out.resource->box.right(), y},
                                 tr("write, token %1").arg(tokenText(late.token)),
                                 text});
+
         if (RecipeArrow& arrow = m_out.arrows.back(); arrow.line.length() + 8 < WriteArrowWidth * m_dimensions.scale) {
             m_out.cards.back().stateText = std::exchange(arrow.label, {});  // The arrow is too short for labels.
             arrow.boxedLabel.clear();

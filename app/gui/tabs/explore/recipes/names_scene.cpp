@@ -47,9 +47,11 @@ RecipeScene namingSceneOf(const model::NamingState& names, QSizeF size, qreal sc
     if (names.names.empty())
         return FramedSceneBuilder::placeholderScene(
             names.path, NamesScene::tr("No persistent sequential znode has been seen in the recent history."));
+
     const QString subtitle =
         NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
     FramedSceneBuilder out(names.path, subtitle.arg(toQString(names.path)), size, scale);
+
     const auto boxes = out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(),
                                     FramedSceneBuilder::CardFillMode::NewestInGrid);
     for (std::size_t i = 0; i < boxes.size(); ++i)

@@ -35,6 +35,7 @@ RecipeButtonRow::RecipeButtonRow(const model::ViewContext& context, std::shared_
     addRegistryButtons();
     addConfigButtons();
     addNamingButtons();
+
     connect(&context.run.index, &model::TraceIndex::updated, this,
             [this] { m_refreshTimer.startIfIdle(RowRefreshMs); });
     connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &RecipeButtonRow::refresh);
@@ -48,6 +49,7 @@ void RecipeButtonRow::addButton(Recipe recipe, ui::Icon icon, const QString& nam
     ui::LargeButton* button = addLargeButton(icon, name, text);
     button->setPrimary(m_actions.empty() || m_actions.back().recipe != recipe);
     button->reserveWidthFor(text);
+
     connect(button, &ui::LargeButton::clicked, this, [this, getState] {
         const std::vector<command::Command> commands = getState().commands;
         const auto* last = commands.empty() ? nullptr : std::get_if<command::RunRecipe>(&commands.back());
@@ -61,9 +63,10 @@ void RecipeButtonRow::refresh() {
     const model::TraceIndex& index = m_context.run.index;
     const trace::RecipeChanged* group = tracker().recipeConfig(m_shown->recipe);
     const bool isExternal = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
-    const command::RunRecipe any = defaultRecipeCommand(m_shown->recipe);
+    const command::RunRecipe example = defaultRecipeCommand(m_shown->recipe);
     const QString reason =
-        isExternal ? tr("These clients belong to another program.") : m_context.sink.disabledReason(any);
+        isExternal ? tr("These clients belong to another program.") : m_context.sink.disabledReason(example);
+
     int remainingWidth = availableWidth() - 2 * layout()->contentsMargins().right();
     for (const RecipeAction& action : m_actions) {
         const bool isShown = action.recipe == m_shown->recipe;
@@ -72,12 +75,14 @@ void RecipeButtonRow::refresh() {
         // to the lesson panel in presenter mode.
         action.button->setVisible(isShown && (remainingWidth >= 0 || !isVisible()));
         if (!isShown) continue;
+
         const ButtonState buttonState = action.getButtonState();
         const QString text = buttonState.text.isEmpty() ? action.text : buttonState.text;
         if (action.button->text() != text) action.button->setText(text);
         const QStringList commands = toStringList(buttonState.commands, model::commandText);
         setButtonState(*action.button, reason.isEmpty() ? buttonState.disabledReason : reason, commands.join(u'\n'));
     }
+
     setStatusText(index.isLive() ? QString() : reason);
 }
 
@@ -96,13 +101,14 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
         // queue. Otherwise, start the default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
         const model::NodeState* node = model::newestReplica(m_context.run.index);
-        if (isQueue && node && !node->tree.children(m_shown->path).empty() &&
-            !model::findSemaphore(node->tree, m_shown->path)) {
+        const bool hasWaiters = isQueue && node && !node->tree.children(m_shown->path).empty();
+        if (hasWaiters && !model::findSemaphore(node->tree, m_shown->path)) {
             request.path = m_shown->path;
             request.clientCount = 1;
         }
         return {{request}};
     }
+
     const std::uint32_t maxClients = command::RunRecipe::MaxClients;
     if (group->clients >= maxClients) return {{}, tr("The limit of %1 clients has been reached.").arg(maxClients)};
     return {{command::RunRecipe{request.recipe, m_context.run.index.tables().text(group->path), group->clients + 1}}};
@@ -114,39 +120,46 @@ RecipeButtonRow::ButtonState RecipeButtonRow::freezeButtonState(const std::strin
     VirtualTime since;
     for (const auto& [name, each] : tracker().clients()) {
         const bool isInRecipe = each.session && each.recipe == m_shown->recipe;
-        if (!isInRecipe || each.state != trace::ClientProcessState::Frozen || each.stateSince < since) continue;
+        const bool isFrozen = each.state == trace::ClientProcessState::Frozen;
+        if (!isInRecipe || !isFrozen || each.stateSince < since) continue;
+
         frozen = name;
         since = each.stateSince;
     }
+
     if (!frozen.empty())
         return {{ClientAction{ClientAction::Kind::Thaw, frozen}},
                 {},
                 tr("Thaw %1", "a frozen client").arg(toQString(frozen))};
+
     if (client.empty()) return {{}, disabledReason};
     return {{ClientAction{ClientAction::Kind::Freeze, client}}};
 }
 
 // --- Lock and election ---------------------------------------------------------------------------------------------
 
-RecipeButtonRow::ButtonState RecipeButtonRow::holderActionState(Recipe recipe, ClientAction::Kind what) const {
-    if (what == ClientAction::Kind::Freeze) {
+RecipeButtonRow::ButtonState RecipeButtonRow::holderActionState(Recipe recipe, ClientAction::Kind action) const {
+    if (action == ClientAction::Kind::Freeze) {
         if (ButtonState thaw = freezeButtonState({}, {}); !thaw.commands.empty()) return thaw;
     }
+
     const bool isLock = recipe == Recipe::Lock;
     const std::string holder = tracker().holderName(recipe);
     if (holder.empty())
         return {{}, isLock ? tr("No built-in client holds the lock.") : tr("No built-in client is the leader.")};
-    ButtonState out{{ClientAction{what, isLock ? std::string() : holder}}};
-    if (what != ClientAction::Kind::Kill && tracker().clients().at(holder).state == trace::ClientProcessState::Frozen)
+
+    ButtonState out{{ClientAction{action, isLock ? std::string() : holder}}};
+    const bool isFrozen = tracker().clients().at(holder).state == trace::ClientProcessState::Frozen;
+    if (isFrozen && action != ClientAction::Kind::Kill)
         out.disabledReason = isLock ? tr("The holder is frozen.") : tr("The leader is frozen.");
     return out;
 }
 
 void RecipeButtonRow::addQueueButtons() {
     using enum ClientAction::Kind;
-    const auto addOnHolder = [this](Recipe recipe, ClientAction::Kind what, ui::Icon icon, const QString& name,
+    const auto addOnHolder = [this](Recipe recipe, ClientAction::Kind action, ui::Icon icon, const QString& name,
                                     const QString& text) {
-        addButton(recipe, icon, name, text, [this, recipe, what] { return holderActionState(recipe, what); });
+        addButton(recipe, icon, name, text, [this, recipe, action] { return holderActionState(recipe, action); });
     };
     addOnHolder(Recipe::Lock, Release, ui::Icon::Key, u"lockRelease"_s, tr("Release", "a lock"));
     addOnHolder(Recipe::Lock, Kill, ui::Icon::Fault, u"lockCrash"_s, tr("Crash holder"));
@@ -207,8 +220,10 @@ RecipeButtonRow::ButtonState RecipeButtonRow::publishButtonState(int values) con
     const model::NodeState* node = model::newestReplica(m_context.run.index);
     command::RunRecipe request = defaultRecipeCommand(Recipe::Config);
     if (group) request.path = m_context.run.index.tables().text(group->path);
+
     const tree::Znode* znode = node ? node->tree.find(request.path) : nullptr;
     const int last = std::max({m_lastValueNumber, group ? 1 : 0, znode ? valueNumber(*znode->data) : 0});
+
     ButtonState out;
     for (int i = 1; i <= values; ++i) {
         request.value = "v" + std::to_string(last + i);
@@ -238,12 +253,15 @@ RecipeButtonRow::ButtonState RecipeButtonRow::deleteParentButtonState() const {
     const std::string path = group ? m_context.run.index.tables().text(group->path) : std::string();
     if (path.empty() || path == "/" || !node || !node->tree.find(path))
         return {{}, tr("There is no parent to delete.")};
+
     command::ClientRequest request;
     request.client = CleanupClientName;
     request.verb = command::ClientVerb::Multi;
+
     for (const std::string& name : node->tree.children(path))
         request.parts.push_back({command::ClientVerb::Delete, (path + "/").append(name), {}});
     request.parts.push_back({command::ClientVerb::Delete, path, {}});
+
     return {{command::StartClient{CleanupClientName, {command::NodeSelector::all()}}, request}};
 }
 
@@ -251,6 +269,7 @@ void RecipeButtonRow::addNamingButtons() {
     addButton(Recipe::Names, ui::Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
         const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Names);
         if (!group) return ButtonState{{defaultRecipeCommand(Recipe::Names)}};
+
         if (group->namesPerClient >= command::RunRecipe::MaxNamesPerClient)
             return ButtonState{{}, tr("Every client has the maximum number of names.")};
         command::RunRecipe request{Recipe::Names, m_context.run.index.tables().text(group->path)};

@@ -56,9 +56,9 @@ private:
     /// Returns the last running built-in client that has this kind of watch on the selected path, or an empty string if
     /// there is none.
     std::string lastWatcher(tree::WatchKind kind) const;
-    /// Returns the state of a button that applies the action `what` to the lock holder or elected leader. If a client
+    /// Returns the state of a button that applies `action` to the lock holder or elected leader. If a client
     /// is already frozen, the Freeze action resumes that client instead.
-    ButtonState holderActionState(command::Recipe recipe, command::ClientAction::Kind what) const;
+    ButtonState holderActionState(command::Recipe recipe, command::ClientAction::Kind action) const;
     ButtonState publishButtonState(int values) const;
     ButtonState deleteParentButtonState() const;
 

@@ -15,14 +15,17 @@
 
 namespace qs::tabs {
 
+using namespace Qt::StringLiterals;
+
 RecipeCanvas::RecipeCanvas(QWidget* parent)
     : QWidget(parent),
-      m_fencing(ui::named(new QCheckBox(tr("Reject stale fencing tokens"), this), QStringLiteral("lockFence"))),
-      m_resume(ui::named(new QPushButton(tr("Resume"), this), QStringLiteral("recipeGoOn"))),
-      m_start(ui::named(new QPushButton(tr("Run example"), this), QStringLiteral("recipeBegin"))) {
-    setObjectName(QStringLiteral("recipeCanvas"));
+      m_fencing(ui::named(new QCheckBox(tr("Reject stale fencing tokens"), this), u"lockFence"_s)),
+      m_resume(ui::named(new QPushButton(tr("Resume"), this), u"recipeGoOn"_s)),
+      m_start(ui::named(new QPushButton(tr("Run example"), this), u"recipeBegin"_s)) {
+    setObjectName(u"recipeCanvas"_s);
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Clients"));
+
     m_fencing->hide();
     connect(m_fencing, &QCheckBox::clicked, this, &RecipeCanvas::fencingToggled);
     m_resume->hide();
@@ -43,11 +46,14 @@ qreal RecipeCanvas::zoom() const {
     // The smallest font scale, relative to the normal font size. If the view is still too narrow, it shows fewer
     // clients.
     constexpr qreal MinFontScale = 0.9;
-    const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
     constexpr QSizeF FullSize(1020, 480);  // fits four clients with cards of the normal size
+
     const qreal growth = std::min(width() / FullSize.width(), height() / FullSize.height()) / ui::fontScale();
     if (growth > 1) return growth;
-    return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / ui::fontScale(), 0.5, 1.0);
+
+    const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
+    const qreal byHeight = height() / RecipeScene::MinHeight;
+    return std::clamp(std::min(byHeight, byWidth) / ui::fontScale(), 0.5, 1.0);
 }
 
 QSizeF RecipeCanvas::sceneSize() const {
@@ -62,6 +68,7 @@ QTransform RecipeCanvas::sceneTransform() const {
 
 void RecipeCanvas::refresh() {
     if (!m_factory) return;
+
     RecipeScene scene = m_factory(sceneSize(), ui::fontScale());
     const bool hasFencingOption = scene.resource && scene.resource->representsResource;
     m_fencing->setVisible(hasFencingOption);
@@ -70,10 +77,12 @@ void RecipeCanvas::refresh() {
         m_fencing->setFont(ui::scaledFont(font(), zoom()));
         m_fencing->setChecked(scene.resource->hasFencing);
     }
+
     const bool isSame = scene == m_scene;
     m_scene = std::move(scene);
     positionButton(*m_resume, m_scene.showsResumeButton);
     positionButton(*m_start, m_scene.showsStartButton);
+
     if (isSame) return;
     setAccessibleDescription(accessibleText());
     update();
@@ -84,6 +93,7 @@ void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
     // Take focus before hiding the button, or focus would jump to an unrelated button.
     if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);
     button.setVisible(isShown);
+
     const QSize size = button.sizeHint() + QSize(ui::scaled(20), 0);
     const bool isEmpty = !m_scene.placeholderText.isEmpty();
     const QPoint at = isEmpty ? QPoint((width() - size.width()) / 2, height() / 2 + ui::scaled(40))
@@ -93,6 +103,7 @@ void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
 
 QString RecipeCanvas::accessibleText() const {
     if (!m_scene.placeholderText.isEmpty()) return m_scene.placeholderText;
+
     QStringList out;
     for (const RecipeCard& card : m_scene.cards)
         out << tr("%1: %2", "client name, state").arg(card.title, card.stateText);
@@ -102,12 +113,12 @@ QString RecipeCanvas::accessibleText() const {
 bool RecipeCanvas::event(QEvent* event) {
     if (event->type() == QEvent::FontChange) refresh();
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto card = std::ranges::find_if(m_scene.cards, [&](const RecipeCard& each) {
         return sceneTransform().mapRect(each.box).contains(help->pos());
     });
-    const bool any = card != m_scene.cards.end() && !card->toolTip.isEmpty();
-    QToolTip::showText(help->globalPos(), any ? card->toolTip : QString(), this);
+    QToolTip::showText(help->globalPos(), card == m_scene.cards.end() ? QString() : card->toolTip, this);
     return true;
 }
 
@@ -115,9 +126,11 @@ void RecipeCanvas::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     const Theme theme = ui::themeOf(palette());
     painter.fillRect(rect(), theme.surface);
+
     painter.setTransform(sceneTransform());
     paintScene(painter, m_scene, theme, QRectF({}, sceneSize()));
     painter.resetTransform();
+
     if (!hasFocus() || !m_showsFocusRing) return;
     painter.setPen(QPen(theme.accent, 2));
     painter.setBrush(Qt::NoBrush);

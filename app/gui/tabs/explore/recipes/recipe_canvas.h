@@ -44,13 +44,12 @@ protected:
 
 private:
     void refresh();
+    void positionButton(QPushButton& button, bool isShown);
     qreal zoom() const;
     QTransform sceneTransform() const;
 
     SceneFactory m_factory;
     RecipeScene m_scene;
-    void positionButton(QPushButton& button, bool isShown);
-
     QCheckBox* m_fencing;
     QPushButton* m_resume;
     QPushButton* m_start;

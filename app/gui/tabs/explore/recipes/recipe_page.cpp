@@ -71,15 +71,18 @@ RecipePage::RecipePage(const model::ViewContext& context, std::shared_ptr<Recipe
       m_codeButton(ui::named(new QToolButton(this), u"showCode"_s)) {
     setObjectName(u"recipePage"_s);
     setFocusProxy(m_canvas);
+
     m_header = createHeader();
     fitHeader();
     auto* body = ui::hbox({{m_canvas, 1}, m_herdPanel, {m_code, 1}});
     ui::vbox(this, ui::NoMargins, {m_header, {body, 1}})->setSpacing(0);
+
     connect(m_canvas, &RecipeCanvas::fencingToggled, this, [this](bool on) {
         command::RunRecipe lock{Recipe::Lock, m_shown->path};
         lock.usesFencing = on;
         m_context.sink.submit(lock);
     });
+
     connect(m_canvas, &RecipeCanvas::resumeRequested, this, m_hooks.resume);
     connect(m_canvas, &RecipeCanvas::startRequested, this, [this] {
         m_context.sink.whenLive([this, recipe = m_shown->recipe] {
@@ -87,7 +90,9 @@ RecipePage::RecipePage(const model::ViewContext& context, std::shared_ptr<Recipe
             if (m_context.live.capabilities().hasTimeControl) m_hooks.fastForward(recipe);
         });
     });
+
     updateSidePanel();
+
     const model::TraceIndex& index = context.run.index;
     connect(&index, &model::TraceIndex::restarted, this, [this] { m_paths.rewind(); });
     connect(&index, &model::TraceIndex::updated, this, &RecipePage::refreshLater);
@@ -97,6 +102,7 @@ RecipePage::RecipePage(const model::ViewContext& context, std::shared_ptr<Recipe
         const bool isPaused = m_context.live.speedSetting().paused;
         if (std::exchange(m_wasPaused, isPaused) != isPaused) refresh();
     });
+
     ui::onFontChange(this, [this] {
         // Defer the layout, because the buttons receive the font change after the page does.
         QTimer::singleShot(0, this, &RecipePage::fitHeader);
@@ -113,6 +119,7 @@ RecipePage::~RecipePage() {
 QWidget* RecipePage::createHeader() {
     auto* head = ui::named(new QWidget(this), u"recipeHead"_s);
     head->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+
     auto* recipes = new ui::SegmentedControl(head);
     const auto add = [&](Recipe recipe, const QString& text, const QString& shortText) {
         QPushButton* button = recipes->addSegment(u"recipe-"_s + toQString(recipe), text);
@@ -121,11 +128,13 @@ QWidget* RecipePage::createHeader() {
         connect(button, &QPushButton::clicked, this, [this, recipe] { selectRecipe(recipe); });
         m_recipeButtons.emplace(recipe, RecipeButton{button, text, shortText});
     };
+
     add(Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
     add(Recipe::Registry, tr("Service discovery"), tr("Discovery", "a recipe"));
     add(Recipe::Config, tr("Config management"), tr("Config", "a recipe"));
     add(Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
     add(Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
+
     m_pathBox->setAccessibleName(tr("Path"));
     m_pathBox->setToolTip(
         tr("The paths at which this recipe has been detected. Enter any other path to show it as this recipe."));
@@ -134,11 +143,14 @@ QWidget* RecipePage::createHeader() {
     m_pathBox->setCompleter(nullptr);
     m_pathBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_pathBox->setMinimumContentsLength(PathBoxChars);
+
     connect(m_pathBox, &QComboBox::activated, this, &RecipePage::showEnteredPath);
     connect(m_pathBox->lineEdit(), &QLineEdit::returnPressed, this, &RecipePage::showEnteredPath);
+
     m_codeButton->setText(tr("Show code"));
     m_codeButton->setCheckable(true);
     connect(m_codeButton, &QToolButton::toggled, this, &RecipePage::updateSidePanel);
+
     ui::hbox(head, {12, 8, 12, 8}, {recipes, {ui::hbox({{m_pathBox, 1}, ui::Spacer{1}, m_codeButton}), 1}})
         ->setSpacing(8);
     return head;
@@ -154,6 +166,7 @@ void RecipePage::fitHeader() {
         row->itemAt(0)->widget()->updateGeometry();
         if (row->sizeHint().width() <= width()) return;
     }
+
     row->setDirection(QBoxLayout::TopToBottom);
 }
 
@@ -167,12 +180,14 @@ void RecipePage::showEnteredPath() {
     const std::string path = m_pathBox->currentText().trimmed().toStdString();
     if (const char* problem = path.empty() ? nullptr : tree::validatePath(path))
         return emit m_context.live.noticePosted(tr("Invalid path: %1.").arg(QString::fromUtf8(problem)));
+
     m_pathBox->lineEdit()->setModified(false);
     showPath(m_shown->recipe, path);
 }
 
 void RecipePage::selectRecipe(Recipe recipe) {
     if (m_shown->recipe == recipe) return;
+
     *m_shown = {recipe};
     m_code->showRecipe(recipe);
     updateSidePanel();
@@ -187,8 +202,10 @@ bool RecipePage::isQueueRecipe() const {
 void RecipePage::updateSidePanel() {
     const bool showsCode = m_codeButton->isChecked();
     m_code->setVisible(showsCode);
-    m_canvas->setVisible(!showsCode || width() >= ui::scaled(MinWidthForPanel));
-    const bool fits = width() >= ui::scaled(MinWidthForPanel) && height() >= ui::scaled(MinHeightForPanel);
+    const bool isWide = width() >= ui::scaled(MinWidthForPanel);
+    m_canvas->setVisible(!showsCode || isWide);
+
+    const bool fits = isWide && height() >= ui::scaled(MinHeightForPanel);
     m_herdPanel->setVisible(!showsCode && isQueueRecipe() && fits);
 }
 
@@ -206,6 +223,7 @@ bool RecipePage::isRecipeAt(const std::string& path) const {
     const auto isQueue = [](const model::LockState& lock) {
         return lock.isLockQueue && lock.kind == model::LockState::Kind::Queue;
     };
+
     switch (m_shown->recipe) {
         case Recipe::Lock:
             return path != builtInPath(Recipe::Election) && model::lockStateOf(path, index, clients).isLockQueue;
@@ -225,16 +243,19 @@ bool RecipePage::isRecipeAt(const std::string& path) const {
 std::vector<std::string> RecipePage::detectedPaths() {
     m_paths.scanNewTxns(m_context.run.index.tables(), m_context.run.clients.locks);
     const model::NodeState* node = model::newestReplica(m_context.run.index);
+
     std::vector<std::string> out;
     std::deque<std::string> candidates = m_paths.pathsFor(m_shown->recipe);
     if (m_shown->recipe == Recipe::Config)
         std::ranges::copy(model::watchedZnodes(m_context.run.index, model::RecipePaths::MaxPathsPerRecipe),
                           std::back_inserter(candidates));
+
     for (const std::string& candidate : candidates) {
         const auto semaphore = node && isQueueRecipe() ? model::findSemaphore(node->tree, candidate) : std::nullopt;
         const std::string& path = semaphore ? semaphore->path : candidate;
         if (std::ranges::count(out, path) == 0 && isRecipeAt(path)) out.push_back(path);
     }
+
     // A single znode is only assumed to be a lock or an election, so queues come first.
     std::ranges::stable_partition(
         out, [this](const auto& path) { return m_context.run.clients.locks.ownersOf(path).empty(); });
@@ -253,19 +274,22 @@ std::vector<std::string> RecipePage::detectedPaths() {
 
 std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
     const auto chosen = m_selectedPaths.find(m_shown->recipe);
-    const std::string own = builtInPath(m_shown->recipe);
     if (chosen != m_selectedPaths.end() && !chosen->second.empty()) return chosen->second;
-    if (paths.empty() || std::ranges::find(paths, own) != paths.end())
-        return own.empty() ? defaultRecipeCommand(m_shown->recipe).path : own;
+
+    const std::string builtIn = builtInPath(m_shown->recipe);
+    if (paths.empty() || std::ranges::count(paths, builtIn) > 0)
+        return builtIn.empty() ? defaultRecipeCommand(m_shown->recipe).path : builtIn;
     return paths.front();
 }
 
 /// Fills the list of znode paths, unless the user is typing a path.
 void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     if (m_pathBox->hasFocus() && m_pathBox->lineEdit()->isModified()) return;
+
     QStringList names = toStringList(paths);
     names.sort();
     const QSignalBlocker quiet(m_pathBox);
+
     QStringList listed;
     for (int i = 0; i < m_pathBox->count(); ++i)
         listed << m_pathBox->itemText(i);
@@ -273,6 +297,7 @@ void RecipePage::updatePathList(const std::vector<std::string>& paths) {
         m_pathBox->clear();
         m_pathBox->addItems(names);
     }
+
     const QString shown = toQString(m_shown->path);
     if (m_pathBox->currentText() == shown) return;
     m_pathBox->setCurrentIndex(static_cast<int>(names.indexOf(shown)));
@@ -288,34 +313,41 @@ void RecipePage::refreshLater() {
 
 void RecipePage::refresh() {
     if (!isVisible()) return;
+
     QElapsedTimer work;
     work.start();
+
     const std::vector<std::string> paths = detectedPaths();
     m_shown->path = pickPath(paths);
     updatePathList(paths);
+
     m_context.run.viewState.showRecipe(m_shown->recipe);
     m_context.run.viewState.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
-    const QString prompt =
-        canStart() && m_selectedPaths[m_shown->recipe].empty()
-            ? tr("No client has been seen using this recipe. The example adds clients that write under %1.")
-                  .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
-            : QString();
+
+    const std::string examplePath = defaultRecipeCommand(m_shown->recipe).path;
+    QString prompt;
+    if (canStart() && m_selectedPaths[m_shown->recipe].empty())
+        prompt = tr("No client has been seen using this recipe. The example adds clients that write under %1.")
+                     .arg(toQString(examplePath));
     // Other clients may use the recipe elsewhere. The example must not join them at its own path.
-    const bool isExamplePathFree = std::ranges::count(paths, defaultRecipeCommand(m_shown->recipe).path) == 0;
+    const bool isExamplePathFree = std::ranges::count(paths, examplePath) == 0;
+
+    // Adds the buttons that start the example and resume the simulation to the recipe's own scene.
     const auto scene = [isExamplePathFree, make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](
                            QSizeF size, qreal scale) {
         RecipeScene out = make(size, scale);
         const bool isEmpty = !out.placeholderText.isEmpty();
         out.showsStartButton = !prompt.isEmpty() && (isEmpty || isExamplePathFree);
         if (out.showsStartButton && isEmpty) out.placeholderText = prompt;
-        const int count = out.placeholderText.isEmpty() ? pending.connectingCount : pending.totalCount;
+
+        const int count = isEmpty ? pending.totalCount : pending.connectingCount;
+        QString& message = isEmpty ? out.placeholderText : out.subtitle;
         out.showsResumeButton = count > 0 && !out.isSubtitleWarning;
-        if (out.showsResumeButton)
-            (out.placeholderText.isEmpty() ? out.subtitle : out.placeholderText) =
-                tr("Paused. %n client(s) still connecting.", nullptr, count);
+        if (out.showsResumeButton) message = tr("Paused. %n client(s) still connecting.", nullptr, count);
         return out;
     };
     m_canvas->showScene(scene, m_context.sink.disabledReason(command::RunRecipe{Recipe::Lock, m_shown->path}));
+
     m_nextRefresh.setRemainingTime(work.elapsed() * RecipeIdleFactor);
 }
 
@@ -326,19 +358,23 @@ RecipePage::PendingClients RecipePage::pendingClients() const {
     const model::NodeState* node = model::newestReplica(index);
     const bool isPaused = m_context.live.speedSetting().paused && index.isLive();
     if (!isPaused || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
+
     std::set<SessionId> readers;
     for (const model::WatchedRead& each :
          model::watchedReads(m_shown->path, tree::WatchKind::ChildWatch, index, m_context.run.clients))
         readers.insert(each.session);
+
     const auto hasJoined = [&](const auto& each) {
         const model::RecipeClient& client = each.second;
         if (client.recipe != m_shown->recipe || client.state == trace::ClientProcessState::Dead) return false;
         if (client.state == trace::ClientProcessState::Frozen) return true;
-        const bool hasSession = client.session && node->tree.sessions().find(client.session);
-        const bool needsMore = isQueueRecipe() || m_shown->recipe == Recipe::Registry;
-        return hasSession &&
-               (!needsMore || readers.contains(client.session) || !node->tree.ephemeralsOf(client.session).empty());
+        if (!client.session || !node->tree.sessions().find(client.session)) return false;
+
+        const bool needsZnodeOrWatch = isQueueRecipe() || m_shown->recipe == Recipe::Registry;
+        return !needsZnodeOrWatch || readers.contains(client.session) ||
+               !node->tree.ephemeralsOf(client.session).empty();
     };
+
     const auto all = static_cast<int>(group->clients);
     return {all, std::max(0, all - static_cast<int>(std::ranges::count_if(tracker.clients(), hasJoined)))};
 }
@@ -348,6 +384,7 @@ RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) 
     const model::ClientInfo& clients = m_context.run.clients;
     const Recipe recipe = m_shown->recipe;
     const bool tracesAllReads = m_context.live.capabilities().tracesAllReads;
+
     switch (recipe) {
         case Recipe::Registry:
             return std::bind_front(registrySceneOf, model::registryStateOf(path, tracesAllReads, index, clients));
@@ -359,6 +396,7 @@ RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) 
         case Recipe::Election:
             break;
     }
+
     const model::LockState lock = model::lockStateOf(path, index, clients);
     m_herdPanel->showLock(lock, recipe);
     return
@@ -375,8 +413,7 @@ void RecipePage::hideEvent(QHideEvent*) {
 }
 
 bool RecipePage::canStart() const {
-    const model::TraceIndex& index = m_context.run.index;
-    return !index.shownState().recipes().recipeConfig(m_shown->recipe) &&
+    return !m_context.run.index.shownState().recipes().recipeConfig(m_shown->recipe) &&
            m_context.sink.disabledReason(defaultRecipeCommand(m_shown->recipe)).isEmpty();
 }
 

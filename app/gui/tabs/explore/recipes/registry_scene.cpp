@@ -34,7 +34,6 @@ RecipeCard cardOf(const model::RegisteredService& service, const QRectF& box) {
     out.title = percentDecoded(service.name);
     out.setSessionState(service.lifetime, service.timeoutMs);
     out.style = out.isExpiring ? RecipeCard::Style::Stale : RecipeCard::Style::Good;
-    const QString silent = durationText(service.timeSinceHeartbeat, SmallestUnit::Second);
 
     if (service.processState == Dead) {
         out.stateText = RegistryScene::tr("crashed, registered");
@@ -46,7 +45,8 @@ RecipeCard cardOf(const model::RegisteredService& service, const QRectF& box) {
         out.stateText = RegistryScene::tr("registered");
     }
 
-    if (out.isExpiring) out.badge = silent;
+    if (out.isExpiring) out.badge = durationText(service.timeSinceHeartbeat, SmallestUnit::Second);
+
     constexpr qsizetype MaxToolTipName = 200;
     out.toolTip = abbreviated(out.title, MaxToolTipName) + u'\n' +
                   RegistryScene::tr("session %1, timeout %2")
@@ -75,15 +75,18 @@ RecipeScene registrySceneOf(const model::RegistryState& registry, QSizeF size, q
         return FramedSceneBuilder::placeholderScene(
             registry.path,
             RegistryScene::tr("No registry has been detected. If your program uses one, enter its path above."));
+
     FramedSceneBuilder out(registry.path,
                            RegistryScene::tr("each instance is an ephemeral znode, registered until its session ends"),
                            size, scale);
+
     const QString title = services.empty() ? RegistryScene::tr("No registered instances")
                                            : RegistryScene::tr("Registered instances: %1").arg(services.size());
     const auto boxes =
         out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedSceneBuilder::CardFillMode::FirstInRow);
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(services[i], boxes[i]));
+
     const auto clients = out.layoutClients({{300, 104}, {284, 88}}, consumers.size());
     for (std::size_t i = 0; i < clients.size(); ++i) {
         out.addCard(cardOf(consumers[i], clients[i]));

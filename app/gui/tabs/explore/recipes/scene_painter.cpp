@@ -24,6 +24,7 @@ public:
         line.setLeft(
             drawTextLine(line, scene.path, ui::monospaceFont(ui::uiFont(ui::FontSize::Caption, true)), m_theme.text) +
             ui::scaled(16));
+
         constexpr int StartButtonSpace = 150;
         line.setRight(bounds.right() - ui::scaled(scene.showsStartButton ? StartButtonSpace : 16));
         drawTextLine(line, scene.subtitle, ui::uiFont(ui::FontSize::Body, scene.isSubtitleWarning),
@@ -40,65 +41,72 @@ public:
 
     void drawCard(const RecipeCard& card) {
         using enum RecipeCard::Style;
-        const bool dashed = card.style == Stale || card.style == Error;
-        const QColor line = colorOf(card.style);
-        ui::drawRoundedRect(m_p, QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine),
+        const bool isDashed = card.style == Stale || card.style == Error;
+        const QColor color = colorOf(card.style);
+        ui::drawRoundedRect(m_p, QPen(color, card.style == Holder ? 3 : 1.5, isDashed ? Qt::DashLine : Qt::SolidLine),
                             card.style == Holder ? m_theme.okTint : m_theme.surface, card.box, Radius);
+
         if (card.isTextOnly) {
             drawTextCard(card);
         } else {
-            drawCardLines(card, line);
+            drawCardLines(card, color);
         }
     }
 
     void drawArrow(const RecipeArrow& arrow) {
-        const QColor line = colorOf(arrow.style);
-        const bool dashed = arrow.style == RecipeArrow::Style::RejectedWrite;
-        m_p.setPen(QPen(line, 2, dashed ? Qt::DashLine : Qt::SolidLine));
+        using enum RecipeArrow::Style;
+        const QColor color = colorOf(arrow.style);
+        m_p.setPen(QPen(color, 2, arrow.style == RejectedWrite ? Qt::DashLine : Qt::SolidLine));
         m_p.drawLine(arrow.line);
-        if (arrow.style != RecipeArrow::Style::Herd) drawArrowhead(arrow.line, line);
+        if (arrow.style != Herd) drawArrowhead(arrow.line, color);
+
         const QPointF middle = arrow.line.center();
         const bool isVertical = qAbs(arrow.line.dy()) > qAbs(arrow.line.dx());
-        if (arrow.style == RecipeArrow::Style::Watch && !isVertical && !arrow.label.isEmpty()) {
-            const int side = ui::scaled(20);
-            ui::paintIcon(m_p, ui::Icon::Watch, QRectF(middle.x() - side / 2.0, middle.y() - side - 8, side, side),
-                          line);
-        }
-        if (!arrow.boxedLabel.isEmpty()) drawBoxedLabel(arrow, middle, isVertical, line);
-        if (arrow.style == RecipeArrow::Style::Watch && isVertical && !arrow.label.isEmpty()) {
-            const int side = ui::scaled(20);
+        if (!arrow.boxedLabel.isEmpty()) drawBoxedLabel(arrow, middle, isVertical, color);
+        if (arrow.label.isEmpty()) return;
+
+        // A watch has an eye. The eye and the label are beside a vertical arrow, and above and below a horizontal one.
+        const bool isWatch = arrow.style == Watch;
+        const int side = ui::scaled(20);
+        if (isWatch && isVertical) {
             const QRectF eye(middle.x() + ui::scaled(10), middle.y() - side / 2.0, side, side);
-            ui::paintIcon(m_p, ui::Icon::Watch, eye, line);
+            ui::paintIcon(m_p, ui::Icon::Watch, eye, color);
             drawTextLine({eye.right() + ui::scaled(6), eye.top(), qreal(ui::scaled(120)), eye.height()}, arrow.label,
-                         ui::uiFont(ui::FontSize::Small), line);
+                         ui::uiFont(ui::FontSize::Small), color);
             return;
         }
+
+        if (isWatch)
+            ui::paintIcon(m_p, ui::Icon::Watch, QRectF(middle.x() - side / 2.0, middle.y() - side - 8, side, side),
+                          color);
         const QRectF below(arrow.line.x2(), middle.y() + ui::scaled(6), arrow.line.x1() - arrow.line.x2(),
                            ui::scaled(20));
-        const QFont font =
-            ui::uiFont(arrow.style == RecipeArrow::Style::Watch ? ui::FontSize::Small : ui::FontSize::Table,
-                       arrow.style != RecipeArrow::Style::Watch);
-        if (!arrow.label.isEmpty()) drawTextLine(below, arrow.label, font, line, Qt::AlignCenter);
+        const QFont font = ui::uiFont(isWatch ? ui::FontSize::Small : ui::FontSize::Table, !isWatch);
+        drawTextLine(below, arrow.label, font, color, Qt::AlignCenter);
     }
 
     void drawResource(const SharedResource& resource) {
         ui::drawRoundedRect(m_p, QPen(m_theme.followerNode, resource.representsResource ? 2 : 1),
                             resource.representsResource ? m_theme.followerTint : m_theme.surface, resource.box, Radius);
+
         const int step = ui::scaled(24);
         QRectF line =
             resource.box.adjusted(ui::scaled(Inset), (resource.box.height() - 3 * step) / 2, -ui::scaled(8), 0);
         line.setHeight(step);
+
         const int side = ui::scaled(22);
         const ui::Icon icon = resource.representsResource ? ui::Icon::Disk : ui::Icon::Key;
         ui::paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.followerNode);
         const QRectF besideIcon = line.adjusted(side + ui::scaled(10), 0, 0, 0);
         const qreal end =
             drawTextLine(besideIcon, resource.title, ui::uiFont(ui::FontSize::Caption, true), m_theme.text);
+
         if (resource.representsResource) {
             drawTextLine(line.translated(0, step), resource.tokenText, ui::uiFont(ui::FontSize::Body, true),
                          m_theme.text);
             return;
         }
+
         const QRectF rest = line.adjusted(end - line.left() + ui::scaled(10), 0, 0, 0);
         if (QFontMetricsF(ui::uiFont(ui::FontSize::Small)).horizontalAdvance(resource.tokenText) <= rest.width())
             drawTextLine(rest, resource.tokenText, ui::uiFont(ui::FontSize::Small), m_theme.mutedText);
@@ -129,32 +137,40 @@ private:
 
     /// Draws up to five lines: the name, the znode, its data, the state and the session timeout.
     void drawCardLines(const RecipeCard& card, const QColor& color) {
-        const bool holds = card.style == RecipeCard::Style::Holder;
+        const bool isHolder = card.style == RecipeCard::Style::Holder;
         const QRectF inside = card.box.adjusted(ui::scaled(Inset), ui::scaled(10), -ui::scaled(Inset), -ui::scaled(10));
-        const QStringList optional{card.znodeName, card.znodeData, card.sessionText};
-        const qreal step = inside.height() / static_cast<qreal>(2 + optional.size() - optional.count(QString()));
+        const QStringList optionalLines{card.znodeName, card.znodeData, card.sessionText};
+        const qreal step =
+            inside.height() / static_cast<qreal>(2 + optionalLines.size() - optionalLines.count(QString()));
+
         QRectF line(inside.left(), inside.top(), inside.width(), step);
+
         const QFont small = ui::uiFont(ui::FontSize::Small);
-        const qreal corner = QFontMetricsF(small).horizontalAdvance(card.badge);
+        const qreal badgeWidth = QFontMetricsF(small).horizontalAdvance(card.badge);
         drawTextLine(line, card.badge, small, m_theme.mutedText, Qt::AlignRight | Qt::AlignVCenter);
-        QRectF name = line.adjusted(0, 0, card.badge.isEmpty() ? 0 : -corner - ui::scaled(6), 0);
+        QRectF name = line.adjusted(0, 0, card.badge.isEmpty() ? 0 : -badgeWidth - ui::scaled(6), 0);
+
         if (card.icon) {
             const int side = ui::scaled(20);
             ui::paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), color);
             name.adjust(side + ui::scaled(8), 0, 0, 0);
         }
-        drawTextLine(name, card.title, ui::uiFont(holds ? ui::FontSize::Heading : ui::FontSize::Caption, true),
+        drawTextLine(name, card.title, ui::uiFont(isHolder ? ui::FontSize::Heading : ui::FontSize::Caption, true),
                      m_theme.text);
         line.translate(0, step);
+
         for (const QString& ofZnode : {card.znodeName, card.znodeData}) {
             if (ofZnode.isEmpty()) continue;
-            drawTextLine(line, ofZnode, ui::monospaceFont(ui::uiFont(ui::FontSize::Small)), m_theme.mutedText);
+            drawTextLine(line, ofZnode, ui::monospaceFont(small), m_theme.mutedText);
             line.translate(0, step);
         }
+
         drawTextLine(line, card.holdDurationText, ui::uiFont(ui::FontSize::Table), m_theme.mutedText,
                      Qt::AlignRight | Qt::AlignVCenter);
-        drawTextLine(line, card.stateText, ui::uiFont(ui::FontSize::Body, holds), holds ? color : m_theme.mutedText);
+        drawTextLine(line, card.stateText, ui::uiFont(ui::FontSize::Body, isHolder),
+                     isHolder ? color : m_theme.mutedText);
         line.translate(0, step);
+
         if (!card.sessionText.isEmpty()) drawSessionTimeout(card, line, color);
     }
 
@@ -164,12 +180,14 @@ private:
         const qreal end =
             drawTextLine(line, card.sessionText, small, card.isExpiring ? m_theme.statusWarning : m_theme.mutedText);
         if (!card.remainingTimeoutFraction) return;
+
         const qreal height = ui::scaled(6);
         QRectF bar(line.left(), line.bottom() - height / 2, line.width(), height);
         if (!card.isExpiring) {
             bar.setLeft(end + ui::scaled(10));
             bar.moveTop(line.center().y() - height / 2);
         }
+
         ui::drawRoundedRect(m_p, Qt::NoPen, m_theme.border, bar, 2);
         bar.setWidth(bar.width() * *card.remainingTimeoutFraction);
         m_p.setBrush(card.isExpiring ? m_theme.statusWarning : color);
@@ -182,6 +200,7 @@ private:
         line.setLeft(drawTextLine(line, card.title, ui::uiFont(ui::FontSize::Caption, true), m_theme.text) +
                      ui::scaled(10));
         drawTextLine(line, card.badge, ui::uiFont(ui::FontSize::Table), m_theme.mutedText);
+
         inside.setTop(line.bottom() + ui::scaled(4));
         drawParagraph(inside, card.stateText, m_theme.text);
     }
@@ -193,14 +212,15 @@ private:
         const auto fits = [&] {
             return QFontMetricsF(font).boundingRect(box, Qt::TextWordWrap, shown).height() <= box.height();
         };
+
         if (!fits()) font = ui::uiFont(ui::FontSize::Small);
         for (int quarterLines = 20; quarterLines > 0 && !fits(); --quarterLines)
             shown = ui::elideWords(text, font, box.width() * quarterLines / 4);
         ui::drawText(m_p, font, color, box, Qt::TextWordWrap, shown);
     }
 
-    QColor colorOf(RecipeCard::Style look) const {
-        switch (look) {
+    QColor colorOf(RecipeCard::Style style) const {
+        switch (style) {
             case RecipeCard::Style::Holder:
             case RecipeCard::Style::Good:
                 return m_theme.statusOk;
@@ -214,10 +234,10 @@ private:
         return m_theme.followerNode;
     }
 
-    QColor colorOf(RecipeArrow::Style look) const {
+    QColor colorOf(RecipeArrow::Style style) const {
         using enum RecipeArrow::Style;
-        if (look == AcceptedWrite) return m_theme.statusOk;
-        return look == RejectedWrite || look == StaleWrite ? m_theme.statusError : m_theme.followerNode;
+        if (style == AcceptedWrite) return m_theme.statusOk;
+        return style == RejectedWrite || style == StaleWrite ? m_theme.statusError : m_theme.followerNode;
     }
 
     void drawArrowhead(const QLineF& shaft, const QColor& color) {
@@ -236,11 +256,13 @@ private:
         const QRectF box = isVertical
                                ? QRectF(middle.x() + ui::scaled(14), middle.y() - height / 2, width, height)
                                : QRectF(middle.x() - width / 2, middle.y() - height - ui::scaled(8), width, height);
+
         ui::drawRoundedRect(m_p, QPen(color, 1.5), m_theme.surface, box, Radius);
         drawTextLine(box.adjusted(ui::scaled(10), 0, 0, 0), arrow.boxedLabel, font, m_theme.text);
-        const bool refused = arrow.style == RecipeArrow::Style::RejectedWrite;
+
+        const bool isRejected = arrow.style == RecipeArrow::Style::RejectedWrite;
         const QRectF mark(box.right() - side - ui::scaled(9), box.center().y() - side / 2.0, side, side);
-        ui::paintIcon(m_p, refused ? ui::Icon::Close : ui::Icon::Checkmark, mark, color);
+        ui::paintIcon(m_p, isRejected ? ui::Icon::Close : ui::Icon::Checkmark, mark, color);
     }
 
     QPainter& m_p;
@@ -253,6 +275,7 @@ void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme,
     ScenePainter out(painter, theme);
     if (!scene.placeholderText.isEmpty()) return out.drawPlaceholder(scene.placeholderText, bounds);
     if (scene.cards.empty() && scene.frames.empty()) return;  // the page has not built its first scene yet
+
     out.drawTitle(scene, bounds);
     for (const RecipeFrame& each : scene.frames)
         out.drawFrame(each);
