@@ -64,17 +64,18 @@ void ChoiceButton::resizeEvent(QResizeEvent* event) {
 void ChoiceButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
+
     const Theme theme = ui::themeOf(palette());
-    const bool right = m_verdict == Verdict::Correct;
-    const bool wrong = m_verdict == Verdict::Incorrect;
-    const bool isHighlighted = right || wrong || isChecked();
+    const bool isCorrect = m_verdict == Verdict::Correct;
+    const bool isIncorrect = m_verdict == Verdict::Incorrect;
+    const bool isHighlighted = isCorrect || isIncorrect || isChecked();
 
     QColor mark = theme.accent;
     QColor fill = theme.surface;
-    if (right) {
+    if (isCorrect) {
         mark = theme.statusOk;
         fill = theme.okTint;
-    } else if (wrong) {
+    } else if (isIncorrect) {
         mark = theme.statusError;
         fill = theme.errorTint;
     } else if (isChecked()) {
@@ -89,14 +90,14 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     const int side = ui::scaled(IndicatorSize);
     const QRectF circle(ui::scaled(IndicatorMargin), (height() - side) / 2.0, side, side);
     ui::drawEllipse(p, QPen(isChecked() ? mark : theme.mutedText, 1.6), Qt::NoBrush, circle.adjusted(1, 1, -1, -1));
-    if (isChecked()) {
-        ui::drawCircle(p, Qt::NoPen, mark, circle.center(), side * 0.26);
-    }
+    if (isChecked()) ui::drawCircle(p, Qt::NoPen, mark, circle.center(), side * 0.26);
+
     const QRect textRect = textBox(rect());
     ui::drawText(p, ui::uiFont(ui::FontSize::Body), theme.text, textRect, ChoiceTextFlags, text());
-    if (!right && !wrong) return;
+
+    if (!isCorrect && !isIncorrect) return;
     const int size = ui::scaled(MarkSize);
-    ui::paintIcon(p, right ? ui::Icon::Checkmark : ui::Icon::Close,
+    ui::paintIcon(p, isCorrect ? ui::Icon::Checkmark : ui::Icon::Close,
                   QRectF(textRect.right() + 2, (height() - size) / 2.0, size, size), mark);
 }
 

@@ -92,6 +92,7 @@ ExerciseCard::ExerciseCard(LessonState& lesson, const model::TraceIndex& index, 
         const bool hasNewStatus = isPlacing && m_status->text() != statusText();
         if (attempt == Attempt::Playing || attempt == Attempt::Missed || hasNewStatus) refresh();
     });
+
     applyStyle();
     refresh();
 }
@@ -271,8 +272,9 @@ QString ExerciseCard::outcomeText() const {
     const AttemptStart& start = m_lesson.attempt();
     const int moves = countedMoves(position.moves);
     if (!start.restoredRules.empty()) return tr("The goal was reached even with the rule on. Moves: %1.").arg(moves);
-    return (start.usesSolution ? tr("The solution has reached the goal. Moves: %1.") : tr("Solved. Moves: %1."))
-        .arg(moves);
+    const QString pattern =
+        start.usesSolution ? tr("The solution has reached the goal. Moves: %1.") : tr("Solved. Moves: %1.");
+    return pattern.arg(moves);
 }
 
 QString ExerciseCard::missedReplayText() const {
@@ -298,8 +300,9 @@ QString ExerciseCard::detailsText() const {
     if (!start.restoredRules.empty() || attempt == Attempt::Playing || attempt == Attempt::Reached) return {};
 
     const std::vector<BilingualText>& hints = page.goalOptions->hints;
-    if (start.hintCount == 0 && !page.isExercise()) return {};
     if (start.hintCount == 0) {
+        if (!page.isExercise()) return {};
+
         QStringList differences;
         for (const Rule rule : disabledRules())
             differences << model::translatedRuleText(typeOf(rule).textWhenOff);

@@ -61,6 +61,7 @@ void LessonCard::paintEvent(QPaintEvent*) {
     const Theme theme = ui::themeOf(palette());
     ui::paintRoundedBox(p, rect(), theme.surface, hasFocus() || underMouse() ? theme.accent : theme.border,
                         hasFocus() ? 2 : 1);
+
     const int padding = ui::scaled(LessonCardPadding);
     QRect area = rect().adjusted(padding, padding, -padding, -padding);
     QRect question;
@@ -79,6 +80,7 @@ void LessonCard::paintEvent(QPaintEvent*) {
     ui::paintIcon(p, lessonKindIcon(m_lesson), iconAt(area.left()), theme.mutedText);
     p.setPen(theme.mutedText);
     p.drawText(area.adjusted(side + ui::scaled(4), 0, 0, 0), Qt::AlignVCenter, lengthText());
+
     QRect status;
     p.setPen(isCompleted() ? theme.statusOk : theme.accent);
     p.drawText(area, Qt::AlignVCenter | Qt::AlignRight, statusText(), &status);

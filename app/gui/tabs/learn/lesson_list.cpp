@@ -91,9 +91,13 @@ QLabel* listLabel(const QString& text, const QFont& font, QPalette::ColorRole co
 /// Returns true if a word in `text` starts with `word`. A Chinese search term matches at any position, because Chinese
 /// has no spaces between words.
 bool containsWord(const QString& text, const QString& word) {
-    const auto isLatin = [](QChar c) { return c.isLetterOrNumber() && c.unicode() < 0x2E80; };
-    for (qsizetype at = 0; (at = text.indexOf(word, at, Qt::CaseInsensitive)) >= 0; ++at)
-        if (at == 0 || !isLatin(text.at(at - 1)) || !isLatin(text.at(at))) return true;
+    constexpr char16_t FirstCjkCodePoint = 0x2E80;
+    const auto isLatin = [](QChar c) { return c.isLetterOrNumber() && c.unicode() < FirstCjkCodePoint; };
+    for (qsizetype at = text.indexOf(word, 0, Qt::CaseInsensitive); at >= 0;
+         at = text.indexOf(word, at + 1, Qt::CaseInsensitive)) {
+        const bool isInsideWord = at > 0 && isLatin(text.at(at - 1)) && isLatin(text.at(at));
+        if (!isInsideWord) return true;
+    }
     return false;
 }
 
@@ -125,10 +129,12 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
       m_noResults(
           listLabel(tr("No lesson, demo or guide section matches the search."), ui::uiFont(ui::FontSize::Body))) {
     setObjectName(u"lessonList"_s);
+
     const auto completed = std::ranges::count_if(lessons, [](const LessonEntry& each) {
         return each.isLesson() && completedPageCount(each.filePath) >= each.pageCount;
     });
     const auto total = std::ranges::count_if(lessons, &LessonEntry::isLesson);
+
     m_search->setFixedWidth(ui::scaled(LessonSearchWidth));
     auto* workshops = ui::named(new ui::PageButton(tr("Workshops")), u"showWorkshops"_s);
     workshops->setCompact(true);
@@ -136,6 +142,7 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
         m_search->lineEdit().setText(workshops->plainText());
         focusSearchField();
     });
+
     QHBoxLayout* header = ui::hbox({listLabel(tr("Lessons"), ui::uiFont(ui::FontSize::Heading, true)),
                                     listLabel(tr("%1 of %2 completed").arg(completed).arg(total),
                                               ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText),
@@ -154,6 +161,7 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
         first = end;
     }
     chapters->addStretch(1);
+
     auto* area = new ui::StableScrollArea(this);
     area->setWidget(inside);
     ui::vbox(this, {ui::scaled(LessonListMargin), ui::scaled(LessonGridGap), 0, 0}, {top, {area, 1}})
@@ -166,6 +174,7 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
         new QShortcut(Qt::Key_PageDown, this, [this] { moveHighlight(1); });
         new QShortcut(Qt::Key_PageUp, this, [this] { moveHighlight(-1); });
     }
+
     if (!focusProxy() && !m_chapters.empty()) setFocusProxy(m_chapters.front().cards.first());
     arrangeCards();
 }
@@ -175,6 +184,7 @@ QWidget* LessonList::createBanner(const QList<LessonEntry>& lessons, const Lesso
     const QString file = current ? current->lesson().file : lastOpenedLesson();
     const auto found = std::ranges::find(lessons, file, &LessonEntry::filePath);
     if (!current && (found == lessons.end() || completedPageCount(file) >= found->pageCount)) return nullptr;
+
     const int pages = current ? static_cast<int>(current->lesson().pages.size()) : found->pageCount;
     const int page = current ? static_cast<int>(current->position().pageNumber) : pageToResume(file, pages);
     const bool isFinished = current && current->position().stage == LessonPosition::Stage::Finished;
@@ -183,9 +193,14 @@ QWidget* LessonList::createBanner(const QList<LessonEntry>& lessons, const Lesso
     auto* button = ui::named(new ui::PageButton(current ? tr("Return to lesson") : tr("Continue")), u"lessonReturn"_s);
     button->setPrimary(true);
     button->setCompact(true);
+
     setFocusProxy(button);
-    if (current) connect(button, &QPushButton::clicked, this, &LessonList::returnRequested);
-    if (!current) connect(button, &QPushButton::clicked, this, [this, lesson = *found] { open(lesson); });
+    if (current) {
+        connect(button, &QPushButton::clicked, this, &LessonList::returnRequested);
+    } else {
+        connect(button, &QPushButton::clicked, this, [this, lesson = *found] { open(lesson); });
+    }
+
     const QString title = found != lessons.end() ? found->question : translated(current->lesson().name);
     const QString step = isFinished ? LessonCard::tr("Done") : LessonCard::tr("Step %1 of %2").arg(page).arg(pages);
     ui::hbox(banner, {16, 8, 8, 8},
@@ -200,16 +215,19 @@ QWidget* LessonList::createChapter(const QList<LessonEntry>& lessons) {
     Chapter& chapter = m_chapters.emplace_back(Chapter{new QWidget, new QGridLayout, {}});
     chapter.grid->setAlignment(Qt::AlignTop);
     chapter.grid->setSpacing(ui::scaled(LessonGridGap));
+
     for (const LessonEntry& lesson : lessons) {
         chapter.cards << new LessonCard(lesson, chapter.row);
         connect(chapter.cards.last(), &LessonCard::clicked, this, [this, lesson] { open(lesson); });
     }
+
     const auto completed = static_cast<int>(std::ranges::count_if(chapter.cards, &LessonCard::isCompleted));
     const auto [titleText, summaryText, scenario, timeMs] = headingOf(lessons.first().chapter);
     QLabel* title = listLabel(titleText, ui::uiFont(ui::FontSize::Button, true));
     QLabel* summary = listLabel(summaryText, ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText);
     QHBoxLayout* heading = ui::hbox({title, summary, ui::Spacer{1}});
     heading->setSpacing(ui::scaled(LessonGridGap));
+
     if (lessons.first().isLesson()) {
         auto* bar = new StepBar(static_cast<int>(lessons.size()), nullptr);
         bar->setFilled(completed);
@@ -218,11 +236,13 @@ QWidget* LessonList::createChapter(const QList<LessonEntry>& lessons) {
             listLabel(tr("%1 of %2").arg(completed).arg(lessons.size()), ui::uiFont(ui::FontSize::Table)));
         heading->addWidget(bar);
     }
+
     QHBoxLayout* body = ui::hbox({{chapter.grid, 1}});
     body->setSpacing(ui::scaled(LessonGridGap));
     if (!scenario.isEmpty())
         body->insertWidget(0, new ScenarioThumbnail(scenario, VirtualTime::ofMs(timeMs), ui::scaled(ThumbnailWidth)), 0,
                            Qt::AlignTop);
+
     ui::vbox(chapter.row, {0, 0, 0, ui::scaled(LessonListMargin)}, {heading, body})->setSpacing(ui::scaled(8));
     return chapter.row;
 }
@@ -231,12 +251,15 @@ void LessonList::arrangeCards() {
     const int available = width() - ui::scaled(ThumbnailWidth + 2 * LessonListMargin);
     const int columns = std::max(1, available / ui::scaled(LessonCard::MinWidth + LessonGridGap));
     const QStringList words = m_search->lineEdit().text().split(u' ', Qt::SkipEmptyParts);
+
     bool hasResults = false;
     for (const Chapter& chapter : m_chapters) {
+        // The cards whose question matches come first.
         QList<LessonCard*> ranked = chapter.cards;
         std::stable_partition(ranked.begin(), ranked.end(), [&words](const LessonCard* card) {
             return containsWords(card->lesson().question, words);
         });
+
         int shown = 0;
         LessonCard* previous = nullptr;
         for (LessonCard* card : ranked) {
@@ -248,8 +271,10 @@ void LessonList::arrangeCards() {
             previous = card;
             ++shown;
         }
+
         for (int column = 0; column < std::max(columns, chapter.grid->columnCount()); ++column)
             chapter.grid->setColumnStretch(column, column < columns ? 1 : 0);
+
         chapter.row->setVisible(shown > 0);
         hasResults = hasResults || shown > 0;
     }
@@ -266,6 +291,7 @@ void LessonList::moveHighlight(int step) {
     QList<LessonCard*> cards = findChildren<LessonCard*>();
     cards.removeIf([](const LessonCard* card) { return !card->isVisible(); });
     if (cards.isEmpty()) return;
+
     LessonCard* card = cards.at(std::clamp<qsizetype>(cards.indexOf(focusWidget()) + step, 0, cards.size() - 1));
     card->setFocus(Qt::ShortcutFocusReason);
     findChild<QScrollArea*>()->ensureWidgetVisible(card);

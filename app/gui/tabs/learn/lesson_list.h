@@ -48,8 +48,8 @@ private:
     QWidget* createBanner(const QList<LessonEntry>& lessons, const LessonState* current);
     QWidget* createChapter(const QList<LessonEntry>& lessons);
     void open(const LessonEntry& lesson);
-    /// Shows the cards that match the search, in as many columns as fit.
     void moveHighlight(int step);
+    /// Shows the cards that match the search, in as many columns as fit.
     void arrangeCards();
 
     ui::SearchField* m_search;

@@ -40,8 +40,10 @@ constexpr qsizetype MaxHeadingLength = 64;  ///< Longer questions are split into
 /// short to need splitting.
 qsizetype lastSentenceStart(const QString& text) {
     // A CJK character is about as wide as two Latin letters.
-    const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= 0x2e80; });
+    constexpr char16_t FirstCjkCodePoint = 0x2E80;
+    const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= FirstCjkCodePoint; });
     if (text.size() + wide <= MaxHeadingLength) return 0;
+
     const qsizetype chinese = text.lastIndexOf(u'。');
     return chinese >= 0 ? chinese + 1 : text.lastIndexOf(u". "_s) + 1;  // 0 if there is only one sentence
 }
@@ -52,9 +54,9 @@ QString withNonBreakingPaths(QString text) {
     return text.replace(begin, u"/\u2060"_s);
 }
 
-TaskCard::State taskStateAt(LessonPosition::Stage stage) {
-    if (stage == LessonPosition::Stage::Question) return TaskCard::State::Upcoming;
-    if (stage == LessonPosition::Stage::Task) return TaskCard::State::Active;
+TaskCard::State taskStateAt(Stage stage) {
+    if (stage == Stage::Question) return TaskCard::State::Upcoming;
+    if (stage == Stage::Task) return TaskCard::State::Active;
     return TaskCard::State::Done;
 }
 
@@ -64,11 +66,13 @@ LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index, QW
     : QWidget(parent), m_lesson(lesson), m_index(index) {
     setObjectName(u"lessonColumn"_s);
     setFixedWidth(ui::scaled(PanelWidth));
+
     auto* column = ui::vbox(this, {ColumnMargin, 8, 0, 10}, {});
     column->setSpacing(0);
     createHeader(*column);
     createBody(*column);
     createFooter(*column);
+
     qApp->installEventFilter(this);
     connect(&m_lesson, &LessonState::changed, this, &LessonPanel::refresh);
     // The lesson's position can arrive before the last records of the step.
@@ -85,15 +89,18 @@ void LessonPanel::createHeader(QVBoxLayout& column) {
     m_name->setFont(ui::uiFont(ui::FontSize::Table));
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     connect(m_name, &QToolButton::clicked, this, &LessonPanel::lessonListRequested);
+
     QToolButton* rules = ui::makeToolButton(u"lessonRules"_s, {}, tr("Show the rules (Ctrl+Shift+U)"), this);
     rules->setAutoRaise(true);
     rules->setIcon(ui::lineIcon(ui::Icon::Invariants));
     rules->setAccessibleName(rules->toolTip());
     rules->setFocusPolicy(Qt::TabFocus);
     connect(rules, &QToolButton::clicked, this, &LessonPanel::rulesRequested);
+
     m_step = ui::muted(new ui::Label(this));
     m_step->setFont(ui::uiFont(ui::FontSize::Table));
     m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
+
     auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, ui::Spacer{1}, rules, m_step});
     auto* bar = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});
     column.addLayout(row);
@@ -106,11 +113,13 @@ void LessonPanel::createHeader(QVBoxLayout& column) {
 void LessonPanel::createBody(QVBoxLayout& column) {
     m_area = new ui::StableScrollArea(this);
     auto* inside = new QWidget;
+
     const auto makeLabel = [inside](const QString& name, const QFont& font) {
         auto* label = ui::named(new ui::WrappedLabel(inside), name);
         label->setFont(font);
         return label;
     };
+
     m_question = makeLabel(u"lessonQuestion"_s, ui::uiFont(ui::FontSize::Heading, true));
     m_answers = new QVBoxLayout;
     m_answers->setSpacing(6);
@@ -129,6 +138,7 @@ void LessonPanel::createBody(QVBoxLayout& column) {
     body->setSpacing(ui::scaled(8));
     body->addStretch(1);
     m_area->setWidget(inside);
+
     for (const QEvent::Type type : {QEvent::Resize, QEvent::Show})
         ui::onEvent(m_area->viewport(), type, [this] { collapseToFit(); });
     column.addWidget(m_area, 1);
@@ -139,6 +149,7 @@ QWidget* LessonPanel::createRecap() {
     auto* out = ui::named(new QWidget, u"lessonRecap"_s);
     QVBoxLayout* column = ui::vbox(out, ui::NoMargins, {});
     column->setSpacing(0);
+
     const auto add = [&](const QString& heading, const QString& text) {
         if (column->count() > 0) column->addSpacing(ui::scaled(6));
         for (const bool isHeading : {true, false}) {
@@ -149,6 +160,7 @@ QWidget* LessonPanel::createRecap() {
             column->addWidget(label);
         }
     };
+
     for (const LessonTerm& term : recap.terms)
         add(translated(term.name), translated(term.definition));
     if (!recap.source.text.empty()) add(tr("Further reading"), translated(recap.source));
@@ -160,17 +172,21 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
     m_doIt = ui::named(new ui::PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
     m_next = ui::named(new ui::PageButton(tr("Next"), this), u"lessonNext"_s);
     m_next->setPrimary(true);
+
     // The navigation buttons do not take focus on click, because a clicked button may be hidden immediately.
     for (ui::PageButton* each : {m_back, m_doIt, m_next}) {
         each->setFocusPolicy(Qt::TabFocus);
         each->setCompact(true);
     }
+
     // Reserve space for this button while it is hidden, so that the other buttons do not move.
     ui::keepSpaceWhenHidden(*m_doIt);
+
     auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, ui::Spacer{1}, m_doIt, ui::Spacer{1}, m_next});
     row->setSpacing(12);
     column.addSpacing(8);
     column.addLayout(row);
+
     connect(m_back, &QPushButton::clicked, this, [this] { emit backRequested(backPage()); });
     connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskRequested);
     connect(m_next, &QPushButton::clicked, this, &LessonPanel::advance);
@@ -180,27 +196,30 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
 /// playback to move on, in history or at a pause.
 bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride) return false;
+
     const auto* key = static_cast<QKeyEvent*>(event);
     const auto* target = qobject_cast<QWidget*>(watched);
-    if (!key->matches(QKeySequence::MoveToNextPage) || !isVisible() || !target || target->window() != window())
-        return false;
-    const Stage stage = m_lesson.position().stage;
-    if (m_playbackState == PlaybackState::ViewingHistory ||
-        (m_playbackState == PlaybackState::Paused && stage == Stage::Playing))
-        return false;
+    const bool isInThisWindow = target && target->window() == window();
+    if (!key->matches(QKeySequence::MoveToNextPage) || !isVisible() || !isInThisWindow) return false;
+
+    const bool awaitsResume = m_playbackState == PlaybackState::Paused && m_lesson.position().stage == Stage::Playing;
+    if (m_playbackState == PlaybackState::ViewingHistory || awaitsResume) return false;
+
     event->accept();
     if (event->type() == QEvent::KeyPress && !key->isAutoRepeat()) advance();
     return true;
 }
 
 void LessonPanel::advance() {
-    if (m_lesson.position().stage == Stage::Task && !m_lesson.canContinue()) {
+    const Stage stage = m_lesson.position().stage;
+    if (stage == Stage::Task && !m_lesson.canContinue()) {
         if (!m_lesson.hasAttempt()) return m_doIt->click();
         if (m_lesson.position().attempt != LessonPosition::Attempt::Playing) m_lesson.showSolution();
         return;
     }
-    if (m_lesson.position().stage == Stage::Failed) return m_back->click();
-    if (m_lesson.position().stage != Stage::Finished) return m_lesson.advance();
+
+    if (stage == Stage::Failed) return m_back->click();
+    if (stage != Stage::Finished) return m_lesson.advance();
 
     if (m_nextLesson.isEmpty()) {
         emit lessonListRequested();
@@ -221,8 +240,8 @@ void LessonPanel::refreshQuorums() {
 }
 
 int LessonPanel::backPage() const {
-    const bool untouched = m_lesson.position().stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0;
-    return static_cast<int>(m_lesson.position().pageNumber) - (untouched ? 1 : 0);
+    const bool isUntouched = m_lesson.position().stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0;
+    return static_cast<int>(m_lesson.position().pageNumber) - (isUntouched ? 1 : 0);
 }
 
 void LessonPanel::refresh() {
@@ -230,13 +249,16 @@ void LessonPanel::refresh() {
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     // Move focus to the panel before disabling the choices. Otherwise, Qt would move focus to the Back button.
     if (hadFocus && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
+
     if (position.pageNumber != m_loadedPage) loadPage();
     if (position.stage == Stage::Explanation && !m_lesson.isAtExercise()) saveProgress();
+
     refreshChoices();
     refreshText();
     refreshButtons();
     refreshQuorums();
     collapseToFit();
+
     if (hadFocus) restoreFocus();
 }
 
@@ -250,6 +272,7 @@ void LessonPanel::saveProgress() {
 
 void LessonPanel::setPlaybackState(PlaybackState playbackState) {
     if (std::exchange(m_playbackState, playbackState) == playbackState) return;
+
     refreshText();
     collapseToFit();
 }
@@ -260,6 +283,7 @@ void LessonPanel::restoreFocus() {
     const QWidget* focused = QApplication::focusWidget();
     const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
     if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
+
     const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.selectedChoiceIndex() < 0;
     const bool hasFailed = m_lesson.position().stage == Stage::Failed;
 
@@ -280,13 +304,16 @@ void LessonPanel::restoreFocus() {
 void LessonPanel::loadPage() {
     m_loadedPage = m_lesson.position().pageNumber;
     const LessonPage& page = *m_lesson.page();
+
     const QString question = withNonBreakingPaths(translated(page.question));
     const qsizetype last = lastSentenceStart(question);
     m_situation->setWrappedText(question.left(last).trimmed());
     m_situation->setVisible(last > 0);
     m_question->setWrappedText(question.mid(last).trimmed());
+
     qDeleteAll(m_choices);
     m_choices.clear();
+
     QWidget* before = m_name;  // previous widget in the tab order
     for (const LessonChoice& each : page.choices) {
         auto* button = new ChoiceButton(translated(each.label));
@@ -299,6 +326,7 @@ void LessonPanel::loadPage() {
         setTabOrder(before, button);
         before = button;
     }
+
     m_task->setTask(translated(page.task));
     const auto count = static_cast<int>(m_lesson.lesson().pages.size());
     m_step->setText(tr("step %1 of %2").arg(m_loadedPage).arg(count));
@@ -308,23 +336,24 @@ void LessonPanel::loadPage() {
 
 void LessonPanel::refreshChoices() {
     const Stage stage = m_lesson.position().stage;
-    const bool open = stage == Stage::Question || stage == Stage::Task;
+    const bool acceptsAnswer = stage == Stage::Question || stage == Stage::Task;
     const bool isGraded = stage == Stage::Explanation;
     for (int i = 0; i < m_choices.size(); ++i) {
         ChoiceButton& button = *m_choices.at(i);
-        const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
-        const bool chosen = m_lesson.selectedChoiceIndex() == i;
+        const bool isCorrect = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
+        const bool isChosen = m_lesson.selectedChoiceIndex() == i;
+
         using Verdict = ChoiceButton::Verdict;
         Verdict verdict = Verdict::Ungraded;
-        if (isGraded && right) {
+        if (isGraded && isCorrect) {
             verdict = Verdict::Correct;
-        } else if (isGraded && chosen) {
+        } else if (isGraded && isChosen) {
             verdict = Verdict::Incorrect;
         }
 
         button.setVerdict(verdict);
-        button.setChecked(chosen);
-        button.setEnabled(open);
+        button.setChecked(isChosen);
+        button.setEnabled(acceptsAnswer);
         button.setVisible(stage != Stage::Finished);
     }
 }
@@ -335,6 +364,7 @@ void LessonPanel::refreshText() {
     const bool hasTask = page && !page->task.text.empty() && stage != Stage::Finished && stage != Stage::Failed;
     m_task->setVisible(hasTask && !m_lesson.hasAttempt());
     m_task->setState(taskStateAt(stage));
+
     QString verdict;
     QString text;
     if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
@@ -365,6 +395,7 @@ void LessonPanel::refreshText() {
         text = translated(m_lesson.lesson().recap.summary);
         if (text.isEmpty()) text = tr("You have finished this lesson.");
     }
+
     m_recap->setVisible(stage == Stage::Finished);
     m_verdict->setWrappedText(verdict);
     m_verdict->setVisible(!verdict.isEmpty());
@@ -374,7 +405,7 @@ void LessonPanel::refreshText() {
 
 void LessonPanel::refreshButtons() {
     const Stage stage = m_lesson.position().stage;
-    const bool last = m_lesson.position().pageNumber == m_lesson.lesson().pages.size();
+    const bool isLastPage = m_lesson.position().pageNumber == m_lesson.lesson().pages.size();
 
     QString text = tr("Next");
     QString toolTip;
@@ -382,7 +413,7 @@ void LessonPanel::refreshButtons() {
         toolTip = tr("Select an answer first.");
     } else if (stage == Stage::Task && !m_lesson.canContinue()) {
         toolTip = tr("Complete the task first.");
-    } else if (stage == Stage::Explanation && last) {
+    } else if (stage == Stage::Explanation && isLastPage) {
         text = tr("Finish");
     } else if (stage == Stage::Finished) {
         text = m_nextLesson.isEmpty() ? tr("All lessons") : tr("Next lesson");
@@ -405,13 +436,16 @@ void LessonPanel::collapseToFit() {
     m_question->show();
     if (!page || stage == Stage::Failed) return;
     if (stage == Stage::Finished) return m_area->verticalScrollBar()->setValue(0);
+
     QList<QWidget*> otherChoices;
     QList<QWidget*> gradedChoices;
     for (int i = 0; i < m_choices.size(); ++i) {
         const bool isGraded =
             i == m_lesson.selectedChoiceIndex() || m_choices.at(i)->verdict() != ChoiceButton::Verdict::Ungraded;
-        (isGraded ? gradedChoices : otherChoices) << m_choices.at(i);
+        QList<QWidget*>& group = isGraded ? gradedChoices : otherChoices;
+        group << m_choices.at(i);
     }
+
     QList<QWidget*> task;
     if (m_lesson.hasAttempt()) {
         task << m_attempt;
@@ -419,9 +453,11 @@ void LessonPanel::collapseToFit() {
         task << m_task;
     }
     const QList<QWidget*> situation = m_situation->text().isEmpty() ? QList<QWidget*>() : QList<QWidget*>{m_situation};
+
     for (QWidget* part : otherChoices + gradedChoices + task + situation)
         part->show();
 
+    // The groups of parts, in the order in which they are hidden.
     using Groups = QList<QList<QWidget*>>;
     Groups expendable{otherChoices, situation};
     if (stage == Stage::Question) expendable = Groups{task};

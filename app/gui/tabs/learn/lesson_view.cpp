@@ -24,14 +24,17 @@ LessonView::LessonView(const model::ViewContext& context, LessonState& lesson, c
       m_mainView(hooks.createMainView()),
       m_hint(new TaskHintOverlay(*m_mainView->findChild<views::TopologyCanvas*>())),
       m_player(new QWidget) {
-    m_mainView->findChild<views::TopologyCanvas*>()->setObjectName(QStringLiteral("lessonPicture"));
+    m_mainView->findChild<views::TopologyCanvas*>()->setObjectName(u"lessonPicture"_s);
     ui::hbox(m_player, ui::NoMargins, {{m_mainView, 1}})->setSpacing(0);
     addWidget(m_player);
+
     saveLastOpenedLesson(lesson.lesson().file);
     setFocusProxy(m_mainView);
+
     connect(&m_lesson, &LessonState::changed, this, &LessonView::onLessonChanged);
     updatePanel();
     onLessonChanged();
+
     connect(&context.run.index, &model::TraceIndex::updated, this, &LessonView::showLock);
     connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &LessonView::updatePlaybackState);
     connect(&context.live, &model::LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
@@ -47,16 +50,19 @@ LessonView::LessonView(const model::ViewContext& context, LessonState& lesson, c
 /// The panel's width depends on the font size, so the panel is recreated when the font changes.
 void LessonView::updatePanel() {
     if (std::exchange(m_fontScale, ui::fontScale()) == ui::fontScale()) return;
+
     if (m_panel) {
         m_panel->hide();
         m_panel->deleteLater();
     }
+
     m_panel = new LessonPanel(m_lesson, m_context.run.index);
     m_player->layout()->addWidget(m_panel);
     connect(m_panel, &LessonPanel::backRequested, this,
             [this](int page) { m_hooks.openLesson(m_lesson.lesson().file, page); });
     connect(m_panel, &LessonPanel::lessonListRequested, this, &LessonView::showList);
     connect(m_panel, &LessonPanel::rulesRequested, this, m_hooks.toggleRules);
+
     const QList<LessonEntry> lessons = m_hooks.listLessons();
     const auto current = std::ranges::find(lessons, m_lesson.lesson().file, &LessonEntry::filePath);
     if (lessons.end() - current > 1 && (current + 1)->isLesson()) {
@@ -65,6 +71,7 @@ void LessonView::updatePanel() {
         connect(m_panel, &LessonPanel::nextLessonRequested, this,
                 [this, next] { m_hooks.openLesson(next.filePath, pageToResume(next.filePath, next.pageCount)); });
     }
+
     updatePlaybackState();
 }
 
@@ -97,16 +104,18 @@ void LessonView::showHint() {
 }
 
 void LessonView::showLock() {
-    if (m_lock || !m_hooks.lockView.createView ||
-        !m_context.run.index.liveState().recipes().recipeConfig(command::Recipe::Lock))
-        return;
+    if (m_lock || !m_hooks.lockView.createView) return;
+    if (!m_context.run.index.liveState().recipes().recipeConfig(command::Recipe::Lock)) return;
+
     m_lock = new QWidget;
     QWidget* clients = m_hooks.lockView.createView();
     // Hide the recipe selector, because the lesson chooses the recipe.
     clients->findChild<QWidget*>(u"recipeHead"_s)->hide();
+
     QWidget* buttons = m_hooks.lockView.createButtonRow();
     buttons->setFixedHeight(ui::scaled(ui::ButtonRow::Height));
     ui::vbox(m_lock, ui::NoMargins, {{clients, 1}, buttons})->setSpacing(0);
+
     delete m_player->layout()->replaceWidget(m_mainView, m_lock);
     m_mainView->hide();
     setFocusProxy(m_lock);
@@ -114,8 +123,10 @@ void LessonView::showLock() {
 
 void LessonView::showList() {
     if (m_list) m_list->deleteLater();
+
     auto* list = new LessonList(m_hooks.listLessons(), &m_lesson);
     m_list = list;
+
     connect(list, &LessonList::lessonSelected, this, m_hooks.openLesson);
     connect(list, &LessonList::returnRequested, this, [this] {
         if (m_lesson.isAtExercise()) return m_hooks.showExercise();
@@ -123,6 +134,7 @@ void LessonView::showList() {
     });
     connect(list, &LessonList::guideRequested, this, m_hooks.openGuide);
     connect(list, &LessonList::workshopSelected, this, m_hooks.startWorkshop);
+
     addWidget(list);
     setCurrentWidget(list);
     list->setFocus();

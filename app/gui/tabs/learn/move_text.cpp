@@ -97,7 +97,7 @@ private:
         NodeSet out;
         for (const command::NodeSelector& each : nodes.set)
             if (each.node && std::ranges::count(excluded.set, each) == 0) out.insert(each.node);
-        return out.size() == 0 ? QString() : model::nodesPhrase(out, m_tables);
+        return out.empty() ? QString() : model::nodesPhrase(out, m_tables);
     }
 
     QString phraseOf(const command::MessageSelector& messages) const {

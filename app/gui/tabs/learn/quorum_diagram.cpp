@@ -42,6 +42,7 @@ QList<QuorumRow> QuorumDiagram::zabQuorums(const model::TraceIndex& index) {
 QList<QuorumRow> QuorumDiagram::paxosQuorums(const model::TraceIndex& index) {
     const auto& ballots = index.liveState().paxos().ballots();
     if (ballots.empty()) return {};
+
     const auto accepted = [&index](const auto& ballot) {
         // An acceptor that has lost its disk still belongs to the quorum that chose the value.
         NodeSet nodes = ballot.second.acceptedBy;
@@ -53,8 +54,10 @@ QList<QuorumRow> QuorumDiagram::paxosQuorums(const model::TraceIndex& index) {
             tr("Accepted %1 in %2").arg(toQString(index.tables().text(ballot.second.value)), toQString(ballot.first)),
             nodes};
     };
+
     const auto newest = ballots.rbegin();
     const QuorumRow promised{tr("Promised %1").arg(toQString(newest->first)), newest->second.promisedBy};
+
     const auto earlier = std::find_if(std::next(newest), ballots.rend(),
                                       [](const auto& each) { return !each.second.acceptedBy.empty(); });
     if (earlier != ballots.rend()) return {accepted(*earlier), promised};
@@ -63,11 +66,19 @@ QList<QuorumRow> QuorumDiagram::paxosQuorums(const model::TraceIndex& index) {
 }
 
 void QuorumDiagram::showLatestQuorums(const model::TraceIndex& index) {
-    const bool hasRoles = traitsOf(index.settings().protocol).hasRoles;
-    m_rows = hasRoles ? paxosQuorums(index) : zabQuorums(index);
+    NodeSet voters;
+    if (traitsOf(index.settings().protocol).hasRoles) {
+        m_rows = paxosQuorums(index);
+        voters = index.settings().paxosRules.acceptors;
+    } else {
+        m_rows = zabQuorums(index);
+        voters = index.membership().voters;
+    }
+
     m_voters.clear();
-    for (const NodeId node : (hasRoles ? index.settings().paxosRules.acceptors : index.membership().voters).nodes())
+    for (const NodeId node : voters.nodes())
         m_voters[node] = model::nodeDisplayName(node, index.tables());
+
     QStringList lines;
     for (const QuorumRow& row : m_rows)
         lines << tr("%1: %2").arg(row.label, model::nodesPhrase(row.nodes, index.tables()));
@@ -90,26 +101,31 @@ void QuorumDiagram::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = ui::themeOf(palette());
     ui::paintRoundedBox(p, rect(), theme.surface, theme.border);
+
     const int padding = ui::scaled(QuorumPadding);
     const int step = ui::scaled(QuorumRowHeight);
     const QRect inside = rect().adjusted(padding + 4, padding, -padding - 4, -padding);
     const int left = inside.right() - ui::scaled(QuorumCountWidth) - step * static_cast<int>(m_voters.size());
 
+    // Each voter has a column, which is outlined if the voter belongs to both quorums.
     int x = left;
     for (const auto& [node, name] : m_voters) {
         if (intersection().contains(node))
             ui::paintRoundedBox(p, QRect(x, inside.top() - 1, step, 2 * step + 2), theme.selectionBackground,
                                 theme.accent, 1.5);
+
         for (int row = 0; row < m_rows.size(); ++row) {
             const QRectF badge = QRectF(x, inside.top() + row * step, step, step).adjusted(3, 3, -3, -3);
             if (m_rows.at(row).nodes.contains(node)) {
                 views::paintNodeBadge(p, badge, name, theme.statusOk, theme);
-                continue;
+            } else {
+                ui::drawEllipse(p, QPen(theme.mutedText, 1, Qt::DotLine), Qt::NoBrush, badge);
             }
-            ui::drawEllipse(p, QPen(theme.mutedText, 1, Qt::DotLine), Qt::NoBrush, badge);
         }
         x += step;
     }
+
+    // Each row has its label on the left, and its size on the right.
     p.setFont(ui::uiFont(ui::FontSize::Table));
     p.setPen(theme.text);
     for (int row = 0; row < m_rows.size(); ++row) {
@@ -119,6 +135,7 @@ void QuorumDiagram::paintEvent(QPaintEvent*) {
         p.drawText(line, Qt::AlignVCenter | Qt::AlignRight,
                    tr("%1 of %2").arg(m_rows.at(row).nodes.size()).arg(m_voters.size()));
     }
+
     p.setFont(ui::uiFont(ui::FontSize::Small));
     p.setPen(theme.accent);
     if (!intersection().empty())

@@ -30,10 +30,12 @@ ScenarioThumbnail::ScenarioThumbnail(const QString& name, VirtualTime time, int 
 
 void ScenarioThumbnail::paintEvent(QPaintEvent*) {
     const Theme theme = ui::themeOf(palette());
+
     if (!m_playback)
         m_playback = runAsync([file = m_file, time = m_time] {
             return std::make_shared<const Playback>(backend::playScenario(file, time));
         });
+
     if (!m_playback->isFinished()) {
         QTimer::singleShot(ThumbnailPollMs, this, [this] { update(); });
     } else if (const Playback& played = *m_playback->result(); played && m_image.isNull()) {
@@ -42,6 +44,7 @@ void ScenarioThumbnail::paintEvent(QPaintEvent*) {
         picture.run.append(played->batch);
         m_image = picture.draw(ThumbnailSceneSize, 2 * width() * devicePixelRatioF(), theme);
     }
+
     QPainter painter(this);
     ui::paintRoundedBox(painter, rect(), theme.surface, theme.border);
     painter.setRenderHint(QPainter::SmoothPixmapTransform);

@@ -21,6 +21,7 @@ void StepBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
+
     const Theme theme = ui::themeOf(palette());
     const qreal segment = (width() - Gap * (m_steps - 1)) / m_steps;
     for (int i = 0; i < m_steps; ++i) {

@@ -50,6 +50,7 @@ void TaskCard::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = ui::themeOf(palette());
     ui::paintRoundedBox(p, rect(), theme.surface, m_done ? theme.statusOk : theme.border);
+
     const QRect box(ui::scaled(BoxMargin), ui::scaled(BoxMargin), ui::scaled(CheckBoxSide), ui::scaled(CheckBoxSide));
     ui::paintRoundedBox(p, box, m_done ? theme.statusOk : theme.surface, m_done ? theme.statusOk : theme.accent, 2);
     if (m_done) ui::paintIcon(p, ui::Icon::Checkmark, box.adjusted(3, 3, -3, -3), theme.surface);

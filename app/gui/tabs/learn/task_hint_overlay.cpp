@@ -141,11 +141,14 @@ void TaskHintOverlay::setHint(const TaskHintContent& hint) {
 
 bool TaskHintOverlay::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) resize(m_topologyView.size());
+
     // Reposition the hint when the topology view repaints, because nodes move during partitions and client cards appear
     // and disappear.
-    if (event->type() == QEvent::Paint && isVisible() &&
-        (m_topologyView.nodePosition(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect))
-        update();
+    if (event->type() == QEvent::Paint && isVisible()) {
+        const bool hasMoved =
+            m_topologyView.nodePosition(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect;
+        if (hasMoved) update();
+    }
     return QWidget::eventFilter(watched, event);
 }
 
@@ -187,14 +190,17 @@ void TaskHintOverlay::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = ui::themeOf(palette());
+
     m_paintedCenter = m_topologyView.nodePosition(m_hint.node);
     m_paintedLabelRect = labelRect();
     m_topologyView.setOverlayRect(m_paintedLabelRect);
+
     p.setPen(QPen(theme.accent, 2.5));
     const QRectF ring = ringRect();
-    const qreal radius =
-        ring.width() > ring.height() + 1 ? 2 * ui::scaled(RingGap) : ring.height() / 2;  // a card or a circle
+    const bool isCard = ring.width() > ring.height() + 1;
+    const qreal radius = isCard ? 2 * ui::scaled(RingGap) : ring.height() / 2;
     p.drawRoundedRect(ring, radius, radius);
+
     ui::paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
     ui::drawText(p, ui::uiFont(ui::FontSize::Body, true), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter,
                  labelText());

@@ -54,6 +54,8 @@ QImage drawRun(const simulator::SimulatorConfig& config, const trace::Batch& tra
     log.setAttribute(Qt::WA_QuitOnClose, false);
     log.setFixedSize(ui::scaled(width), log.sizeHint().height());
     log.show();
+
+    // Draw the log below the topology, at the same width.
     const qreal scale = static_cast<qreal>(topology.width()) / log.width();
     QImage out = topology.copy(0, 0, topology.width(), topology.height() + static_cast<int>(log.height() * scale));
     QPainter painter(&out);
@@ -72,6 +74,7 @@ QString diagramUrl(qsizetype number) {
 Result<QStringList> drawQuestions(const scenario::Scenario& lesson, QList<QImage>& images) {
     const std::vector<LessonPage> pages = scenario::lessonPages(lesson);
     std::optional<RivalProtocol> rival = lesson.view ? lesson.view->rival : std::nullopt;
+
     const auto cellOf = [&](const simulator::SimulatorConfig& config, const trace::Batch& trace) {
         const int sides = rival ? 2 : 1;
         images << drawRun(config, trace, WorksheetCanvasSize.width() / sides);
@@ -79,20 +82,24 @@ Result<QStringList> drawQuestions(const scenario::Scenario& lesson, QList<QImage
             .arg(model::BranchState::nameOf({config.protocol, config.variant}), diagramUrl(images.size()))
             .arg(WorksheetDiagramWidth / sides);
     };
+
     QStringList out;
     trace::Batch history;
     trace::Tables tables;
     const auto drawQuestion = [&](const trace::Batch& batch) {
         tables.append(batch);
         append(history, trace::Batch(batch));
+
         if (const LessonPage& page = pages[static_cast<std::size_t>(out.size())]; page.rival) rival = page.rival;
         QString cells = cellOf(lesson.config, history);
         if (rival) {
             const simulator::SimulatorConfig other = scenario::withProtocol(lesson.config, *rival);
             cells += cellOf(other, backend::repeatCommands(history, tables, other, [](VirtualTime, const QString&) {}));
         }
+
         out << u"<table align='center' cellspacing='6'><tr>%1</tr></table>"_s.arg(cells);
     };
+
     QS_TRY(backend::playLessonQuestions(lesson, std::min(MaxWorksheetDiagrams, pages.size()), drawQuestion));
     return out;
 }
@@ -121,20 +128,24 @@ QString questionHtml(const LessonPage& page, int number, const QString& diagram)
 QString answerHtml(const LessonPage& page, int number) {
     QString wrong;
     QString right = page.isExercise() ? headingHtml(page) : QString();
+
     for (const LessonChoice& each : page.choices) {
-        if (each.isCorrect()) right = toHtml(each.label);
-        if (!each.isCorrect())
+        if (each.isCorrect()) {
+            right = toHtml(each.label);
+        } else {
             wrong += u"<p style='margin-left:16px; margin-top:4px'><i>%1</i> %2</p>"_s.arg(
                 LessonPanel::tr("Why not \"%1\"?").arg(toHtml(each.label)), toHtml(each.feedback));
+        }
     }
-    return u"<p style='margin-top:16px'><b>%1. %2</b></p><p style='margin-top:4px'>%3</p>"_s.arg(number).arg(
-               right, toHtml(page.explanation)) +
-           wrong;
+
+    const QString pattern = u"<p style='margin-top:16px'><b>%1. %2</b></p><p style='margin-top:4px'>%3</p>"_s;
+    return pattern.arg(number).arg(right, toHtml(page.explanation)) + wrong;
 }
 
 /// Returns an empty string if the lesson has no recap.
 QString recapHtml(const LessonRecap& recap) {
     if (recap == LessonRecap()) return {};
+
     QString out = u"<h3>%1</h3><p>%2</p>"_s.arg(LessonPanel::tr("Recap"), toHtml(recap.summary));
     for (const LessonTerm& term : recap.terms)
         out += u"<p><b>%1</b><br>%2</p>"_s.arg(toHtml(term.name), toHtml(term.definition));
@@ -150,6 +161,7 @@ Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& doc
     QList<QImage> images;
     const auto diagrams = drawQuestions(lesson, images);
     QS_TRY(diagrams);
+
     QString questions = u"<h2>%1</h2>"_s.arg(name);
     QString answers =
         u"<h2 style='page-break-before:always'>%1</h2>"_s.arg(LessonPanel::tr("Answer key: %1").arg(name));
@@ -159,6 +171,7 @@ Result<void> buildWorksheet(const scenario::Scenario& lesson, QTextDocument& doc
         questions += questionHtml(page, number, diagrams->value(number - 1));
         answers += answerHtml(page, number);
     }
+
     setPrintFont(document);
     document.setHtml(questions + answers + recapHtml(lesson.recap));
     for (int i = 0; i < images.size(); ++i)
