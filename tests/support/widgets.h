@@ -21,7 +21,7 @@ inline void showWindow(QWidget& window, QSize size = {}) {
     if (size.isValid()) window.resize(size);
     window.show();
     window.activateWindow();
-    if (!QTest::qWaitForWindowActive(&window, PatienceMs)) qFatal("the window never became active");
+    if (!QTest::qWaitForWindowActive(&window, TimeoutMs)) qFatal("the window never became active");
 }
 
 /// Clicks with the left button at `position`, or in the center.

@@ -59,7 +59,7 @@ private slots:
             QVERIFY(app.isPresenting());
         }));
         EVENTUALLY_VERIFY(app.isPresenting());
-        QCOMPARE(app.frame().currentWorkspace().name, u"learn"_s);
+        QCOMPARE(app.frame().currentTab().name, u"learn"_s);
 
         QTest::keyClick(&app.window(), Qt::Key_F5);
         QVERIFY(!app.isPresenting());

@@ -96,7 +96,7 @@ private slots:
     void apStoreKeepsAllTabs() {
         const auto titlesOf = [](const WindowFrame& frame) {
             QStringList out;
-            for (const Workspace& each : frame.workspaces())
+            for (const Tab& each : frame.tabs())
                 out << each.title;
             return out;
         };

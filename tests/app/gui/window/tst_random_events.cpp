@@ -331,7 +331,7 @@ private slots:
         QFETCH(QString, tab);
         QTemporaryDir home;  // for files that the random input saves
         WindowInfo info;
-        if (workspace == u"learn") info.lesson = selfAdvancingLesson();
+        if (tab == u"learn") info.lesson = selfAdvancingLesson();
         CheckedWindow app(info);
         MainWindow& window = app.window();
         QVERIFY(QDir::setCurrent(home.path()));

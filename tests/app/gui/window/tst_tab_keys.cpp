@@ -82,14 +82,14 @@ private slots:
     }
     void shortcutsAffectOnlyVisibleRun() {
         QFETCH(QString, keys);
-        for (const QString& workspace : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
+        for (const QString& tab : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
             test::OfflineWindow app;
             emit app.live.refreshRequested();
-            app.openTab(workspace);
+            app.openTab(tab);
 
             const auto before = stateOf(app);
             QTest::keySequence(&app.window(), QKeySequence(keys));
-            QVERIFY2((stateOf(app) != before) == (workspace == u"explore"_s), qPrintable(workspace));
+            QVERIFY2((stateOf(app) != before) == (tab == u"explore"_s), qPrintable(tab));
         }
     }
 
