@@ -28,6 +28,7 @@ public:
     /// Adds a record, and returns its sequence number.
     std::uint64_t add(NodeId node, const trace::Event& event, std::uint64_t cause = 0) {
         m_batch.records.push_back({++m_lastSeq, m_now, cause, node, event});
+        m_tables.parseCommands(std::span(m_batch.records).last(1));
         return m_lastSeq;
     }
     std::uint64_t add(int node, const trace::Event& event, std::uint64_t cause = 0) {

@@ -28,7 +28,9 @@ struct IndexedTrace : test::HandwrittenTrace {
     }
     /// Unlike text(), returns a new reference on every call, even for the same path.
     trace::TextRef newText(const std::string& path) {
-        m_tables.append({Text(path)}, {});
+        trace::Batch batch;
+        batch.texts = {path};
+        m_tables.append(batch);
         return {static_cast<std::uint32_t>(m_tables.textCount() - 1)};
     }
     void open(ConnectionId connection) {

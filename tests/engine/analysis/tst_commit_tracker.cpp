@@ -17,7 +17,7 @@ struct IndexedEnsemble : test::SimulatedEnsemble {
 
     void flush() override {
         const trace::Batch batch = simulator.takeBatch();
-        tables.append(batch.texts, batch.txns);
+        tables.append(batch);
         for (const trace::Record& record : batch.records)
             clients.apply(record);
     }

@@ -66,9 +66,11 @@ public:
                 narrations.append(QString::fromStdString(narration.message.text));
             if (acknowledging) handle.backend().acknowledge();
         });
-        connect(backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
-            responses.append(command + (ok ? u" ok "_s : u" error "_s) + english(text));
-        });
+        connect(backend, &Backend::commandFinished, this,
+                [this](const trace::CommandPtr& command, bool ok, const Text& text) {
+                    responses.append(QString::fromStdString(command::format(*command)) +
+                                     (ok ? u" ok "_s : u" error "_s) + english(text));
+                });
         connect(backend, &Backend::leaderChanged, this, [this](NodeId node) { leader = node; });
         connect(&backend->timeSignals, &TimeSignals::speedChanged, this,
                 [this](double, const Text& why) { speeds.append(english(why)); });

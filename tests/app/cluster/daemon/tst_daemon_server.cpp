@@ -29,6 +29,10 @@ QString english(const QVariant& text) {
     return QString::fromStdString(text.value<Text>().english);
 }
 
+QString commandText(const QVariant& command) {
+    return QString::fromStdString(command::format(*command.value<trace::CommandPtr>()));
+}
+
 /// A backend that acknowledges every command and does nothing.
 class IdleBackend : public Backend, public ReadTracingControl, public TriggerControl {
 public:
@@ -42,8 +46,7 @@ public:
     void stop() override {}
     void execute(const command::Command& command, trace::CommandSource) override {
         ++executed;
-        emit commandFinished(QString::fromStdString(command::format(command)), true,
-                             "done: " + command::format(command));
+        emit commandFinished(std::make_shared<command::Command>(command), true, "done: " + command::format(command));
     }
     void reportStatus() override { emit statusReported(u"idle"_s); }
     std::atomic<int> executed = 0;
@@ -226,7 +229,7 @@ private slots:
         EVENTUALLY_COMPARE(secondResponses.size(), 1);
         EVENTUALLY_COMPARE(status.size(), 1);
         QCOMPARE(english(firstResponses.at(0).at(2)), u"done: kill 1"_s);
-        QCOMPARE(firstResponses.at(1).at(0).toString(), u"restart 3"_s);
+        QCOMPARE(commandText(firstResponses.at(1).at(0)), u"restart 3"_s);
         QCOMPARE(english(secondResponses.at(0).at(2)), u"done: kill 2"_s);
         QCOMPARE(status.at(0).at(0).toString(), u"idle"_s);
     }
@@ -237,14 +240,15 @@ private slots:
         QSignalSpy answered(&client.backend, &Backend::commandFinished);
         // QSignalSpy would record the signal on the backend's thread.
         QStringList given;
-        connect(&m_handle->backend(), &Backend::commandFinished, &client.backend,
-                [&given](const QString& command) { given.append(command); });
+        connect(
+            &m_handle->backend(), &Backend::commandFinished, &client.backend,
+            [&given](const trace::CommandPtr& command) { given << QString::fromStdString(command::format(*command)); });
 
         client.execute("client a: auth digest a:secret");
         EVENTUALLY_COMPARE(answered.count(), 1);
         EVENTUALLY_COMPARE(given.count(), 1);
         QVERIFY(given.first().contains(u"secret"_s));
-        QVERIFY(answered.first().first().toString().startsWith(u"client a: auth hashed \"a:"_s));
+        QVERIFY(commandText(answered.first().first()).startsWith(u"client a: auth hashed \"a:"_s));
     }
 
     void dropsResponseForDisconnectedClient() {
@@ -273,7 +277,7 @@ private slots:
         client.execute("kill 1");
         client.backend.stop();
         QCOMPARE(answered.size(), 1);
-        QCOMPARE(answered.at(0).at(0).toString(), u"kill 1"_s);
+        QCOMPARE(commandText(answered.at(0).at(0)), u"kill 1"_s);
         QVERIFY(!answered.at(0).at(1).toBool());
     }
 

@@ -236,7 +236,7 @@ wait 1s
         for (const char* action : {"znodeCreate", "znodeAcl", "znodeDelete"})
             QVERIFY2(m_inspector->inspectPopups([&] { test::child<QAction>(window, action).trigger(); }) > 0, action);
         const QString text = QString::fromStdString(m_text);
-        scene->liveStatus().reportCommandResult(text, false, text);
+        scene->liveStatus().reportCommandResult(command::Propose{{}, m_text}, false, text);
         scene->liveStatus().appendConsoleLine(text);
         emit scene->liveStatus().noticePosted(text);
         inspectMainWindow(*scene);

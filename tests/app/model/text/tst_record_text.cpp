@@ -456,7 +456,7 @@ private slots:
             runner.run();
             const trace::Batch batch = runner.takeBatch();
             trace::Tables tables;
-            tables.append(batch.texts, batch.txns);
+            tables.append(batch);
             QVERIFY(!batch.records.empty());
             for (const trace::Record& record : batch.records) {
                 QCOMPARE(RecordText::describe(record, tables), expectedText(record, tables));

@@ -65,7 +65,7 @@ WriteLineage lineageOf(const OperationHistory& history) {
     for (const Operation& op : history)
         if (op.isWrite) keep(op.key, op.value);
     trace::Tables tables;
-    tables.append({}, batch.txns);
+    tables.append(batch);
     WriteLineage out;
     out.observe(batch, tables);
     return out;

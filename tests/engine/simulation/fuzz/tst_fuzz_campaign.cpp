@@ -105,7 +105,7 @@ private slots:
             QCOMPARE(batch.records.size(), result.totals.traceRecordCount);
 
             trace::Tables tables;
-            tables.append(batch.texts, batch.txns);
+            tables.append(batch);
             for (const trace::Record& record : batch.records) {
                 const auto* issued = trace::as<trace::CommandIssued>(record);
                 if (!issued || issued->source != trace::CommandSource::ExternalClient) continue;

@@ -36,7 +36,7 @@ Trace traceOf(int writes) {
         ensemble.execute(command);
         ensemble.pass(span);
         Batch& batch = out.batches.emplace_back(ensemble.simulator.takeBatch());
-        tables.append(batch.texts, batch.txns);
+        tables.append(batch);
         suite.observe(batch, tables);
     };
 
@@ -56,7 +56,7 @@ std::string dump(const std::vector<Batch>& batches) {
     std::string out;
     Tables tables;
     for (const Batch& batch : batches) {
-        tables.append(batch.texts, batch.txns);
+        tables.append(batch);
         for (Record record : batch.records) {
             out += fmt::format("{} {} {} {} {}", record.seq, record.at.us, record.cause, record.node.toByte(),
                                eventName(record.event));

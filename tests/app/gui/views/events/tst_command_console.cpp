@@ -112,10 +112,10 @@ private slots:
         ShownConsole console;
         QVERIFY(!console.log.isVisible());
 
-        console.live.reportCommandResult(u"cut 1<->2"_s, true, u"cut"_s);
+        console.live.reportCommandResult(*command::parse("cut 1<->2"), true, u"cut"_s);
         QVERIFY(!console.response.isVisible());
 
-        console.live.reportCommandResult(u"kill 3"_s, false, u"3 is already down"_s);
+        console.live.reportCommandResult(*command::parse("kill 3"), false, u"3 is already down"_s);
         QVERIFY(console.response.text().contains(u"3 is already down"_s));
 
         console.live.appendConsoleLine(u"ann #1: connection loss, outcome unknown"_s);

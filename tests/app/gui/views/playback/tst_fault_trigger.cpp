@@ -112,7 +112,7 @@ private slots:
             RunWithTrigger ensemble;
             ensemble.trigger.isolateLeaderDuringWrite("/x", [](NodeId) {});
             QVERIFY(ensemble.hasHolds());
-            if (isRefused) ensemble.live.reportCommandResult(u"client ada: create /x"_s, false, {});
+            if (isRefused) ensemble.live.reportCommandResult(*command::parse("client ada: create /x"), false, {});
             if (!isRefused) ensemble.trigger.killLeaderAtNextAck();
             QVERIFY(!ensemble.hasHolds());
         }

@@ -368,12 +368,12 @@ private slots:
 
         noticed();
         test::fireTimer(*story.narrator, "sameActionTimer");
-        story.live.reportCommandResult(u"kill leader"_s, true, u"killed 3"_s);
+        story.live.reportCommandResult(*command::parse("kill leader"), true, u"killed 3"_s);
         QVERIFY(story.narrator->notice().isEmpty());
 
         // If one of two commands submitted together is rejected, the other one's success must not hide the notice.
         noticed();
-        story.live.reportCommandResult(u"heal all"_s, true, u"healed"_s);
+        story.live.reportCommandResult(*command::parse("heal all"), true, u"healed"_s);
         QVERIFY(!story.narrator->notice().isEmpty());
     }
 

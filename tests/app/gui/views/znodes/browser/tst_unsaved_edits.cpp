@@ -39,8 +39,7 @@ namespace {
 struct RejectingEnsemble : test::SimulatedRun {
     void submit(const command::Command& command) override {
         const auto result = simulator.execute(command, trace::CommandSource::User);
-        const QString text = QString::fromStdString(command::formatRedacted(command));
-        live.reportCommandResult(text, result.ok(),
+        live.reportCommandResult(*command::parse(command::formatRedacted(command)), result.ok(),
                                  QString::fromStdString(result ? result->english : result.error().text.english));
     }
     QString disabledReason(const command::Command&) const override {
