@@ -12,6 +12,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
+#include "engine/trace/command/sites_text.h"
 
 namespace qs::backend {
 
@@ -240,10 +241,7 @@ void LocalBackend::reportServers() {
 
     ServersReport report = m_servers.report();
     if (m_target) report.faults = m_target->activeFaults();
-    if (m_target && !m_target->sites().empty()) {
-        const std::string definition = command::format(command::SetSites{m_target->sites()});
-        report.sites = toQString(definition).section(u' ', 1);
-    }
+    if (m_target && !m_target->sites().empty()) report.sites = toQString(command::formatSites(m_target->sites()));
 
     report.violationCount = m_trace.violationCount();
     report.uncheckedReason = toQString(m_trace.uncheckedReason().english);

@@ -80,25 +80,24 @@ trace::ActiveFaults LocalFaultTarget::allFaults() const {
     return out;
 }
 
-std::vector<std::string> LocalFaultTarget::recoveryCommands() {
+std::vector<command::Command> LocalFaultTarget::recoveryCommands() {
     faults(FaultScope::Node);  // Updates the frozen servers.
     const trace::ActiveFaults active = allFaults();
-    std::vector<std::string> out;
+    std::vector<command::Command> out;
 
     for (const Fault& fault : active.all())
-        out.push_back(command::format(command::recoveryFrom(fault)));
+        out.push_back(command::recoveryFrom(fault));
 
     for (const std::string& name : clientNames()) {
         const executor::ClientInfo info = client(name);
         if (info.startCommand && info.process.state == trace::ClientProcessState::Frozen)
-            out.push_back(command::format(command::ClientAction{command::ClientAction::Kind::Thaw, name}));
-        if (m_clientFaults.dropsResponse(info.session)) out.push_back(command::format(command::ResetClient{name}));
+            out.push_back(command::ClientAction{command::ClientAction::Kind::Thaw, name});
+        if (m_clientFaults.dropsResponse(info.session)) out.push_back(command::ResetClient{name});
     }
 
     // A server with a faulty disk can exit at any time.
     for (const NodeId id : m_servers.serverIds())
-        if (!node(id).alive || node(id).diskFaulty)
-            out.push_back(command::format(command::Restart{command::selectNode(id)}));
+        if (!node(id).alive || node(id).diskFaulty) out.push_back(command::Restart{command::selectNode(id)});
     return out;
 }
 

@@ -24,7 +24,7 @@ public:
     /// Returns the faults of links, disks and clients, each as the command that injects it.
     QStringList activeFaults() const;
     /// Returns the commands that would clear all faults and start all servers, in the order in which they must run.
-    std::vector<std::string> recoveryCommands();
+    std::vector<command::Command> recoveryCommands();
     /// Clears the faults of the external programs that have exited, and detaches their names from their sessions.
     void forgetExitedPrograms();
     /// Begins or ends a test of a program.

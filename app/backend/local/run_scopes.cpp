@@ -64,7 +64,7 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
         return Error{
             {}, fmt::format("client {} connected before this run started; use \"quorumscope cluster exec\"", client)};
 
-    const std::vector<std::string> before = m_target.recoveryCommands();
+    const std::vector<command::Command> before = m_target.recoveryCommands();
     if (isOneOf<command::SetSites>(scoped.command) && !run.earlierSites) run.earlierSites = m_target.sites();
     const std::set<std::string> clientsBefore = m_clients.names();
 
@@ -77,9 +77,9 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
     if (response && isOneOf<command::Inject>(scoped.command)) run.hasInjected = true;
     for (const std::string& name : m_clients.names())
         if (!clientsBefore.contains(name)) run.builtInClients.insert(name);
-    const std::set<std::string> own = std::exchange(run.recoveries, {});
-    for (const std::string& each : m_target.recoveryCommands())
-        if (own.contains(each) || std::ranges::count(before, each) == 0) run.recoveries.insert(each);
+    const std::vector<command::Command> own = std::exchange(run.recoveries, {});
+    for (const command::Command& each : m_target.recoveryCommands())
+        if (std::ranges::count(own, each) > 0 || std::ranges::count(before, each) == 0) run.recoveries.push_back(each);
     return response;
 }
 
@@ -87,9 +87,9 @@ Text RunScopes::end(qint64 id) {
     if (const auto run = m_runs.find(id); run != m_runs.end() && !run->second.cleanupDeadline) {
         run->second.cleanupDeadline.emplace(CleanupTimeout);
         m_servers.catchUp();
-        for (const std::string& each : m_target.recoveryCommands())
-            if (run->second.recoveries.contains(each))
-                (void)m_target.execute(*command::parse(each), trace::CommandSource::User);
+        for (const command::Command& each : m_target.recoveryCommands())
+            if (std::ranges::count(run->second.recoveries, each) > 0)
+                (void)m_target.execute(each, trace::CommandSource::User);
         if (const std::optional<Sites>& sites = run->second.earlierSites) {
             const command::SetSites restore{sites->forMembers(m_servers.membership().allMembers())};
             (void)m_target.execute(restore, trace::CommandSource::User);

@@ -31,7 +31,7 @@ private:
         RunScope scope;
         std::set<std::string> earlierClients;
         NodeSet servingAtStart;
-        std::set<std::string> recoveries = {};  ///< The commands that would clear the run's active faults.
+        std::vector<command::Command> recoveries = {};  ///< The commands that would clear the run's active faults.
         std::set<std::string> builtInClients = {};
         std::set<SessionId> sessionsToExpire = {};
         std::optional<QDeadlineTimer> cleanupDeadline = {};  ///< Set once the run has ended.

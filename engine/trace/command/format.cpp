@@ -3,6 +3,7 @@
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/keywords.h"
+#include "engine/trace/command/sites_text.h"
 #include "engine/trace/command/tokens.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -21,22 +22,6 @@ std::string text(const NodeSelection& s) {
 template <class L>
 std::string linkText(const L& l) {
     return fmt::format("{}{}{}", text(l.from), l.bidirectional ? "<->" : "->", text(l.to));
-}
-
-std::string sitesText(const Sites& sites) {
-    if (sites.empty()) return "sites none";
-
-    std::string out = "sites";
-    for (const Site& site : sites.list) {
-        const std::string nodes = fmt::format("{}", fmt::join(site.nodes.nodes(), ","));
-        out += fmt::format(" {}={}", site.name, nodes.empty() ? "none" : nodes);
-    }
-    for (std::size_t first = 0; first < sites.list.size(); ++first) {
-        for (std::size_t second = first + 1; second < sites.list.size(); ++second)
-            out += fmt::format(" {}<->{}={}", sites.list[first].name, sites.list[second].name,
-                               formatDuration(sites.roundTrip(first, second)));
-    }
-    return out;
 }
 
 std::string hex(std::string_view bytes) {
@@ -252,7 +237,7 @@ std::string format(const Command& command) {
                 return "propose " + text(c.nodes) + ' ' + (c.value == "not" ? quote(c.value) : quoteIfNeeded(c.value));
             },
             [](const RunRecipe& c) { return recipeText(c); },
-            [](const SetSites& c) { return sitesText(c.sites); },
+            [](const SetSites& c) { return "sites " + formatSites(c.sites); },
             [](const ClientAction& c) { return actionText(c); },
         },
         command);
