@@ -40,30 +40,28 @@ std::size_t zabEventTypeOf(const trace::Record& record) {
 }  // namespace
 
 bool StopCondition::isMetBy(const trace::Record& record) const {
-    const bool nodeMatches = !node || record.node == node;
-    switch (kind) {
-        case Kind::Event:
-            return nodeMatches && (record.event.index() == eventTypeIndex || zabEventTypeOf(record) == eventTypeIndex);
-        case Kind::RoleChange: {
-            const auto* changed = trace::as<trace::RoleChanged>(record);
-            if (!nodeMatches || !changed) return false;
-            return typeOf(changed->phase).startsRole && !trace::establishesLeader(record);
-        }
-        case Kind::Committed: {
-            const auto* committed = trace::as<trace::Committed>(record);
-            return committed && committed->zxid == zxid;
-        }
-        case Kind::BlockedProposal: {
-            const auto* sent = trace::as<trace::MessageSent>(record);
-            if (!nodeMatches || !sent) return false;
-            return isOpenProposal(sent->kind) && !sent->opensSession && sent->expectedAt.isNever();
-        }
-        case Kind::Time:
-        case Kind::Violation:
-        case Kind::ScenarioEnd:
-            return false;
-    }
-    return false;
+    const auto isAt = [&record](NodeId node) { return !node || record.node == node; };
+    return std::visit(
+        overload{[&](const UntilEvent& goal) {
+                     return isAt(goal.node) &&
+                            (record.event.index() == goal.typeIndex || zabEventTypeOf(record) == goal.typeIndex);
+                 },
+                 [&](const UntilRoleChange& goal) {
+                     const auto* changed = trace::as<trace::RoleChanged>(record);
+                     if (!changed || !isAt(goal.node)) return false;
+                     return typeOf(changed->phase).startsRole && !trace::establishesLeader(record);
+                 },
+                 [&](const UntilCommit& goal) {
+                     const auto* committed = trace::as<trace::Committed>(record);
+                     return committed && committed->zxid == goal.zxid;
+                 },
+                 [&](const UntilBlockedProposal& goal) {
+                     const auto* sent = trace::as<trace::MessageSent>(record);
+                     if (!sent || !isAt(goal.node)) return false;
+                     return isOpenProposal(sent->kind) && !sent->opensSession && sent->expectedAt.isNever();
+                 },
+                 [](const OneOf<UntilTime, UntilViolation, UntilScenarioEnd> auto&) { return false; }},
+        until);
 }
 
 }  // namespace qs

@@ -8,25 +8,48 @@
 
 namespace qs {
 
-struct StopCondition {
-    enum class Kind {
-        Time,             ///< virtual time has reached `time`
-        Event,            ///< a record with type index `eventTypeIndex`, or its Multi-Paxos counterpart, occurred
-        RoleChange,       ///< a replica changed its role (phase changes do not count)
-        Committed,        ///< a leader committed `zxid`
-        BlockedProposal,  ///< `node` sent the proposal of a write, and a fault blocks that message
-        Violation,        ///< an invariant was violated
-        ScenarioEnd,      ///< the scenario has completed or a step has failed
-    };
-    Kind kind = Kind::Time;
-    VirtualTime time = {};           ///< for Time
-    std::size_t eventTypeIndex = 0;  ///< for Event, the index in the trace::Event variant
-    NodeId node = {};            ///< for Event, RoleChange and BlockedProposal, the replica to match, or null for any
-    Zxid zxid = {};              ///< for Committed
-    bool runAtFullSpeed = true;  ///< run as fast as possible, ignoring the speed setting
+// In these goals, a `node` that is none matches any replica.
 
-    /// Returns true if the record meets the condition. Always false for Time, Violation and ScenarioEnd, which do not
-    /// depend on a single record.
+struct UntilTime {
+    VirtualTime time;
+    bool operator==(const UntilTime&) const = default;
+};
+/// A record has this type, or its counterpart in Multi-Paxos or Raft.
+struct UntilEvent {
+    std::size_t typeIndex = 0;  ///< The index in the trace::Event variant.
+    NodeId node = {};
+    bool operator==(const UntilEvent&) const = default;
+};
+/// A replica changes its role. A change of its phase does not count.
+struct UntilRoleChange {
+    NodeId node = {};
+    bool operator==(const UntilRoleChange&) const = default;
+};
+struct UntilCommit {
+    Zxid zxid;
+    bool operator==(const UntilCommit&) const = default;
+};
+/// A leader sends the proposal of a write, and a fault blocks that message.
+struct UntilBlockedProposal {
+    NodeId node = {};
+    bool operator==(const UntilBlockedProposal&) const = default;
+};
+struct UntilViolation {
+    bool operator==(const UntilViolation&) const = default;
+};
+/// The scenario completes, or one of its steps fails.
+struct UntilScenarioEnd {
+    bool operator==(const UntilScenarioEnd&) const = default;
+};
+
+struct StopCondition {
+    std::variant<UntilTime, UntilEvent, UntilRoleChange, UntilCommit, UntilBlockedProposal, UntilViolation,
+                 UntilScenarioEnd>
+        until = {};
+    bool runAtFullSpeed = true;  ///< Whether to ignore the speed setting, and run as fast as possible.
+
+    /// Returns true if the record meets the condition. Always false for a time, a violation and the end of a
+    /// scenario, which do not depend on a single record.
     bool isMetBy(const trace::Record& record) const;
     bool operator==(const StopCondition&) const = default;
 };
@@ -34,11 +57,7 @@ struct StopCondition {
 /// Returns a condition that is met by the next event of type E at `node`, or at any replica if `node` is null.
 template <class E>
 StopCondition stopAtNextEvent(NodeId node = {}) {
-    StopCondition goal;
-    goal.kind = StopCondition::Kind::Event;
-    goal.eventTypeIndex = trace::Event(E{}).index();
-    goal.node = node;
-    return goal;
+    return {UntilEvent{trace::Event(E{}).index(), node}};
 }
 
 }  // namespace qs

@@ -77,7 +77,7 @@ void SimulatorPacer::stop() {
 
 void SimulatorPacer::startReplay(const SpeedSettings& speedAfterReplay) {
     m_speedAfterReplay = speedAfterReplay;
-    m_goal = StopCondition{StopCondition::Kind::ScenarioEnd};
+    m_goal = StopCondition{UntilScenarioEnd{}};
     m_clock.setSpeed({.factor = speedAfterReplay.factor});
 }
 
@@ -159,7 +159,8 @@ void SimulatorPacer::runUntil(const StopCondition& goal) {
 
     m_goal.reset();
     pump();
-    if (goal.kind == StopCondition::Kind::Time && goal.time <= simulator().now()) {
+    const auto* timed = std::get_if<UntilTime>(&goal.until);
+    if (timed && timed->time <= simulator().now()) {
         emit m_backend.messageLogged(makeText<Phrase::TimeAlreadyPassed>());
         return stopAtGoal(0);
     }
@@ -269,14 +270,15 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
     if (until == now) return false;
 
     until = std::min({until, now + Stride, m_parts.ports->nextPingAt()});
-    if (m_goal && m_goal->kind == StopCondition::Kind::Time) until = std::min(until, m_goal->time);
+    if (const auto* timed = m_goal ? std::get_if<UntilTime>(&m_goal->until) : nullptr)
+        until = std::min(until, timed->time);
     const auto next = m_parts.run->nextEventTime();
     // Slow motion advances from event to event, because each event can change the speed.
     const bool slowMotion = speed.autoSlowMotion && !isAtFullSpeed;
     if (slowMotion) until = std::min(until, next.value_or(until));
     until = std::max(until, now);
 
-    const bool mayStopAtEvent = m_goal ? m_goal->kind != StopCondition::Kind::Time : speed.pausesAtCaptions;
+    const bool mayStopAtEvent = m_goal ? !isOneOf<UntilTime>(m_goal->until) : speed.pausesAtCaptions;
     if (mayStopAtEvent && next && *next <= until) {
         m_parts.run->step();
     } else {
@@ -374,25 +376,17 @@ void SimulatorPacer::propagate() {
 
 void SimulatorPacer::checkGoal() {
     const auto [records, violations] = collect();
-    switch (m_goal->kind) {
-        case StopCondition::Kind::Time:
-            if (simulator().now() >= m_goal->time) stopAtGoal(0);
-            return;
-        case StopCondition::Kind::ScenarioEnd:
-            if (!m_parts.run->isPlayingScenario()) stopAtGoal(0);
-            return;
-        case StopCondition::Kind::Violation:
-            if (!violations.empty()) stopAtGoal(violations.front().recordSeq);
-            return;
-        case StopCondition::Kind::Event:
-        case StopCondition::Kind::RoleChange:
-        case StopCondition::Kind::BlockedProposal:
-        case StopCondition::Kind::Committed:
-            break;
+    if (const auto* timed = std::get_if<UntilTime>(&m_goal->until)) {
+        if (simulator().now() >= timed->time) stopAtGoal(0);
+    } else if (isOneOf<UntilScenarioEnd>(m_goal->until)) {
+        if (!m_parts.run->isPlayingScenario()) stopAtGoal(0);
+    } else if (isOneOf<UntilViolation>(m_goal->until)) {
+        if (!violations.empty()) stopAtGoal(violations.front().recordSeq);
+    } else {
+        const auto met =
+            std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->isMetBy(each); });
+        if (met != records.end()) stopAtGoal(met->seq);
     }
-
-    const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->isMetBy(each); });
-    if (met != records.end()) stopAtGoal(met->seq);
 }
 
 void SimulatorPacer::stopAtGoal(quint64 record) {

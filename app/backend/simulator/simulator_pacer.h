@@ -33,7 +33,7 @@ public:
     /// The owner must call tick() at each timeout.
     const QTimer& timer() const { return m_timer; }
     const SpeedSettings& speed() const { return m_clock.speed(); }
-    bool isReplaying() const { return m_goal && m_goal->kind == StopCondition::Kind::ScenarioEnd; }
+    bool isReplaying() const { return m_goal && isOneOf<UntilScenarioEnd>(m_goal->until); }
 
     /// Starts the timer, and publishes the speed and the trace so far.
     void start();

@@ -98,10 +98,10 @@ private:
     void keepAhead() {
         constexpr VirtualTime Lead = VirtualTime::ofMs(1000);
         const VirtualTime end = m_owner.m_run.index.extent().endTime;
-        if (m_goal.time >= end + Lead) return;
+        if (m_goalTime >= end + Lead) return;
 
-        m_goal.time = end + Lead + Lead;
-        m_handle.call(&backend::TimeControl::runUntil, m_goal);
+        m_goalTime = end + Lead + Lead;
+        m_handle.call(&backend::TimeControl::runUntil, StopCondition{UntilTime{m_goalTime}});
     }
 
     /// Executes the commands that are due, and then runs to the next one.
@@ -121,7 +121,7 @@ private:
         }
 
         VirtualTime until = index.liveState().now();
-        const VirtualTime reached = m_goal.time;
+        const VirtualTime reached = m_goalTime;
         bool hasExecuted = false;
         for (; m_nextSeq <= index.records().lastSeq(); ++m_nextSeq) {
             const trace::Record& record = index.records().at(m_nextSeq);
@@ -142,8 +142,8 @@ private:
         }
 
         m_isRunning = hasExecuted || until > reached;
-        m_goal.time = std::max(until, reached);
-        if (m_isRunning) m_handle.call(&backend::TimeControl::runUntil, m_goal);
+        m_goalTime = std::max(until, reached);
+        if (m_isRunning) m_handle.call(&backend::TimeControl::runUntil, StopCondition{UntilTime{m_goalTime}});
     }
 
     BranchController& m_owner;
@@ -151,11 +151,11 @@ private:
     std::unique_ptr<backend::HistoryPager> m_pager;
     backend::BackendHandle m_handle;
     model::BranchComparison m_comparison;
-    StopCondition m_goal;
+    VirtualTime m_goalTime;
     backend::FaultPattern m_pattern;  ///< The state of the current branch at m_nextSeq.
     VirtualTime m_commandTime;        ///< The time of the commands that mirrorCommands() has executed last.
     std::uint64_t m_nextSeq = 1;      ///< The first record of the current branch that mirrorCommands() has not handled.
-    bool m_isRunning = false;         ///< Whether mirrorCommands() waits for the simulator to reach m_goal.
+    bool m_isRunning = false;         ///< Whether mirrorCommands() waits for the simulator to reach m_goalTime.
 };
 
 BranchController::BranchController(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live,

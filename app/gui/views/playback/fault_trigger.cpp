@@ -22,7 +22,7 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, model::CommandSink& sin
     });
     // If the write of isolateLeaderDuringWrite() is refused, the trigger must not wait for some other write.
     connect(&live, &model::LiveStatus::commandFinished, this, [this](const command::Command&, bool ok) {
-        if (!ok && m_goal.kind == StopCondition::Kind::BlockedProposal) disarm();
+        if (!ok && isOneOf<UntilBlockedProposal>(m_goal.until)) disarm();
     });
     connect(&index, &model::TraceIndex::updated, this, &FaultTrigger::checkGoal);
     connect(&playback, &PlaybackController::runUntilRequested, this,
@@ -105,7 +105,7 @@ void FaultTrigger::isolateLeaderDuringWrite(const std::string& path, const std::
     const QString message =
         tr("Node %1, the leader, will be isolated when it proposes the write.").arg(toQString(leader));
     m_sink.submit(command::hold(proposals));
-    arm({.kind = StopCondition::Kind::BlockedProposal, .node = leader},
+    arm({UntilBlockedProposal{leader}},
         {command::inject(FaultKind::Cut, proposals.from, proposals.to, true), command::release(proposals)}, message,
         {command::release(proposals)});
     write(leader);

@@ -159,15 +159,13 @@ void PlaybackController::makeUntilMenu() {
     add(tr("A new &leader takes over"), stopAtNextEvent<trace::EpochEstablished>());
     add(tr("The next &proposal"), stopAtNextEvent<trace::Proposed>());
     add(tr("The next &commit"), stopAtNextEvent<trace::Committed>());
-    add(tr("A &role changes"), StopCondition{StopCondition::Kind::RoleChange});
+    add(tr("A &role changes"), {UntilRoleChange{}});
     add(tr("A client gets &a response"), stopAtNextEvent<trace::ClientReturn>());
-    add(tr("An invariant is &violated"), StopCondition{StopCondition::Kind::Violation});
+    add(tr("An invariant is &violated"), {UntilViolation{}});
     m_untilMenu->addSeparator();
     for (const int seconds : {1, 10, 60}) {
         m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
-            StopCondition goal;
-            goal.time = m_index.liveState().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
-            runUntil(goal);
+            runUntil({UntilTime{m_index.liveState().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds)}});
         });
     }
     m_untilMenu->addSeparator();

@@ -121,35 +121,30 @@ QWidget* RunUntilDialog::makePage(std::initializer_list<std::pair<QString, QWidg
 }
 
 std::optional<StopCondition> RunUntilDialog::goal() const {
-    StopCondition out;
-    out.runAtFullSpeed = m_fullSpeed->isChecked();
+    const bool atFullSpeed = m_fullSpeed->isChecked();
     const auto nodeOf = [](const QComboBox* box) {
         return NodeId::fromByte(static_cast<std::uint8_t>(box->currentData().toUInt()));
     };
+
     switch (m_goalKind->currentIndex()) {
-        case 0:
-            out.kind = StopCondition::Kind::Event;
-            out.eventTypeIndex = static_cast<std::size_t>(m_event->currentData().toULongLong());
-            out.node = nodeOf(m_eventNode);
-            return out;
+        case 0: {
+            const auto typeIndex = static_cast<std::size_t>(m_event->currentData().toULongLong());
+            return StopCondition{UntilEvent{typeIndex, nodeOf(m_eventNode)}, atFullSpeed};
+        }
         case 1:
-            out.kind = StopCondition::Kind::RoleChange;
-            out.node = nodeOf(m_roleNode);
-            return out;
+            return StopCondition{UntilRoleChange{nodeOf(m_roleNode)}, atFullSpeed};
         case 2: {
-            out.kind = StopCondition::Kind::Committed;
             const auto zxid = model::parseTxnId(m_zxid->text().trimmed(), m_notation);
-            out.zxid = zxid.value_or(Zxid{});
-            return zxid ? std::optional(out) : std::nullopt;
+            if (!zxid) return std::nullopt;
+            return StopCondition{UntilCommit{*zxid}, atFullSpeed};
         }
         case 3: {
-            const auto goalTime = parseDuration(m_timeEdit->text().trimmed().toStdString());
-            out.time = goalTime.value_or(VirtualTime{});
-            return goalTime && *goalTime > m_now ? std::optional(out) : std::nullopt;
+            const auto time = parseDuration(m_timeEdit->text().trimmed().toStdString());
+            if (!time || *time <= m_now) return std::nullopt;
+            return StopCondition{UntilTime{*time}, atFullSpeed};
         }
         default:
-            out.kind = StopCondition::Kind::Violation;
-            return out;
+            return StopCondition{UntilViolation{}, atFullSpeed};
     }
 }
 

@@ -307,7 +307,7 @@ private slots:
     void stepMessageReportsNoMessagesInFlight() {
         ThreadedEnsemble ensemble(paused());
         const test::Time settled = 10s;
-        ensemble.runUntil({.time = settled});
+        ensemble.runUntil({UntilTime{settled}});
 
         ensemble.handle.call(&TimeControl::stepMessage);
         EVENTUALLY_COMPARE(ensemble.log, QStringList{u"no messages are in flight"_s});
@@ -331,7 +331,7 @@ private slots:
         QFETCH(QByteArray, scenario);
         ThreadedEnsemble ensemble(withScenario(paused(), "ensemble zab replicas=5 seed=3\n" + scenario.toStdString()));
         const test::Time later = scenario.contains("30s") ? 10s : 45s;
-        ensemble.runUntil({.time = later});
+        ensemble.runUntil({UntilTime{later}});
 
         for (int i = 0; i < 3; ++i) {
             const VirtualTime before = ensemble.now();
@@ -351,7 +351,7 @@ private slots:
     void manualDeliveryDoesNotAdvanceTime() {
         ThreadedEnsemble ensemble(paused());
         const test::Time settled = 10s;
-        ensemble.runUntil({.time = settled});
+        ensemble.runUntil({UntilTime{settled}});
 
         ensemble.setSpeed({.paused = true, .manualDelivery = true});
         ensemble.execute("client x at all");
@@ -534,8 +534,7 @@ private slots:
 
     void runsUntilAnEventAndNoFurther() {
         ThreadedEnsemble ensemble(paused());
-        ensemble.runUntil(
-            {.kind = StopCondition::Kind::Event, .eventTypeIndex = trace::Event(trace::EpochEstablished{}).index()});
+        ensemble.runUntil(stopAtNextEvent<trace::EpochEstablished>());
         QCOMPARE(ensemble.speeds.last(), u"paused"_s);
 
         const auto found = ensemble.recordsOf<trace::EpochEstablished>();
@@ -552,7 +551,7 @@ private slots:
 
     void runsUntilTimeCommitAndRoleChange() {
         ThreadedEnsemble ensemble(paused());
-        StopCondition goal{.time = test::Time(40'123ms)};
+        StopCondition goal{UntilTime{test::Time(40'123ms)}};
         ensemble.runUntil(goal);
         QCOMPARE(ensemble.now().us, 40'123'000);
 
@@ -561,13 +560,12 @@ private slots:
 
         ensemble.execute("client x at all");
         ensemble.execute("client x: create /x");
-        goal.kind = StopCondition::Kind::Committed;
-        goal.zxid = Zxid::of(Epoch{1}, 2);
+        goal.until = UntilCommit{Zxid::of(Epoch{1}, 2)};
         ensemble.runUntil(goal);
         QVERIFY(ensemble.goals.last() != 0);
 
         ensemble.execute("kill leader");
-        goal.kind = StopCondition::Kind::RoleChange;
+        goal.until = UntilRoleChange{};
         ensemble.runUntil(goal);
         QVERIFY(ensemble.goals.last() > ensemble.goals.at(2));
     }
@@ -575,7 +573,7 @@ private slots:
     void phaseChangeIsNotRoleChange() {
         const auto meets = [](trace::Role role, trace::Phase phase) {
             const trace::RoleChanged changed{role, phase, NodeId{1}, Epoch{1}, {}};
-            return StopCondition{StopCondition::Kind::RoleChange}.isMetBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
+            return StopCondition{UntilRoleChange{}}.isMetBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
         };
         QVERIFY(meets(trace::Role::Looking, trace::Phase::Election));
         QVERIFY(meets(trace::Role::Following, trace::Phase::Discovery));
@@ -603,15 +601,13 @@ private slots:
     void pausesImmediatelyForGoalInPast() {
         ThreadedEnsemble ensemble(quick());
         EVENTUALLY_VERIFY(ensemble.now() > test::Time(10ms));
-        ensemble.runUntil({.time = test::Time(1ms)});
+        ensemble.runUntil({UntilTime{test::Time(1ms)}});
         QCOMPARE(ensemble.speeds.last(), u"paused"_s);
     }
 
     void speedChangeCancelsGoal() {
         ThreadedEnsemble ensemble(paused());
-        StopCondition goal;
-        goal.kind = StopCondition::Kind::Violation;  // this run has no violations
-        goal.runAtFullSpeed = false;
+        const StopCondition goal{.until = UntilViolation{}, .runAtFullSpeed = false};  // This run has no violations.
         ensemble.handle.call(&TimeControl::runUntil, goal);
         EVENTUALLY_VERIFY(ensemble.now() > VirtualTime{});
 

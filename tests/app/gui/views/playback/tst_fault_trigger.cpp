@@ -210,9 +210,7 @@ private slots:
     void unrelatedGoalEndsInPause() {
         RunWithTrigger ensemble;
         ensemble.trigger.killLeaderAtNextAck();
-        StopCondition other;
-        other.kind = StopCondition::Kind::RoleChange;
-        ensemble.playback.runUntil(other);
+        ensemble.playback.runUntil({UntilRoleChange{}});
         ensemble.execute("kill leader");
         ensemble.playFor(5s);
         QVERIFY(ensemble.metAt > 0);

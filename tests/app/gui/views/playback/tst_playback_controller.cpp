@@ -70,7 +70,7 @@ private slots:
         controls.playback.setPaused(true);
         controls.playback.stepSpeed(1);
         controls.playback.step();
-        controls.playback.runUntil(StopCondition{StopCondition::Kind::RoleChange});
+        controls.playback.runUntil(StopCondition{UntilRoleChange{}});
         QVERIFY(!controls.playback.speedSetting().paused);
         QVERIFY(controls.speeds.isEmpty() && controls.goals.isEmpty());
     }
@@ -400,8 +400,8 @@ private slots:
         const auto goal = [&](int i) { return controls.goals.at(i).first().value<StopCondition>(); };
         QVERIFY(goal(0).isMetBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
         QVERIFY(!goal(0).isMetBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
-        QCOMPARE(goal(5).kind, StopCondition::Kind::Violation);
-        QCOMPARE(goal(7).time.ms(), 10'000);
+        QVERIFY(isOneOf<UntilViolation>(goal(5).until));
+        QCOMPARE(std::get<UntilTime>(goal(7).until).time.ms(), 10'000);
 
         controls.playback.handleGoalReached();
         QVERIFY(controls.playback.speedSetting().paused);
@@ -430,8 +430,7 @@ private slots:
         QTest::keyClick(&zxid, Qt::Key_Return);
         QCOMPARE(controls.goals.size(), 1);
         const auto goal = controls.goals.first().first().value<StopCondition>();
-        QVERIFY(goal.kind == StopCondition::Kind::Committed);
-        QVERIFY(goal.zxid == Zxid::of(Epoch{2}, 7));
+        QVERIFY(std::get<UntilCommit>(goal.until).zxid == Zxid::of(Epoch{2}, 7));
         QVERIFY(goal.runAtFullSpeed);
     }
 
