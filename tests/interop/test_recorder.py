@@ -68,7 +68,8 @@ class Recorder(HistoryCase):
         self.assert_undisturbed()
         self.assert_checked(True)
         self.cluster.ok("stop")
-        self.assertTrue(300 * VALUE_BYTES < sum(file.stat().st_size for file in self.files()) < 2 * 300 * VALUE_BYTES)
+        ratios = [file.stat().st_size / (300 * VALUE_BYTES) for file in self.files()]
+        self.assertTrue(1 < sum(ratios) < 2, ratios)
 
     def test_tree_that_exceeds_the_limit_is_reported(self):
         self.start("--history-size", 8)

@@ -11,6 +11,7 @@
 #include "engine/trace/stream/encoding.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/support/handwritten_trace.h"
 #include "tests/support/recordings.h"
 #include "tests/support/simulated_ensemble.h"
 
@@ -329,6 +330,34 @@ private slots:
         };
         for (const std::size_t segmentRecords : {100U, 400U, 1000U})
             QCOMPARE(lastTree(0, segmentRecords), lastTree(UINT64_MAX, segmentRecords));
+    }
+
+    /// The transactions between two replicas are smaller than a second tree.
+    void laggingReplicaAddsNoTreeToCheckpoint() {
+        test::HandwrittenTrace trace;
+        auto logLargeZnodes = [&, counter = 0U](int node, int count) mutable {
+            tree::Txn txn;
+            TxnRef last;
+            for (int i = 0; i < count; ++i) {
+                txn.zxid = Zxid::of(Epoch{1}, ++counter);
+                txn.body =
+                    tree::CreateTxn{fmt::format("/n{}", counter), tree::Data(std::string(500'000, 'x')),
+                                    tree::openAcl(), tree::ZnodeKind::Persistent, static_cast<std::int32_t>(counter)};
+                last = trace.txn(txn);
+            }
+            trace.add(node, TxnLogged{last, txn.zxid});
+        };
+        logLargeZnodes(1, 10);
+        logLargeZnodes(2, 20);
+        trace.add(3, ServingStopped{});  // The previous record has filled its segment.
+
+        test::MemoryRecorder memory(EnsembleSettings{Membership::ofSize(3, 0)}, 1);
+        memory.recorder.append(trace.takeBatch());
+
+        const Segment& last = memory.recording.currentSegment();
+        QCOMPARE(last.checkpoint.lastSeq, 2U);
+        const auto hasTree = [](const TxnDefinition& txn) { return txn.entry.treeAfterTxn != nullptr; };
+        QCOMPARE(std::ranges::count_if(last.tables.txns(), hasTree), 1);
     }
 
     void checkpointKeepsProcessOfRenamedAndResumedSession() {
