@@ -1,63 +1,19 @@
-// A caption describes a notable event in a run as structured data, which captionText() formats for display. Each
-// caption is derived from one record and the cluster state before that record.
+// A caption describes a notable event of a run as structured data. captionOf() derives it from one record and the state
+// before that record, CaptionLog merges it with its neighbors, and captionText() formats it for display.
 #pragma once
 
 #include <optional>
 #include <set>
+#include <variant>
 #include <vector>
 
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/undecided_proposals.h"
 #include "app/model/store/record_store.h"
 #include "engine/analysis/client_index.h"
+#include "engine/base/overload.h"
 
 namespace qs::model {
-
-enum class CaptionKind : std::uint8_t {
-    ElectionStarted,  ///< `nodes` entered LOOKING.
-    VotesChanged,     ///< `nodes` now vote for `otherNode`.
-    LeaderElected,    ///< `node` won the election with the votes of `nodes`.
-    LeaderFound,      ///< `node` left LOOKING to connect to `otherNode`.
-    EpochEstablished,
-    SyncChosen,      ///< `node` synchronizes `nodes`.
-    LearnersJoined,  ///< `nodes` started serving as learners of `otherNode`.
-    FirstProposal,   ///< The leader made a proposal. CaptionLog keeps only the first proposal after an idle period.
-    ProposalWithoutQuorum,  ///< A proposal from a leader that cannot reach a quorum.
-    Committed,
-    SessionClosed,  ///< The leader closed a session and deleted its ephemeral znodes.
-    SessionExpired,
-    SessionMoved,       ///< A session moved from `otherNode` to `node`, or resumed after losing responses.
-    ReadServed,         ///< `node` responded to a read from a built-in client.
-    WriteAcknowledged,  ///< `node`, a server of an AP store, acknowledged a write from a built-in client.
-    WriteLost,          ///< `node`, a server of an AP store, discarded `lostWrite` for a concurrent write.
-    RequestAbandoned,   ///< A built-in client abandoned a request to `node`.
-    WatchFired,
-    ResponsesLost,  ///< Client connections to `node` closed with writes still pending.
-    Killed,
-    Restarted,
-    Frozen,
-    Thawed,
-    LinksCut,
-    LinksHealed,
-    HoldStarted,  ///< Messages on `links` are held until released.
-    HoldEnded,
-    MessageLost,
-    MessageDuplicated,
-    FaultInjected,  ///< Any other fault of the table started. Its row has the text.
-    FaultCleared,
-    DiskCrash,    ///< The process exited because of a disk error.
-    DiskAltered,  ///< Durable data was lost, or was corrupted while the replica was down.
-    ReadOnly,
-    TraceGap,     ///< A gap in the trace of `node` began or ended.
-    PaxosStep,    ///< A step of the Paxos protocol. The event in Caption::record specifies which step.
-    SlotStep,     ///< A step of Multi-Paxos or Raft. The event in Caption::record specifies which step.
-    RecipeStep,   ///< A step of a ZooKeeper recipe, or a client fault. The event in Caption::record specifies which.
-    ClientAdded,  ///< A client started by the user connected to `node` and is still idle.
-    /// A server was added or deleted, or a leader proposed or activated a configuration. The event in Caption::record
-    /// specifies which. For an activated configuration, `nodes` holds the servers that joined or left.
-    MembershipStep,
-    ClientReset,  ///< The user reset a client's connection to `node`.
-};
 
 /// Why a replica left its role and entered LOOKING, as far as the trace shows.
 enum class StepDownReason : std::uint8_t {
@@ -82,90 +38,278 @@ enum class ExpiryCause : std::uint8_t {
 };
 
 using Link = std::pair<NodeId, NodeId>;  ///< Sender and receiver.
+using Links = std::vector<Link>;
 
-/// Details of a PaxosStep, captured at the time of the event.
-struct PaxosStepInfo {
-    /// A value whose meaning depends on the event. For BallotPromised, it is the value that the acceptor has accepted.
-    /// For ValueProposed and BallotAbandoned, it is the value that the proposer's client requested. For ValueChosen, it
-    /// is a competing value that Caption::otherNode requested.
-    trace::TextRef value;
-    Ballot acceptedBallot;  ///< For a BallotPromised event, the ballot in which the acceptor accepted `value`.
-    /// For a ValueChosen event, the value that was chosen earlier, or 0 if there is none.
-    trace::TextRef previouslyChosenValue;
-    int acceptorsNeeded = 0;  ///< The number of additional acceptors needed for a quorum.
-    /// For a BallotAbandoned event, the number of consecutive abandoned ballots, including this one.
-    int abandonedBallotCount = 0;
-    bool isAcceptedValueUnreadable =
-        /// For a BallotPromised event, whether the acceptor's accepted value is unreadable. If so, its promise does not
-        /// count toward a quorum.
-        false;
-    /// For a ValueProposed event, whether a quorum of promises reported the same accepted ballot.
-    bool isReportedByQuorum = false;
-    /// For ValueProposed and BallotAbandoned events, whether the proposer had already learned the chosen value.
-    bool hasLearnedChosenValue = false;
-    bool hasLostAcceptorState = false;  ///< An acceptor lost a promise or an accepted value from its disk.
+/// The kinds of captions. Each kind has the details that its text needs in addition to Caption::record. "The node" is
+/// the node of that record, and "the nodes" are Caption::nodes.
+namespace caption {
+
+// --- Elections. The text is in app/model/text/caption_election_text.cpp. -------------------------------------------
+
+/// The nodes entered LOOKING.
+struct ElectionStarted {
+    trace::Role previousRole;
+    NodeId previousLeader;
+    StepDownReason reason;
+    int uncommittedProposalCount;
+};
+/// The nodes now vote for another candidate.
+struct VotesChanged {
+    NodeId candidate;
+    VoteComparison comparison;  ///< The new vote and the one that it replaces.
+};
+struct LeaderElected {
+    NodeSet voters;  ///< The voters that voted for the node, including the node itself.
+    bool hasQuorum;
+    VoteComparison comparison;  ///< The node and the best of its voters.
+};
+/// The node left LOOKING to connect to a leader.
+struct LeaderFound {
+    NodeId leader;
+};
+struct EpochEstablished {
+    NodeSet ackedBy;
+    bool hasQuorum;
+    /// How many undecided proposals of earlier epochs are in the new leader's history, and how many are not.
+    UndecidedProposals::OutcomeCounts earlierProposals;
+};
+/// The node started to synchronize learners.
+struct SyncChosen {
+    NodeSet learners;
+};
+/// The nodes started serving as followers or as observers.
+struct LearnersJoined {
+    NodeId leader;
+    bool areObservers;
 };
 
-struct Caption {
-    CaptionKind kind{};
-    /// The last trace record that the caption covers. The caption describes the state just after this record.
-    trace::Record record;
-    std::uint64_t firstSeq = 0;   ///< Sequence number of the first trace record that the caption covers.
-    VirtualTime firstRecordTime;  ///< The time of record `firstSeq`.
-    /// Sequence number of the last message that the node sent while handling the captioned event. It equals
-    /// `record.seq` if the node sent no message.
-    std::uint64_t lastSeq = 0;
-    int recordCount = 1;  ///< The number of trace records that the caption covers.
-    NodeId node;
-    /// The second node involved in the event. Depending on `kind`, it is a candidate, a leader, or the node that last
-    /// served a session.
-    NodeId otherNode;
-    NodeSet nodes;
-    std::vector<Link> links;
-    /// The affected sessions, for SessionMoved, ClientReset and WatchFired captions.
-    std::set<SessionId> sessions;
-    /// The role of `node` before the event. It is set for ElectionStarted, LearnersJoined, Killed, Frozen and DiskCrash
-    /// captions.
-    trace::Role previousRole = trace::Role::Down;
-    StepDownReason reason = StepDownReason::Unknown;
-    /// Whether the leader expired the session, for SessionExpired and SessionClosed captions.
-    bool isSessionExpired = false;
-    ExpiryCause expiryCause{};  ///< Why the session expired, for SessionExpired and SessionClosed captions.
-    /// The number of uncommitted proposals on `node`. For EpochEstablished, the number of uncommitted proposals from
-    /// earlier epochs that are in the history of `node`.
-    int uncommittedProposalCount = 0;
-    int droppedProposalCount =
-        /// For an EpochEstablished caption, the number of uncommitted proposals that are missing from the new leader's
-        /// history.
-        0;
-    /// The number of writes pending at `node`. For a SessionMoved caption, it is the number of writes that got no
-    /// response.
-    int pendingWriteCount = 0;
-    /// The type of the affected message, for MessageLost and MessageDuplicated captions.
-    trace::MessageKind messageKind{};
-    /// Whether `nodes` forms a quorum. For Committed, SessionClosed and EpochEstablished captions, `nodes` holds the
-    /// voters that sent an ACK. For LeaderElected, it holds the nodes that voted for the leader. LinksHealed captions
-    /// reuse this field to indicate that all links are healed, and SessionExpired captions that the leader reaches a
-    /// quorum.
-    bool hasQuorum = false;
-    bool isBuiltInWrite =
-        /// Whether a built-in client sent the write, for FirstProposal, ProposalWithoutQuorum and Committed captions.
-        false;
-    PaxosStepInfo paxos = {};
-    trace::TxnRef lostWrite;
-    /// For VotesChanged, the new and the previous vote. For LeaderElected, the leader and the best of its voters.
-    VoteComparison comparison;
-    /// The znode path for a ReadServed or WriteAcknowledged caption, or the command that started the client for a
-    /// ClientAdded caption.
-    trace::TextRef text;
-    tree::Data data;  ///< The data that `node` returned, for a ReadServed caption.
+using Election = std::variant<ElectionStarted, VotesChanged, LeaderElected, LeaderFound, EpochEstablished, SyncChosen,
+                              LearnersJoined>;
 
+// --- Requests. The text is in app/model/text/caption_request_text.cpp. ---------------------------------------------
+
+/// The leader made a proposal. Of those that can commit, CaptionLog keeps only the first after an idle period.
+struct Proposed {
+    NodeSet reachableVoters;
+    bool reachesQuorum;
+    bool isFromBuiltInClient;
+};
+struct Committed {
+    NodeSet ackedBy;  ///< The voters whose ACKs committed the last write that the caption covers.
+    bool hasQuorum;
+    bool isFromBuiltInClient;
+};
+/// The node responded to a read from a built-in client.
+struct ReadServed {
+    trace::TextRef path;
+    tree::Data data;
+};
+/// A server of an AP store acknowledged a write from a built-in client.
+struct WriteAcknowledged {
+    trace::TextRef path;
+};
+/// A server of an AP store discarded a write in favor of a concurrent one.
+struct WriteLost {
+    trace::TxnRef write;
+};
+/// A built-in client abandoned a request to the node.
+struct RequestAbandoned {
+    NodeSet reachableVoters;  ///< The voters that the node could reach.
+};
+/// Client connections to the node closed while writes were pending.
+struct ResponsesLost {
+    int pendingWriteCount;
+};
+
+using Request =
+    std::variant<Proposed, Committed, ReadServed, WriteAcknowledged, WriteLost, RequestAbandoned, ResponsesLost>;
+
+// --- Sessions. The text is in app/model/text/caption_session_text.cpp. ---------------------------------------------
+
+/// The details that both captions of an expiry share.
+struct Expiry {
+    SessionId session;  ///< The lowest ID, if a caption covers several sessions.
+    ExpiryCause cause;
+    NodeId server;  ///< The node that last served the session, or no node if that is unknown.
+};
+
+/// The leader proposed to close a session that has expired.
+struct SessionExpired {
+    Expiry expiry;
+    bool reachesQuorum;
+};
+/// The leader committed the end of a session, which deletes its ephemeral znodes.
+struct SessionClosed {
+    std::optional<Expiry> expiry;  ///< Unset if the client closed the session.
+};
+/// Sessions moved to other nodes, or resumed on the same node after losing responses.
+struct SessionMoved {
+    std::set<SessionId> sessions;
+    NodeId previousServer;  ///< The node that served the first of the sessions to move, or no node if that is unknown.
+    int pendingWriteCount;  ///< The number of writes that got no response.
+};
+/// A client that the user started has connected to the node, and is still idle.
+struct ClientAdded {
+    trace::TextRef command;  ///< The command that started the client.
+};
+/// The user reset a client's connection to the node.
+struct ClientReset {
+    SessionId session;
+};
+struct WatchFired {
+    std::set<SessionId> sessions;
+};
+
+using Session = std::variant<SessionExpired, SessionClosed, SessionMoved, ClientAdded, ClientReset, WatchFired>;
+
+// --- Faults and membership. The text is in app/model/text/caption_fault_text.cpp. ----------------------------------
+
+struct Killed {
+    bool wasLeader;
+    int uncommittedProposalCount;
+    int pendingWriteCount;  ///< The number of writes that got no response.
+};
+struct Restarted {};
+struct Frozen {};
+struct Thawed {};
+struct LinksCut {
+    Links links;
+};
+struct LinksHealed {
+    Links links;
+    bool areAllLinksHealed;
+};
+/// Messages are held until they are released.
+struct HoldStarted {
+    Links links;
+};
+struct HoldEnded {
+    Links links;
+};
+/// A command dropped or duplicated messages.
+struct MessageFault {
+    Links links;
+    trace::MessageKind messageKind;
+    bool isDuplicate;
+};
+/// Any other fault of engine/base/faults.def started. Its row has the text.
+struct FaultInjected {
+    Links links;  ///< Empty if the fault affects a node.
+};
+struct FaultCleared {
+    Links links;  ///< Empty if the fault affected a node.
+};
+/// The process exited because of a disk error.
+struct DiskCrash {};
+/// Durable data was lost, or was corrupted while the node was down.
+struct DiskAltered {};
+struct ReadOnly {};
+/// A gap in the trace of the node began or ended.
+struct TraceGap {};
+/// A server was added or deleted, or a configuration was proposed or activated.
+struct MembershipStep {
+    NodeSet changedMembers;  ///< The servers that joined or left in this step. Only an activation has any.
+};
+
+using Fault =
+    std::variant<Killed, Restarted, Frozen, Thawed, LinksCut, LinksHealed, HoldStarted, HoldEnded, MessageFault,
+                 FaultInjected, FaultCleared, DiskCrash, DiskAltered, ReadOnly, TraceGap, MembershipStep>;
+
+// --- Single-decree Paxos. The text is in app/model/text/caption_paxos_text.cpp. ------------------------------------
+
+/// A client submitted a value while a ballot was in progress.
+struct ValueSubmitted {};
+struct BallotStarted {};
+struct BallotPromised {
+    /// The vote that a promise reports.
+    struct Vote {
+        trace::TextRef value;  ///< 0 if the acceptor has accepted nothing.
+        Ballot ballot;
+        bool isUnreadable;  ///< If so, the promise does not count toward a quorum.
+        bool operator==(const Vote&) const = default;
+    };
+
+    Vote vote;
+    int acceptorsNeeded;  ///< The number of promises that the ballot still lacks for a quorum.
+};
+struct ValueProposed {
+    trace::TextRef requestedValue;  ///< The value that the proposer's client wants, or 0.
+    bool isReportedByQuorum;        ///< Whether a quorum of promises reported the same vote.
+    bool hasLearnedChosenValue;
+};
+struct BallotAbandoned {
+    bool willRetry;
+    int failedBallotCount;  ///< The number of ballots in a row that have failed, including this one.
+};
+struct ValueAccepted {
+    int acceptorsNeeded;  ///< The number of votes that the ballot still lacks for a quorum.
+};
+/// The nodes rejected a value, because they have promised a higher ballot.
+struct ValueRejected {};
+struct ValueChosen {
+    trace::TextRef previouslyChosenValue;  ///< 0 unless agreement is violated.
+    NodeId rival;                          ///< A running proposer whose client wants another value, or no node.
+    trace::TextRef rivalValue;
+    bool hasLostAcceptorState;  ///< Whether any acceptor has lost a promise or a vote from its disk.
+};
+struct ValueLearned {};
+/// The node cannot read its vote from its disk.
+struct VoteUnreadable {};
+
+using PaxosStep = std::variant<ValueSubmitted, BallotStarted, BallotPromised, ValueProposed, BallotAbandoned,
+                               ValueAccepted, ValueRejected, ValueChosen, ValueLearned, VoteUnreadable>;
+
+// --- Other steps. The event of the record specifies which step it is. ----------------------------------------------
+
+/// A step of Multi-Paxos or Raft. The text is in slot_text.cpp and raft_presenter.cpp, in app/model/text.
+struct SlotStep {
+    bool wasInPreVote;  ///< Whether the node was in the pre-vote phase before the step.
+};
+/// A step of a ZooKeeper recipe, or a client fault. The text is in app/model/text/caption_recipe_text.cpp.
+struct RecipeStep {};
+
+/// Joins the alternatives of two variants.
+template <class... A, class... B>
+std::variant<A..., B...> operator+(std::variant<A...>, std::variant<B...>);
+
+/// The details of any kind of caption.
+using Details =
+    decltype(Election() + Request() + Session() + Fault() + std::variant<PaxosStep, SlotStep, RecipeStep>());
+
+}  // namespace caption
+
+struct Caption {
+    caption::Details details;
+    /// The last record that the caption covers. The caption describes the state just after this record.
+    trace::Record record;
+    std::uint64_t firstSeq = record.seq;  ///< The sequence number of the first record that the caption covers.
+    VirtualTime firstRecordTime = record.at;
+    /// The sequence number of the last message that the node sent in the step of `record`, or else that of `record`.
+    std::uint64_t lastSeq = record.seq;
+    int recordCount = 1;  ///< The number of records that the caption covers.
+    NodeSet nodes = {};   ///< The nodes of the records that the caption covers.
+
+    template <class... Kinds>
+    bool is() const {
+        return isOneOf<Kinds...>(details);
+    }
+    /// Returns the details if the caption is of this kind, or null otherwise.
+    template <class Kind>
+    const Kind* as() const {
+        return std::get_if<Kind>(&details);
+    }
     /// Returns the record's event, which must be of type E.
     template <class E>
     const E& event() const {
         return std::get<E>(record.event);
     }
 };
+
+/// Returns null unless the caption is about an expiry, whether that is proposed or committed.
+const caption::Expiry* expiryOf(const Caption& caption);
+/// Returns the session that expired, moved, was reset or was notified, or else a null ID. Of several sessions, returns
+/// the lowest ID.
+SessionId sessionOf(const Caption& caption);
 
 struct CaptionContext {
     const ClusterState& stateBefore;               ///< The cluster state before the captioned record.

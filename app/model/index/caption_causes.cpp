@@ -1,6 +1,7 @@
 #include "app/model/index/caption_causes.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace qs::model {
 
@@ -9,29 +10,56 @@ namespace {
 /// The maximum number of cause links to follow.
 constexpr int MaxChainLength = 4096;
 
+/// Returns the links of a caption about a link fault or a message fault. Other captions have none.
+Links linksOf(const Caption& caption) {
+    const auto links = [](const auto& details) {
+        if constexpr (requires { details.links; }) return details.links;
+        return Links();
+    };
+    return std::visit(links, caption.details);
+}
+
+bool touchesNode(const Link& link, NodeId node) {
+    return link.first == node || link.second == node;
+}
+
+bool stopsNode(const Caption& caption) {
+    return caption.is<caption::Killed, caption::Frozen, caption::DiskCrash>();
+}
+
+/// Each function returns the sequence number of a record, or 0 if it finds none.
 class CauseFinder {
 public:
     CauseFinder(const Caption& caption, const CaptionLog& log, const RecordStore& records)
-        : m_caption(caption), m_log(log), m_records(records) {}
+        : m_caption(caption), m_captions(log.captions()), m_records(records) {}
 
     std::uint64_t find() const {
-        if (m_caption.isSessionExpired) return sessionExpiryCause();
+        if (const caption::Expiry* expiry = expiryOf(m_caption)) return expiryCause(*expiry);
+
         const auto* gaveUp = trace::as<trace::RequestAbandoned>(m_caption.record);
         if (gaveUp && gaveUp->outcome != trace::AbandonReason::OutcomeUnknown) return rejectionCause(gaveUp->outcome);
+
         const auto* proposed = trace::as<trace::ValueProposed>(m_caption.record);
         if (proposed && proposed->reporter) return reportingPromise(*proposed);
+
         // A ValueLearned caption can cover nodes that learned the value in different ballots. It names only the last
         // ballot.
         const bool isLearned = trace::as<trace::ValueLearned>(m_caption.record) != nullptr;
         const trace::Record& first = isLearned ? m_caption.record : m_records.at(m_caption.firstSeq);
-        if (m_caption.kind == CaptionKind::PaxosStep) {
+        if (m_caption.is<caption::PaxosStep>()) {
             if (const std::uint64_t captioned = captionInSameStep(first)) return captioned;
         }
-        std::uint64_t seq = first.cause;
+        return followCauses(first.cause);
+    }
+
+private:
+    /// Follows the cause links from record `seq` to the first command, caption or inferred cause.
+    std::uint64_t followCauses(std::uint64_t seq) const {
         for (int steps = 0; m_records.contains(seq) && steps < MaxChainLength; ++steps) {
             const trace::Record& r = m_records.at(seq);
             if (trace::as<trace::CommandIssued>(r)) return seq;
             if (const std::uint64_t captioned = captionCovering(r)) return captioned;
+
             if (const auto* sent = trace::as<trace::MessageSent>(r); sent && (sent->ballot() || sent->slot())) {
                 if (const std::uint64_t captioned = captionInSameStep(r)) return captioned;
             }
@@ -45,29 +73,31 @@ public:
         return 0;
     }
 
-private:
-    bool isEarlier(const Caption& other) const { return other.record.seq < m_caption.record.seq; }
-
     /// Returns the first caption whose last record is `seq` or later.
     std::deque<Caption>::const_iterator firstFrom(std::uint64_t seq) const {
-        return std::partition_point(m_log.captions().begin(), m_log.captions().end(),
-                                    [seq](const Caption& each) { return each.record.seq < seq; });
+        return std::ranges::partition_point(m_captions, [seq](const Caption& each) { return each.record.seq < seq; });
     }
 
-    /// Returns the sequence number of the earlier caption that covers record `r`, or 0 if there is none.
+    /// Finds the most recent caption before record `seq` that satisfies the predicate.
+    template <class Predicate>
+    std::uint64_t newestBefore(std::uint64_t seq, Predicate matches) const {
+        const auto found = std::find_if(std::reverse_iterator(firstFrom(seq)), m_captions.rend(), matches);
+        return found == m_captions.rend() ? 0 : found->record.seq;
+    }
+
+    /// Finds the earlier caption that covers record `r`.
     std::uint64_t captionCovering(const trace::Record& r) const {
-        for (auto it = firstFrom(r.seq); it != m_log.captions().end() && isEarlier(*it) &&
-                                         it->firstRecordTime - r.at < CaptionLog::MaxCaptionDuration;
-             ++it) {
+        for (auto it = firstFrom(r.seq); it != m_captions.end() && it->record.seq < m_caption.record.seq; ++it) {
+            if (it->firstRecordTime - r.at >= CaptionLog::MaxCaptionDuration) break;
+
             const bool covers = it->firstSeq <= r.seq && it->record.event.index() == r.event.index();
-            if (covers && (!r.node || it->nodes.contains(r.node) || it->node == r.node)) return it->record.seq;
+            if (covers && (!r.node || it->nodes.contains(r.node))) return it->record.seq;
         }
         return 0;
     }
 
-    /// Returns the sequence number of an earlier caption from the same Paxos step as `r`, or 0 if there is none. For
-    /// example, an ACCEPT message maps to its proposal. A search is needed because the records of one step are not
-    /// linked to each other.
+    /// Finds an earlier caption from the same Paxos step as `r`. For example, an ACCEPT message maps to its proposal. A
+    /// search is needed because the records of one step are not linked to each other.
     std::uint64_t captionInSameStep(const trace::Record& r) const {
         for (std::uint64_t seq = r.seq - 1; m_records.contains(seq); --seq) {
             const trace::Record& other = m_records.at(seq);
@@ -85,119 +115,92 @@ private:
         for (int steps = 0; m_records.contains(seq) && steps < MaxChainLength; ++steps, --seq) {
             const trace::Record& r = m_records.at(seq);
             if (r.node != proposed.reporter) continue;
+
             const auto* sent = trace::as<trace::MessageSent>(r);
-            if (sent && sent->kind == trace::MessageKind::Promise && sent->to == m_caption.node &&
+            if (sent && sent->kind == trace::MessageKind::Promise && sent->to == m_caption.record.node &&
                 sent->ballot()->ballot == proposed.ballot)
                 message = seq;
+
             const auto* promised = trace::as<trace::BallotPromised>(r);
             if (!promised || promised->ballot != proposed.ballot) continue;
+
             const std::uint64_t captioned = captionCovering(r);
             return captioned ? captioned : message;
         }
         return message;
     }
 
-    /// Returns the sequence number of the latest active fault that could have blocked messages to `timer.node`, or 0 if
-    /// there is none. `timer` is the record of a timeout or a refused request.
-    std::uint64_t blockingFault(const trace::Record& timer) const {
-        NodeSet recovered;         // nodes that are running again
-        std::set<Link> connected;  // links that have been healed
-        const auto hasLink = [&](const Caption& each) {
-            return std::ranges::any_of(each.links, [&](const Link& link) {
-                return (link.first == timer.node || link.second == timer.node) && !connected.contains(link);
-            });
+    /// Finds the latest active fault that could have blocked messages to the node of `timeout`, which is the record of
+    /// a timeout or of a refused request.
+    std::uint64_t blockingFault(const trace::Record& timeout) const {
+        // The search runs backward, so it sees the end of a fault before the start.
+        NodeSet recovered;
+        std::set<Link> healed;
+        const auto isBlocked = [&](const Link& link) {
+            return touchesNode(link, timeout.node) && !healed.contains(link);
         };
-        for (auto it = firstFrom(timer.seq); it != m_log.captions().begin();) {
-            --it;
-            switch (it->kind) {
-                case CaptionKind::Restarted:
-                case CaptionKind::Thawed:
-                    recovered.insert(it->node);
-                    break;
-                case CaptionKind::LinksHealed:
-                case CaptionKind::HoldEnded:
-                case CaptionKind::FaultCleared:
-                    connected.insert(it->links.begin(), it->links.end());
-                    break;
-                case CaptionKind::Killed:
-                case CaptionKind::Frozen:
-                case CaptionKind::DiskCrash:
-                    if (it->node != timer.node && !recovered.contains(it->node)) return it->record.seq;
-                    break;
-                case CaptionKind::LinksCut:
-                case CaptionKind::HoldStarted:
-                case CaptionKind::FaultInjected:
-                    if (hasLink(*it)) return it->record.seq;
-                    break;
-                default:
-                    break;
-            }
-        }
-        return 0;
-    }
 
-    /// Returns the sequence number of the active fault that prevented the node from accepting the request, or 0 if
-    /// there is none.
-    std::uint64_t rejectionCause(trace::AbandonReason outcome) const {
-        if (outcome != trace::AbandonReason::ServerUnresponsive) return blockingFault(m_caption.record);
-        return newestBefore([this](const Caption& each) {
-            const bool stopsNode = each.kind == CaptionKind::Killed || each.kind == CaptionKind::Frozen ||
-                                   each.kind == CaptionKind::DiskCrash;
-            return stopsNode && each.node == m_caption.node;
+        return newestBefore(timeout.seq, [&](const Caption& each) {
+            const NodeId node = each.record.node;
+            if (each.is<caption::Restarted, caption::Thawed>()) recovered.insert(node);
+            if (each.is<caption::LinksHealed, caption::HoldEnded, caption::FaultCleared>())
+                std::ranges::copy(linksOf(each), std::inserter(healed, healed.end()));
+
+            if (stopsNode(each)) return node != timeout.node && !recovered.contains(node);
+            return each.is<caption::LinksCut, caption::HoldStarted, caption::FaultInjected>() &&
+                   std::ranges::any_of(linksOf(each), isBlocked);
         });
     }
 
-    /// Returns the sequence number of the most recent earlier caption that satisfies `f`, or 0 if there is none.
-    template <class F>
-    std::uint64_t newestBefore(const F& f) const {
-        for (auto it = firstFrom(m_caption.firstSeq); it != m_log.captions().begin();)
-            if (f(*--it)) return it->record.seq;
-        return 0;
+    /// Finds the active fault that prevented the node from accepting the request.
+    std::uint64_t rejectionCause(trace::AbandonReason outcome) const {
+        if (outcome != trace::AbandonReason::ServerUnresponsive) return blockingFault(m_caption.record);
+        return newestBefore(m_caption.firstSeq, [this](const Caption& each) {
+            return stopsNode(each) && each.record.node == m_caption.record.node;
+        });
     }
 
-    /// Returns the fault that separated the session from the leader, or the command that forced the expiry. Returns 0
-    /// if the client itself stopped sending.
-    std::uint64_t sessionExpiryCause() const {
-        if (m_caption.expiryCause == ExpiryCause::Forced && m_caption.kind == CaptionKind::SessionExpired)
+    /// Finds the fault that separated the session from the leader, or the command that forced the expiry. There is
+    /// neither if the client itself stopped sending.
+    std::uint64_t expiryCause(const caption::Expiry& expiry) const {
+        if (expiry.cause == ExpiryCause::Forced && m_caption.is<caption::SessionExpired>())
             return m_caption.record.cause;
-        const auto touches = [this](const Link& link) {
-            return link.first == m_caption.otherNode || link.second == m_caption.otherNode;
-        };
-        const auto causesExpiry = [&](const Caption& each) {
-            switch (m_caption.expiryCause) {
+
+        const auto touchesServer = [&](const Link& link) { return touchesNode(link, expiry.server); };
+        return newestBefore(m_caption.firstSeq, [&](const Caption& each) {
+            switch (expiry.cause) {
                 case ExpiryCause::ClientSilent:
-                    return false;
+                    break;
                 case ExpiryCause::NodeDown:
-                    return (each.kind == CaptionKind::Killed || each.kind == CaptionKind::DiskCrash) &&
-                           each.node == m_caption.otherNode;
-                case ExpiryCause::Forced:
-                    return each.kind == CaptionKind::SessionExpired && each.expiryCause == ExpiryCause::Forced;
+                    return each.is<caption::Killed, caption::DiskCrash>() && each.record.node == expiry.server;
                 case ExpiryCause::NodeFrozen:
-                    return each.kind == CaptionKind::Frozen && each.node == m_caption.otherNode;
+                    return each.is<caption::Frozen>() && each.record.node == expiry.server;
                 case ExpiryCause::NodePartitioned:
-                    return each.kind == CaptionKind::LinksCut && std::ranges::any_of(each.links, touches);
+                    return each.is<caption::LinksCut>() && std::ranges::any_of(linksOf(each), touchesServer);
+                case ExpiryCause::Forced:
+                    return each.is<caption::SessionExpired>() && expiryOf(each)->cause == ExpiryCause::Forced;
             }
             return false;
-        };
-        return newestBefore(causesExpiry);
+        });
     }
 
-    /// Returns the sequence number of the record that healed the link on which the message was waiting, or 0 if the
-    /// message did not wait on a cut link.
+    /// Finds the record that healed the cut link on which the message was waiting.
     std::uint64_t unblockingHeal(const trace::Record& r, const trace::MessageReceived& received) const {
         if (!m_records.contains(received.sent)) return 0;
-        const VirtualTime sent = m_records.at(received.sent).at;
-        for (auto it = firstFrom(r.seq); it != m_log.captions().begin();) {
+
+        const VirtualTime sentAt = m_records.at(received.sent).at;
+        for (auto it = firstFrom(r.seq); it != m_captions.begin();) {
             --it;
-            if (it->record.at < sent) break;
-            if (it->kind == CaptionKind::LinksHealed && std::ranges::count(it->links, Link{received.from, r.node}) > 0)
-                return it->record.seq;
+            if (it->record.at < sentAt) break;
+
+            const auto* healed = it->as<caption::LinksHealed>();
+            if (healed && std::ranges::count(healed->links, Link{received.from, r.node}) > 0) return it->record.seq;
         }
         return 0;
     }
 
     const Caption& m_caption;
-    const CaptionLog& m_log;
+    const std::deque<Caption>& m_captions;
     const RecordStore& m_records;
 };
 
@@ -206,32 +209,35 @@ private:
 std::vector<std::uint64_t> paxosMessageSeqsOf(const Caption& caption, const RecordStore& records,
                                               std::uint64_t maxSeq) {
     const trace::Record& event = caption.record;
-    if (const auto* refused = trace::as<trace::MessageReceived>(event);
-        refused && caption.kind == CaptionKind::PaxosStep)
-        return {refused->sent};
-    const auto* begun = trace::as<trace::BallotStarted>(event);
+    if (const auto* rejected = trace::as<trace::MessageReceived>(event)) return {rejected->sent};
+
+    const auto* started = trace::as<trace::BallotStarted>(event);
     const auto* promised = trace::as<trace::BallotPromised>(event);
     const auto* proposed = trace::as<trace::ValueProposed>(event);
     const auto* abandoned = trace::as<trace::BallotAbandoned>(event);
+    if (!started && !promised && !abandoned && !(proposed && proposed->reporter)) return {};
+
     const auto isRelated = [&](const trace::Record& r) {
         const auto* sent = trace::as<trace::MessageSent>(r);
         if (!sent || !sent->ballot()) return false;
+
         const Ballot ballot = sent->ballot()->ballot;
-        if (begun) return sent->kind == MessageKind::Prepare && ballot == begun->ballot;
+        if (started) return sent->kind == MessageKind::Prepare && ballot == started->ballot;
         if (promised)
             return sent->kind == MessageKind::Promise && ballot == promised->ballot && caption.nodes.contains(r.node);
         if (proposed)
             return sent->kind == MessageKind::Promise && ballot == proposed->ballot && r.node == proposed->reporter;
         return sent->kind == MessageKind::Reject && ballot == abandoned->ballot && r.node == abandoned->by;
     };
-    if (!begun && !promised && !abandoned && !(proposed && proposed->reporter)) return {};
-    std::vector<std::uint64_t> out;
+
     // A proposal or an abandoned ballot is triggered by a response, so the related message precedes the event. For
     // other events, the related messages are sent at the same time or later.
     const bool followsResponse = proposed || abandoned;
+    const std::uint64_t minSeq = followsResponse ? 0 : caption.firstSeq;
     std::uint64_t seq = followsResponse ? event.seq : maxSeq;
-    for (int steps = 0; records.contains(seq) && steps < MaxChainLength && (followsResponse || seq >= caption.firstSeq);
-         ++steps, --seq) {
+
+    std::vector<std::uint64_t> out;
+    for (int steps = 0; records.contains(seq) && seq >= minSeq && steps < MaxChainLength; ++steps, --seq) {
         if (!isRelated(records.at(seq))) continue;
         out.push_back(seq);
         if (followsResponse) break;
@@ -240,21 +246,13 @@ std::vector<std::uint64_t> paxosMessageSeqsOf(const Caption& caption, const Reco
 }
 
 std::optional<CaptionSubject> subjectOf(const Caption& caption, const RecordStore& records) {
-    const CaptionSubject incident{caption.record.at};
-    if (caption.isSessionExpired && !caption.sessions.empty())
-        return CaptionSubject{.time = caption.record.at, .session = *caption.sessions.begin()};
+    if (const caption::Expiry* expiry = expiryOf(caption))
+        return CaptionSubject{.time = caption.record.at, .session = expiry->session};
 
-    switch (caption.kind) {
-        case CaptionKind::Killed:
-        case CaptionKind::Frozen:
-        case CaptionKind::DiskCrash:
-        case CaptionKind::TraceGap:
-            return incident;
-        case CaptionKind::ElectionStarted:
-            return caption.previousRole == trace::Role::Down ? std::nullopt : std::optional(incident);
-        default:
-            break;
-    }
+    const CaptionSubject incident{caption.record.at};
+    if (stopsNode(caption) || caption.is<caption::TraceGap>()) return incident;
+    if (const auto* election = caption.as<caption::ElectionStarted>())
+        return election->previousRole == trace::Role::Down ? std::nullopt : std::optional(incident);
 
     std::uint64_t seq = caption.record.seq;
     for (int steps = 0; records.contains(seq) && steps < MaxChainLength; ++steps) {

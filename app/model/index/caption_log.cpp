@@ -1,7 +1,9 @@
 #include "app/model/index/caption_log.h"
 
 #include <algorithm>
-#include <limits>
+#include <cstdint>
+
+#include "engine/base/overload.h"
 
 namespace qs::model {
 
@@ -10,143 +12,179 @@ namespace {
 /// The number of recent captions to search for a merge candidate. Captions of other kinds may come in between.
 constexpr std::ptrdiff_t LookBack = 6;
 
-/// Returns the maximum gap across which two captions of this kind are merged, or 0 if they are never merged.
-VirtualTime mergeWindow(CaptionKind kind) {
-    switch (kind) {
-        case CaptionKind::Committed:
-        case CaptionKind::SessionClosed:
-        case CaptionKind::ProposalWithoutQuorum:
-            return CaptionLog::IdlePeriod;
-        case CaptionKind::ElectionStarted:
-        case CaptionKind::VotesChanged:
-        case CaptionKind::SyncChosen:
-        case CaptionKind::LearnersJoined:
-        case CaptionKind::WatchFired:
-        case CaptionKind::SessionMoved:
-        case CaptionKind::ResponsesLost:
-        case CaptionKind::MessageLost:
-        case CaptionKind::MessageDuplicated:
-        case CaptionKind::PaxosStep:
-        case CaptionKind::SlotStep:
-            return VirtualTime::ofMs(200);
-        case CaptionKind::LinksCut:
-        case CaptionKind::LinksHealed:
-            // One click can issue several commands at slightly different virtual times.
-            return VirtualTime::ofMs(25);
-        case CaptionKind::HoldStarted:
-        case CaptionKind::HoldEnded:
-        case CaptionKind::FaultInjected:
-        case CaptionKind::FaultCleared:
-            return VirtualTime{1};
-        default:
-            return VirtualTime{0};
+/// Decides whether a new caption can include an older one. Both must describe the same kind of event within a short
+/// time, and the older one must still be true.
+class MergeRules {
+public:
+    /// `before` is the state before the record of `newer`.
+    MergeRules(const Caption& older, const Caption& newer, const ClusterState& before, const trace::Tables& tables)
+        : m_older(older), m_newer(newer), m_before(before), m_tables(tables) {}
+
+    bool canMerge() const {
+        if (m_older.record.event.index() != m_newer.record.event.index()) return false;
+        if (m_newer.record.at - m_older.firstRecordTime >= CaptionLog::MaxCaptionDuration) return false;
+
+        const auto matchesOlder = [this]<class Kind>(const Kind& newer) {
+            const Kind* older = m_older.as<Kind>();
+            return older && matches(*older, newer);
+        };
+        return std::visit(matchesOlder, m_newer.details);
     }
-}
 
-/// Returns whether two Paxos events can share a caption, such as several acceptors doing the same thing in one ballot
-/// or several nodes learning the same value. Requires: both events have the same type.
-bool sameStep(const Caption& a, const Caption& b) {
-    if (const auto* vote = trace::as<trace::VoteSaved>(a.record))
-        return vote->term == b.event<trace::VoteSaved>().term && vote->voteFor == b.event<trace::VoteSaved>().voteFor;
-    if (const auto* promised = trace::as<trace::BallotPromised>(a.record))
-        return promised->ballot == b.event<trace::BallotPromised>().ballot && a.paxos.value == b.paxos.value &&
-               a.paxos.acceptedBallot == b.paxos.acceptedBallot &&
-               a.paxos.isAcceptedValueUnreadable == b.paxos.isAcceptedValueUnreadable;
-    if (const auto* accepted = trace::as<trace::ValueAccepted>(a.record))
-        return accepted->ballot == b.event<trace::ValueAccepted>().ballot;
-    if (const auto* learned = trace::as<trace::ValueLearned>(a.record))
-        return learned->value == b.event<trace::ValueLearned>().value;
-    if (const auto* received = trace::as<trace::MessageReceived>(a.record))
-        return received->from == b.event<trace::MessageReceived>().from;
-    return false;
-}
-
-bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
-    if (a.kind != b.kind || a.record.event.index() != b.record.event.index()) return false;
-    switch (a.kind) {
-        case CaptionKind::ElectionStarted:
-            return a.previousRole == b.previousRole && a.otherNode == b.otherNode && a.reason == b.reason &&
-                   a.previousRole != trace::Role::Leading;
-        case CaptionKind::VotesChanged:
-            return a.otherNode == b.otherNode;
-        case CaptionKind::LearnersJoined:
-            return a.otherNode == b.otherNode &&
-                   a.previousRole == b.previousRole;  // followers and observers get separate captions
-        case CaptionKind::SyncChosen: {
-            const auto isUpToDate = [](const Caption& c) {
-                const auto& e = c.event<trace::SyncChosen>();
-                return e.mode == trace::SyncMode::Diff && e.replayed == 0;
-            };
-            return a.node == b.node && isUpToDate(a) && isUpToDate(b);
-        }
-        case CaptionKind::Committed:
-            return a.node == b.node && a.hasQuorum == b.hasQuorum && !a.isBuiltInWrite && !b.isBuiltInWrite;
-        case CaptionKind::SessionExpired:
-            return a.node == b.node && a.expiryCause == b.expiryCause;
-        case CaptionKind::SessionClosed:
-            return a.isSessionExpired == b.isSessionExpired && a.otherNode == b.otherNode &&
-                   a.expiryCause == b.expiryCause;
-        case CaptionKind::ProposalWithoutQuorum:
-            return a.node == b.node && !a.isBuiltInWrite && !b.isBuiltInWrite;
-        case CaptionKind::ResponsesLost:
-            return a.node == b.node;
-        case CaptionKind::MessageLost:
-        case CaptionKind::MessageDuplicated:
-            return a.messageKind == b.messageKind;
-        case CaptionKind::WatchFired:
-            return tables.text(a.event<trace::WatchFired>().path) == tables.text(b.event<trace::WatchFired>().path) &&
-                   a.event<trace::WatchFired>().type == b.event<trace::WatchFired>().type;
-        case CaptionKind::PaxosStep:
-        case CaptionKind::SlotStep:
-            return sameStep(a, b);
-        case CaptionKind::FaultInjected:
-        case CaptionKind::FaultCleared:
-            return !a.links.empty() && a.event<trace::FaultChanged>().kind == b.event<trace::FaultChanged>().kind;
-        case CaptionKind::MembershipStep:
-            return false;
-        default:
-            return true;
+private:
+    bool matches(const caption::ElectionStarted& older, const caption::ElectionStarted& newer) const {
+        const bool hasSameCause = older.previousRole == newer.previousRole &&
+                                  older.previousLeader == newer.previousLeader && older.reason == newer.reason;
+        const auto isLooking = [](const NodeState& node) { return node.role == trace::Role::Looking && node.isAlive; };
+        return isBurst() && hasSameCause && older.previousRole != trace::Role::Leading && all(m_older.nodes, isLooking);
     }
-}
 
-/// Returns whether `older` still describes its nodes correctly, so that a newer caption can include them.
-bool stillHolds(const Caption& older, const ClusterState& before) {
-    return std::ranges::all_of(older.nodes.nodes(), [&](NodeId id) {
-        const NodeState& node = before.node(id);
-        switch (older.kind) {
-            case CaptionKind::ElectionStarted:
-                return node.role == trace::Role::Looking && node.isAlive;
-            case CaptionKind::VotesChanged:
-                return node.role == trace::Role::Looking && node.zab.vote.leader == older.otherNode;
-            case CaptionKind::SyncChosen:
-                return node.isAlive && !node.isServing;
-            case CaptionKind::LearnersJoined:
-                return node.isServing && node.leader == older.otherNode;
-            case CaptionKind::PaxosStep: {
-                const auto* accepted = trace::as<trace::ValueAccepted>(older.record);
-                return !accepted || before.paxos().node(id).promisedBallot == accepted->ballot;
-            }
-            default:
-                return true;
+    bool matches(const caption::VotesChanged& older, const caption::VotesChanged& newer) const {
+        const auto keepsVote = [&](const NodeState& node) {
+            return node.role == trace::Role::Looking && node.zab.vote.leader == older.candidate;
+        };
+        return isBurst() && older.candidate == newer.candidate && all(m_older.nodes, keepsVote);
+    }
+
+    bool matches(const caption::SyncChosen& older, const caption::SyncChosen&) const {
+        const auto isEmptyDiff = [](const Caption& each) {
+            const auto& e = each.event<trace::SyncChosen>();
+            return e.mode == trace::SyncMode::Diff && e.replayed == 0;
+        };
+        const auto isSyncing = [](const NodeState& node) { return node.isAlive && !node.isServing; };
+        return isBurst() && isSameNode() && isEmptyDiff(m_older) && isEmptyDiff(m_newer) &&
+               all(older.learners, isSyncing);
+    }
+
+    bool matches(const caption::LearnersJoined& older, const caption::LearnersJoined& newer) const {
+        const auto isServing = [&](const NodeState& node) { return node.isServing && node.leader == older.leader; };
+        return isBurst() && older.leader == newer.leader && older.areObservers == newer.areObservers &&
+               all(m_older.nodes, isServing);
+    }
+
+    bool matches(const caption::Proposed& older, const caption::Proposed& newer) const {
+        return continuesLoad(older, newer) && !older.reachesQuorum && !newer.reachesQuorum;
+    }
+
+    bool matches(const caption::Committed& older, const caption::Committed& newer) const {
+        return continuesLoad(older, newer) && older.hasQuorum == newer.hasQuorum;
+    }
+
+    bool matches(const caption::SessionClosed& older, const caption::SessionClosed& newer) const {
+        if (m_gap >= CaptionLog::IdlePeriod) return false;
+        if (!older.expiry || !newer.expiry) return !older.expiry && !newer.expiry;
+        return older.expiry->cause == newer.expiry->cause && older.expiry->server == newer.expiry->server;
+    }
+
+    bool matches(const caption::ResponsesLost&, const auto&) const { return isBurst() && isSameNode(); }
+    bool matches(const caption::SessionMoved&, const auto&) const { return isBurst(); }
+
+    bool matches(const caption::WatchFired&, const auto&) const {
+        const auto pathOf = [this](const Caption& each) { return m_tables.text(each.event<trace::WatchFired>().path); };
+        return isBurst() && haveSame(&trace::WatchFired::type) && pathOf(m_older) == pathOf(m_newer);
+    }
+
+    bool matches(const OneOf<caption::LinksCut, caption::LinksHealed> auto&, const auto&) const {
+        // One click can issue several commands at slightly different virtual times.
+        return m_gap < VirtualTime::ofMs(25);
+    }
+
+    bool matches(const OneOf<caption::HoldStarted, caption::HoldEnded, caption::FaultInjected,
+                             caption::FaultCleared> auto& older,
+                 const auto&) const {
+        return m_gap.us == 0 && !older.links.empty() && haveSame(&trace::FaultChanged::kind);
+    }
+
+    bool matches(const caption::MessageFault& older, const caption::MessageFault& newer) const {
+        return isBurst() && older.messageKind == newer.messageKind;
+    }
+
+    /// Merges the acceptors that do the same in one ballot, and the nodes that learn the same value.
+    bool matches(const caption::PaxosStep& older, const caption::PaxosStep& newer) const {
+        if (!isBurst()) return false;
+
+        if (haveSame(&trace::BallotPromised::ballot))
+            return std::get<caption::BallotPromised>(older).vote == std::get<caption::BallotPromised>(newer).vote;
+        if (haveSame(&trace::ValueAccepted::ballot)) {
+            const Ballot ballot = m_older.event<trace::ValueAccepted>().ballot;
+            return all(m_older.nodes,
+                       [&](const NodeState& node) { return m_before.paxos().node(node.id).promisedBallot == ballot; });
         }
-    });
+        return haveSame(&trace::ValueLearned::value) || haveSame(&trace::MessageReceived::from);
+    }
+
+    bool matches(const caption::SlotStep&, const auto&) const {
+        const bool isSameVote = haveSame(&trace::VoteSaved::term) && haveSame(&trace::VoteSaved::voteFor);
+        return isBurst() && (isSameVote || haveSame(&trace::BallotPromised::ballot));
+    }
+
+    /// These kinds are never merged.
+    bool matches(
+        const OneOf<caption::LeaderElected, caption::LeaderFound, caption::EpochEstablished, caption::ReadServed,
+                    caption::WriteAcknowledged, caption::WriteLost, caption::RequestAbandoned, caption::SessionExpired,
+                    caption::ClientAdded, caption::ClientReset, caption::Killed, caption::Restarted, caption::Frozen,
+                    caption::Thawed, caption::DiskCrash, caption::DiskAltered, caption::ReadOnly, caption::TraceGap,
+                    caption::MembershipStep, caption::RecipeStep> auto&,
+        const auto&) const {
+        return false;
+    }
+
+    /// Whether the captions are close enough together to be reactions to one event.
+    bool isBurst() const { return m_gap < VirtualTime::ofMs(200); }
+    bool isSameNode() const { return m_older.record.node == m_newer.record.node; }
+
+    /// Whether two writes are part of a steady load on one leader. The write of a built-in client keeps its own
+    /// caption.
+    bool continuesLoad(const auto& older, const auto& newer) const {
+        return m_gap < CaptionLog::IdlePeriod && isSameNode() && !older.isFromBuiltInClient &&
+               !newer.isFromBuiltInClient;
+    }
+
+    /// Whether the events have type E and agree in `field`.
+    template <class E, class Field>
+    bool haveSame(Field E::*field) const {
+        const E* older = trace::as<E>(m_older.record);
+        return older && older->*field == m_newer.event<E>().*field;
+    }
+
+    template <class Predicate>
+    bool all(NodeSet nodes, Predicate holds) const {
+        return std::ranges::all_of(nodes.nodes(), [&](NodeId id) { return holds(m_before.node(id)); });
+    }
+
+    const Caption& m_older;
+    const Caption& m_newer;
+    const ClusterState& m_before;
+    const trace::Tables& m_tables;
+    const VirtualTime m_gap = m_newer.record.at - m_older.record.at;
+};
+
+/// Adds up the details that accumulate. All other details remain those of the newer caption.
+template <class Kind>
+void absorbDetails(Kind& newer, const Kind& older) {
+    if constexpr (requires { newer.links; })
+        newer.links.insert(newer.links.begin(), older.links.begin(), older.links.end());
+    if constexpr (requires { newer.sessions; }) newer.sessions.insert(older.sessions.begin(), older.sessions.end());
+    if constexpr (requires { newer.learners; }) newer.learners = newer.learners.unite(older.learners);
+    if constexpr (requires { newer.pendingWriteCount; }) newer.pendingWriteCount += older.pendingWriteCount;
+    if constexpr (requires { newer.previousServer; }) newer.previousServer = older.previousServer;
+    if constexpr (std::is_same_v<Kind, caption::SessionClosed>)
+        if (newer.expiry) newer.expiry->session = std::min(newer.expiry->session, older.expiry->session);
 }
 
-/// Extends `newer` to also cover the records of `older`.
+/// Extends `newer` to also cover the records of `older`, which is of the same kind.
 void absorb(Caption& newer, const Caption& older) {
     newer.firstSeq = older.firstSeq;
     newer.firstRecordTime = older.firstRecordTime;
     newer.recordCount += older.recordCount;
-    newer.pendingWriteCount += older.pendingWriteCount;
-    // The same client moved again, so keep its original node.
-    if (newer.sessions == older.sessions) newer.otherNode = older.otherNode;
-    newer.sessions.insert(older.sessions.begin(), older.sessions.end());
-    newer.links.insert(newer.links.begin(), older.links.begin(), older.links.end());
-    // Do not merge the node sets of proposal and commit captions. Each set holds the voters that acked or could receive
-    // one specific proposal, so only the latest set is kept.
-    if (newer.kind == CaptionKind::Committed || newer.kind == CaptionKind::SessionClosed) return;
-    if (newer.kind == CaptionKind::ProposalWithoutQuorum) return;
     newer.nodes = newer.nodes.unite(older.nodes);
+    std::visit([&]<class Kind>(Kind& details) { absorbDetails(details, *older.as<Kind>()); }, newer.details);
+}
+
+/// Whether the caption is about a proposal that can commit.
+bool isRoutineProposal(const Caption& caption) {
+    const auto* proposed = caption.as<caption::Proposed>();
+    return proposed && proposed->reachesQuorum;
 }
 
 /// Returns the first caption after record `seq`.
@@ -156,68 +194,72 @@ auto firstAfter(const std::deque<Caption>& captions, std::uint64_t seq) {
 
 }  // namespace
 
-bool CaptionLog::isNotable(const Caption& caption) const {
-    if (caption.kind == CaptionKind::FirstProposal)
-        return caption.isBuiltInWrite || caption.record.at - m_lastProposal > IdlePeriod;
-    // Finding a leader and voting for oneself are notable only if the current caption says something else.
-    const auto supersedes = [&](CaptionKind kind) {
-        return !m_captions.empty() && m_captions.back().kind == kind && m_captions.back().nodes.contains(caption.node);
-    };
-    if (caption.kind == CaptionKind::LeaderFound) {
-        const bool dropsVote =
-            supersedes(CaptionKind::VotesChanged) && m_captions.back().otherNode != caption.otherNode;
-        return dropsVote || supersedes(CaptionKind::ElectionStarted);
-    }
-    if (caption.kind == CaptionKind::VotesChanged && caption.otherNode == caption.node)
-        return supersedes(CaptionKind::VotesChanged);
-    // A restarted node always enters LOOKING, and the restart caption already says so.
-    if (caption.kind == CaptionKind::ElectionStarted && caption.previousRole == trace::Role::Down &&
-        !m_captions.empty()) {
-        const Caption& last = m_captions.back();
-        const bool isStart = last.kind == CaptionKind::Restarted || last.kind == CaptionKind::MembershipStep;
-        if (isStart && last.node == caption.node) return false;
-    }
-    // A process that exits on a disk error already has a caption from the DiskFailed record.
-    return caption.kind != CaptionKind::Killed || m_lastDiskFailure == 0 || caption.record.cause != m_lastDiskFailure;
-}
+CaptionLog::CaptionLog(const RecordStore& records, const analysis::ClientIndex& clients, const ClusterState& before)
+    : m_records(&records), m_clients(&clients), m_before(&before) {}
 
 void CaptionLog::apply(const trace::Record& r) {
     // The state before a retained record is incomplete, so its caption could be wrong.
     if (r.seq < m_records->firstSeq()) return m_undecided.apply(r);
-    std::optional<Caption> found = captionOf(r, {*m_before, *m_records, m_undecided, *m_clients});
-    const bool shouldAdd = found && isNotable(*found);
+
+    if (std::optional<Caption> found = captionOf(r, {*m_before, *m_records, m_undecided, *m_clients})) {
+        const bool shouldAdd = isNotable(*found);
+        if (isRoutineProposal(*found)) m_lastProposal = r.at;
+        if (shouldAdd) mergeAndAppend(std::move(*found));
+    }
+    if (trace::as<trace::MessageSent>(r)) extendToMessage(r);
+
     m_undecided.apply(r);
+    if (trace::as<trace::DiskFailed>(r)) m_lastDiskFailure = r.seq;
+
     const auto* issued = trace::as<trace::CommandIssued>(r);
     const bool isFromUser = issued && issued->source == trace::CommandSource::User;
     if (isFromUser || (issued && issued->source == trace::CommandSource::Scenario))
         m_commands.push_back({r.seq, isFromUser});
-    if (found && found->kind == CaptionKind::FirstProposal) m_lastProposal = r.at;
-    if (trace::as<trace::DiskFailed>(r)) m_lastDiskFailure = r.seq;
-    if (shouldAdd) mergeAndAppend(std::move(*found));
-    if (trace::as<trace::MessageSent>(r)) extendToMessage(r);
+}
+
+bool CaptionLog::isNotable(const Caption& caption) const {
+    if (isRoutineProposal(caption))
+        return caption.as<caption::Proposed>()->isFromBuiltInClient || caption.record.at - m_lastProposal > IdlePeriod;
+    // A process that exits on a disk error already has a caption from the DiskFailed record.
+    if (caption.is<caption::Killed>()) return m_lastDiskFailure == 0 || caption.record.cause != m_lastDiskFailure;
+
+    // The remaining rules depend on what the current caption says about the same node.
+    const NodeId node = caption.record.node;
+    const bool isSameNode = node && !m_captions.empty() && m_captions.back().nodes.contains(node);
+    const Caption* current = isSameNode ? &m_captions.back() : nullptr;
+    const auto* currentVote = current ? current->as<caption::VotesChanged>() : nullptr;
+
+    // Finding a leader and voting for oneself are notable only if the current caption says something else.
+    if (const auto* found = caption.as<caption::LeaderFound>()) {
+        if (currentVote) return currentVote->candidate != found->leader;
+        return current && current->is<caption::ElectionStarted>();
+    }
+    if (const auto* vote = caption.as<caption::VotesChanged>()) return vote->candidate != node || currentVote;
+
+    // A node always enters LOOKING when it starts, and the caption of its start already says so.
+    const auto* election = caption.as<caption::ElectionStarted>();
+    const bool followsStart = current && current->is<caption::Restarted, caption::MembershipStep>();
+    return !(followsStart && election && election->previousRole == trace::Role::Down);
 }
 
 /// Extends the latest caption to include the message `sent` if the caption's record and the message have the same
 /// cause.
 void CaptionLog::extendToMessage(const trace::Record& sent) {
     if (m_captions.empty()) return;
+
     Caption& newest = m_captions.back();
-    const trace::Record& captioned = newest.record;
-    if (sent.node != captioned.node || sent.cause != captioned.cause || sent.at - captioned.at > MaxStepDuration)
-        return;
-    newest.lastSeq = sent.seq;
+    const bool isSameStep = sent.node == newest.record.node && sent.cause == newest.record.cause;
+    if (isSameStep && sent.at - newest.record.at <= MaxStepDuration) newest.lastSeq = sent.seq;
 }
 
 /// Appends the caption `found`. A recent caption that describes the same kind of event is merged into it if that
 /// caption is still accurate.
 void CaptionLog::mergeAndAppend(Caption found) {
-    const VirtualTime maxGap = mergeWindow(found.kind);
-    const VirtualTime now = found.record.at;
     const auto oldest = m_captions.end() - std::min<std::ptrdiff_t>(LookBack, std::ssize(m_captions));
-    for (auto it = m_captions.end(); maxGap.us > 0 && it != oldest;) {
+    for (auto it = m_captions.end(); it != oldest;) {
         --it;
-        const bool joins = now - it->record.at < maxGap && now - it->firstRecordTime < MaxCaptionDuration;
-        if (!joins || !canMerge(*it, found, m_records->tables()) || !stillHolds(*it, *m_before)) continue;
+        if (!MergeRules(*it, found, *m_before, m_records->tables()).canMerge()) continue;
+
         absorb(found, *it);
         const auto position = firstAfter(m_merged, it->record.seq);
         m_merged.insert(position, std::move(*it));
@@ -225,6 +267,7 @@ void CaptionLog::mergeAndAppend(Caption found) {
         m_captions.erase(it);
         break;
     }
+
     m_captions.push_back(std::move(found));
     if (m_captions.size() > MaxCaptions) dropBefore(m_captions[1].record.seq);
 }
@@ -255,12 +298,15 @@ const trace::Narration* CaptionLog::lastNarration(std::uint64_t seq) const {
 const trace::Narration* CaptionLog::narrationAt(std::uint64_t seq) const {
     const trace::Narration* last = lastNarration(seq);
     if (!last) return nullptr;
+
     const auto first = std::ranges::upper_bound(m_commands, last->precedingSeq, {}, &CommandEntry::seq);
     const auto end = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
     if (first >= end) return last;
+
     const Caption* caption = captionAt(seq);
-    const bool over = std::any_of(first, end, [](const CommandEntry& entry) { return entry.isFromUser; });
-    return over || (caption && caption->record.seq > first->seq) ? nullptr : last;
+    const bool hasUserActed = std::any_of(first, end, [](const CommandEntry& entry) { return entry.isFromUser; });
+    const bool hasNewerCaption = caption && caption->record.seq > first->seq;
+    return hasUserActed || hasNewerCaption ? nullptr : last;
 }
 
 bool CaptionLog::isLastCommandFromUser(std::uint64_t seq) const {
@@ -278,9 +324,9 @@ std::optional<Cursor> CaptionLog::lastStop(std::uint64_t seq) const {
 }
 
 Cursor CaptionLog::cursorFor(const Caption& caption) const {
+    // Stop before the caption's messages if a narration would hide the caption there.
     const trace::Narration* narration = lastNarration(caption.lastSeq);
-    const bool hasNarration =
-        narration && narration->precedingSeq >= caption.record.seq;  // the narration would hide the caption
+    const bool hasNarration = narration && narration->precedingSeq >= caption.record.seq;
     const std::uint64_t seq = m_records->endOfStep(hasNarration ? caption.record.seq : caption.lastSeq);
     return {m_records->at(seq).at, seq};
 }
@@ -295,10 +341,11 @@ std::optional<Cursor> CaptionLog::previousCaptionCursor(std::uint64_t seq) const
 std::optional<Cursor> CaptionLog::nextCaptionCursor(std::uint64_t seq) const {
     const auto caption = firstAfter(m_captions, seq);
     const auto narration = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::precedingSeq);
-    std::uint64_t next = std::numeric_limits<std::uint64_t>::max();
+
+    std::uint64_t next = UINT64_MAX;
     if (caption != m_captions.end()) next = caption->record.seq;
     if (narration != m_narrations.end()) next = std::min(next, narration->precedingSeq);
-    return next == std::numeric_limits<std::uint64_t>::max() ? std::nullopt : lastStop(m_records->endOfStep(next));
+    return next == UINT64_MAX ? std::nullopt : lastStop(m_records->endOfStep(next));
 }
 
 std::optional<Cursor> CaptionLog::nextNarrationCursor(std::uint64_t seq) const {
@@ -315,8 +362,5 @@ Cursor CaptionLog::presentationStart() const {
     if (!m_narrations.empty()) seq = std::min(seq, m_narrations.front().precedingSeq);
     return m_records->firstSeq() > 1 ? Cursor() : Cursor{m_records->at(seq).at, seq};
 }
-
-CaptionLog::CaptionLog(const RecordStore& records, const analysis::ClientIndex& clients, const ClusterState& before)
-    : m_records(&records), m_clients(&clients), m_before(&before) {}
 
 }  // namespace qs::model

@@ -72,9 +72,11 @@ private:
     std::deque<Caption> m_captions;
     std::deque<Caption> m_merged;  ///< The captions that were merged into newer ones, in record order.
     std::vector<trace::Narration> m_narrations;
+    /// The time of the last proposal that could commit. Initially long before the run.
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);
     std::uint64_t m_lastDiskFailure = 0;  ///< Sequence number of the last DiskFailed record, or 0.
     UndecidedProposals m_undecided;
+
     struct CommandEntry {
         std::uint64_t seq = 0;    ///< Sequence number of the command's trace record.
         bool isFromUser = false;  ///< True if the user issued the command, and false if a scenario did.

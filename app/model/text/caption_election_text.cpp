@@ -4,8 +4,8 @@
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/model/text/caption_formatter.h"
 #include "app/model/text/protocol_presenter.h"
-#include "app/model/text/rule_text.h"
 #include "app/model/text/write_availability_text.h"
 
 namespace qs::model {
@@ -14,67 +14,128 @@ namespace {
 
 using trace::Role;
 
-class ElectionCaptions {
+class ElectionCaptions : CaptionFormatter {
     Q_DECLARE_TR_FUNCTIONS(CaptionFormatter)
 public:
-    ElectionCaptions(const Caption& caption, const TraceIndex& index)
-        : m_c(caption), m_index(index), m_membership(index.membership()) {}
+    using CaptionFormatter::CaptionFormatter;
 
-    CaptionText format() const {
-        switch (m_c.kind) {
-            case CaptionKind::ElectionStarted:
-                return m_c.previousRole == Role::Leading ? stepsDown() : electionStarted();
-            case CaptionKind::VotesChanged:
-                return votesChanged();
-            case CaptionKind::LeaderElected:
-                return elected();
-            case CaptionKind::LeaderFound:
-                return {tr("Node %1 found a leader").arg(node()), tr("It connects to node %1.").arg(otherNode()),
-                        status()};
-            case CaptionKind::EpochEstablished:
-                return established();
-            case CaptionKind::SyncChosen:
-                return sync();
-            case CaptionKind::LearnersJoined:
-                return joined();
-            default:
-                return {};
+    CaptionText operator()(const caption::ElectionStarted& election) const {
+        if (election.previousRole == Role::Leading) return steppedDown(election);
+        if (election.previousRole == Role::Down)
+            return {(isSingleNode() ? tr("Node %1 started") : tr("Nodes %1 started")).arg(nodes()),
+                    isSingleNode() ? tr("It is looking for a leader.") : tr("They are looking for a leader."),
+                    status()};
+
+        const QString title =
+            isSingleNode() ? tr("Node %1 is looking for a leader") : tr("Nodes %1 are looking for a leader");
+        return {title.arg(nodes()), electionReason(election), status()};
+    }
+
+    CaptionText operator()(const caption::VotesChanged& votes) const {
+        const QString title =
+            (isSingleNode() ? tr("Node %1 now votes for node %2") : tr("Nodes %1 now vote for node %2"))
+                .arg(nodes(), toQString(votes.candidate));
+        if (isOff(Rule::ZabNewestHistory)) return {title, offText(Rule::ZabNewestHistory), status()};
+        if (!votes.comparison.loser.leader) return {title, tr("The previous vote no longer counts."), status()};
+
+        const bool canElect = m_membership.isQuorum(reachableVoters(m_node, m_state));
+        return {title, comparisonText(votes.comparison),
+                canElect ? tr("Votes compare the epoch first, then the last zxid, and then the ID.") : status()};
+    }
+
+    CaptionText operator()(const caption::LeaderElected& elected) const {
+        if (!elected.hasQuorum)
+            return {tr("Node %1 believes it was elected").arg(node()),
+                    tr("It has votes from %1.").arg(minorityVotersText(elected.voters, m_membership)), status()};
+
+        const QString title = tr("Node %1 is elected").arg(node());
+        const QString votes =
+            tr("It has votes from %1 of %2.").arg(elected.voters.size()).arg(allVotersText(m_membership));
+        const QString next = tr("It cannot accept writes until a quorum syncs with its history.");
+        if (!elected.comparison.loser.leader || isOff(Rule::ZabNewestHistory)) return {title, votes, next};
+        return {title, comparisonText(elected.comparison), tr("%1 %2", "two sentences").arg(votes, next)};
+    }
+
+    CaptionText operator()(const caption::LeaderFound& found) const {
+        return {tr("Node %1 found a leader").arg(node()), tr("It connects to node %1.").arg(toQString(found.leader)),
+                status()};
+    }
+
+    CaptionText operator()(const caption::EpochEstablished& established) const {
+        const QString epoch = toQString(event<trace::EpochEstablished>().epoch);
+        if (!established.hasQuorum)
+            return {
+                tr("Epoch %1 started without a quorum").arg(epoch),
+                tr("Node %1 synced with only %2.").arg(node(), minorityVotersText(established.ackedBy, m_membership)),
+                tr("Two leaders can now commit conflicting writes, which violates an invariant.")};
+
+        return {tr("Node %1 leads epoch %2").arg(node(), epoch),
+                tr("%1 of %2 have synced with its history.")
+                    .arg(established.ackedBy.size())
+                    .arg(allVotersText(m_membership)),
+                outcomeText(established.earlierProposals)};
+    }
+
+    CaptionText operator()(const caption::SyncChosen& sync) const {
+        const auto& e = event<trace::SyncChosen>();
+        const QString learners = nodeListPhrase(sync.learners);
+        const QString zxid = toQString(e.zxid);
+        const int missing = static_cast<int>(e.replayed);
+
+        switch (e.mode) {
+            case trace::SyncMode::Diff:
+                if (missing == 0)
+                    return {
+                        (sync.learners.size() == 1 ? tr("Node %1 is synchronizing") : tr("Nodes %1 are synchronizing"))
+                            .arg(learners),
+                        tr("No commit is missing, so the leader, node %1, sends an empty DIFF.").arg(node()), status()};
+                return {tr("Node %1 catches up").arg(learners),
+                        tr("The leader, node %1, sends it %n write(s) (DIFF).", nullptr, missing).arg(node()),
+                        tr("Nothing is removed from its log.")};
+            case trace::SyncMode::Trunc: {
+                const QString what = tr("The leader, node %1, does not have the later writes (TRUNC).").arg(node());
+                if (isOff(Rule::ZabTruncate))
+                    return {tr("Node %1 is asked to truncate its log to %2").arg(learners, zxid), what,
+                            offText(Rule::ZabTruncate)};
+                return {tr("Node %1 truncates its log to %2").arg(learners, zxid), what,
+                        guarantee(tr("Those writes were never committed, unless a majority of disks lost data."))};
+            }
+            case trace::SyncMode::Snap:
+                break;
         }
+        return {tr("Node %1 receives a snapshot").arg(learners),
+                tr("The leader, node %1, sends it the full state as of %2 (SNAP).").arg(node(), zxid),
+                tr("Its log is empty, or does not end in the leader's recent log.")};
+    }
+
+    CaptionText operator()(const caption::LearnersJoined& joined) const {
+        const QString leader = toQString(joined.leader);
+        if (joined.areObservers)
+            return {
+                (isSingleNode() ? tr("Node %1 observes node %2") : tr("Nodes %1 observe node %2")).arg(nodes(), leader),
+                tr("Observers receive committed writes but do not vote."), status()};
+        return {(isSingleNode() ? tr("Node %1 follows node %2") : tr("Nodes %1 follow node %2")).arg(nodes(), leader),
+                status(), synchronizationNote()};
     }
 
 private:
-    QString node() const { return toQString(m_c.node); }
-    QString otherNode() const { return toQString(m_c.otherNode); }
-    bool single() const { return m_c.nodes.size() == 1; }
-    QString nodes() const { return nodeListPhrase(m_c.nodes); }
-    QString voters() const { return allVotersText(m_membership); }
-    QString status() const { return presenterOf(m_index).statusText(m_index); }
-    const ProtocolVariant& variant() const { return m_index.settings().variant; }
+    const TimeLimits& timeLimits() const { return m_index.settings().timeLimits; }
+    const LeaderPresenter& presenter() const { return leaderPresenterOf(m_index.settings().protocol); }
 
-    CaptionText electionStarted() const {
-        if (m_c.previousRole == Role::Down)
-            return {(single() ? tr("Node %1 started") : tr("Nodes %1 started")).arg(nodes()),
-                    single() ? tr("It is looking for a leader.") : tr("They are looking for a leader."), status()};
-        const QString title =
-            single() ? tr("Node %1 is looking for a leader") : tr("Nodes %1 are looking for a leader");
-        return {title.arg(nodes()), electionReason(), status()};
-    }
-
-    QString electionReason() const {
-        const TimeLimits& limits = m_index.settings().timeLimits;
-        switch (m_c.reason) {
+    QString electionReason(const caption::ElectionStarted& election) const {
+        const QString leader = toQString(election.previousLeader);
+        switch (election.reason) {
             case StepDownReason::LeaderTimeout:
-                return (single() ? tr("It received nothing from node %1 for %2.")
-                                 : tr("They received nothing from node %1 for %2."))
-                    .arg(otherNode(),
-                         durationText(leaderPresenterOf(m_index.settings().protocol).leaderTimeout(limits)));
+                return (isSingleNode() ? tr("It received nothing from node %1 for %2.")
+                                       : tr("They received nothing from node %1 for %2."))
+                    .arg(leader, durationText(presenter().leaderTimeout(timeLimits())));
             case StepDownReason::ConnectionLost:
-                return tr("The connection to the leader, node %1, was closed.").arg(otherNode());
+                return tr("The connection to the leader, node %1, was closed.").arg(leader);
             case StepDownReason::SyncTimeout:
                 return tr("Syncing with node %1 timed out after %2.")
-                    .arg(otherNode(), durationText(limits.initTimeout()));
+                    .arg(leader, durationText(timeLimits().initTimeout()));
             case StepDownReason::ConnectionRefused:
-                return tr("Node %1 was elected but is not accepting connections.").arg(otherNode());
+                return tr("Node %1 was elected but is not accepting connections.").arg(leader);
             case StepDownReason::Reconfigured:
                 return tr("The new configuration changes the leader or a role.");
             case StepDownReason::QuorumLost:
@@ -83,158 +144,90 @@ private:
             case StepDownReason::Unknown:
                 break;
         }
-        if (!m_c.otherNode) return tr("There was no previous leader.", "leader");
-        return (single() ? tr("It no longer follows node %1.") : tr("They no longer follow node %1.")).arg(otherNode());
+
+        if (!election.previousLeader) return tr("There was no previous leader.", "leader");
+        return (isSingleNode() ? tr("It no longer follows node %1.") : tr("They no longer follow node %1."))
+            .arg(leader);
     }
 
-    CaptionText stepsDown() const {
-        const TimeLimits& limits = m_index.settings().timeLimits;
+    CaptionText steppedDown(const caption::ElectionStarted& election) const {
+        const StepDownReason reason = election.reason;
         QString what = tr("It is now looking for a leader.");
-        if (m_c.reason == StepDownReason::QuorumLost) what = tr("It lost contact with a quorum.");
-        if (m_c.reason == StepDownReason::NoFollowers)
-            what = tr("It failed to sync with a quorum within %1.").arg(durationText(limits.initTimeout()));
-        if (m_c.reason == StepDownReason::Reconfigured) what = tr("The new configuration does not include it.");
-        if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
+        if (reason == StepDownReason::QuorumLost) what = tr("It lost contact with a quorum.");
+        if (reason == StepDownReason::NoFollowers)
+            what = tr("It failed to sync with a quorum within %1.").arg(durationText(timeLimits().initTimeout()));
+        if (reason == StepDownReason::Reconfigured) what = tr("The new configuration does not include it.");
+        if (reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
+
+        const int uncommitted = election.uncommittedProposalCount;
         return {tr("Node %1 stepped down").arg(node()), what,
-                m_c.uncommittedProposalCount == 0 ? status()
-                                                  : leaderPresenterOf(m_index.settings().protocol)
-                                                        .uncommittedProposalsText(m_c.uncommittedProposalCount)};
+                uncommitted == 0 ? status() : presenter().uncommittedProposalsText(uncommitted)};
     }
 
-    /// Names the field that decided the caption's comparison. Requires: the comparison has a loser.
-    QString comparisonText() const {
-        const auto& [winner, loser] = m_c.comparison;
-        const QString a = toQString(winner.leader);
-        const QString b = toQString(loser.leader);
-        switch (m_c.comparison.decidingField()) {
+    /// Names the field that decided the comparison. Requires: the comparison has a loser.
+    static QString comparisonText(const VoteComparison& comparison) {
+        const auto& [winner, loser] = comparison;
+        const QString winnerId = toQString(winner.leader);
+        const QString loserId = toQString(loser.leader);
+
+        switch (comparison.decidingField()) {
             case VoteComparison::ByEpoch:
                 return tr("Node %1 beats node %2 by epoch: %3 > %4.")
-                    .arg(a, b, toQString(winner.epoch), toQString(loser.epoch));
+                    .arg(winnerId, loserId, toQString(winner.epoch), toQString(loser.epoch));
             case VoteComparison::ByZxid:
                 return tr("Node %1 beats node %2 by last zxid: %3 > %4.")
-                    .arg(a, b, toQString(winner.zxid), toQString(loser.zxid));
+                    .arg(winnerId, loserId, toQString(winner.zxid), toQString(loser.zxid));
             case VoteComparison::ById:
                 break;
         }
-        return tr("Node %1 beats node %2 by ID, as epoch and zxid are equal.").arg(a, b);
-    }
-
-    CaptionText votesChanged() const {
-        const QString title = (single() ? tr("Node %1 now votes for node %2") : tr("Nodes %1 now vote for node %2"))
-                                  .arg(nodes(), otherNode());
-        if (variant().isOff(Rule::ZabNewestHistory))
-            return {title, ruleOffText(Rule::ZabNewestHistory, variant()), status()};
-        if (!m_c.comparison.loser.leader) return {title, tr("The previous vote no longer counts."), status()};
-        const bool canElect = m_membership.isQuorum(reachableVoters(m_c.node, m_index.shownState()));
-        return {title, comparisonText(),
-                canElect ? tr("Votes compare the epoch first, then the last zxid, and then the ID.") : status()};
-    }
-
-    CaptionText elected() const {
-        if (!m_c.hasQuorum)
-            return {tr("Node %1 believes it was elected").arg(node()),
-                    tr("It has votes from %1.").arg(minorityVotersText(m_c.nodes, m_membership)), status()};
-        const QString title = tr("Node %1 is elected").arg(node());
-        const QString votes = tr("It has votes from %1 of %2.").arg(m_c.nodes.size()).arg(voters());
-        const QString next = tr("It cannot accept writes until a quorum syncs with its history.");
-        if (!m_c.comparison.loser.leader || variant().isOff(Rule::ZabNewestHistory)) return {title, votes, next};
-        return {title, comparisonText(), tr("%1 %2", "two sentences").arg(votes, next)};
-    }
-
-    CaptionText established() const {
-        const QString epoch = toQString(m_c.event<trace::EpochEstablished>().epoch);
-        if (!m_c.hasQuorum)
-            return {tr("Epoch %1 started without a quorum").arg(epoch),
-                    tr("Node %1 synced with only %2.").arg(node(), minorityVotersText(m_c.nodes, m_membership)),
-                    tr("Two leaders can now commit conflicting writes, which violates an invariant.")};
-        return {tr("Node %1 leads epoch %2").arg(node(), epoch),
-                tr("%1 of %2 have synced with its history.").arg(m_c.nodes.size()).arg(voters()),
-                earlierProposalsOutcome()};
+        return tr("Node %1 beats node %2 by ID, as epoch and zxid are equal.").arg(winnerId, loserId);
     }
 
     /// Describes the outcome of the proposals that were undecided when the epoch started.
-    QString earlierProposalsOutcome() const {
-        if (m_c.droppedProposalCount > 0 && variant().isOff(Rule::ZabTruncate))
-            return ruleOffText(Rule::ZabTruncate, variant());
+    QString outcomeText(const UndecidedProposals::OutcomeCounts& outcome) const {
+        const auto [keptCount, droppedCount] = outcome;
+        if (droppedCount > 0 && isOff(Rule::ZabTruncate)) return offText(Rule::ZabTruncate);
 
-        QString kept =
-            tr("This commits %n pending write(s) in the leader's log.", nullptr, m_c.uncommittedProposalCount);
-        QString dropped =
-            tr("%n pending write(s) not in the leader's log will be discarded.", nullptr, m_c.droppedProposalCount);
-        if (m_c.uncommittedProposalCount > 0 && m_c.droppedProposalCount > 0)
-            return tr("%1 %2", "two sentences").arg(kept, dropped);
-        if (m_c.uncommittedProposalCount > 0) return kept;
-        if (m_c.droppedProposalCount > 0) return dropped;
-        return unlessUnsafe(tr("Earlier leaders can no longer commit anything."), variant());
+        QString kept = tr("This commits %n pending write(s) in the leader's log.", nullptr, keptCount);
+        QString dropped = tr("%n pending write(s) not in the leader's log will be discarded.", nullptr, droppedCount);
+        if (keptCount > 0 && droppedCount > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
+        if (keptCount > 0) return kept;
+        if (droppedCount > 0) return dropped;
+        return guarantee(tr("Earlier leaders can no longer commit anything."));
     }
 
-    CaptionText sync() const {
-        const auto& e = m_c.event<trace::SyncChosen>();
-        const QString zxid = toQString(e.zxid);
-        const int missing = static_cast<int>(e.replayed);
-        switch (e.mode) {
-            case trace::SyncMode::Diff:
-                if (missing == 0)
-                    return {(single() ? tr("Node %1 is synchronizing") : tr("Nodes %1 are synchronizing")).arg(nodes()),
-                            tr("No commit is missing, so the leader, node %1, sends an empty DIFF.").arg(node()),
-                            status()};
-                return {tr("Node %1 catches up").arg(nodes()),
-                        tr("The leader, node %1, sends it %n write(s) (DIFF).", nullptr, missing).arg(node()),
-                        tr("Nothing is removed from its log.")};
-            case trace::SyncMode::Trunc:
-                if (variant().isOff(Rule::ZabTruncate))
-                    return {tr("Node %1 is asked to truncate its log to %2").arg(nodes(), zxid),
-                            tr("The leader, node %1, does not have the later writes (TRUNC).").arg(node()),
-                            ruleOffText(Rule::ZabTruncate, variant())};
-                return {tr("Node %1 truncates its log to %2").arg(nodes(), zxid),
-                        tr("The leader, node %1, does not have the later writes (TRUNC).").arg(node()),
-                        unlessUnsafe(tr("Those writes were never committed, unless a majority of disks lost data."),
-                                     variant())};
-            case trace::SyncMode::Snap:
-                break;
+    /// Returns the event of the recent synchronization of one of the caption's nodes, or null.
+    const trace::SyncChosen* recentSync() const {
+        constexpr int MaxLookback = 16;
+        const Caption* earlier = &m_caption;
+        for (int i = 0; i < MaxLookback; ++i) {
+            earlier = m_index.captions().captionAt(earlier->record.seq - 1);
+            if (!earlier) break;
+
+            const auto* sync = earlier->as<caption::SyncChosen>();
+            if (sync && !sync->learners.intersect(m_caption.nodes).empty()) return &earlier->event<trace::SyncChosen>();
         }
-        return {tr("Node %1 receives a snapshot").arg(nodes()),
-                tr("The leader, node %1, sends it the full state as of %2 (SNAP).").arg(node(), zxid),
-                tr("Its log is empty, or does not end in the leader's recent log.")};
-    }
-
-    CaptionText joined() const {
-        if (m_c.previousRole == Role::Observing)
-            return {
-                (single() ? tr("Node %1 observes node %2") : tr("Nodes %1 observe node %2")).arg(nodes(), otherNode()),
-                tr("Observers receive committed writes but do not vote."), status()};
-        return {(single() ? tr("Node %1 follows node %2") : tr("Nodes %1 follow node %2")).arg(nodes(), otherNode()),
-                status(), synchronizationNote()};
+        return nullptr;
     }
 
     /// Explains how the new follower's history was replaced, if it was.
     QString synchronizationNote() const {
-        constexpr int MaxLookback = 16;
-        const Caption* earlier = &m_c;
-        for (int i = 0; i < MaxLookback && (earlier = m_index.captions().captionAt(earlier->record.seq - 1)); ++i) {
-            if (earlier->kind != CaptionKind::SyncChosen || earlier->nodes.intersect(m_c.nodes).empty()) continue;
-            const auto& e = earlier->event<trace::SyncChosen>();
-            if (e.mode == trace::SyncMode::Trunc && variant().isOff(Rule::ZabTruncate))
-                return ruleOffText(Rule::ZabTruncate, variant());
-            if (e.mode == trace::SyncMode::Trunc)
-                return tr("Node %1 truncated its log to %2, which discarded the later writes.")
-                    .arg(toQString(e.learner), toQString(e.zxid));
-            if (e.mode == trace::SyncMode::Snap)
-                return tr("Node %1 replaced its data with the leader's snapshot.").arg(toQString(e.learner));
-            break;
-        }
-        return tr("A read from a follower can be stale.");
-    }
+        const trace::SyncChosen* sync = recentSync();
+        if (!sync || sync->mode == trace::SyncMode::Diff) return tr("A read from a follower can be stale.");
 
-    const Caption& m_c;
-    const TraceIndex& m_index;
-    const Membership& m_membership;
+        const QString learner = toQString(sync->learner);
+        if (sync->mode == trace::SyncMode::Snap)
+            return tr("Node %1 replaced its data with the leader's snapshot.").arg(learner);
+        if (isOff(Rule::ZabTruncate)) return offText(Rule::ZabTruncate);
+        return tr("Node %1 truncated its log to %2, which discarded the later writes.")
+            .arg(learner, toQString(sync->zxid));
+    }
 };
 
 }  // namespace
 
-CaptionText electionCaptionText(const Caption& caption, const TraceIndex& index) {
-    return ElectionCaptions(caption, index).format();
+CaptionText electionCaptionText(const caption::Election& details, const Caption& caption, const TraceIndex& index) {
+    return std::visit(ElectionCaptions(caption, index), details);
 }
 
 }  // namespace qs::model

@@ -5,7 +5,7 @@
 
 namespace qs::model {
 
-/// Returns an empty text for any other kind of caption.
-CaptionText electionCaptionText(const Caption& caption, const TraceIndex& index);
+/// `details` are those of `caption`.
+CaptionText electionCaptionText(const caption::Election& details, const Caption& caption, const TraceIndex& index);
 
 }  // namespace qs::model

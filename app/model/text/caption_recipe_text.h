@@ -5,7 +5,7 @@
 
 namespace qs::model {
 
-/// Returns the text for a recipe caption. Requires: the caption's kind is RecipeStep.
+/// Returns the text for a recipe caption. Requires: the caption is a caption::RecipeStep.
 CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
                               const analysis::RequestTracker& requests);
 

@@ -5,8 +5,8 @@
 
 namespace qs::model {
 
-/// Returns an empty text for any other kind of caption.
-CaptionText sessionCaptionText(const Caption& caption, const TraceIndex& index,
+/// `details` are those of `caption`.
+CaptionText sessionCaptionText(const caption::Session& details, const Caption& caption, const TraceIndex& index,
                                const analysis::RequestTracker& requests);
 
 }  // namespace qs::model

@@ -1,6 +1,9 @@
 // Formats a caption as text: what happened, and why it is or is not safe. The text must not claim more than the trace
 // shows. For example, a write with no response has an unknown outcome, an uncommitted proposal may survive, and a disk
 // may have ignored fsync.
+//
+// The text of each family of captions is in a separate file, such as caption_election_text.cpp. The presenter of a
+// protocol may replace that text (ProtocolPresenter::captionOf()).
 #pragma once
 
 #include <QString>

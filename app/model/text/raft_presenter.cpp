@@ -12,9 +12,9 @@
 #include "app/common/strings/translation.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/caption_election_text.h"
+#include "app/model/text/caption_formatter.h"
 #include "app/model/text/caption_request_text.h"
 #include "app/model/text/protocol_presenter.h"
-#include "app/model/text/rule_text.h"
 #include "app/model/text/slot_text.h"
 #include "app/model/text/write_availability_text.h"
 #include "engine/base/phrases.h"
@@ -111,10 +111,10 @@ bool isSplitVote(const VotesByCandidate& votes, NodeSet voters, const TraceIndex
     return std::ranges::none_of(votes, canWin);
 }
 
-class RaftCaption {
+class RaftCaption : CaptionFormatter {
     Q_DECLARE_TR_FUNCTIONS(RaftCaption)
 public:
-    RaftCaption(const Caption& caption, const TraceIndex& index) : m_c(caption), m_index(index) {}
+    using CaptionFormatter::CaptionFormatter;
 
     /// Says which nodes accept writes.
     static QString statusOf(const TraceIndex& index) {
@@ -130,41 +130,33 @@ public:
     }
 
     std::optional<CaptionText> format() const {
-        switch (m_c.kind) {
-            case CaptionKind::SlotStep:
-                if (const auto text = splitVote()) return text;
-                return step();
-            case CaptionKind::ReadServed:
-                return isBasicRaft(m_index) ? std::optional(readServed()) : std::nullopt;
-            case CaptionKind::FirstProposal:
-            case CaptionKind::ProposalWithoutQuorum:
-                return appended();
-            case CaptionKind::Committed:
-                return committed();
-            case CaptionKind::ElectionStarted:
-                if (m_c.previousRole != trace::Role::Down) return std::nullopt;
-                return {{(m_c.nodes.size() == 1 ? tr("Node %1 started") : tr("Nodes %1 started"))
-                             .arg(nodeListPhrase(m_c.nodes)),
-                         tr("Every voter starts as a follower, and waits for its election timer."), status()}};
-            case CaptionKind::LearnersJoined:
-                return followersJoined();
-            case CaptionKind::LeaderFound:
-                return {{tr("Node %1 found a leader").arg(node()),
-                         tr("It has heard from node %1.").arg(toQString(m_c.otherNode)), status()}};
-            case CaptionKind::Restarted:
-                return {{tr("Node %1 restarted").arg(node()),
-                         tr("It reads its term, vote and log from disk. A leader must tell it which entries are "
-                            "committed."),
-                         status()}};
-            default:
-                return std::nullopt;
+        if (const auto* slotStep = m_caption.as<caption::SlotStep>()) {
+            if (const auto text = splitVote()) return text;
+            return step(*slotStep);
         }
+        if (const auto* proposed = m_caption.as<caption::Proposed>()) return appended(*proposed);
+        if (const auto* commit = m_caption.as<caption::Committed>()) return committed(commit->ackedBy);
+        if (const auto* joined = m_caption.as<caption::LearnersJoined>()) return followersJoined(*joined);
+        if (const auto* read = m_caption.as<caption::ReadServed>(); read && isBasicRaft(m_index))
+            return readServed(*read);
+
+        const auto* election = m_caption.as<caption::ElectionStarted>();
+        if (election && election->previousRole == trace::Role::Down)
+            return {{(isSingleNode() ? tr("Node %1 started") : tr("Nodes %1 started")).arg(nodes()),
+                     tr("Every voter starts as a follower, and waits for its election timer."), status()}};
+
+        if (const auto* found = m_caption.as<caption::LeaderFound>())
+            return {{tr("Node %1 found a leader").arg(node()),
+                     tr("It has heard from node %1.").arg(toQString(found->leader)), status()}};
+        if (m_caption.is<caption::Restarted>())
+            return {{tr("Node %1 restarted").arg(node()),
+                     tr("It reads its term, vote and log from disk. A leader must tell it which entries are "
+                        "committed."),
+                     status()}};
+        return std::nullopt;
     }
 
 private:
-    QString node() const { return toQString(m_c.node); }
-    QString status() const { return statusOf(m_index); }
-
     /// Returns an empty string unless several nodes are in the leader's role.
     static QString severalLeadersText(const TraceIndex& index) {
         const NodeId leader = index.shownState().actingLeader(index.membership().voters);
@@ -189,12 +181,11 @@ private:
         return leaders.isEmpty() ? tr("Its heartbeats reset the election timers of the followers.") : leaders;
     }
 
-    CaptionText followersJoined() const {
-        CaptionText out = electionCaptionText(m_c, m_index);
+    CaptionText followersJoined(const caption::LearnersJoined& joined) const {
+        CaptionText out = electionCaptionText(joined, m_caption, m_index);
         if (!severalLeadersText(m_index).isEmpty()) {
-            const QString guarantee =
-                tr("A stale leader cannot commit new entries. It steps down when it sees the higher term.");
-            out.explanation = unlessUnsafe(guarantee, m_index.settings().variant);
+            out.explanation =
+                guarantee(tr("A stale leader cannot commit new entries. It steps down when it sees the higher term."));
         } else if (isBasicRaft(m_index)) {
             out.explanation = tr("Only the leader accepts requests.");
         }
@@ -203,11 +194,11 @@ private:
 
     /// Returns the term of the election that the caption concerns, or 0 if it concerns none.
     std::uint32_t electionTerm() const {
-        if (const auto* e = trace::as<trace::VoteSaved>(m_c.record)) return e->term;
-        if (const auto* e = trace::as<trace::RoleChanged>(m_c.record))
+        if (const auto* e = trace::as<trace::VoteSaved>(m_record)) return e->term;
+        if (const auto* e = trace::as<trace::RoleChanged>(m_record))
             return e->phase == trace::Phase::Candidate ? e->epoch.value : 0;
 
-        const auto* sent = trace::as<trace::MessageSent>(m_c.record);
+        const auto* sent = trace::as<trace::MessageSent>(m_record);
         return sent && sent->kind == MessageKind::Denied ? sent->slot()->ballot.round() : 0;
     }
 
@@ -216,7 +207,7 @@ private:
         const std::uint32_t term = electionTerm();
         if (term == 0) return std::nullopt;
 
-        const NodeSet voters = reachableVoters(m_c.node, m_index.shownState());
+        const NodeSet voters = reachableVoters(m_node, m_state);
         const VotesByCandidate votes = votesCastIn(term, voters, m_index);
         if (!isSplitVote(votes, voters, m_index)) return std::nullopt;
 
@@ -228,29 +219,31 @@ private:
     }
 
     CaptionText redirected(const trace::ClientDisconnected& e) const {
-        const QString leader = toQString(m_index.tables().translatableText(e.reason).parts.at(0).english);
+        const QString leader = toQString(m_tables.translatableText(e.reason).parts.at(0).english);
         return {tr("Node %1 redirects a client to node %2").arg(node(), leader),
                 tr("It is not the leader, and names the leader that it knows."),
                 tr("Only the leader accepts requests.")};
     }
 
-    CaptionText readServed() const {
-        CaptionText out = requestCaptionText(m_c, m_index);
+    CaptionText readServed(const caption::ReadServed& read) const {
+        CaptionText out = requestCaptionText(read, m_caption, m_index);
         out.explanation = tr("The read had an entry of its own, so it cannot be stale.");
         return out;
     }
 
-    CaptionText step() const {
-        if (const auto* e = trace::as<trace::ClientDisconnected>(m_c.record)) return redirected(*e);
-        if (const auto* e = trace::as<trace::RoleChanged>(m_c.record)) return roleChange(*e);
-        if (const auto* e = trace::as<trace::MessageSent>(m_c.record)) return message(*e);
-        if (const auto* e = trace::as<trace::VoteSaved>(m_c.record))
-            return {(m_c.nodes.size() == 1 ? tr("Node %1 votes for node %2") : tr("Nodes %1 vote for node %2"))
-                        .arg(nodeListPhrase(m_c.nodes), toQString(e->voteFor)),
+    CaptionText step(const caption::SlotStep& slotStep) const {
+        if (const auto* e = trace::as<trace::ClientDisconnected>(m_record)) return redirected(*e);
+        if (const auto* e = trace::as<trace::RoleChanged>(m_record)) return roleChange(*e, slotStep.wasInPreVote);
+        if (const auto* e = trace::as<trace::MessageSent>(m_record)) return message(*e);
+
+        if (const auto* e = trace::as<trace::VoteSaved>(m_record))
+            return {(isSingleNode() ? tr("Node %1 votes for node %2") : tr("Nodes %1 vote for node %2"))
+                        .arg(nodes(), toQString(e->voteFor)),
                     tr("It is the first to ask in term %1 with an up-to-date log.").arg(e->term),
                     tr("A node votes once per term, and saves its vote before it replies.")};
-        if (const auto* e = trace::as<trace::EntriesAppended>(m_c.record)) return truncated(*e);
-        const auto* skipped = trace::as<trace::SlotExecuted>(m_c.record);
+        if (const auto* e = trace::as<trace::EntriesAppended>(m_record)) return truncated(*e);
+
+        const auto* skipped = trace::as<trace::SlotExecuted>(m_record);
         return {tr("Entry %1 is skipped").arg(skipped ? skipped->slot : 0),
                 tr("It is out of date, so it has no effect."), status()};
     }
@@ -258,11 +251,11 @@ private:
     CaptionText truncated(const trace::EntriesAppended& e) const {
         const SlotProposal* lost = lostEntryAt(e.first, m_index);
         const bool removesLostEntry =
-            lost && lost->ballot.round() != e.term && lost->progressOn(m_c.node).acceptedSeq != 0;
+            lost && lost->ballot.round() != e.term && lost->progressOn(m_node).acceptedSeq != 0;
         if (removesLostEntry)
             return {tr("Committed entry %1 is lost").arg(e.first),
                     tr("Node %1 overwrites it with the leader's entry of term %2.").arg(node()).arg(e.term),
-                    unlessUnsafe(status(), m_index.settings().variant)};
+                    guarantee(status())};
 
         return {tr("Node %1 truncates its log").arg(node()),
                 tr("It removes %n conflicting entry(s) from index %1 on.", nullptr, static_cast<int>(e.removed))
@@ -270,7 +263,7 @@ private:
                 tr("Where two logs differ, the leader's log wins.")};
     }
 
-    CaptionText roleChange(const trace::RoleChanged& e) const {
+    CaptionText roleChange(const trace::RoleChanged& e, bool wasInPreVote) const {
         using enum trace::Phase;
         const QString term = toQString(e.epoch);
         if (e.phase == PreCandidate)
@@ -279,10 +272,10 @@ private:
                     tr("This pre-vote changes no term, so it cannot depose a working leader.")};
         if (e.phase == Candidate)
             return {tr("Node %1 is a candidate in term %2").arg(node(), term),
-                    m_c.reason == StepDownReason::LeaderTimeout
-                        ? tr("Its election timer ran out. It votes for itself and requests the other votes.")
-                        : tr("It won the pre-vote. It votes for itself and requests the other votes."),
+                    wasInPreVote ? tr("It won the pre-vote. It votes for itself and requests the other votes.")
+                                 : tr("Its election timer ran out. It votes for itself and requests the other votes."),
                     tr("If no candidate gets a majority, another timeout starts a new term.")};
+
         if (e.role == trace::Role::Leading && isBasicRaft(m_index))
             return {tr("Node %1 wins term %2").arg(node(), term),
                     tr("A majority has voted for it. It accepts requests at once."), leadershipNote()};
@@ -293,22 +286,27 @@ private:
         if (e.role == trace::Role::Leading)
             return {tr("Node %1 leads term %2").arg(node(), term),
                     tr("Its no-op is committed, and so is every entry before it."), leadershipNote()};
+
         return {tr("Node %1 stepped down").arg(node()), tr("It has seen the higher term %1.").arg(term), status()};
     }
 
     CaptionText message(const trace::MessageSent& e) const {
         const QString other = toQString(e.to);
-        const Text& fields = m_index.tables().translatableText(e.slot()->label);
+        const Text& fields = m_tables.translatableText(e.slot()->label);
         const QString reply = tr("It replied: \"%1.\"").arg(translated(fields));
         if (e.kind == MessageKind::Denied)
             return {tr("Node %1 refused to vote for node %2").arg(node(), other), reply, status()};
-        if (fields.phrase == Phrase::EntryIsMissing || fields.phrase == Phrase::EntryConflicts)
-            if (const auto text = repaired(e.to, toQString(fields.parts.at(0).english).toULongLong())) return *text;
+
+        if (fields.phrase == Phrase::EntryIsMissing || fields.phrase == Phrase::EntryConflicts) {
+            const std::uint64_t rejectedIndex = toQString(fields.parts.at(0).english).toULongLong();
+            if (const auto text = repaired(e.to, rejectedIndex)) return *text;
+        }
         if (e.kind == MessageKind::Rejected)
             return {tr("Node %1 rejected a message from node %2").arg(node(), other), reply,
                     fields.phrase == Phrase::AlreadyInTerm
                         ? tr("A leader steps down when it sees a higher term.")
                         : tr("The leader lowers nextIndex until the two logs match.")};
+
         return {tr("Node %1 catches up").arg(other),
                 tr("Node %1 sends it a snapshot up to index %2.").arg(node()).arg(e.slot()->slot),
                 tr("The leader has discarded the entries that this node needs.")};
@@ -318,8 +316,9 @@ private:
     /// entry.
     std::optional<CaptionText> repaired(NodeId leader, std::uint64_t rejected) const {
         const RaftNodeState& state = raftStateOf(leader, m_index);
-        const std::uint64_t match = state.progressOf(m_c.node).matchIndex;
+        const std::uint64_t match = state.progressOf(m_node).matchIndex;
         if (match < rejected || m_index.node(leader).role != trace::Role::Leading) return std::nullopt;
+
         const bool isUncommittedOldEntry = match > commitIndexOf(leader, m_index) && match < state.noOpIndex;
         return {{tr("Node %1 now has entry %2").arg(node()).arg(match),
                  isUncommittedOldEntry ? tr("That entry is from an earlier term, and the leader has not committed it.")
@@ -327,61 +326,64 @@ private:
                  status()}};
     }
 
-    CaptionText appended() const {
-        const auto& e = m_c.event<trace::SlotProposed>();
-        const QString entry = slotEntrySummary(e.label, m_index.tables());
-        if (m_c.kind == CaptionKind::ProposalWithoutQuorum)
+    CaptionText appended(const caption::Proposed& proposed) const {
+        const auto& e = event<trace::SlotProposed>();
+        const QString entry = slotEntrySummary(e.label, m_tables);
+        if (!proposed.reachesQuorum)
             return {tr("Node %1 cannot commit entry %2").arg(node()).arg(e.slot),
                     tr("It appends %1 but can reach only %2.")
-                        .arg(entry, minorityVotersText(m_c.nodes, m_index.membership())),
+                        .arg(entry, minorityVotersText(proposed.reachableVoters, m_membership)),
                     e.kind == trace::EntryKind::Request
                         ? tr("The client gets no response, but the write may still be committed later.")
                         : tr("The entry has no effect unless it is committed.")};
+
         return {tr("Node %1 appends entry %2").arg(node()).arg(e.slot),
                 tr("%1, in term %2.").arg(entry, toQString(e.ballot)),
                 tr("The entry is committed once a majority has it on disk.")};
     }
 
     /// Returns nullopt for a failed write, which is described as for ZAB.
-    std::optional<CaptionText> committed() const {
-        const auto& e = m_c.event<trace::Committed>();
-        if (isErrorTxn(e.txn, m_index.tables()) && m_c.recordCount == 1) return std::nullopt;
+    std::optional<CaptionText> committed(NodeSet ackedBy) const {
+        const auto& e = event<trace::Committed>();
+        if (isErrorTxn(e.txn, m_tables) && m_caption.recordCount == 1) return std::nullopt;
+
         // The replies that arrived after the commit are included, as in the tally.
-        const NodeSet holders = m_c.nodes.unite(knownHolders(m_c.node, e.zxid.value, m_index));
+        const NodeSet holders = ackedBy.unite(knownHolders(m_node, e.zxid.value, m_index));
         const QString who = tr("%1 of %2 have confirmed it (%3)")
                                 .arg(holders.size())
-                                .arg(allVotersText(m_index.membership()))
+                                .arg(allVotersText(m_membership))
                                 .arg(nodeListPhrase(holders));
-        const QString why =
-            unlessUnsafe(tr("No node can win an election without this entry."), m_index.settings().variant);
-        if (m_c.recordCount > 1)
-            return {{tr("%n write(s) committed", nullptr, m_c.recordCount),
+        const QString why = guarantee(tr("No node can win an election without this entry."));
+
+        if (m_caption.recordCount > 1)
+            return {{tr("%n write(s) committed", nullptr, m_caption.recordCount),
                      tr("The latest is entry %1; %2.").arg(e.zxid.value).arg(who), why}};
         return {{tr("Entry %1 is committed").arg(e.zxid.value),
-                 tr("%1: %2.").arg(TxnText::describeOutcome(m_index.tables().txn(e.txn)->body), who), why}};
+                 tr("%1: %2.").arg(TxnText::describeOutcome(m_tables.txn(e.txn)->body), who), why}};
     }
-
-    const Caption& m_c;
-    const TraceIndex& m_index;
 };
 
 class RaftPresenter final : public LeaderPresenter {
     Q_DECLARE_TR_FUNCTIONS(RaftPresenter)
 public:
-    QString nodeDetail(const NodeState& n, bool) const override {
-        return n.isAlive ? tr("term %1").arg(n.term) : QString();
+    QString nodeDetail(const NodeState& node, bool) const override {
+        return node.isAlive ? tr("term %1").arg(node.term) : QString();
     }
 
-    QStringList describeNode(const NodeState& n, const TraceIndex& index) const override {
-        const RaftNodeState& state = raftStateOf(n.id, index);
+    QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
+        const RaftNodeState& state = raftStateOf(node.id, index);
         QStringList out{u"currentTerm %1, votedFor %2, commitIndex %3"_s.arg(state.currentTerm())
-                            .arg(votedFor(n, index))
-                            .arg(commitIndexOf(n.id, index)),
-                        tr("The log of node %1 ends at index %2.").arg(n.id.value).arg(state.log.lastIndex())};
+                            .arg(votedFor(node, index))
+                            .arg(commitIndexOf(node.id, index)),
+                        tr("The log of node %1 ends at index %2.").arg(node.id.value).arg(state.log.lastIndex())};
+
         for (const NodeId id : index.membership().allMembers().nodes()) {
-            if (n.role != trace::Role::Leading || id == n.id) continue;
-            const trace::FollowerProgressed p = state.progressOf(id);
-            out << tr("Node %1: nextIndex %2, matchIndex %3").arg(id.value).arg(p.nextIndex).arg(p.matchIndex);
+            if (node.role != trace::Role::Leading || id == node.id) continue;
+            const trace::FollowerProgressed progress = state.progressOf(id);
+            out << tr("Node %1: nextIndex %2, matchIndex %3")
+                       .arg(id.value)
+                       .arg(progress.nextIndex)
+                       .arg(progress.matchIndex);
         }
         return out;
     }
@@ -395,6 +397,7 @@ public:
         if (node.phase == trace::Phase::Candidate)
             out.fields[0] = {tr("%n vote(s)", nullptr, state.votes.size()),
                              tr("from %1").arg(nodeListPhrase(state.votes))};
+
         addZnodeValue(out, node, path, index);
         return out;
     }

@@ -7,69 +7,60 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/model/store/txn_text.h"
-#include "app/model/text/rule_text.h"
+#include "app/model/text/caption_formatter.h"
 #include "app/model/text/write_availability_text.h"
 
 namespace qs::model {
 
 namespace {
 
-class SlotText {
+class SlotText : CaptionFormatter {
     Q_DECLARE_TR_FUNCTIONS(SlotText)
 public:
-    SlotText(const Caption& caption, const TraceIndex& index)
-        : m_c(caption), m_index(index), m_log(*index.shownState().slotLog()) {}
+    using CaptionFormatter::CaptionFormatter;
 
     std::optional<CaptionText> format() const {
-        switch (m_c.kind) {
-            case CaptionKind::SlotStep:
-                return step();
-            case CaptionKind::FirstProposal:
-            case CaptionKind::ProposalWithoutQuorum:
-                return proposal();
-            case CaptionKind::Committed:
-                return chosen();
-            case CaptionKind::LeaderFound:
-                return {{tr("Node %1 found a leader").arg(node()),
-                         tr("It has heard from node %1.").arg(toQString(m_c.otherNode)), status()}};
-            case CaptionKind::Restarted:
-                return {{tr("Node %1 restarted").arg(node()),
-                         tr("It does not know which of its stored votes were chosen, so it must ask first."),
-                         status()}};
-            default:
-                return std::nullopt;
-        }
+        if (m_caption.is<caption::SlotStep>()) return step();
+        if (const auto* proposed = m_caption.as<caption::Proposed>()) return proposal(*proposed);
+        if (const auto* committed = m_caption.as<caption::Committed>()) return chosen(committed->ackedBy);
+
+        if (const auto* found = m_caption.as<caption::LeaderFound>())
+            return {{tr("Node %1 found a leader").arg(node()),
+                     tr("It has heard from node %1.").arg(toQString(found->leader)), status()}};
+        if (m_caption.is<caption::Restarted>())
+            return {{tr("Node %1 restarted").arg(node()),
+                     tr("It does not know which of its stored votes were chosen, so it must ask first."), status()}};
+        return std::nullopt;
     }
 
 private:
-    QString node() const { return toQString(m_c.node); }
-    QString status() const { return writeAvailabilityText(m_index.shownState()); }
-    QString guarantee(const QString& text) const { return unlessUnsafe(text, m_index.settings().variant); }
-    int voterCount() const { return m_index.membership().voters.size(); }
-
     CaptionText step() const {
-        if (const auto* started = trace::as<trace::BallotStarted>(m_c.record))
+        if (const auto* started = trace::as<trace::BallotStarted>(m_record))
             return {tr("Node %1 starts ballot %2").arg(node(), toQString(started->ballot)),
                     tr("A quorum has no leader. This node runs phase 1 once for all open slots."),
                     tr("Any node may become the leader, even one that lacks some entries.")};
-        if (const auto* promised = trace::as<trace::BallotPromised>(m_c.record))
-            return {(m_c.nodes.size() == 1 ? tr("Node %1 promises ballot %2") : tr("Nodes %1 promise ballot %2"))
-                        .arg(nodeListPhrase(m_c.nodes), toQString(promised->ballot)),
+
+        if (const auto* promised = trace::as<trace::BallotPromised>(m_record))
+            return {(isSingleNode() ? tr("Node %1 promises ballot %2") : tr("Nodes %1 promise ballot %2"))
+                        .arg(nodes(), toQString(promised->ballot)),
                     tr("A promise reports the node's vote in every open slot."),
                     tr("Once a quorum has promised, no lower ballot can choose anything new.")};
-        if (const auto* abandoned = trace::as<trace::BallotAbandoned>(m_c.record))
+
+        if (const auto* abandoned = trace::as<trace::BallotAbandoned>(m_record))
             return {tr("Node %1 abandons ballot %2").arg(node(), toQString(abandoned->ballot)),
                     tr("Node %1 has seen the higher ballot %2.")
                         .arg(toQString(abandoned->by), toQString(abandoned->promised)),
                     status()};
-        if (const auto* executed = trace::as<trace::SlotExecuted>(m_c.record))
+
+        if (const auto* executed = trace::as<trace::SlotExecuted>(m_record))
             return {tr("Slot %1 is skipped").arg(executed->slot),
                     executed->kind == trace::EntryKind::Request
                         ? tr("Its request is a duplicate or is out of order, so it has no effect.")
                         : tr("The leader's decision in this slot is out of date, so it has no effect."),
                     guarantee(tr("Every node skips the same slots, so their data stays identical."))};
-        if (const auto* sent = trace::as<trace::MessageSent>(m_c.record)) return catchUp(*sent);
-        return leadership(m_c.event<trace::RoleChanged>());
+
+        if (const auto* sent = trace::as<trace::MessageSent>(m_record)) return catchUp(*sent);
+        return leadership(event<trace::RoleChanged>());
     }
 
     CaptionText leadership(const trace::RoleChanged& e) const {
@@ -78,12 +69,14 @@ private:
             return {tr("Node %1 leads ballot %2").arg(node(), ballot),
                     tr("Its \"leads\" entry is chosen, and so is every slot before it."),
                     tr("From now on, each request needs only phase 2.")};
-        const SlotNodeState& leader = m_log.node(m_c.node);
+
+        const SlotNodeState& leader = m_log.node(m_node);
         QString what = tr("The promises report no open slots, so it proposes only a \"leads\" entry.");
         if (leader.adoptedCount > 0) what = tr("It proposes %n reported entry(s) again.", nullptr, leader.adoptedCount);
         if (leader.gapCount > 0)
             what = tr("%1 %2", "two sentences")
                        .arg(what, tr("It fills %n gap(s) with a no-op.", nullptr, leader.gapCount));
+
         return {tr("Node %1 has a quorum of promises").arg(node()), what,
                 leader.adoptedCount > 0 ? tr("A reported entry may already be chosen, so the leader must keep it.")
                                         : tr("It accepts requests once that entry is chosen.")};
@@ -101,46 +94,45 @@ private:
                 guarantee(tr("A node executes only entries that it knows to be chosen."))};
     }
 
-    CaptionText proposal() const {
-        const auto& e = m_c.event<trace::SlotProposed>();
-        const QString entry = slotEntrySummary(e.label, m_index.tables());
-        if (m_c.kind == CaptionKind::ProposalWithoutQuorum)
+    CaptionText proposal(const caption::Proposed& proposed) const {
+        const auto& e = event<trace::SlotProposed>();
+        const QString entry = slotEntrySummary(e.label, m_tables);
+        if (!proposed.reachesQuorum)
             return {tr("Node %1 cannot get slot %2 chosen").arg(node()).arg(e.slot),
                     tr("It proposes %1 but can reach only %2.")
-                        .arg(entry, minorityVotersText(m_c.nodes, m_index.membership())),
+                        .arg(entry, minorityVotersText(proposed.reachableVoters, m_membership)),
                     e.kind == trace::EntryKind::Request
                         ? tr("The client gets no response, but the write may still be chosen later.")
                         : tr("The entry has no effect unless it is chosen.")};
+
         return {tr("Node %1 proposes slot %2").arg(node()).arg(e.slot),
                 tr("%1, in ballot %2.").arg(entry, toQString(e.ballot)),
                 tr("The entry is chosen once a quorum has accepted it.")};
     }
 
     /// Returns nullopt for a failed write, which is described as for ZAB.
-    std::optional<CaptionText> chosen() const {
-        const auto& e = m_c.event<trace::Committed>();
-        const tree::TxnBody& body = m_index.tables().txn(e.txn)->body;
-        if (isErrorTxn(e.txn, m_index.tables()) && m_c.recordCount == 1) return std::nullopt;
+    std::optional<CaptionText> chosen(NodeSet acceptors) const {
+        const auto& e = event<trace::Committed>();
+        const tree::TxnBody& body = m_tables.txn(e.txn)->body;
+        if (isErrorTxn(e.txn, m_tables) && m_caption.recordCount == 1) return std::nullopt;
+
         // The votes that arrived after the decision are included, as in the tally.
-        NodeSet acceptors = m_c.nodes;
-        if (const SlotProposal* proposal = m_log.voteOf(m_c.node, e.zxid.value))
-            acceptors =
-                proposal->ballot.proposer() == m_c.node ? acceptors.unite(proposal->acknowledgedBy()) : acceptors;
+        const SlotProposal* vote = m_log.voteOf(m_node, e.zxid.value);
+        if (vote && vote->ballot.proposer() == m_node) acceptors = acceptors.unite(vote->acknowledgedBy());
+
         const QString who = tr("%1 of %2 accepted it (%3)")
                                 .arg(acceptors.size())
-                                .arg(allVotersText(m_index.membership()))
+                                .arg(allVotersText(m_membership))
                                 .arg(nodeListPhrase(acceptors));
         const QString why = guarantee(tr("Any two quorums overlap, so every future leader will find this entry."));
-        if (m_c.recordCount > 1)
-            return {{tr("%n write(s) chosen", nullptr, m_c.recordCount),
+        if (m_caption.recordCount > 1)
+            return {{tr("%n write(s) chosen", nullptr, m_caption.recordCount),
                      tr("The latest is in slot %1; %2.").arg(e.zxid.value).arg(who), why}};
         return {
             {tr("Slot %1 is chosen").arg(e.zxid.value), tr("%1: %2.").arg(TxnText::describeOutcome(body), who), why}};
     }
 
-    const Caption& m_c;
-    const TraceIndex& m_index;
-    const SlotState& m_log;
+    const SlotState& m_log = *m_state.slotLog();
 };
 
 }  // namespace
@@ -150,7 +142,8 @@ std::optional<CaptionText> slotCaptionText(const Caption& caption, const TraceIn
 }
 
 QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables) {
-    const QString text = abbreviated(toQString(tables.text(label)), 80);
+    constexpr qsizetype MaxLength = 80;
+    const QString text = abbreviated(toQString(tables.text(label)), MaxLength);
     if (text == u"createSession") return TxnText::summarize(tree::CreateSessionTxn{});
     if (text == u"closeSession") return TxnText::summarize(tree::CloseSessionTxn{});
     if (text == u"resumeSession") return SlotText::tr("resume session");
@@ -161,10 +154,12 @@ QString slotEntrySummary(trace::TextRef label, const trace::Tables& tables) {
 QString slotMessageDetail(MessageKind kind, const trace::SentSlot& content, const trace::Tables& tables) {
     if (const Text& fields = tables.translatableText(content.label); fields.phrase != Phrase{})
         return translated(fields);
+
     using enum MessageKind;
     const QString ballot = toQString(content.ballot);
     const QString slot = QString::number(content.slot);
     const int count = static_cast<int>(content.count);
+
     if (kind == Forward) return slotEntrySummary(content.label, tables);
     if (kind == Prepare) return SlotText::tr("%1, from slot %2").arg(ballot, slot);
     if (kind == Promise) return SlotText::tr("%1, reports %n vote(s)", nullptr, count).arg(ballot);

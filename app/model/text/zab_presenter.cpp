@@ -1,6 +1,7 @@
 // Presents ZAB with its epochs, zxids, votes and proposals.
 #include <QCoreApplication>
 #include <algorithm>
+#include <map>
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
@@ -14,29 +15,31 @@ namespace {
 class ZabPresenter final : public LeaderPresenter {
     Q_DECLARE_TR_FUNCTIONS(ZabPresenter)
 public:
-    QString nodeDetail(const NodeState& n, bool canElect) const override {
-        if (n.role == trace::Role::Looking)
-            return canElect && n.zab.vote.leader ? tr("votes for %1").arg(n.zab.vote.leader.value) : QString();
-        if (n.phase == trace::Phase::Discovery) return tr("discovery");
-        if (n.phase == trace::Phase::Synchronization) return tr("syncing");
-        return n.term == 0 ? QString() : tr("epoch %1").arg(n.term);
+    QString nodeDetail(const NodeState& node, bool canElect) const override {
+        if (node.role == trace::Role::Looking)
+            return canElect && node.zab.vote.leader ? tr("votes for %1").arg(node.zab.vote.leader.value) : QString();
+        if (node.phase == trace::Phase::Discovery) return tr("discovery");
+        if (node.phase == trace::Phase::Synchronization) return tr("syncing");
+        return node.term == 0 ? QString() : tr("epoch %1").arg(node.term);
     }
 
-    QStringList describeNode(const NodeState& n, const TraceIndex& index) const override {
+    QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         QStringList out;
-        if (n.isAlive && !n.isFrozen) out << describeRole(n);
-        return out << describeVotes(n, index.membership()) << describeLog(n, index);
+        if (node.isAlive && !node.isFrozen) out << describeRole(node);
+        return out << describeVotes(node, index.membership()) << describeLog(node, index);
     }
 
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
         const trace::Tables& tables = index.tables();
-        NodeCardData out;
         const trace::TxnRef committed = knownCommitPoint(node, tables);
         // A node can learn of a commit, or load a snapshot from the leader, before it has that on disk.
         const Zxid last = std::max({tables.zxid(endOfLog(node, index)), tables.zxid(committed), node.lastAppliedZxid});
+
+        NodeCardData out;
         out.fields[0] = {tr("last zxid"), toQString(last)};
         out.fields[1] = {tr("committed"), committed ? toQString(tables.zxid(committed)) : NoFieldValue, true};
         if (const auto queue = proposalQueueOf(node, index)) out.fields[1] = {tr("queue"), queueText(*queue)};
+
         // A restarted node applies its log only after it has joined a leader.
         if (node.lastAppliedZxid >= tables.zxid(node.lastCommittedTxn)) addZnodeValue(out, node, path, index);
         return out;
@@ -45,18 +48,21 @@ public:
     /// The candidacy remains during discovery, so that the caption of the election can compare the winner.
     std::optional<Candidacy> candidacyOf(const NodeState& node, const TraceIndex& index) const override {
         const VoteState& own = node.zab.candidacy;
-        const bool isElecting = node.role == trace::Role::Looking ||
-                                (node.phase == trace::Phase::Discovery && node.zab.vote.leader == node.leader &&
-                                 !index.node(node.leader).isServing);
-        if (!isElecting || !node.isVoter || !own.leader || !node.zab.vote.leader) return std::nullopt;
-        Candidacy out{{}, {}, node.zab.vote.leader, node.zab.vote.round};
+        const VoteState& vote = node.zab.vote;
+        if (!node.isVoter || !own.leader || !vote.leader) return std::nullopt;
+
+        const bool awaitsWinner =
+            node.phase == trace::Phase::Discovery && vote.leader == node.leader && !index.node(node.leader).isServing;
+        if (node.role != trace::Role::Looking && !awaitsWinner) return std::nullopt;
+
+        Candidacy out{{}, {}, vote.leader, vote.round};
         out.fields = {{{tr("epoch"), toQString(own.epoch)},
                        {tr("last zxid"), toQString(own.zxid)},
                        {tr("ID"), toQString(node.id)}}};
-        const Caption* caption = index.captions().unmergedCaptionAt(index.shownState().seq());
-        const VoteComparison compared = caption ? caption->comparison : VoteComparison();
-        if (compared.loser.leader && (own.rank() == compared.winner.rank() || own.rank() == compared.loser.rank()))
-            out.decidingField = compared.decidingField();
+
+        const VoteComparison compared = shownComparison(index);
+        const bool isCompared = own.rank() == compared.winner.rank() || own.rank() == compared.loser.rank();
+        if (compared.loser.leader && isCompared) out.decidingField = compared.decidingField();
         return out;
     }
 
@@ -64,10 +70,11 @@ public:
     std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, Zxid subject,
                                         const TraceIndex& index) const override {
         const ProposalState* shown = nullptr;
-        for (const ProposalState& p : index.shownState().zab().proposals()) {
-            if (!nodes.contains(p.leader) || (subject != Zxid{} && p.zxid != subject)) continue;
-            if (!shown || shown->isCommitted || p.zxid.epoch() > shown->zxid.epoch()) shown = &p;
+        for (const ProposalState& proposal : index.shownState().zab().proposals()) {
+            if (!nodes.contains(proposal.leader) || (subject != Zxid{} && proposal.zxid != subject)) continue;
+            if (!shown || shown->isCommitted || proposal.zxid.epoch() > shown->zxid.epoch()) shown = &proposal;
         }
+
         const bool mayCommit = canCommit || leaderCommitsAlone(index.shownState());
         // Once a leader can no longer commit, the user could mistake its earlier commit for a new one.
         if (!shown || (shown->isCommitted && (!mayCommit || shown->isEpochOver))) return std::nullopt;
@@ -78,6 +85,7 @@ public:
         constexpr int MaxLookback = 2000;  // number of transactions to search
         const NodeId leader = index.shownState().leader();
         if (!leader || !index.node(leader).isServing || index.node(leader).term <= zxid.epoch().value) return false;
+
         const trace::Tables& tables = index.tables();
         trace::TxnRef at = index.node(leader).lastAppliedTxn;
         for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at)) {
@@ -114,6 +122,16 @@ public:
     VirtualTime leaderTimeout(const TimeLimits& limits) const override { return limits.syncTimeout(); }
 
 private:
+    /// Returns the candidates that the caption at the cursor compares, if it compares any.
+    static VoteComparison shownComparison(const TraceIndex& index) {
+        const Caption* shown = index.captions().unmergedCaptionAt(index.shownState().seq());
+        if (!shown) return {};
+
+        if (const auto* votes = shown->as<caption::VotesChanged>()) return votes->comparison;
+        if (const auto* elected = shown->as<caption::LeaderElected>()) return elected->comparison;
+        return {};
+    }
+
     /// Returns the proposals that a synchronizing follower keeps in memory until their COMMIT, newest first. Returns
     /// nullopt if the follower awaits no COMMIT, or if its queue is unknown.
     static std::optional<std::vector<Zxid>> proposalQueueOf(const NodeState& node, const TraceIndex& index) {
@@ -126,6 +144,7 @@ private:
         std::optional<std::vector<Zxid>> queue;
         Zxid committed;
         bool wasEmptied = false;
+
         for (std::uint64_t seq = last; last - seq < MaxLookback && records.contains(seq); --seq) {
             const trace::Record& record = records.at(seq);
             if (record.node != node.id) continue;
@@ -155,17 +174,18 @@ private:
         return queue.size() == 1 ? oldest : QStringLiteral("%1 +%2").arg(oldest).arg(queue.size() - 1);
     }
 
-    static QString describeRole(const NodeState& n) {
-        const QString id = toQString(n.id);
-        const QString epoch = QString::number(n.term);
-        if (n.role == trace::Role::Down) return tr("Node %1").arg(id);
-        if (n.role == trace::Role::Leading)
+    static QString describeRole(const NodeState& node) {
+        const QString id = toQString(node.id);
+        const QString epoch = QString::number(node.term);
+        if (node.role == trace::Role::Down) return tr("Node %1").arg(id);
+        if (node.role == trace::Role::Leading)
             return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.")
-                .arg(id, epoch, toQString(n.lastLoggedZxid));
-        if (n.role != trace::Role::Looking)
+                .arg(id, epoch, toQString(node.lastLoggedZxid));
+        if (node.role != trace::Role::Looking)
             return tr("Node %1 is following node %2 in epoch %3. Its last zxid is %4.")
-                .arg(id, toQString(n.leader), epoch, toQString(n.lastLoggedZxid));
-        const VoteState& vote = n.zab.vote;
+                .arg(id, toQString(node.leader), epoch, toQString(node.lastLoggedZxid));
+
+        const VoteState& vote = node.zab.vote;
         if (!vote.leader) return tr("Node %1 is looking for a leader.").arg(id);
         return tr("Node %1 is LOOKING in election round %2 and is voting for node %3 (last zxid %4).")
             .arg(id, QString::number(vote.round), toQString(vote.leader), toQString(vote.zxid));
@@ -173,13 +193,15 @@ private:
 
     /// Lists the LOOKING node's own vote and the votes it has received in its current election round, one line per
     /// candidate.
-    static QStringList describeVotes(const NodeState& n, const Membership& membership) {
-        if (!n.isAlive || n.role != trace::Role::Looking || !n.zab.vote.leader) return {};
+    static QStringList describeVotes(const NodeState& node, const Membership& membership) {
+        if (!node.isAlive || node.role != trace::Role::Looking || !node.zab.vote.leader) return {};
+
         std::map<std::pair<NodeId, Zxid>, NodeSet> voters;
-        voters[{n.zab.vote.leader, n.zab.vote.zxid}].insert(n.id);
-        for (const auto& [peer, vote] : n.zab.peerVotes)
-            if (peer != n.id && vote.leader && vote.round == n.zab.vote.round)
+        voters[{node.zab.vote.leader, node.zab.vote.zxid}].insert(node.id);
+        for (const auto& [peer, vote] : node.zab.peerVotes)
+            if (peer != node.id && vote.leader && vote.round == node.zab.vote.round)
                 voters[{vote.leader, vote.zxid}].insert(peer);
+
         QStringList out;
         for (const auto& [candidate, who] : voters) {
             const QString line = membership.isQuorum(who) ? tr("Votes for node %1 (last zxid %2): %3 (quorum)")
@@ -196,49 +218,64 @@ private:
     }
 
     /// Lists the last transactions in the node's log, oldest first, and the last one applied.
-    static QString describeLog(const NodeState& n, const TraceIndex& index) {
+    static QString describeLog(const NodeState& node, const TraceIndex& index) {
         constexpr qsizetype MaxEntries = 4;
         const trace::Tables& tables = index.tables();
         QStringList last;
-        trace::TxnRef at = endOfLog(n, index);
+        trace::TxnRef at = endOfLog(node, index);
         for (; at && last.size() < MaxEntries; at = tables.previous(at))
             last.prepend(toQString(tables.zxid(at)));
+
         if (last.isEmpty()) return tr("The log is empty.");
         if (at) last.prepend(QStringLiteral("..."));
+
         const QString text = last.join(u", ");
-        if (!n.isAlive) return tr("On disk: %1").arg(text);
-        if (n.lastAppliedZxid >= tables.zxid(n.lastLoggedTxn)) return tr("Log: %1 (all applied)").arg(text);
-        return tr("Log: %1 (applied up to %2)").arg(text, toQString(n.lastAppliedZxid));
+        if (!node.isAlive) return tr("On disk: %1").arg(text);
+        if (node.lastAppliedZxid >= tables.zxid(node.lastLoggedTxn)) return tr("Log: %1 (all applied)").arg(text);
+        return tr("Log: %1 (applied up to %2)").arg(text, toQString(node.lastAppliedZxid));
     }
 
     /// Counts the ACKs that the leader has received. More voters may have the proposal on disk, but only ACKs count
     /// toward the commit.
-    static QString ackCountLabel(const ProposalState& p, const TraceIndex& index) {
+    static QString ackCountLabel(const ProposalState& proposal, const TraceIndex& index) {
         const Membership& membership = index.membership();
-        const auto share = [&p](NodeSet of) {
-            return tr("%1 of %2").arg(p.durablyAckedBy().intersect(of).size()).arg(of.size());
+        const auto share = [&proposal](NodeSet of) {
+            return tr("%1 of %2").arg(proposal.durablyAckedBy().intersect(of).size()).arg(of.size());
         };
-        if (!p.newVoters.empty()) return tr("old: %1, new: %2").arg(share(p.oldVoters), share(p.newVoters));
-        const int acks = p.durablyAckedBy().intersect(membership.voters).size();
+        if (!proposal.newVoters.empty())
+            return tr("old: %1, new: %2").arg(share(proposal.oldVoters), share(proposal.newVoters));
+
+        const int acks = proposal.durablyAckedBy().intersect(membership.voters).size();
         const int voters = membership.voters.size();
+
         // Only a deliberately broken protocol sends an ACK before its fsync.
-        if (const int received = p.ackedBy.intersect(membership.voters).size();
-            p.isCommitted && received > acks && !membership.isQuorum(p.durablyAckedBy()))
+        const int received = proposal.ackedBy.intersect(membership.voters).size();
+        if (proposal.isCommitted && received > acks && !membership.isQuorum(proposal.durablyAckedBy()))
             return tr("%1 ACKs, only %2 on disk").arg(received).arg(acks);
+
         // With weights or groups, a quorum has no fixed size.
         const bool hasFixedQuorum = membership.weights.empty() && membership.groups.empty();
         if (!hasFixedQuorum || leaderCommitsAlone(index.shownState())) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
         return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
     }
 
-    static ProposalItem tallyOf(const ProposalState& p, const TraceIndex& index) {
-        const QString title = (p.isCommitted ? tr("%1 committed") : tr("%1 proposed")).arg(toQString(p.zxid));
-        ProposalItem item{p.txn, p.leader,     p.closesSession ? tr("close session") : title, ackCountLabel(p, index),
-                          {},    p.isCommitted};
-        for (const NodeId voter :
-             (p.newVoters.empty() ? index.membership().voters : p.oldVoters.unite(p.newVoters)).nodes())
-            item.voters.push_back({voter, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter),
-                                   isUnreachable(voter, p.leader, index)});
+    static ProposalItem tallyOf(const ProposalState& proposal, const TraceIndex& index) {
+        const QString title =
+            (proposal.isCommitted ? tr("%1 committed") : tr("%1 proposed")).arg(toQString(proposal.zxid));
+        const NodeSet voters =
+            proposal.newVoters.empty() ? index.membership().voters : proposal.oldVoters.unite(proposal.newVoters);
+
+        ProposalItem item{.txn = proposal.txn,
+                          .leader = proposal.leader,
+                          .title = proposal.closesSession ? tr("close session") : title,
+                          .ackCountText = ackCountLabel(proposal, index),
+                          .voters = {},
+                          .isCommitted = proposal.isCommitted};
+        for (const NodeId voter : voters.nodes())
+            item.voters.push_back({.id = voter,
+                                   .isLogged = proposal.loggedBy.contains(voter),
+                                   .isAcknowledged = proposal.durablyAckedBy().contains(voter),
+                                   .isUnreachable = isUnreachable(voter, proposal.leader, index)});
         return item;
     }
 };

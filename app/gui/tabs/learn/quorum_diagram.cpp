@@ -1,6 +1,7 @@
 #include "app/gui/tabs/learn/quorum_diagram.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/flat_style.h"
@@ -28,14 +29,18 @@ QuorumDiagram::QuorumDiagram(QWidget* parent) : QWidget(parent) {
 
 QList<QuorumRow> QuorumDiagram::zabQuorums(const model::TraceIndex& index) {
     const std::deque<model::Caption>& captions = index.captions().captions();
-    const auto last = [&captions](const auto& from, model::CaptionKind kind) {
-        return std::find_if(from, captions.rend(), [kind](const model::Caption& each) { return each.kind == kind; });
-    };
-    const auto election = last(captions.rbegin(), model::CaptionKind::LeaderElected);
+    const auto election = std::find_if(captions.rbegin(), captions.rend(),
+                                       std::mem_fn(&model::Caption::is<model::caption::LeaderElected>));
     if (election == captions.rend()) return {};
-    QList<QuorumRow> out{{tr("Voted for node %1").arg(toQString(election->node)), election->nodes}};
-    if (const auto commit = last(election, model::CaptionKind::Committed); commit != captions.rend())
-        out.prepend({tr("First ACKs for %1").arg(toQString(commit->event<trace::Committed>().zxid)), commit->nodes});
+    QList<QuorumRow> out{{tr("Voted for node %1").arg(toQString(election->record.node)),
+                          election->as<model::caption::LeaderElected>()->voters}};
+
+    const auto commit =
+        std::find_if(election, captions.rend(), std::mem_fn(&model::Caption::is<model::caption::Committed>));
+    if (commit != captions.rend()) {
+        const auto& e = commit->event<trace::Committed>();
+        out.prepend({tr("First ACKs for %1").arg(toQString(e.zxid)), NodeSet(e.acks)});
+    }
     return out;
 }
 

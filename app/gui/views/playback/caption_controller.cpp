@@ -39,8 +39,8 @@ constexpr int SameActionMs = 500;  ///< Responses to commands that were submitte
 /// Returns the recipe whose client the caption is about, or nullopt if there is none.
 std::optional<command::Recipe> recipeOf(const model::Caption& caption, const model::TraceIndex& index) {
     const model::RecipeTracker& recipes = index.shownState().recipes();
-    const model::RecipeClient* client =
-        caption.sessions.empty() ? nullptr : recipes.clientOf(*caption.sessions.begin());
+    const SessionId session = sessionOf(caption);
+    const model::RecipeClient* client = session ? recipes.clientOf(session) : nullptr;
     const auto nameIn = []<class E>(const E& event) {
         if constexpr (requires { event.client.index; }) return event.client;
         if constexpr (std::is_same_v<E, trace::FaultChanged>) return event.text;
@@ -433,7 +433,7 @@ std::optional<model::CaptionSubject> CaptionController::subjectToExplain() const
     if (!shown) return std::nullopt;
 
     // The captions guess the cause of an expiry from the injected faults. Real processes also have other faults.
-    const bool isRealExpiry = shown->isSessionExpired && m_index.extent().startUnixMs != 0;
+    const bool isRealExpiry = expiryOf(*shown) && m_index.extent().startUnixMs != 0;
     if (!isRealExpiry && displayedCause() != 0) return std::nullopt;
     return model::subjectOf(*shown, m_index.records());
 }

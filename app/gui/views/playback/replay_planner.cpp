@@ -345,7 +345,7 @@ private:
     bool hasOwnCaption(std::uint64_t seq) const {
         const model::Caption* caption = m_index.captions().unmergedCaptionAt(seq);
         if (!caption || caption->record.seq != seq) return false;
-        return caption->kind != model::CaptionKind::Committed || caption->recordCount == 1;
+        return !caption->is<model::caption::Committed>() || caption->recordCount == 1;
     }
 
     const model::TraceIndex& m_index;

@@ -64,11 +64,12 @@ const model::SlotProposal* RaftLogContent::entryOf(NodeId node, std::uint64_t in
 std::uint64_t RaftLogContent::subjectOf(const model::Caption& caption) const {
     const model::RaftState& raft = m_index.shownState().raft();
     const auto* changed = trace::as<trace::RoleChanged>(caption.record);
-    if (changed && changed->role == trace::Role::Leading) return raft.node(caption.node).noOpIndex;
+    if (changed && changed->role == trace::Role::Leading) return raft.node(caption.record.node).noOpIndex;
 
     // The caption of a rejection goes on to report how far the leader has repaired the log.
     const auto* sent = trace::as<trace::MessageSent>(caption.record);
-    if (sent && sent->kind == MessageKind::Rejected) return raft.node(sent->to).progressOf(caption.node).matchIndex;
+    if (sent && sent->kind == MessageKind::Rejected)
+        return raft.node(sent->to).progressOf(caption.record.node).matchIndex;
     return keyOf(caption.record);
 }
 

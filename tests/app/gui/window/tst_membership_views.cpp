@@ -27,7 +27,7 @@ private slots:
         Run& run = scene->run();
         QStringList titles;
         for (const Caption& caption : run.index.captions().captions()) {
-            if (caption.kind != CaptionKind::MembershipStep) continue;
+            if (!caption.is<caption::MembershipStep>()) continue;
             run.index.seekTo(run.index.captions().cursorFor(caption));
             titles << captionText(caption, run.index, run.clients.requests).title;
         }
@@ -41,7 +41,7 @@ private slots:
         Run& run = scene->run();
         std::vector<std::uint64_t> positions;
         for (const Caption& caption : run.index.captions().captions())
-            if (caption.kind == CaptionKind::MembershipStep)
+            if (caption.is<caption::MembershipStep>())
                 positions.insert(positions.end(), {caption.record.seq, caption.record.seq - 1});
         positions.push_back(run.index.records().lastSeq());
         std::set<std::uint64_t> seen;

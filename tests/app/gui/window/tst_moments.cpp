@@ -171,7 +171,7 @@ private slots:
         for (const char* text : {"client amy at 1", "client ben at 2", "client amy: create /hello a", "cut 1<->all",
                                  "client ben: set /hello b", "heal all"})
             ensemble.play(text, 2s);
-        QCOMPARE(std::ranges::count(ensemble.index.captions().captions(), CaptionKind::WriteLost, &Caption::kind), 0);
+        QCOMPARE(std::ranges::count_if(ensemble.index.captions().captions(), &Caption::is<caption::WriteLost>), 0);
         for (const char* text : {"cut 1<->all", "client amy: set /hello c", "client ben: set /hello d", "heal all"})
             ensemble.play(text, 2s);
         QCOMPARE(ensemble.caption(),

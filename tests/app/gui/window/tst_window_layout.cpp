@@ -244,7 +244,7 @@ private slots:
         for (auto stop = captions.nextCaptionCursor(0); stop; stop = captions.nextCaptionCursor(stop->recordSeq)) {
             scene->run().viewState.setCursor(stop);
             inspect(*scene);
-            if (captions.captionAt(stop->recordSeq)->kind == CaptionKind::Committed)
+            if (captions.captionAt(stop->recordSeq)->is<caption::Committed>())
                 QVERIFY(log.isVisible() && log.subjectColumn());
         }
 

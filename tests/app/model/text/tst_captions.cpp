@@ -80,7 +80,15 @@ struct Fixture {
         const CaptionText text = last();
         return text.title + u" | "_s + text.summary + u" | "_s + text.explanation;
     }
-    CaptionKind kind() { return captions().back().kind; }
+    template <class Kind>
+    bool lastIs() {
+        return captions().back().is<Kind>();
+    }
+    /// Returns the details of the last caption, which must be of this kind.
+    template <class Kind>
+    Kind details() {
+        return std::get<Kind>(captions().back().details);
+    }
 };
 
 trace::FaultChanged cut(int from, int to) {
@@ -99,7 +107,7 @@ private slots:
     void electionReasonIsGivenOnlyIfKnown() {
         Fixture f;
         f.startLooking(1, trace::TimerFired{trace::TimerKind::LeaderTimeout});
-        QCOMPARE(f.kind(), CaptionKind::ElectionStarted);
+        QVERIFY(f.lastIs<caption::ElectionStarted>());
         QCOMPARE(f.last().summary, u"It received nothing from node 3 for 2 s."_s);
         // The cause is a message, which does not reveal a reason. The caption must not invent one.
         f.startLooking(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
@@ -153,7 +161,7 @@ private slots:
         QFETCH(StepDownReason, why);
         Fixture f;
         f.startLooking(node, cause);
-        QCOMPARE(f.captions().back().reason, why);
+        QCOMPARE(f.details<caption::ElectionStarted>().reason, why);
     }
 
     void precedingConnectionCloseIsTheCause() {
@@ -164,7 +172,7 @@ private slots:
             f.add(1, trace::ConnectionClosed{n(peer), trace::Channel::Quorum, 7}, cause);
             f.add(1, trace::ServingStopped{}, cause);
             f.add(1, looking, cause);
-            return f.captions().back().reason;
+            return f.details<caption::ElectionStarted>().reason;
         };
         const trace::Event reset = trace::CommandIssued{};
         QCOMPARE(ended(3, nullptr), StepDownReason::ConnectionLost);
@@ -178,14 +186,14 @@ private slots:
         f.add(1, trace::ServingStarted{});
         const std::uint64_t reset = f.add(0, trace::CommandIssued{});
         f.add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::PreVote, {}, {}, {}}, reset);
-        QCOMPARE(f.captions().back().reason, StepDownReason::ConnectionLost);
+        QCOMPARE(f.details<caption::ElectionStarted>().reason, StepDownReason::ConnectionLost);
     }
 
     void reportsUnreachableElectedLeader() {
         Fixture f(false);
         f.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Discovery, n(3), {}, {}});
         f.add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
-        QCOMPARE(f.captions().back().reason, StepDownReason::ConnectionRefused);
+        QCOMPARE(f.details<caption::ElectionStarted>().reason, StepDownReason::ConnectionRefused);
         QVERIFY(f.last().summary.contains(u"is not accepting connections"_s));
     }
 
@@ -195,7 +203,7 @@ private slots:
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, last);
         f.add(3, trace::TxnLogged{txn, last});
         f.startLooking(3, trace::MessageReceived{1, n(1), trace::MessageKind::Request, trace::Channel::Quorum});
-        QCOMPARE(f.captions().back().reason, StepDownReason::ZxidRollover);
+        QCOMPARE(f.details<caption::ElectionStarted>().reason, StepDownReason::ZxidRollover);
         QVERIFY(f.last().summary.contains(u"ran out of zxids"_s));
     }
 
@@ -228,14 +236,17 @@ private slots:
         f.at = ms(12'000);
         // Nodes 1 and 2 have the first two of the four transactions; only the old leader has the others.
         f.add(2, trace::EpochEstablished{Epoch{2}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().uncommittedProposalCount, 1);
-        QCOMPARE(f.captions().back().droppedProposalCount, 2);
+        const auto outcome = [&] {
+            const auto [kept, dropped] = f.details<caption::EpochEstablished>().earlierProposals;
+            return std::pair(kept, dropped);
+        };
+        QCOMPARE(outcome(), std::pair(1, 2));
         QVERIFY(f.last().explanation.contains(u"This commits 1 pending write(s)"_s));
         QVERIFY(f.last().explanation.contains(u"2 pending write(s) not in the leader's log"_s));
         // The caption of the next epoch does not count these proposals again.
         f.at = ms(14'000);
         f.add(2, trace::EpochEstablished{Epoch{3}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().uncommittedProposalCount + f.captions().back().droppedProposalCount, 0);
+        QCOMPARE(outcome(), std::pair(0, 0));
     }
 
     void disconnectLeavesPendingWritesUnknown() {
@@ -248,8 +259,7 @@ private slots:
         f.add(1, trace::ClientDisconnected{ConnectionId{2}, {}, {}});
         QCOMPARE(f.captions().size(), before);
         f.add(1, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
-        QCOMPARE(f.kind(), CaptionKind::ResponsesLost);
-        QCOMPARE(f.captions().back().pendingWriteCount, 1);
+        QCOMPARE(f.details<caption::ResponsesLost>().pendingWriteCount, 1);
         QVERIFY(f.last().explanation.contains(u"Read the znode to check the outcome"_s));
         QVERIFY(!f.last().summary.contains(u"failed"_s));
     }
@@ -258,7 +268,7 @@ private slots:
         Fixture f;
         f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.add(1, trace::NodeKilled{1});
-        QCOMPARE(f.captions().back().pendingWriteCount, 1);
+        QCOMPARE(f.details<caption::Killed>().pendingWriteCount, 1);
         QVERIFY(f.last().summary.contains(u"the outcome is unknown"_s));
     }
 
@@ -269,7 +279,7 @@ private slots:
             f.add(0, trace::MessageDropped{f.add(3, f.b.message(1, kind, Z1, f.at)), reason});
         };
         drop(trace::MessageKind::Proposal, trace::DropReason::DroppedByCommand);
-        QCOMPARE(f.kind(), CaptionKind::MessageLost);
+        QVERIFY(!f.details<caption::MessageFault>().isDuplicate);
         QVERIFY(f.last().summary.startsWith(u"PROPOSAL was dropped on 3→1"_s));
         QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
         drop(trace::MessageKind::Notification, trace::DropReason::DroppedByCommand);
@@ -279,7 +289,7 @@ private slots:
         QCOMPARE(f.captions().size(), before);
         const auto sent = f.add(3, f.b.message(1, trace::MessageKind::Commit, Z1, f.at));
         f.add(3, trace::MessageDuplicated{sent, sent});
-        QCOMPARE(f.kind(), CaptionKind::MessageDuplicated);
+        QVERIFY(f.details<caption::MessageFault>().isDuplicate);
     }
 
     void reportsChangedVoteButNotInitialVote() {
@@ -291,7 +301,7 @@ private slots:
             f.add(id, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
             f.add(id, trace::VoteChanged{n(3), Z1, Epoch{1}, 1});
         }
-        QCOMPARE(f.kind(), CaptionKind::VotesChanged);
+        QVERIFY(f.lastIs<caption::VotesChanged>());
         QCOMPARE(f.last().title, u"Nodes 1 and 2 now vote for node 3"_s);
     }
 
@@ -340,16 +350,12 @@ private slots:
             f.add(3, trace::Proposed{txn, zxid});
             f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
         }
-        const auto& captions = f.captions();
-        const auto count = [&](CaptionKind kind) {
-            return std::count_if(captions.begin(), captions.end(), [&](const auto& c) { return c.kind == kind; });
-        };
-        QCOMPARE(count(CaptionKind::FirstProposal), 1);
-        QCOMPARE(count(CaptionKind::Committed), 1);
+        QCOMPARE(std::ranges::count_if(f.captions(), &Caption::is<caption::Proposed>), 1);
+        QCOMPARE(std::ranges::count_if(f.captions(), &Caption::is<caption::Committed>), 1);
         QVERIFY(f.last().title.startsWith(u"50 "_s));
         // The caption covers 50 commits and is attached to the record of the last one.
         QCOMPARE(f.captions().back().record.at.us, f.at.us);
-        QCOMPARE(f.index.captions().captionAt(f.captions().back().record.seq - 1)->kind, CaptionKind::FirstProposal);
+        QVERIFY(f.index.captions().captionAt(f.captions().back().record.seq - 1)->is<caption::Proposed>());
     }
 
     void splitsLongBurstIntoSeveralCaptions() {
@@ -360,9 +366,7 @@ private slots:
             f.at = ms(10'000 + 100 * i);
             f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
         }
-        const auto pieces = std::count_if(f.captions().begin(), f.captions().end(),
-                                          [](const auto& c) { return c.kind == CaptionKind::Committed; });
-        QCOMPARE(pieces, 4);
+        QCOMPARE(std::ranges::count_if(f.captions(), &Caption::is<caption::Committed>), 4);
     }
 
     void commitRequiresQuorumOfAcks() {
@@ -441,12 +445,12 @@ private slots:
             f.add(0, cut(3, id));
             f.add(0, cut(id, 3));
         }
-        QCOMPARE(f.captions().back().links.size(), std::size_t{4});
+        QCOMPARE(f.details<caption::LinksCut>().links.size(), std::size_t{4});
         QCOMPARE(f.last().title, u"Node 3 is isolated from 1 and 2"_s);
         QCOMPARE(f.last().explanation, u"The leader, node 3, has no working link to a voter. Writes cannot commit."_s);
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        QCOMPARE(f.kind(), CaptionKind::ProposalWithoutQuorum);
+        QVERIFY(!f.details<caption::Proposed>().reachesQuorum);
         QVERIFY(f.last().explanation.contains(u"may still be committed later"_s));
         QVERIFY(!f.last().explanation.contains(u"lost"_s));
     }
@@ -573,7 +577,7 @@ private slots:
                          {seq + 1, f.at, seq, n(1), trace::NodeKilled{1}}};
         batch.endTime = f.at;
         f.index.append(batch);
-        QCOMPARE(f.index.captions().captions().back().kind, CaptionKind::DiskCrash);
+        QVERIFY(f.index.captions().captions().back().is<caption::DiskCrash>());
     }
 
     void eachDiskFaultHasDistinctTitle() {
@@ -589,7 +593,7 @@ private slots:
         QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
         f.at = f.at + ms(1000);
         f.add(1, trace::FaultChanged{FaultKind::Disk, false, NodeId{1}});
-        QCOMPARE(f.kind(), CaptionKind::FaultCleared);
+        QVERIFY(f.lastIs<caption::FaultCleared>());
     }
 
     void expiryIsTimeoutBasedAndClosesInOneTransaction() {
@@ -633,7 +637,7 @@ private slots:
         QCOMPARE(f.last().summary, u"This deleted 1 ephemeral znode(s): /lock."_s);
         QCOMPARE(f.last().explanation, why);
         for (const Caption& caption : f.captions())
-            if (caption.isSessionExpired) QCOMPARE(causeSeqOf(caption, f.index.captions(), f.index.records()), cause);
+            if (expiryOf(caption)) QCOMPARE(causeSeqOf(caption, f.index.captions(), f.index.records()), cause);
     }
 
     /// If the user expires a session, the caption names the command and links to it.
@@ -668,26 +672,25 @@ private slots:
 
     void reportsStartAndEndOfSlowdownFaults() {
         Fixture f;
-        const auto check = [&](int node, const trace::Event& event, CaptionKind kind) {
+        const auto check = [&]<class Kind>(int node, const trace::Event& event, Kind) {
             f.at = f.at + ms(1000);
             f.add(node, event);
-            QCOMPARE(f.kind(), kind);
+            QVERIFY(f.lastIs<Kind>());
             QVERIFY(!f.last().summary.isEmpty());
         };
-        check(0, trace::FaultChanged{FaultKind::Hold, true, n(1), n(2)}, CaptionKind::HoldStarted);
-        check(0, trace::FaultChanged{FaultKind::Hold, false, n(1), n(2)}, CaptionKind::HoldEnded);
-        check(0, trace::FaultChanged{FaultKind::Clog, true, n(1), n(2), ms(99'000).us}, CaptionKind::FaultInjected);
-        check(0, trace::FaultChanged{FaultKind::Delay, false, n(1), n(2), 0}, CaptionKind::FaultCleared);
-        check(1, trace::FaultChanged{FaultKind::Slow, true, NodeId{1}, {}, ms(5).us}, CaptionKind::FaultInjected);
-        check(1, trace::FaultChanged{FaultKind::Slow, false, NodeId{1}, {}, 0}, CaptionKind::FaultCleared);
-        check(1, trace::FaultChanged{FaultKind::Clock, true, NodeId{1}, {}, ms(5).us, 1000},
-              CaptionKind::FaultInjected);
+        check(0, trace::FaultChanged{FaultKind::Hold, true, n(1), n(2)}, caption::HoldStarted());
+        check(0, trace::FaultChanged{FaultKind::Hold, false, n(1), n(2)}, caption::HoldEnded());
+        check(0, trace::FaultChanged{FaultKind::Clog, true, n(1), n(2), ms(99'000).us}, caption::FaultInjected());
+        check(0, trace::FaultChanged{FaultKind::Delay, false, n(1), n(2), 0}, caption::FaultCleared());
+        check(1, trace::FaultChanged{FaultKind::Slow, true, NodeId{1}, {}, ms(5).us}, caption::FaultInjected());
+        check(1, trace::FaultChanged{FaultKind::Slow, false, NodeId{1}, {}, 0}, caption::FaultCleared());
+        check(1, trace::FaultChanged{FaultKind::Clock, true, NodeId{1}, {}, ms(5).us, 1000}, caption::FaultInjected());
         QVERIFY(f.last().explanation.contains(u"do not depend on clocks"_s));
-        check(1, trace::FaultChanged{FaultKind::Clock, false, NodeId{1}, {}, 0, 1000}, CaptionKind::FaultCleared);
-        check(1, trace::FaultChanged{FaultKind::Timers, true, NodeId{1}}, CaptionKind::FaultInjected);
+        check(1, trace::FaultChanged{FaultKind::Clock, false, NodeId{1}, {}, 0, 1000}, caption::FaultCleared());
+        check(1, trace::FaultChanged{FaultKind::Timers, true, NodeId{1}}, caption::FaultInjected());
         QVERIFY(f.last().title.contains(u"timers are paused"_s));
-        check(1, trace::FaultChanged{FaultKind::Timers, false, NodeId{1}}, CaptionKind::FaultCleared);
-        check(1, trace::ReadOnlyChanged{true, Z1}, CaptionKind::ReadOnly);
+        check(1, trace::FaultChanged{FaultKind::Timers, false, NodeId{1}}, caption::FaultCleared());
+        check(1, trace::ReadOnlyChanged{true, Z1}, caption::ReadOnly());
         QVERIFY(f.last().explanation.contains(u"uncommitted data"_s));
     }
 
@@ -699,10 +702,10 @@ private slots:
         f.add(1, trace::NodeStarted{2});
         const auto& captions = f.captions();
         const std::uint64_t last = captions.back().record.seq;
-        QCOMPARE(log.captionAt(last)->kind, CaptionKind::Restarted);
-        QCOMPARE(log.captionAt(last - 1)->kind, CaptionKind::Killed);
-        QCOMPARE(log.captionAt(log.previousCaptionCursor(last)->recordSeq)->kind, CaptionKind::Killed);
-        QCOMPARE(log.captionAt(log.nextCaptionCursor(last - 1)->recordSeq)->kind, CaptionKind::Restarted);
+        QVERIFY(log.captionAt(last)->is<caption::Restarted>());
+        QVERIFY(log.captionAt(last - 1)->is<caption::Killed>());
+        QVERIFY(log.captionAt(log.previousCaptionCursor(last)->recordSeq)->is<caption::Killed>());
+        QVERIFY(log.captionAt(log.nextCaptionCursor(last - 1)->recordSeq)->is<caption::Restarted>());
         QVERIFY(!log.nextCaptionCursor(last));
         QVERIFY(!log.captionAt(0));
         QVERIFY(!log.previousCaptionCursor(captions.front().record.seq));

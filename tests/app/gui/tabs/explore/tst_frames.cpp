@@ -134,56 +134,52 @@ QString checkSlots(const TraceIndex& index, const TopologyScene& scene) {
 bool isCaptionTrue(const Caption& caption, const TraceIndex& index, const TxnLogIndex& logIndex,
                    const TopologyScene& scene) {
     const auto card = [&scene](NodeId id) { return *std::ranges::find(scene.nodes, id, &NodeItem::id); };
-    const auto all = [&](auto claim) {
-        return std::ranges::all_of(caption.nodes.nodes(), [&](NodeId id) { return card(id).alive && claim(card(id)); });
+    const auto all = [&](NodeSet nodes, auto claim) {
+        return std::ranges::all_of(nodes.nodes(), [&](NodeId id) { return card(id).alive && claim(card(id)); });
     };
     const auto isCommitted = [&](Zxid zxid) {
-        if (index.shownState().slotLog()) return zxid <= index.node(caption.node).tree.lastZxid();
+        if (index.shownState().slotLog()) return zxid <= index.node(caption.record.node).tree.lastZxid();
         const LogSnapshot log(index, logIndex);
         for (std::size_t row = 0; row < logIndex.replicas().size(); ++row)
             for (const trace::TxnRef txn : logIndex.columns())
-                if (log.node(row).id == caption.node && index.tables().zxid(txn) == zxid &&
+                if (log.node(row).id == caption.record.node && index.tables().zxid(txn) == zxid &&
                     log.cellState(row, txn) == CellState::Committed)
                     return true;
         return false;
     };
-    switch (caption.kind) {
-        case CaptionKind::ElectionStarted:
-            return all([](const NodeItem& node) { return node.role == Role::Looking; });
-        case CaptionKind::VotesChanged:
-        case CaptionKind::LeaderFound:
-            return all([&](const NodeItem& node) {
-                const NodeState& state = index.node(node.id);
-                return (node.role == Role::Looking ? state.zab.vote.leader : state.leader) == caption.otherNode;
-            });
-        case CaptionKind::LeaderElected:
-        case CaptionKind::EpochEstablished:
-            return card(caption.node).role == Role::Leading;
-        case CaptionKind::SyncChosen:
-            return all([&index](const NodeItem& node) { return !index.node(node.id).isServing; });
-        case CaptionKind::LearnersJoined:
-            return all(
-                [](const NodeItem& node) { return node.role == Role::Following || node.role == Role::Observing; });
-        case CaptionKind::FirstProposal:
-        case CaptionKind::ProposalWithoutQuorum:
-            if (const auto* proposed = trace::as<trace::SlotProposed>(caption.record))
-                return !isCommitted(Zxid{proposed->slot});
-            return !isCommitted(caption.event<trace::Proposed>().zxid);
-        case CaptionKind::SlotStep: {
-            const auto* changed = trace::as<trace::RoleChanged>(caption.record);
-            return !changed || card(caption.node).role == changed->role;
-        }
-        case CaptionKind::Committed:
-            return isCommitted(caption.event<trace::Committed>().zxid);
-        case CaptionKind::Killed:
-        case CaptionKind::Restarted:
-            return card(caption.node).alive == (caption.kind == CaptionKind::Restarted);
-        case CaptionKind::Frozen:
-        case CaptionKind::Thawed:
-            return card(caption.node).frozen == (caption.kind == CaptionKind::Frozen);
-        default:
-            return true;
+    const auto allSupport = [&](NodeId leader) {
+        return all(caption.nodes, [&](const NodeItem& node) {
+            const NodeState& state = index.node(node.id);
+            return (node.role == Role::Looking ? state.zab.vote.leader : state.leader) == leader;
+        });
+    };
+
+    if (caption.is<caption::ElectionStarted>())
+        return all(caption.nodes, [](const NodeItem& node) { return node.role == Role::Looking; });
+    if (const auto* votes = caption.as<caption::VotesChanged>()) return allSupport(votes->candidate);
+    if (const auto* found = caption.as<caption::LeaderFound>()) return allSupport(found->leader);
+    if (caption.is<caption::LeaderElected, caption::EpochEstablished>())
+        return card(caption.record.node).role == Role::Leading;
+    if (const auto* sync = caption.as<caption::SyncChosen>())
+        return all(sync->learners, [&index](const NodeItem& node) { return !index.node(node.id).isServing; });
+    if (caption.is<caption::LearnersJoined>())
+        return all(caption.nodes,
+                   [](const NodeItem& node) { return node.role == Role::Following || node.role == Role::Observing; });
+
+    if (const auto* proposed = trace::as<trace::SlotProposed>(caption.record))
+        return !isCommitted(Zxid{proposed->slot});
+    if (caption.is<caption::Proposed>()) return !isCommitted(caption.event<trace::Proposed>().zxid);
+    if (caption.is<caption::Committed>()) return isCommitted(caption.event<trace::Committed>().zxid);
+    if (caption.is<caption::SlotStep>()) {
+        const auto* changed = trace::as<trace::RoleChanged>(caption.record);
+        return !changed || card(caption.record.node).role == changed->role;
     }
+
+    if (caption.is<caption::Killed, caption::Restarted>())
+        return card(caption.record.node).alive == caption.is<caption::Restarted>();
+    if (caption.is<caption::Frozen, caption::Thawed>())
+        return card(caption.record.node).frozen == caption.is<caption::Frozen>();
+    return true;
 }
 
 /// Places the labels of successive frames, as TopologyCanvas does.

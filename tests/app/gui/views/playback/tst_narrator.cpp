@@ -45,55 +45,54 @@ bool all(NodeSet nodes, const ClusterState& state, const std::function<bool(cons
 
 /// Returns true if caption `c` matches `p`, the cluster state immediately after the caption's record.
 bool holds(const Caption& c, const ClusterState& p, const Membership& membership) {
-    const NodeState* node = c.node ? &p.node(c.node) : nullptr;
+    const NodeState node = c.record.node ? p.node(c.record.node) : NodeState();
     const auto cut = [&](const Link& link) { return p.cutLinks().contains(link); };
-    switch (c.kind) {
-        case CaptionKind::ElectionStarted:
+    const auto isCommitted = [&] {
+        const auto& e = c.event<trace::Committed>();
+        if (p.slotLog()) return p.slotLog()->node(node.id).lastExecutedSlot == e.zxid.value;
+        const ProposalState* proposal = proposalOf(e.txn, p);
+        return proposal && proposal->isCommitted;
+    };
+    const overload isTrue{
+        [&](const caption::ElectionStarted&) {
             return all(c.nodes, p, [](const NodeState& n) { return n.isAlive && n.role == trace::Role::Looking; });
-        case CaptionKind::VotesChanged:
-            return all(c.nodes, p, [&](const NodeState& n) { return n.zab.vote.leader == c.otherNode; });
-        case CaptionKind::LeaderElected:
-            return node->role == trace::Role::Leading && !node->isServing;
-        case CaptionKind::EpochEstablished:
-            return c.hasQuorum == membership.isQuorum(c.nodes) && node->role == trace::Role::Leading;
-        case CaptionKind::LearnersJoined:
-            return all(c.nodes, p, [&](const NodeState& n) { return n.isServing && n.leader == c.otherNode; });
-        case CaptionKind::FirstProposal:
-        case CaptionKind::ProposalWithoutQuorum: {
-            const bool linked = membership.isQuorum(reachableVoters(c.node, p));
-            if (linked != (c.kind == CaptionKind::FirstProposal)) return false;
-            if (p.slotLog()) return c.event<trace::SlotProposed>().slot > p.slotLog()->node(c.node).lastExecutedSlot;
-            const ProposalState* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
+        },
+        [&](const caption::VotesChanged& votes) {
+            return all(c.nodes, p, [&](const NodeState& n) { return n.zab.vote.leader == votes.candidate; });
+        },
+        [&](const caption::LeaderElected&) { return node.role == trace::Role::Leading && !node.isServing; },
+        [&](const caption::EpochEstablished& epoch) {
+            return epoch.hasQuorum == membership.isQuorum(epoch.ackedBy) && node.role == trace::Role::Leading;
+        },
+        [&](const caption::LearnersJoined& joined) {
+            return all(c.nodes, p, [&](const NodeState& n) { return n.isServing && n.leader == joined.leader; });
+        },
+        [&](const caption::Proposed& proposed) {
+            if (proposed.reachesQuorum != membership.isQuorum(reachableVoters(node.id, p))) return false;
+            if (p.slotLog()) return c.event<trace::SlotProposed>().slot > p.slotLog()->node(node.id).lastExecutedSlot;
+            const ProposalState* proposal = proposalOf(c.event<trace::Proposed>().txn, p);
             return proposal && !proposal->isCommitted;
-        }
-        case CaptionKind::Committed:
-        case CaptionKind::SessionClosed: {
-            if (p.slotLog())
-                return p.slotLog()->node(c.node).lastExecutedSlot == c.event<trace::Committed>().zxid.value;
-            const ProposalState* proposal = proposalOf(std::get<trace::Committed>(c.record.event).txn, p);
-            return proposal && proposal->isCommitted && c.hasQuorum == membership.isQuorum(c.nodes);
-        }
-        case CaptionKind::SessionExpired:
-            return node->role == trace::Role::Leading;
-        case CaptionKind::Killed:
-            return !node->isAlive;
-        case CaptionKind::Restarted:
-            return node->isAlive && !node->isServing;
-        case CaptionKind::Frozen:
-            return node->isFrozen;
-        case CaptionKind::Thawed:
-            return !node->isFrozen;
-        case CaptionKind::LinksCut:
-            return std::all_of(c.links.begin(), c.links.end(), cut);
-        case CaptionKind::LinksHealed:
-            return std::none_of(c.links.begin(), c.links.end(), cut) && c.hasQuorum == p.cutLinks().empty();
-        case CaptionKind::FaultInjected: {
+        },
+        [&](const caption::Committed& commit) {
+            return isCommitted() && (p.slotLog() || commit.hasQuorum == membership.isQuorum(commit.ackedBy));
+        },
+        [&](const caption::SessionClosed&) { return isCommitted(); },
+        [&](const caption::SessionExpired&) { return node.role == trace::Role::Leading; },
+        [&](const caption::Killed&) { return !node.isAlive; },
+        [&](const caption::Restarted&) { return node.isAlive && !node.isServing; },
+        [&](const caption::Frozen&) { return node.isFrozen; },
+        [&](const caption::Thawed&) { return !node.isFrozen; },
+        [&](const caption::LinksCut& fault) { return std::ranges::all_of(fault.links, cut); },
+        [&](const caption::LinksHealed& healed) {
+            return std::ranges::none_of(healed.links, cut) && healed.areAllLinksHealed == p.cutLinks().empty();
+        },
+        [&](const caption::FaultInjected&) {
             const auto& fault = c.event<trace::FaultChanged>();
             return p.faults().has(fault.kind, fault.from, fault.to);
-        }
-        default:
-            return true;
-    }
+        },
+        [](const auto&) { return true; },
+    };
+    return std::visit(isTrue, c.details);
 }
 
 /// Returns the reason that the replica recorded in the trace for starting an election. Returns StepDownReason::Unknown
@@ -121,18 +120,21 @@ StepDownReason notedReason(const Caption& c, const TraceIndex& index) {
 /// Returns true if the caption gives the reason that the replica recorded. The caption may omit the reason if the
 /// connection broke while the replica was handling a message.
 bool reasonHolds(const Caption& c, const TraceIndex& index) {
+    const auto* election = c.as<caption::ElectionStarted>();
+    if (!election) return true;
+
     if (index.shownState().slotLog()) {  // A Multi-Paxos replica records no reason.
         const auto* fired =
             trace::as<trace::TimerFired>(index.records().at(std::max<std::uint64_t>(c.record.cause, 1)));
-        if (c.reason == StepDownReason::ConnectionLost) return !index.node(c.otherNode).isAlive;
-        if (c.reason == StepDownReason::LeaderTimeout) return fired && fired->timer == TimerKind::Election;
-        return c.reason ==
-               (c.previousRole == trace::Role::Leading ? StepDownReason::QuorumLost : StepDownReason::Unknown);
+        if (election->reason == StepDownReason::ConnectionLost) return !index.node(election->previousLeader).isAlive;
+        if (election->reason == StepDownReason::LeaderTimeout) return fired && fired->timer == TimerKind::Election;
+        return election->reason ==
+               (election->previousRole == trace::Role::Leading ? StepDownReason::QuorumLost : StepDownReason::Unknown);
     }
     const StepDownReason noted = notedReason(c, index);
-    if (c.reason == noted) return true;
+    if (election->reason == noted) return true;
     const bool inPacket = c.record.cause != 0 && trace::as<trace::MessageReceived>(index.records().at(c.record.cause));
-    return c.reason == StepDownReason::Unknown && noted == StepDownReason::ConnectionLost && inPacket;
+    return election->reason == StepDownReason::Unknown && noted == StepDownReason::ConnectionLost && inPacket;
 }
 
 /// A narrator over a run in which node 1 is killed at 1 s and restarted at 11 s.
@@ -197,8 +199,7 @@ private slots:
                 const QString whole = text.title + u" | "_s + text.summary + u" | "_s + text.explanation;
                 const QString context = u"#%1 at %2: %3"_s.arg(previous).arg(caption.record.at.ms()).arg(whole);
                 QVERIFY2(holds(caption, index.shownState(), index.membership()), qPrintable(context));
-                QVERIFY2(caption.kind != CaptionKind::ElectionStarted || reasonHolds(caption, index),
-                         qPrintable(context));
+                QVERIFY2(reasonHolds(caption, index), qPrintable(context));
                 QVERIFY2(!text.title.isEmpty() && !text.summary.isEmpty(), qPrintable(context));
                 QVERIFY2(!Unfilled.match(whole).hasMatch(), qPrintable(context));
             }
@@ -436,8 +437,8 @@ private slots:
         const CaptionLog& log = ensemble.index.captions();
         int captionCount = 0;
         for (const Caption& each : log.captions()) {
-            const bool isCommitted = each.kind == CaptionKind::Committed;
-            if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
+            const bool isCommitted = each.is<caption::Committed>();
+            if (!isCommitted && !each.is<caption::Proposed>()) continue;
             ++captionCount;
             const Cursor moment = log.cursorFor(each);
             ensemble.index.seekToRecord(moment.recordSeq);

@@ -95,7 +95,7 @@ private slots:
             ensemble.pass(1s);
             ensemble.writer.writeNextValue();
             ensemble.pass(1s);
-            QCOMPARE(std::ranges::count(ensemble.index.captions().captions(), CaptionKind::WatchFired, &Caption::kind),
+            QCOMPARE(std::ranges::count_if(ensemble.index.captions().captions(), &Caption::is<caption::WatchFired>),
                      fired);
         }
     }
