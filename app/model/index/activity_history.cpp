@@ -7,12 +7,12 @@ namespace qs::model {
 
 namespace {
 
-ServiceState serviceOf(const analysis::NodeSpan& node, bool readOnly, Protocol protocol) {
+ServiceState serviceOf(const analysis::NodeSpan& node, bool isReadOnly, Protocol protocol) {
     if (!node.isAlive) return ServiceState::Down;
     if (node.isFrozen) return ServiceState::Frozen;
     // A proposer, acceptor or learner needs no leader to respond.
     if (node.isServing || traitsOf(protocol).hasRoles) return ServiceState::Serving;
-    return readOnly ? ServiceState::ReadOnly : ServiceState::NotServing;
+    return isReadOnly ? ServiceState::ReadOnly : ServiceState::NotServing;
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ void ActivityHistory::restore(const trace::Checkpoint& checkpoint) {
         if (NodeActivity* node = findNode(id))
             node->appliedPosition =
                 m_records->positionOf(log.lastAppliedTxn ? log.lastAppliedTxn : log.lastCommittedTxn);
-        m_decided = std::max(m_decided, m_records->positionOf(log.lastCommittedTxn));
+        m_committedPosition = std::max(m_committedPosition, m_records->positionOf(log.lastCommittedTxn));
     }
     setLags(m_begin);
 
@@ -67,17 +67,17 @@ void ActivityHistory::restore(const trace::Checkpoint& checkpoint) {
 }
 
 void ActivityHistory::advance(VirtualTime time) {
-    if (time < m_second + TimeSeries::OneSecond) return;
+    if (time < m_secondStart + TimeSeries::OneSecond) return;
 
     if (!m_latencies.empty()) {
         std::ranges::sort(m_latencies);
         const auto percentile = [this](std::size_t percent) {
             return m_latencies[(m_latencies.size() * percent - 1) / 100];
         };
-        m_writeLatency.add(m_second, {percentile(50), percentile(99), m_latencies.back()});
+        m_writeLatency.add(m_secondStart, {percentile(50), percentile(99), m_latencies.back()});
         m_latencies.clear();
     }
-    m_second = VirtualTime{time.us - time.us % TimeSeries::OneSecond.us};
+    m_secondStart = VirtualTime{time.us - time.us % TimeSeries::OneSecond.us};
 }
 
 // --- Nodes and faults ----------------------------------------------------------------------------------------------
@@ -138,7 +138,7 @@ void ActivityHistory::applyToBands(const trace::Record& r) {
 // --- Queues --------------------------------------------------------------------------------------------------------
 
 void ActivityHistory::applyToQueues(const trace::Record& r) {
-    const auto ended = [&](std::uint64_t sent) {
+    const auto endFlight = [&](std::uint64_t sent) {
         const auto it = m_before->inFlightMessages().find(sent);
         if (it == m_before->inFlightMessages().end() || trace::isHeartbeat(it->second.message.kind)) return;
         adjustInFlight(r.at, it->second.message.to, -1);
@@ -147,9 +147,9 @@ void ActivityHistory::applyToQueues(const trace::Record& r) {
     if (const auto* sent = trace::as<trace::MessageSent>(r)) {
         if (!trace::isHeartbeat(sent->kind)) adjustInFlight(r.at, sent->to, 1);
     } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
-        ended(received->sent);
+        endFlight(received->sent);
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
-        ended(dropped->sent);
+        endFlight(dropped->sent);
     } else if (trace::as<trace::Proposed>(r) || trace::as<trace::SlotProposed>(r)) {
         setPending(r.at, r.node, m_pendingByLeader[r.node] + 1);
     } else if (trace::as<trace::Committed>(r)) {
@@ -175,8 +175,8 @@ void ActivityHistory::setPending(VirtualTime at, NodeId leader, int count) {
 // --- Lag -----------------------------------------------------------------------------------------------------------
 
 void ActivityHistory::applyToLags(const trace::Record& r) {
-    const auto decided = [&](trace::TxnRef txn) {
-        m_decided = std::max(m_decided, m_records->positionOf(txn));
+    const auto setCommitted = [&](trace::TxnRef txn) {
+        m_committedPosition = std::max(m_committedPosition, m_records->positionOf(txn));
         setLags(r.at);
     };
     const auto setApplied = [&](trace::TxnRef txn) {
@@ -184,8 +184,8 @@ void ActivityHistory::applyToLags(const trace::Record& r) {
         setLags(r.at);
     };
 
-    if (const auto* committed = trace::as<trace::Committed>(r)) decided(committed->txn);
-    if (const auto* established = trace::as<trace::EpochEstablished>(r)) decided(established->txn);
+    if (const auto* committed = trace::as<trace::Committed>(r)) setCommitted(committed->txn);
+    if (const auto* established = trace::as<trace::EpochEstablished>(r)) setCommitted(established->txn);
     if (const auto* applied = trace::as<trace::Applied>(r)) setApplied(applied->txn);
     if (const auto* reset = trace::as<trace::TreeReset>(r)) setApplied(reset->txn);
 }
@@ -194,7 +194,7 @@ void ActivityHistory::setLags(VirtualTime at) {
     for (auto& [id, node] : m_nodes) {
         // The difference can be negative, because a replica may have applied transactions from its log that no leader
         // has committed yet.
-        const auto missing = static_cast<double>(m_decided - node.appliedPosition);
+        const auto missing = static_cast<double>(m_committedPosition - node.appliedPosition);
         if (!node.isRemoved) node.lag.add(at, std::max(missing, 0.0));
     }
 }

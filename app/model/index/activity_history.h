@@ -80,9 +80,9 @@ private:
     BandList<FaultKind> m_faults;
     BandList<ServiceState> m_outages;
 
-    std::int64_t m_decided = 0;  ///< The position of the last committed transaction.
+    std::int64_t m_committedPosition = 0;  ///< The position of the last committed transaction.
     std::map<NodeId, int> m_pendingByLeader;
-    VirtualTime m_second;                  ///< The start of the current second.
+    VirtualTime m_secondStart;             ///< The start of the current second.
     std::vector<VirtualTime> m_latencies;  ///< Those of the writes that have completed in the current second.
 };
 

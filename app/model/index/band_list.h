@@ -37,13 +37,16 @@ public:
     void open(const Key& key, VirtualTime at, VirtualTime end = VirtualTime::never()) {
         m_open.try_emplace(key, Band<Kind>{key, at, end});
     }
+
     void close(const Key& key, VirtualTime at) {
         const auto it = m_open.find(key);
         if (it == m_open.end()) return;
+
         Band<Kind> band = it->second;
         m_open.erase(it);
         band.end = std::min(band.end, at);
         if (band.end <= band.begin) return;
+
         m_closed.push_back(band);
         if (m_closed.size() > MaxClosedBands) compact(at);
     }
@@ -54,10 +57,11 @@ public:
         const auto append = [&](const Band<Kind>& band) {
             if (band.begin < to && band.end > from) out.push_back(band);
         };
-        std::for_each(m_closed.begin(), m_closed.end(), append);
+        std::ranges::for_each(m_closed, append);
         for (const auto& [key, band] : m_open)
             append(band);
-        std::stable_sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
+
+        std::ranges::stable_sort(out, {}, &Band<Kind>::begin);
         return out;
     }
 
@@ -72,17 +76,19 @@ private:
             m_gap = VirtualTime{m_gap.us * 2};
         }
     }
+
     void mergeNearby(VirtualTime now) {
         std::vector<Band<Kind>> kept;
-        std::map<Key, std::size_t> last;
+        std::map<Key, std::size_t> last;  // The position of each key's latest band in `kept`.
         for (const Band<Kind>& band : m_closed) {
             const auto it = last.find(band.key);
-            const bool close =
-                it != last.end() && band.end + RecentWindow < now && band.begin - kept[it->second].end <= m_gap;
-            if (close) {
+            const bool isOld = band.end + RecentWindow < now;
+            const bool isNearby = it != last.end() && band.begin - kept[it->second].end <= m_gap;
+            if (isOld && isNearby) {
                 kept[it->second].end = band.end;
                 continue;
             }
+
             last[band.key] = kept.size();
             kept.push_back(band);
         }

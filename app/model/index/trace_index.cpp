@@ -17,8 +17,8 @@ TraceIndex::TraceIndex(const trace::EnsembleSettings& settings, QObject* parent)
     : QObject(parent),
       m_settings(settings),
       m_records(settings.paxosRules),
-      m_histories(settings.firstSequenceNumber),
-      m_live(settings, tables(), m_histories),
+      m_treeCache(settings.firstSequenceNumber),
+      m_live(settings, tables(), m_treeCache),
       m_seeker(m_records, m_live),
       m_intervals(m_records, settings.membership),
       m_clients(tables()),
@@ -50,6 +50,7 @@ void TraceIndex::applyUpdate(const HistoryUpdate& update) {
         m_seeker.seekAgain();
         m_hasJumped = true;
     }
+
     if (!update.checkpoint) return;
     m_hasJumped = true;
     emit restarted();
@@ -71,8 +72,8 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
     const Membership& members = m_settings.membership;
     m_records = RecordStore(m_settings.paxosRules, checkpoint);
     m_records.append(batch);
-    m_histories = DataTreeCache(m_settings.firstSequenceNumber);
-    m_live = ClusterState(m_settings, tables(), m_histories);
+    m_treeCache = DataTreeCache(m_settings.firstSequenceNumber);
+    m_live = ClusterState(m_settings, tables(), m_treeCache);
     m_intervals = IntervalIndex(m_records, members);
     m_clients = analysis::ClientIndex(tables());
     m_captions = CaptionLog(m_records, m_clients, m_live);
@@ -90,6 +91,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
         const bool hasKeptState = projection == m_activity.get() && isContinuous;
         if (checkpoint.lastSeq != 0 && !hasKeptState) projection->restore(checkpoint);
     }
+
     if (!isContinuous) {
         m_appliedAfter = checkpoint.lastSeq;
         m_appliedUpTo = checkpoint.lastSeq;
@@ -120,7 +122,7 @@ void TraceIndex::applyRecordsOf(const trace::Batch& batch) {
 
     for (const trace::Violation& violation : batch.violations)
         if (m_violations.size() < MaxViolations) m_violations.push_back(violation);
-    if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
+    if (!batch.checkerStatuses.empty()) m_checkerStatuses = batch.checkerStatuses;
 }
 
 void TraceIndex::seekTo(const Cursor& cursor) {

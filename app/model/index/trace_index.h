@@ -78,11 +78,11 @@ public:
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return shownState().clients(); }
     NodeId leader() const { return shownState().leader(); }
     /// Returns the data tree after transaction `txn`.
-    tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.treeAfter(txn, tables()); }
+    tree::Tree treeAfter(trace::TxnRef txn) const { return m_treeCache.treeAfter(txn, tables()); }
 
     /// These functions return the latest invariant statuses and violations, even while the cursor points to a past
     /// time.
-    const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checks; }
+    const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checkerStatuses; }
     const std::vector<trace::Violation>& violations() const { return m_violations; }
     const IntervalIndex& intervals() const { return m_intervals; }
     const analysis::ClientIndex& clientIndex() const { return m_clients; }
@@ -114,7 +114,7 @@ private:
     Membership m_notifiedMembership = m_settings.membership;
     RecordStore m_records;
     /// Caches reconstructed data trees. It is mutable because caching has no observable effect.
-    mutable DataTreeCache m_histories;
+    mutable DataTreeCache m_treeCache;
     ClusterState m_live;
     StateSeeker m_seeker;
     bool m_hasJumped = false;  ///< Whether notifyUpdated() must emit cursorChanged().
@@ -130,7 +130,7 @@ private:
     /// The projections, in the order in which they receive a record. While a projection handles a record, the earlier
     /// projections have already applied it and the later ones have not.
     std::vector<analysis::Projection*> m_projections;
-    std::vector<trace::CheckerStatus> m_checks;
+    std::vector<trace::CheckerStatus> m_checkerStatuses;
     std::vector<trace::Violation> m_violations;
 };
 

@@ -17,19 +17,19 @@ class RecipeCaptions {
 public:
     static CaptionText format(const trace::ClientLockChanged& e, const QString& client, bool hasExpired,
                               TxnNotation notation) {
+        const QString token = txnIdText(e.token, notation);
         if (hasExpired)
-            return {
-                (e.recipe == command::Recipe::Election ? tr("%1 believes it is the leader", "a client")
-                                                       : tr("%1 believes it holds the lock", "a client"))
-                    .arg(client),
-                tr("Its session expired while the response was in flight, so its znode is gone."),
-                tr("Its writes can be stopped only by checking fencing token %1.").arg(txnIdText(e.token, notation))};
+            return {(e.recipe == command::Recipe::Election ? tr("%1 believes it is the leader", "a client")
+                                                           : tr("%1 believes it holds the lock", "a client"))
+                        .arg(client),
+                    tr("Its session expired while the response was in flight, so its znode is gone."),
+                    tr("Its writes can be stopped only by checking fencing token %1.").arg(token)};
+
+        const QString what = tr("Its znode has the lowest sequence number. Its token is %1.").arg(token);
         if (e.recipe == command::Recipe::Election)
-            return {tr("%1 is the leader", "a client").arg(client),
-                    tr("Its znode has the lowest sequence number. Its token is %1.").arg(txnIdText(e.token, notation)),
+            return {tr("%1 is the leader", "a client").arg(client), what,
                     tr("If it is partitioned, it may act as leader after another client takes over.")};
-        return {tr("%1 holds the lock", "a client").arg(client),
-                tr("Its znode has the lowest sequence number. Its token is %1.").arg(txnIdText(e.token, notation)),
+        return {tr("%1 holds the lock", "a client").arg(client), what,
                 tr("It first sends its token to the shared resource so that older tokens can be rejected.")};
     }
 
@@ -54,6 +54,7 @@ public:
     static CaptionText format(const trace::ResourceWritten& e, const QString& client, TxnNotation notation) {
         const QString token = txnIdText(e.token, notation);
         const QString highest = txnIdText(e.highest, notation);
+
         if (e.refused)
             return {tr("Stale token rejected"),
                     tr("%1 wrote with token %2, but the resource has seen token %3.", "a client")
@@ -100,6 +101,7 @@ public:
             return {title.arg(client),
                     tr("It cannot communicate with %1.", "nodes").arg(nodesPhrase(cut, index.tables())), outlook};
         }
+
         if (e.delay.us != 0)
             return {tr("%1 has a slow link", "a client").arg(client),
                     tr("Its messages are delayed by %1 in each direction.").arg(durationText(e.delay)),
@@ -118,15 +120,17 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
     const auto nameOf = [&](const auto& event) {
         return toQString(requests.currentName(tables.text(event.client), caption.record.seq));
     };
-    if (const auto* believed = trace::as<trace::ClientLockChanged>(caption.record)) {
+
+    if (const auto* lock = trace::as<trace::ClientLockChanged>(caption.record)) {
         const auto& clients = index.shownState().recipes().clients();
-        const auto client = clients.find(tables.text(believed->client));
+        const auto client = clients.find(tables.text(lock->client));
         // The displayed state may be later than the caption, so check that it still refers to the same lock
         // acquisition.
         const bool hasExpired = client != clients.end() && client->second.hasSessionExpired &&
                                 client->second.heldSince == caption.record.at;
-        return RecipeCaptions::format(*believed, nameOf(*believed), hasExpired, presenterOf(index).txnNotation());
+        return RecipeCaptions::format(*lock, nameOf(*lock), hasExpired, presenterOf(index).txnNotation());
     }
+
     if (const auto* written = trace::as<trace::ResourceWritten>(caption.record))
         return RecipeCaptions::format(*written, nameOf(*written), presenterOf(index).txnNotation());
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))
@@ -135,6 +139,7 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
         return RecipeCaptions::format(
             link->clientFault(),
             capitalizedClientName(requests.currentName(tables.text(link->text), caption.record.seq)), index);
+
     const auto& changed = caption.event<trace::ClientChanged>();
     return RecipeCaptions::format(changed, capitalizedClientName(nameOf(changed).toStdString()),
                                   index.shownState().isLeaderless());

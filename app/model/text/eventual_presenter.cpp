@@ -14,9 +14,9 @@ class EventualPresenter final : public ProtocolPresenter {
 public:
     QString nodeDetail(const NodeState&, bool) const override { return {}; }
 
-    QStringList describeNode(const NodeState& n, const TraceIndex&) const override {
-        if (!n.isAlive || n.isFrozen) return {};
-        return {tr("Node %1 serves clients without a leader.").arg(n.id.value)};
+    QStringList describeNode(const NodeState& node, const TraceIndex&) const override {
+        if (!node.isAlive || node.isFrozen) return {};
+        return {tr("Node %1 serves clients without a leader.").arg(node.id.value)};
     }
 
     /// Shows the timestamp of the newest version, because timestamps decide conflicts under last-writer-wins.
@@ -25,8 +25,10 @@ public:
         out.fields[0] = {tr("timestamp"), NoFieldValue};
         out.fields[1] = {tr("written via"), NoFieldValue};
         out.path = TxnText::elidedPath(path);
+
         const std::vector<StoredVersion>* versions = node.versions.find(path);
         if (!versions) return out;
+
         const tree::Txn* newest = nullptr;
         QStringList values;
         for (const StoredVersion& version : *versions) {
@@ -35,6 +37,7 @@ public:
             if (!std::holds_alternative<tree::DeleteTxn>(txn.body))
                 values << TxnText::describeData(tree::dataOf(txn.body));
         }
+
         // The epoch field of a version's zxid holds the server that accepted the write.
         out.fields[1].value = tr("node %1").arg(newest->zxid.epoch().value);
         out.fields[0].value = TxnText::timestampText(*newest);

@@ -14,14 +14,14 @@ namespace {
 class MultiPaxosPresenter final : public LeaderPresenter {
     Q_DECLARE_TR_FUNCTIONS(MultiPaxosPresenter)
 public:
-    QString nodeDetail(const NodeState& n, bool) const override {
-        return ballotOf(n) ? tr("ballot %1").arg(toQString(ballotOf(n))) : QString();
+    QString nodeDetail(const NodeState& node, bool) const override {
+        return ballotOf(node) ? tr("ballot %1").arg(toQString(ballotOf(node))) : QString();
     }
 
-    QStringList describeNode(const NodeState& n, const TraceIndex& index) const override {
-        const SlotNodeState& log = index.shownState().slotLog()->node(n.id);
+    QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
+        const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
         QStringList out;
-        if (n.isAlive && !n.isFrozen) out << describeRole(n);
+        if (node.isAlive && !node.isFrozen) out << describeRole(node);
         return out << tr("Last accepted slot: %1. Last executed slot: %2.")
                           .arg(log.lastAcceptedSlot)
                           .arg(log.lastExecutedSlot);
@@ -30,6 +30,7 @@ public:
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
         const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
         const auto slotText = [](std::uint64_t slot) { return slot == 0 ? NoFieldValue : tr("slot %1").arg(slot); };
+
         NodeCardData out;
         out.fields[0] = {tr("accepted"), slotText(log.lastAcceptedSlot)};
         out.fields[1] = {tr("executed"), slotText(log.lastExecutedSlot), true};
@@ -45,6 +46,7 @@ public:
         for (const NodeId id : nodes.nodes())
             if (index.node(id).role == trace::Role::Leading) ballot = std::max(ballot, ballotOf(index.node(id)));
         if (!ballot) return std::nullopt;
+
         const NodeId leader = ballot.proposer();
         const std::uint64_t executed = log.node(leader).lastExecutedSlot;
         const std::uint64_t current = log.openProposalCount(leader) == 0 ? executed : executed + 1;
@@ -52,12 +54,16 @@ public:
         const bool isChosen = slot <= executed;
         const SlotProposal* proposal = log.slot(slot).proposalIn(ballot);
         if (!proposal || (isChosen && !canCommit)) return std::nullopt;
+
         const NodeSet counted = proposal->acknowledgedBy();
         const QString title = (isChosen ? tr("slot %1 chosen") : tr("slot %1 proposed")).arg(slot);
-        ProposalItem item{{}, leader, title, voteCountLabel(counted.size(), index.membership()), {}, isChosen};
+        const QString count = tr("%1 of %2 votes").arg(counted.size()).arg(index.membership().voters.size());
+        ProposalItem item{{}, leader, title, withQuorumSize(count, index.membership()), {}, isChosen};
         for (const NodeId voter : index.membership().voters.nodes())
-            item.voters.push_back({voter, proposal->progressOn(voter).receivedSeq != 0, counted.contains(voter),
-                                   isUnreachable(voter, leader, index)});
+            item.voters.push_back({.id = voter,
+                                   .isLogged = proposal->progressOn(voter).receivedSeq != 0,
+                                   .isAcknowledged = counted.contains(voter),
+                                   .isUnreachable = isUnreachable(voter, leader, index)});
         return item;
     }
 
@@ -93,20 +99,16 @@ public:
     }
 
 private:
-    static QString describeRole(const NodeState& n) {
-        if (!ballotOf(n)) return tr("Node %1 is looking for a leader.").arg(n.id.value);
+    static QString describeRole(const NodeState& node) {
+        if (!ballotOf(node)) return tr("Node %1 is looking for a leader.").arg(node.id.value);
 
-        const auto withBallot = [&n](const QString& pattern) {
-            return pattern.arg(toQString(n.id), toQString(ballotOf(n)));
+        const auto withBallot = [&node](const QString& pattern) {
+            return pattern.arg(toQString(node.id), toQString(ballotOf(node)));
         };
-        if (n.role == trace::Role::Leading) return withBallot(tr("Node %1 is the leader of ballot %2."));
-        if (n.role != trace::Role::Looking) return withBallot(tr("Node %1 follows the leader of ballot %2."));
-        if (n.leader == n.id) return withBallot(tr("Node %1 collects promises for ballot %2."));
+        if (node.role == trace::Role::Leading) return withBallot(tr("Node %1 is the leader of ballot %2."));
+        if (node.role != trace::Role::Looking) return withBallot(tr("Node %1 follows the leader of ballot %2."));
+        if (node.leader == node.id) return withBallot(tr("Node %1 collects promises for ballot %2."));
         return withBallot(tr("Node %1 has promised ballot %2."));
-    }
-
-    static QString voteCountLabel(int votes, const Membership& membership) {
-        return withQuorumSize(tr("%1 of %2 votes").arg(votes).arg(membership.voters.size()), membership);
     }
 };
 

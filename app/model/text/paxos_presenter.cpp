@@ -17,33 +17,38 @@ class PaxosPresenter final : public ProtocolPresenter {
 public:
     QString nodeDetail(const NodeState&, bool) const override { return {}; }
 
-    QStringList describeNode(const NodeState& n, const TraceIndex& index) const override {
+    QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         const PaxosRules& rules = index.settings().paxosRules;
-        const PaxosNodeState& node = index.shownState().paxos().node(n.id);
+        const PaxosNodeState& state = index.shownState().paxos().node(node.id);
         const auto text = [&index](trace::TextRef value) { return toQString(index.tables().text(value)); };
+
         QStringList out;
-        if (rules.proposers.contains(n.id) && n.isAlive) {
-            out << (node.requestedValue.index != 0
-                        ? tr("A client requested the value %1.").arg(text(node.requestedValue))
+        if (rules.proposers.contains(node.id) && node.isAlive) {
+            out << (state.requestedValue.index != 0
+                        ? tr("A client requested the value %1.").arg(text(state.requestedValue))
                         : tr("No client has requested a value."));
-            if (node.proposedValue.index != 0) {
-                out << tr("Proposing %1 in ballot %2.").arg(text(node.proposedValue), toQString(node.ballot));
-            } else if (node.ballot) {
-                out << tr("Collecting promises for ballot %1.").arg(toQString(node.ballot));
+            if (state.proposedValue.index != 0) {
+                out << tr("Proposing %1 in ballot %2.").arg(text(state.proposedValue), toQString(state.ballot));
+            } else if (state.ballot) {
+                out << tr("Collecting promises for ballot %1.").arg(toQString(state.ballot));
             }
         }
-        if (rules.acceptors.contains(n.id)) {
-            out << describePromise(effectivePromise(index.shownState(), n.id), n.isAlive, bool(node.pendingPromise));
-            if (node.isAcceptedValueUnreadable) {
+
+        if (rules.acceptors.contains(node.id)) {
+            out << describePromise(effectivePromise(index.shownState(), node.id), node.isAlive,
+                                   bool(state.pendingPromise));
+            if (state.isAcceptedValueUnreadable) {
                 out << tr("The accepted value is unreadable.");
-            } else if (node.acceptedValue.index != 0) {
-                out << tr("Accepted %1 in ballot %2.").arg(text(node.acceptedValue), toQString(node.acceptedBallot));
+            } else if (state.acceptedValue.index != 0) {
+                out << tr("Accepted %1 in ballot %2.").arg(text(state.acceptedValue), toQString(state.acceptedBallot));
             } else {
                 out << tr("No value accepted.");
             }
         }
-        if (node.learnedValue.index != 0) return out << tr("Learned that %1 was chosen.").arg(text(node.learnedValue));
-        if (n.isAlive && rules.learners.contains(n.id)) out << tr("Has not learned the chosen value yet.");
+
+        if (state.learnedValue.index != 0)
+            return out << tr("Learned that %1 was chosen.").arg(text(state.learnedValue));
+        if (node.isAlive && rules.learners.contains(node.id)) out << tr("Has not learned the chosen value yet.");
         return out;
     }
 

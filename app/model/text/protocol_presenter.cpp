@@ -32,10 +32,12 @@ const LeaderPresenter& leaderPresenterOf(Protocol protocol) {
 
 void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index) {
     if (!node.isAlive || path.empty()) return;
+
     out.path = TxnText::elidedPath(path);
     const tree::Tree data = effectiveTreeOf(index, node);
     const tree::Znode* znode = data.find(path);
     if (!znode) return;
+
     out.value = TxnText::describeData(znode->data);
     out.isValueNew = node.lastAppliedTxn && znode->mzxid == node.lastAppliedZxid &&
                      index.now() - node.lastAppliedAt < NewValueDuration;
@@ -53,8 +55,8 @@ bool isUnreachable(NodeId voter, NodeId leader, const TraceIndex& index) {
 }
 
 trace::TxnRef knownCommitPoint(const NodeState& node, const trace::Tables& tables) {
-    return node.isAlive && node.lastAppliedZxid < tables.zxid(node.lastCommittedTxn) ? trace::TxnRef()
-                                                                                     : node.lastCommittedTxn;
+    const bool awaitsLeader = node.isAlive && node.lastAppliedZxid < tables.zxid(node.lastCommittedTxn);
+    return awaitsLeader ? trace::TxnRef() : node.lastCommittedTxn;
 }
 
 std::set<std::string> recentlyWrittenPaths(const TraceIndex& index, std::size_t maxCount) {
@@ -63,6 +65,7 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index, std::size_t 
         if (!path.empty() && out.size() < maxCount) out.emplace(path);
         return out.size() < maxCount;
     };
+
     add(index.shownState().lastWrittenPath());
     for (const auto& [id, node] : index.nodes()) {
         node.versions.forEachFrom(std::string(), [&add](const auto& path, const auto&) { return add(path); });
