@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "app/model/text/protocol_presenter.h"
-#include "tests/support/simulator_fixture.h"
+#include "tests/support/runs.h"
 
 namespace tst_node_cards {
 
@@ -13,32 +13,32 @@ class TestNodeCards : public QObject {
     Q_OBJECT
 private slots:
     void prospectiveLeaderShowsCommittedValue() {
-        SimulatorFixture f;
+        test::SimulatedRun ensemble;
         for (const char* each :
              {"client amy at 3", "client amy: create /x a", "hold ACK all->all", "client amy: set /x b", "kill 3"}) {
-            f.executeCommand(each);
-            f.pass(800);
+            ensemble.execute(each);
+            ensemble.pass(800ms);
         }
-        const NodeState& node = f.index.node(NodeId{2});
+        const NodeState& node = ensemble.index.node(NodeId{2});
         QVERIFY(node.tree.find("/x") && *node.tree.find("/x")->data == "b");
 
         NodeCardData card;
-        addZnodeValue(card, node, "/x", f.index);
+        addZnodeValue(card, node, "/x", ensemble.index);
         QCOMPARE(card.value, QStringLiteral("\"a\""));
     }
 
     void crashedNodeShowsLastZxidOnDisk() {
-        SimulatorFixture f;
+        test::SimulatedRun ensemble;
         for (const char* each : {"client amy at 3", "client amy: create /x a", "disk 3 full", "client amy: set /x b"}) {
-            f.executeCommand(each);
-            f.pass(800);
+            ensemble.execute(each);
+            ensemble.pass(800ms);
         }
-        const NodeState& node = f.index.node(NodeId{3});
+        const NodeState& node = ensemble.index.node(NodeId{3});
         QVERIFY(!node.isAlive);
 
-        const ProtocolPresenter& presenter = presenterOf(f.index);
-        QCOMPARE(presenter.cardOf(node, {}, f.index).fields[0].value, QStringLiteral("1:2"));
-        QCOMPARE(presenter.describeNode(node, f.index), QStringList{QStringLiteral("On disk: 1:1, 1:2")});
+        const ProtocolPresenter& presenter = presenterOf(ensemble.index);
+        QCOMPARE(presenter.cardOf(node, {}, ensemble.index).fields[0].value, QStringLiteral("1:2"));
+        QCOMPARE(presenter.describeNode(node, ensemble.index), QStringList{QStringLiteral("On disk: 1:1, 1:2")});
     }
 };
 

@@ -15,11 +15,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Fixture {
+/// The run of a scenario that has been played to its end.
+struct PlayedScenario {
     scenario::ScenarioRunner runner;
     Run run{runner.simulator().ensembleSettings()};
 
-    explicit Fixture(const std::string& text) : runner(scenario::parse(text, "steps").value()) {
+    explicit PlayedScenario(const std::string& text) : runner(scenario::parse(text, "steps").value()) {
         runner.run();
         if (runner.failure()) qFatal("%s", runner.failure()->message().c_str());
         run.append(runner.takeBatch());
@@ -43,39 +44,40 @@ class TestRaftPresenter : public QObject {
 private slots:
     void namesASplitVoteAndCountsEveryCandidate() {
         for (const std::string options : {"", " basic=on"}) {
-            const Fixture f("ensemble raft replicas=5" + options + "\nkill 4\n" + TwoCandidates);
-            QCOMPARE(f.lastCaption().title, u"Split vote in term 1"_s);
-            QCOMPARE(f.lastCaption().summary, u"Votes: 2 for node 1, 2 for node 3."_s);
+            const PlayedScenario played("ensemble raft replicas=5" + options + "\nkill 4\n" + TwoCandidates);
+            QCOMPARE(played.lastCaption().title, u"Split vote in term 1"_s);
+            QCOMPARE(played.lastCaption().summary, u"Votes: 2 for node 1, 2 for node 3."_s);
 
             QString marks;
-            for (const TallyVoter& voter : f.tally().voters)
+            for (const TallyVoter& voter : played.tally().voters)
                 marks += voter.id ? QString::number(voter.id.value) : u" "_s;
             QCOMPARE(marks, u"12 35 4"_s);
-            QVERIFY(f.tally().ackCountText.startsWith(u"2+2 of 5"));
+            QVERIFY(played.tally().ackCountText.startsWith(u"2+2 of 5"));
         }
     }
 
     void electionIsOpenWhileAVoterIsUndecided() {
-        const Fixture f("ensemble raft replicas=5 basic=on\n" + TwoCandidates);
-        QVERIFY(!f.lastCaption().title.startsWith(u"Split"));
-        QCOMPARE(f.tally().title, u"2 candidates in term 1"_s);
+        const PlayedScenario played("ensemble raft replicas=5 basic=on\n" + TwoCandidates);
+        QVERIFY(!played.lastCaption().title.startsWith(u"Split"));
+        QCOMPARE(played.tally().title, u"2 candidates in term 1"_s);
     }
 
     void namesTheStaleLeader() {
-        const Fixture f(
+        const PlayedScenario played(
             "ensemble raft basic=on\nfire election 1\nexpect converged\ncut 1<->all\nfire election 2\nwait 200ms\n");
-        QCOMPARE(f.lastCaption().summary, u"Node 2 leads term 2. Node 1 still believes that it leads term 1."_s);
-        QVERIFY(f.lastCaption().explanation.startsWith(u"A stale leader"));
+        QCOMPARE(played.lastCaption().summary, u"Node 2 leads term 2. Node 1 still believes that it leads term 1."_s);
+        QVERIFY(played.lastCaption().explanation.startsWith(u"A stale leader"));
     }
 
     void followerOfBasicRaftServesNoReads() {
-        const Fixture f("ensemble raft basic=on\nfire election 1\nwait 200ms\n");
-        QCOMPARE(f.lastCaption().explanation, u"Only the leader accepts requests."_s);
+        const PlayedScenario played("ensemble raft basic=on\nfire election 1\nwait 200ms\n");
+        QCOMPARE(played.lastCaption().explanation, u"Only the leader accepts requests."_s);
     }
 
     void cardShowsTheVoteInTheStepThatGrantsIt() {
-        Fixture f("ensemble raft basic=on\nfire election 1\nwait 200ms\n");
-        TraceIndex& index = f.run.index;
+        PlayedScenario played("ensemble raft basic=on\nfire election 1\nwait 200ms\n");
+        TraceIndex& index = played.run.index;
+
         int voteCount = 0;
         for (std::uint64_t seq = 1; seq <= index.records().lastSeq(); ++seq) {
             const trace::Record record = index.records().at(seq);
@@ -94,22 +96,24 @@ private slots:
         QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/raft_figure_8.scenario"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QString text = QString::fromUtf8(file.readAll());
-        QCOMPARE(Fixture(text.toStdString()).lastCaption().title, u"Committed entry 2 is lost"_s);
+        QCOMPARE(PlayedScenario(text.toStdString()).lastCaption().title, u"Committed entry 2 is lost"_s);
 
         text.remove(u" without=current-term"_s).replace(u"\nexpect violation"_s, u"\n#"_s);
         text.remove(u"view versus raft basic=on"_s);
         text.replace(u"expect present path=/hello data=b on 1 within 1s"_s, u"wait 100ms"_s);
-        QVERIFY(Fixture(text.toStdString()).lastCaption().title.endsWith(u"truncates its log"));
+        QVERIFY(PlayedScenario(text.toStdString()).lastCaption().title.endsWith(u"truncates its log"));
     }
 
     void eventsOfBasicRaftNameNoSession() {
-        const Fixture f(
+        const PlayedScenario played(
             "ensemble raft basic=on\nfire election 1\nexpect converged\nclient cleo at 1\nclient cleo: create /x\nwait "
             "500ms\n");
-        const RecordStore& records = f.run.index.records();
+
+        const RecordStore& records = played.run.index.records();
         QString all;
         for (std::uint64_t seq = 1; seq <= records.lastSeq(); ++seq)
-            all += RecordText::describe(records.at(seq), records.tables(), &f.run.clients) + u'\n';
+            all += RecordText::describe(records.at(seq), records.tables(), &played.run.clients) + u'\n';
+
         QVERIFY(all.contains(u"accepts requests from client cleo"));
         QVERIFY2(!all.contains(u"session"), qPrintable(all.mid(all.indexOf(u"session"), 200)));
     }
@@ -117,10 +121,10 @@ private slots:
     void showsTheRedirectAndTheResponseThatFollows() {
         const std::string write =
             "ensemble raft basic=on\nfire election 1\nexpect converged\nclient cleo at 3\nclient cleo: create /x\n";
-        const Fixture redirected(write + "wait 20ms\n");
+        const PlayedScenario redirected(write + "wait 20ms\n");
         QCOMPARE(redirected.lastCaption().title, u"Node 3 redirects a client to node 1"_s);
 
-        const Fixture answered(write + "wait 500ms\n");
+        const PlayedScenario answered(write + "wait 500ms\n");
         const auto outcome =
             answered.run.clients.requests.history().lastRequest("cleo", answered.run.index.shownState().seq());
         QVERIFY(outcome && !outcome->respondedAt.isNever() && outcome->node == NodeId{1});

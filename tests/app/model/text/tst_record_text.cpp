@@ -13,6 +13,7 @@
 #include "engine/trace/text/describe.h"
 #include "engine/trace/text/transcript.h"
 #include "tests/support/fault_events.h"
+#include "tests/support/handwritten_trace.h"
 
 namespace tst_record_text {
 
@@ -28,7 +29,7 @@ constexpr NodeId One{1};
 constexpr NodeId Two{2};
 constexpr ConnectionId Connection{7};
 constexpr SessionId Session{0x100};
-constexpr Zxid At = Zxid::of(Epoch{2}, 5);
+constexpr Zxid SampleZxid = Zxid::of(Epoch{2}, 5);
 
 /// Maps the engine's text to the GUI's text where they differ on purpose.
 const std::map<QString, QString>& exceptions() {
@@ -55,11 +56,10 @@ std::vector<T> upTo(T last) {
 
 std::vector<tree::TxnBody> bodies() {
     std::vector<tree::TxnBody> out;
-    const auto data = {tree::Data{}, tree::Data(""), tree::Data("x"), tree::Data("xy")};
-    for (const tree::Data& d : data) {
+    for (const tree::Data& data : {tree::Data{}, tree::Data(""), tree::Data("x"), tree::Data("xy")}) {
         for (const auto kind : upTo(tree::ZnodeKind::Ttl))
-            out.emplace_back(tree::CreateTxn{"/a %1 %n", d, tree::openAcl(), kind, 1});
-        out.emplace_back(tree::SetDataTxn{"/a", d, 3});
+            out.emplace_back(tree::CreateTxn{"/a %1 %n", data, tree::openAcl(), kind, 1});
+        out.emplace_back(tree::SetDataTxn{"/a", data, 3});
     }
     out.emplace_back(tree::DeleteTxn{"/a"});
     out.emplace_back(tree::DeleteTxn{"/a", true});
@@ -76,7 +76,7 @@ std::vector<tree::TxnBody> bodies() {
 }
 
 /// Events of every kind, in every form that has a distinct description.
-class Samples {
+class Samples : public test::HandwrittenTrace {
 public:
     Samples() {
         commandsAndNodes();
@@ -92,26 +92,19 @@ public:
         slotEvents();
         versions();
     }
-    std::vector<trace::Event> events;
-    trace::Interner tables;
 
 private:
-    void add(const trace::Event& event) { events.push_back(event); }
-    trace::TextRef text(const Text& words) { return tables.intern(words); }
-    trace::TxnRef txn() {
-        auto txn = std::make_shared<tree::Txn>();
-        txn->zxid = At;
-        txn->body = tree::CreateTxn{"/a", tree::Data("x"), tree::openAcl(), tree::ZnodeKind::Persistent, 1};
-        return tables.intern(txn, {});
-    }
+    void add(const trace::Event& event) { HandwrittenTrace::add(One, event); }
+    trace::TxnRef txn() { return createTxn(SampleZxid, "/a"); }
 
     void commandsAndNodes() {
         for (const auto source : upTo(trace::CommandSource::Campaign))
-            add(trace::CommandIssued{source, text("kill 1 %1")});
+            issue("client ada: create /a %1", source);
         add(trace::NodeStarted{1});
         add(trace::NodeStarted{2});
         add(trace::NodeKilled{1, trace::ExitKind::Crash});
         add(trace::NodeKilled{1, trace::ExitKind::Shutdown});
+
         add(trace::ServerAdded{false});
         add(trace::ServerAdded{true});
         add(trace::ServerRemoved{});
@@ -121,43 +114,46 @@ private:
         add(trace::FaultChanged{FaultKind::Frozen, true, One});
         add(trace::FaultChanged{FaultKind::Frozen, false, One});
         add(trace::FaultChanged{FaultKind::Slow, false, One, {}, 0});
-        add(trace::FaultChanged{FaultKind::Slow, true, One, {}, VirtualTime::ofMs(3).us});
+        add(trace::FaultChanged{FaultKind::Slow, true, One, {}, test::Time(3ms).us});
         for (const int ahead : {-1500, 0, 1500})
             for (const std::uint32_t rate : {1000U, 900U}) {
                 add(trace::FaultChanged{FaultKind::Clock, true, One, {}, ahead * 1000, rate});
             }
     }
+
     void links() {
         for (const bool on : {false, true})
             add(trace::FaultChanged{FaultKind::Cut, on, One, Two});
         for (const bool on : {false, true})
             for (const auto kind : {std::optional<MessageKind>(), std::optional(MessageKind::Ack)})
-                for (const auto zxid : {std::optional<Zxid>(), std::optional(At)})
+                for (const auto zxid : {std::optional<Zxid>(), std::optional(SampleZxid)})
                     for (const char* path : {"", "/a %2"})
                         add(test::holdEvent(One, Two, on, kind, zxid, text(path)));
         add(trace::FaultChanged{FaultKind::Delay, false, One, Two, 0});
         for (const auto spread : upTo(trace::LatencyDistribution::Pareto))
-            add(trace::FaultChanged{FaultKind::Delay, true, One, Two, VirtualTime::ofMs(20).us, std::int64_t(spread)});
-        add(trace::FaultChanged{FaultKind::Clog, true, One, Two, VirtualTime::ofMs(1234).us});
+            add(trace::FaultChanged{FaultKind::Delay, true, One, Two, test::Time(20ms).us, std::int64_t(spread)});
+        add(trace::FaultChanged{FaultKind::Clog, true, One, Two, test::Time(1234ms).us});
     }
+
     void messages() {
-        trace::MessageSent m{};
-        m.to = Two;
+        trace::MessageSent sent{};
+        sent.to = Two;
         for (const auto role : upTo(Role::Observing))
             for (const NodeId vote : {NodeId{}, One}) {
-                m.kind = MessageKind::Notification;
-                m.content = trace::SentVote{At, Epoch{2}, 4, role, vote};
-                add(m);
+                sent.kind = MessageKind::Notification;
+                sent.content = trace::SentVote{SampleZxid, Epoch{2}, 4, role, vote};
+                add(sent);
             }
         for (const auto kind : upTo(LastMessageKind)) {
             if (kind == MessageKind::Notification) continue;
-            m.kind = kind;
-            for (const auto& packet :
-                 {trace::SentPacket{}, trace::SentPacket{At, {}, 0, {}}, trace::SentPacket{At, {}, 0, txn()}}) {
-                m.content = packet;
-                add(m);
+            sent.kind = kind;
+            for (const auto& packet : {trace::SentPacket{}, trace::SentPacket{SampleZxid, {}, 0, {}},
+                                       trace::SentPacket{SampleZxid, {}, 0, txn()}}) {
+                sent.content = packet;
+                add(sent);
             }
         }
+
         add(trace::MessageHeld{9});
         add(trace::MessageReleased{9, {}});
         add(trace::MessageReceived{9, One, MessageKind::Commit, trace::Channel::Quorum});
@@ -173,6 +169,7 @@ private:
         for (const bool on : {false, true})
             add(trace::FaultChanged{FaultKind::Timers, on, One});
     }
+
     void ballots() {
         const Ballot first = Ballot::of(1, One);
         const Ballot second = Ballot::of(1, Two);
@@ -190,6 +187,7 @@ private:
                 add(sent);
             }
         }
+
         add(trace::ValueSubmitted{tea});
         add(trace::BallotStarted{first});
         add(trace::ValueProposed{first, tea, {}, {}});
@@ -227,16 +225,18 @@ private:
 
     void versions() {
         const trace::TextRef path = text("/a %1");
-        for (const trace::SentVersion& content : {trace::SentVersion{}, trace::SentVersion{At, txn(), {}},
-                                                  trace::SentVersion{At, {}, path}, trace::SentVersion{{}, {}, path}}) {
+        for (const trace::SentVersion& content :
+             {trace::SentVersion{}, trace::SentVersion{SampleZxid, txn(), {}}, trace::SentVersion{SampleZxid, {}, path},
+              trace::SentVersion{{}, {}, path}}) {
             trace::MessageSent sent{};
             sent.to = Two;
             sent.kind = trace::MessageKind::Write;
             sent.content = content;
             add(sent);
         }
+
         add(trace::VersionStored{txn(), {}});
-        add(trace::VersionStored{txn(), At});
+        add(trace::VersionStored{txn(), SampleZxid});
         add(trace::TombstonePurged{txn()});
         for (const std::uint32_t count : {0U, 1U, 2U}) {
             add(trace::VersionsRead{count, 0});
@@ -247,13 +247,13 @@ private:
     }
 
     void disks() {
-        add(trace::TxnLogged{txn(), At});
+        add(trace::TxnLogged{txn(), SampleZxid});
         for (const auto what : upTo(trace::PersistedKind::CurrentEpoch))
-            add(trace::Persisted{what, Epoch{3}, txn(), At});
+            add(trace::Persisted{what, Epoch{3}, txn(), SampleZxid});
         add(trace::Persisted{trace::PersistedKind::Txn, {}, {}, {}});
-        add(trace::SnapshotStarted{At});
-        for (const Zxid snapshot : {Zxid{}, At})
-            for (const Zxid last : {Zxid{}, At})
+        add(trace::SnapshotStarted{SampleZxid});
+        for (const Zxid snapshot : {Zxid{}, SampleZxid})
+            for (const Zxid last : {Zxid{}, SampleZxid})
                 for (const bool torn : {false, true})
                     for (const bool unfinished : {false, true})
                         add(trace::DiskRead{snapshot, last, 1, torn, unfinished});
@@ -265,17 +265,18 @@ private:
         for (const bool readable : {false, true})
             add(trace::DiskDamaged{text(makeText<Phrase::DiskGarbage>("log.1", 512)), readable});
     }
+
     void elections() {
         for (const auto role : upTo(Role::Observing))
             for (const auto phase : upTo(Phase::Broadcast))
-                add(trace::RoleChanged{role, phase, Two, Epoch{3}, At});
-        add(trace::VoteChanged{One, At, Epoch{3}, 2});
+                add(trace::RoleChanged{role, phase, Two, Epoch{3}, SampleZxid});
+        add(trace::VoteChanged{One, SampleZxid, Epoch{3}, 2});
         add(trace::VoteChanged{});
         add(trace::EpochProposed{Epoch{3}});
         add(trace::EpochEstablished{Epoch{3}, txn(), 0b110});
         for (const auto mode : upTo(trace::SyncMode::Snap))
             for (const std::uint32_t replayed : {0U, 1U, 2U})
-                add(trace::SyncChosen{Two, mode, At, replayed});
+                add(trace::SyncChosen{Two, mode, SampleZxid, replayed});
         for (const auto reason : upTo(trace::RejectReason::NotLooking))
             add(trace::PacketRejected{Two, MessageKind::Ack, reason});
         add(trace::Notice{text(makeText<Phrase::LeaderTimedOut>())});
@@ -285,35 +286,38 @@ private:
         add(trace::WallClockChanged{1});
         add(trace::SitesChanged{text("sites East=1 West=2")});
     }
+
     void broadcast() {
-        add(trace::Proposed{txn(), At});
-        add(trace::ProposalAcked{Two, At});
-        add(trace::Committed{txn(), At, 0b1110});
-        add(trace::Applied{txn(), At});
-        add(trace::TreeReset{txn(), At});
-        add(trace::ServingStarted{Epoch{3}, txn(), At});
+        add(trace::Proposed{txn(), SampleZxid});
+        add(trace::ProposalAcked{Two, SampleZxid});
+        add(trace::Committed{txn(), SampleZxid, 0b1110});
+        add(trace::Applied{txn(), SampleZxid});
+        add(trace::TreeReset{txn(), SampleZxid});
+        add(trace::ServingStarted{Epoch{3}, txn(), SampleZxid});
         add(trace::ServingStopped{});
         for (const bool on : {false, true})
-            add(trace::ReadOnlyChanged{on, At});
+            add(trace::ReadOnlyChanged{on, SampleZxid});
     }
+
     void clients() {
         for (const bool external : {false, true})
             add(trace::ClientConnected{Connection, external});
-        add(trace::ClientDisconnected{Connection, Session, text(makeText<Phrase::ClientIsAhead>(At))});
+        add(trace::ClientDisconnected{Connection, Session, text(makeText<Phrase::ClientIsAhead>(SampleZxid))});
         for (const std::int32_t opcode : {1, 4, 999})
             for (const char* path : {"", "/a"}) {
                 add(trace::ClientCall{Connection, Session, 1, opcode, text(path)});
-                add(trace::ClientReturn{Connection, Session, 1, opcode, tree::ErrorCode::NoNode, At});
+                add(trace::ClientReturn{Connection, Session, 1, opcode, tree::ErrorCode::NoNode, SampleZxid});
             }
         add(trace::UnsupportedOpcode{Connection, Session, 999});
         trace::Authenticated authenticated{};
         authenticated.connection = Connection;
         add(authenticated);
-        add(trace::ResponseReceived{Session, tree::ErrorCode::Ok, At});
+        add(trace::ResponseReceived{Session, tree::ErrorCode::Ok, SampleZxid});
         using enum trace::AbandonReason;
         for (const auto outcome : {OutcomeUnknown, ServerUnresponsive, NoQuorum, NoLeader})
             add(trace::RequestAbandoned{text("ada"), 2, outcome});
     }
+
     void sessionsAndWatches() {
         for (const bool resumed : {false, true})
             add(trace::SessionOpened{Connection, Session, 4000, resumed});
@@ -322,8 +326,9 @@ private:
         add(trace::WatchSet{Connection, Session, tree::WatchKind::DataWatch, path});
         add(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, path});
         add(trace::WatchRemoved{Connection, Session, tree::WatcherType::DataWatches, path});
-        add(trace::WatchRestored{Connection, Session, tree::WatchKind::ChildWatch, At, path});
+        add(trace::WatchRestored{Connection, Session, tree::WatchKind::ChildWatch, SampleZxid, path});
     }
+
     void locks() {
         const trace::TextRef ada = text("ada");
         for (const auto recipe : upTo(command::Recipe::Names)) {
@@ -332,18 +337,18 @@ private:
                 add(trace::RecipeChanged{recipe, text("/lock"), 5, is, is, 3});
         }
         for (const auto recipe : {command::Recipe::Lock, command::Recipe::Election})
-            for (const Zxid token : {Zxid{}, At})
+            for (const Zxid token : {Zxid{}, SampleZxid})
                 add(trace::ClientLockChanged{ada, recipe, token});
         for (const auto recipe : {command::Recipe::Registry, command::Recipe::Config, command::Recipe::Names})
             for (const char* what : {"", "cem dan"})
                 add(trace::ClientLearned{ada, recipe, text(what)});
-        for (const Zxid highest : {Zxid{}, Zxid{At.value + 1}})
-            add(trace::ResourceWritten{ada, At, highest, false});
-        add(trace::ResourceWritten{ada, At, Zxid{At.value + 1}, true});
+        for (const Zxid highest : {Zxid{}, Zxid{SampleZxid.value + 1}})
+            add(trace::ResourceWritten{ada, SampleZxid, highest, false});
+        add(trace::ResourceWritten{ada, SampleZxid, Zxid{SampleZxid.value + 1}, true});
         for (const auto state : upTo(trace::ClientProcessState::Dead))
             add(trace::ClientChanged{ada, state});
         for (const std::uint64_t cutFrom : {0U, 0b1110U})
-            for (const VirtualTime delay : {VirtualTime{}, VirtualTime::ofMs(20)})
+            for (const test::Time delay : {0ms, 20ms})
                 add(test::clientLinkEvent(ada, cutFrom, delay));
     }
 };
@@ -376,11 +381,11 @@ private slots:
     void everyRecordKindMatchesEngineText() {
         const Samples samples;
         std::set<std::size_t> kinds;
-        for (const trace::Event& event : samples.events) {
-            kinds.insert(event.index());
+        for (const trace::Record& sample : samples.records()) {
+            kinds.insert(sample.event.index());
             for (const NodeId node : {NodeId{}, One}) {
-                const trace::Record record{1, VirtualTime::ofMs(12345), 0, node, event};
-                QCOMPARE(RecordText::describe(record, samples.tables), expectedText(record, samples.tables));
+                const trace::Record record{1, test::Time(12345ms), 0, node, sample.event};
+                QCOMPARE(RecordText::describe(record, samples.tables()), expectedText(record, samples.tables()));
             }
         }
         QCOMPARE(kinds.size(), trace::EventTypeSet::EventTypeCount);
@@ -389,8 +394,8 @@ private slots:
     void everyExceptionOccurs() {
         const Samples samples;
         std::set<QString> english;
-        for (const trace::Event& event : samples.events)
-            english.insert(QString::fromStdString(trace::describe({1, {}, 0, One, event}, samples.tables).english()));
+        for (const trace::Record& sample : samples.records())
+            english.insert(QString::fromStdString(trace::describe(sample, samples.tables()).english()));
         for (const auto& [engine, gui] : exceptions())
             QVERIFY2(english.contains(engine), qPrintable(engine));
     }
@@ -402,11 +407,11 @@ private slots:
 
     void lineIncludesTimeAndNode() {
         const trace::Tables tables;
-        const trace::Record ofNode{1, VirtualTime::ofMs(12345), 0, NodeId{3},
+        const trace::Record ofNode{1, test::Time(12345ms), 0, NodeId{3},
                                    trace::FaultChanged{FaultKind::Frozen, true, NodeId{3}}};
         QCOMPARE(RecordText::describeLine(ofNode, tables), u"12.345 s  node 3  was frozen"_s);
-        const trace::Record ofNone{
-            1, VirtualTime::ofMs(12345), 0, {}, trace::FaultChanged{FaultKind::Cut, false, One, Two}};
+
+        const trace::Record ofNone{1, test::Time(12345ms), 0, {}, trace::FaultChanged{FaultKind::Cut, false, One, Two}};
         QCOMPARE(RecordText::describeLine(ofNone, tables),
                  QString::fromStdString(trace::transcriptLine(ofNone, tables)));
     }
@@ -451,6 +456,7 @@ private slots:
         QVERIFY(source.open(QIODevice::ReadOnly));
         const auto parsed = scenario::parse(source.readAll().toStdString(), file.toStdString());
         QVERIFY2(parsed, parsed ? "" : parsed.error().message().c_str());
+
         for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {
             scenario::ScenarioRunner runner(branch);
             runner.run();
@@ -458,6 +464,7 @@ private slots:
             trace::Tables tables;
             tables.append(batch);
             QVERIFY(!batch.records.empty());
+
             for (const trace::Record& record : batch.records) {
                 QCOMPARE(RecordText::describe(record, tables), expectedText(record, tables));
                 if (const auto reason = reasonOf(record)) {
