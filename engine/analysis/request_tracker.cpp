@@ -431,7 +431,7 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
     if (name == m_externalNames.end()) {
         const std::size_t count = m_externalNames.size();
         if (count == RequestHistory::MaxExternalClients) return;
-        name = m_externalNames.emplace(call.session, "client " + std::to_string(count + 1)).first;
+        name = m_externalNames.emplace(call.session, DefaultNamePrefix + std::to_string(count + 1)).first;
     }
 
     TrackedRequest tracked;

@@ -77,6 +77,8 @@ public:
     const std::string& builtInClientNameOf(SessionId session) const;
     /// Returns the name of an external session, such as "client 1", or an empty string if the session is not tracked.
     const std::string& externalName(SessionId session) const;
+    /// Returns true if nothing has named the external session, so that its name is "client" and a number.
+    bool hasDefaultName(SessionId session) const { return externalName(session).starts_with(DefaultNamePrefix); }
     /// Returns the name that commands use for the session's client, built-in or external, or an empty string if it has
     /// none.
     const std::string& clientNameOf(SessionId session) const;
@@ -89,6 +91,8 @@ public:
     std::size_t renameCount() const { return m_renamings.size(); }
 
 private:
+    static constexpr const char* DefaultNamePrefix = "client ";  ///< A given name cannot begin like this.
+
     struct TrackedRequest {
         std::uint64_t number = 0;
         RequestOutcome request;

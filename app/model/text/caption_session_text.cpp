@@ -100,10 +100,12 @@ public:
 private:
     /// Returns the name of the session's client for the start of a sentence.
     QString client(SessionId session) const {
-        QString name = clientName(session, m_requests);
-        if (name.isEmpty()) return tr("Client %1").arg(toQString(session));
-        if (name.startsWith(QLatin1String("client "))) name[0] = QLatin1Char('C');
-        return name;
+        const std::string& builtIn = m_requests.builtInClientNameOf(session);
+        if (!builtIn.empty()) return capitalizedClientName(builtIn);
+
+        QString name = toQString(m_requests.externalName(session));
+        if (m_requests.hasDefaultName(session)) name[0] = name[0].toUpper();
+        return name.isEmpty() ? tr("Client %1").arg(toQString(session)) : name;
     }
 
     static QString pathsText(const std::vector<std::string>& paths) {
