@@ -2,7 +2,7 @@
 engine/ and app/ takes the command from commandOf() (engine/trace/record/tables.h), or parses what a user wrote.
 
 It reports a search for a command's keyword in a string, a function that parses the text of a CommandIssued record, and
-a search in a command that has just been formatted.
+a search in a command that has just been formatted or looked up.
 
 usage: commands.py ROOT"""
 
@@ -16,7 +16,8 @@ READERS = re.compile(r"engine/trace/command/|engine/simulation/scenario/(parse|l
 SEARCH = r"(?:starts_?[wW]ith|ends_?[wW]ith|r?find|contains|indexOf|section|split|substr|compare|replace|remove)"
 LITERAL = r'\s*(?:\w+\()?u?" ?'
 REPARSE = re.compile(r"\b(?:CommandIssued|issued)\b(?:(?!^ {0,4}\}$).)*?command::parse\(", re.DOTALL | re.MULTILINE)
-FORMATTED = re.compile(r"(?:command::format\w*|[cC]ommandText|requestPreviewText)\([^;]*?\)\s*\.%s\(" % SEARCH)
+FORMATTED = re.compile(r"(?:(?:command::format\w*|[cC]ommandText|requestPreviewText)\(|\btext\([^;)]*(?:ommand|issued))"
+                       r"[^;]*?\)\s*\.%s\(" % SEARCH)
 
 
 def keywords(root):

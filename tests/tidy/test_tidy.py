@@ -224,7 +224,8 @@ class Commands(Tree):
         self.assertEqual(self.findings(reads + "}\nvoid b() {\n" + parses), [])
 
     def test_part_of_formatted_command(self):
-        self.assert_one_finding(self.findings('commandText(c).section(u": "_s, 1);'), "format the part")
+        for text in ("commandText(c)", "toQString(tables.text(added.command))", "tables.text(issued->text)"):
+            self.assert_one_finding(self.findings(text + '.section(u": "_s, 1);'), "format the part")
         self.assertEqual(self.findings("show(commandText(c)); path.split(u'/');"), [])
 
 

@@ -434,7 +434,7 @@ private:
             const bool isRetry = earlier.cause == m_record.cause && trace::as<trace::ClientConnected>(earlier);
             if (hasRequest || isRetry) return {};
         }
-        return caption::ClientAdded{userCommand->text};
+        return caption::ClientAdded{start->name};
     }
 
     MaybeDetails disconnected(const trace::ClientDisconnected& e) const {

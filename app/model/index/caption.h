@@ -150,7 +150,7 @@ struct SessionMoved {
 };
 /// A client that the user started has connected to the node, and is still idle.
 struct ClientAdded {
-    trace::TextRef command;  ///< The command that started the client.
+    std::string client;
 };
 /// The user reset a client's connection to the node.
 struct ClientReset {

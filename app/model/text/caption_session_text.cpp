@@ -74,9 +74,8 @@ public:
     }
 
     CaptionText operator()(const caption::ClientAdded& added) const {
-        const QString clientLabel =
-            capitalizedClientName(toQString(m_tables.text(added.command)).section(u' ', 1, 1).toStdString());
-        return {tr("%1 connected to node %2", "a client").arg(clientLabel, node()), nodeService(), status()};
+        return {tr("%1 connected to node %2", "a client").arg(capitalizedClientName(added.client), node()),
+                nodeService(), status()};
     }
 
     CaptionText operator()(const caption::ClientReset& reset) const {
