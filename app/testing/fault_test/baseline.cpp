@@ -72,6 +72,7 @@ void Baseline::learn(const std::string& role) {
     const bool hasRandomName = tree::baseName(role).find('*') != std::string_view::npos;
     if (!learnCount(role, role, std::nullopt)) {
         m_variablePaths.insert(role);
+
         // The next random name can have a shape that no run has shown yet.
         const std::string siblings = role.substr(0, role.rfind('/')) + "/*";
         if (hasRandomName)
@@ -118,9 +119,10 @@ void Baseline::learnValues(const std::string& role) {
             m_variablePaths.insert(role);
             return;
         }
-        if (words.patternOf(znode.data, Precision::Types) == escapePattern(znode.data) &&
-            learnCount(role, role, escapePattern(znode.data)))
-            continue;
+
+        const std::string exact = escapePattern(znode.data);
+        const bool isConstant = words.patternOf(znode.data, Precision::Types) == exact;
+        if (isConstant && learnCount(role, role, exact)) continue;
 
         m_variablePaths.insert(role);
         for (const Precision precision : AllPrecisions)
@@ -167,6 +169,8 @@ Differences Baseline::compare(const ProgramHistory& run) const {
     for (const auto& [role, expectations] : m_expectations)
         if (const auto difference = findUnmetExpectation(role, run.data)) out.data.push_back(*difference);
     std::ranges::move(findUnknownZnodes(run.data), std::back_inserter(out.data));
+
+    // A lost update is reported only if nothing else differs.
     if (const auto lost = findLostUpdate(run); lost && out.data.empty()) out.data.push_back(*lost);
     return out;
 }
@@ -198,6 +202,7 @@ std::optional<DataDifference> Baseline::findUnmetExpectation(const std::string& 
 /// need fewer versions, for example because it has created an ephemeral znode again with its latest data.
 std::optional<DataDifference> Baseline::findLostUpdate(const ProgramHistory& run) const {
     if (!run.hasDroppedFaultedRequest() || run.committedFaultedRequest()) return std::nullopt;
+
     const RequestPattern& request = run.events[*run.faultedRequest].request;
     const std::string role = roleOf(request.path);
     const auto znode = run.data.find(request.path);

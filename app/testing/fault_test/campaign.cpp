@@ -19,6 +19,7 @@
 #include "app/testing/fault_test/trial_pool.h"
 #include "app/testing/fault_test/trial_steps.h"
 #include "app/testing/test_run/headless.h"
+#include "app/testing/test_run/report_output.h"
 
 namespace qs::testing {
 
@@ -26,8 +27,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// How many runs show whether parallel runs collide.
 constexpr std::size_t ParallelLearningRuns = 3;
+/// How many runs show what each instance does when it runs a second time.
 constexpr std::size_t SecondRuns = 3;
+/// How many runs show that the program still passes without faults.
 constexpr std::size_t ControlRuns = 3;
 constexpr int AttemptsPerFinding = 3;
 
@@ -124,6 +128,7 @@ private:
 int Campaign::exec(JunitFile& junit) {
     m_report.allowsErrors = m_options.allowsErrors;
     m_report.usesFixture = m_options.usesFixture;
+
     if (const auto error = runStages().failure()) m_report.error = toQString(error->message());
     if (m_baseline) {
         m_report.notes << notes().aboutLimits(*m_baseline, m_restarts, m_hasLongOutput);
@@ -142,7 +147,7 @@ int Campaign::exec(JunitFile& junit) {
 }
 
 int Campaign::exitCode() const {
-    if (const int signal = process::QuitSignals::lastSignalNumber()) return 128 + signal;
+    if (const int signal = process::QuitSignals::lastSignalNumber()) return SignalExitBase + signal;
     if (!m_report.error.isEmpty()) return m_hasViolation ? process::ExitViolation : process::ExitBadInput;
     return m_report.findings().empty() ? 0 : process::ExitRefused;
 }
@@ -181,6 +186,7 @@ Result<void> Campaign::learn() {
     const Result<void> learned = runToLearn(tr("Running without faults"), count, 1);
     if (wasService != m_options.isService()) return learn();
     QS_TRY(learned);
+
     const qint64 cpuPerRun = (childrenCpuMs() - cpuBefore) / static_cast<qint64>(count);
     // A run may have to share its core with another one.
     const qint64 busyMs = std::min<qint64>(m_profile.duration.ms(), 2 * cpuPerRun);
@@ -199,6 +205,7 @@ Result<void> Campaign::checkParallelRuns() {
         const auto agrees = [&baseline](const ProgramHistory& run) { return baseline.compare(run).isEmpty(); };
         return m_options.isService() || std::ranges::all_of(runs, agrees);
     };
+
     Result<void> parallel = runToLearn(tr("Checking that runs do not collide"), ParallelLearningRuns, m_jobs);
     if (m_hasViolation) return parallel;
     if (parallel.ok() && agreesWith(baselineAlone, m_faultFreeRuns)) return {};
@@ -212,8 +219,7 @@ Result<void> Campaign::checkParallelRuns() {
     m_jobs = 1;
     m_report.notes << tr(
         "Parallel runs failed or had other results, so the runs are made one at a time. If they share a file or a "
-        "port, "
-        "use QUORUMSCOPE_RUN_DIR or QUORUMSCOPE_RUN_ADDRESS.");
+        "port, use QUORUMSCOPE_RUN_DIR or QUORUMSCOPE_RUN_ADDRESS.");
     m_output.printNote(m_report.notes.last());
     return {};
 }
@@ -229,6 +235,7 @@ Result<void> Campaign::plan() {
 
     const std::vector<PlannedRun> plans = planRuns(points, m_options, traits);
     if (plans.empty()) return plainError(tr("nothing was tested: the program sends no requests"));
+
     const QStringList inapplicable = notes().aboutInapplicableFaults(plans, traits);
     m_report.notes << inapplicable;
 
@@ -356,11 +363,13 @@ Result<void> Campaign::repeatStaleDifferences() {
         m_output.printRun(run);
         repeated.push_back(&run);
     }
+
     if (!cleared.isEmpty()) {
         m_report.notes << tr("These runs were repeated, because they differed only in values that later changed "
                              "without faults too: %1")
                               .arg(joinedForNote(cleared));
     }
+
     const Result<void> result = runWithFaults(tr("Repeating inconclusive runs"), repeated, m_jobs);
 
     for (auto& [run, before] : stillFailing) {
@@ -369,6 +378,7 @@ Result<void> Campaign::repeatStaleDifferences() {
         *run = before;
         m_output.printRun(*run);
     }
+
     return result;
 }
 
@@ -377,6 +387,7 @@ Result<void> Campaign::repeatStaleDifferences() {
 Result<void> Campaign::confirmFindings() {
     constexpr VirtualTime MaxShortDuration = VirtualTime::ofMs(10'000);
     m_pool.setReserve({});
+
     Runs shortRuns;
     Runs longRuns;
     for (const FaultReport::Finding& finding : m_report.findings()) {
@@ -385,6 +396,7 @@ Result<void> Campaign::confirmFindings() {
         for (int attempt = run.attemptCount; attempt < AttemptsPerFinding; ++attempt)
             runs.push_back(&run);
     }
+
     QS_TRY(runWithFaults(tr("Confirming findings"), shortRuns, 1));
     QS_TRY(runWithFaults(tr("Confirming findings"), longRuns, m_jobs));
 
@@ -400,7 +412,7 @@ Result<void> Campaign::confirmFindings() {
 Result<void> Campaign::checkCoverage() const {
     if (!m_report.findings().empty()) return {};
 
-    const int attempted = static_cast<int>(m_report.runs.size()) - m_report.countOf(FaultOutcome::NotRun);
+    const int attempted = m_report.attemptedCount();
     if (m_report.hasReachedEnough()) {
         // Only a shard may be empty.
         const auto lacksTime = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::MaxTime; };
@@ -411,6 +423,7 @@ Result<void> Campaign::checkCoverage() const {
     if (const int count = m_report.unfinishedCount)
         return plainError(
             tr("too little was tested: %n run(s) did not finish; raise %1", nullptr, count).arg(spell(u"max-time"_s)));
+
     const QString problem =
         tr("too little was tested: %1 of %2 runs did not reach their fault; the program may behave "
            "differently every time, so select its reliable requests with %3");
@@ -463,6 +476,7 @@ Result<void> Campaign::addFaultFreeRun(const RunResult& result) {
     if (!result.hasPassed() || history.events.empty()) {
         const QString problem = notes().aboutFailureWithoutFaults(result, m_faultFreeRuns.empty());
         QStringList lines{problem, lastLinesOf(result.output())};
+
         // The command shows whether the user's shell has expanded its variables too early.
         std::map<Probe, QString> probes = result.failedProbes;
         if (result.instances.leaders.size() > 1) probes[Probe::IsLeader].clear();
@@ -551,6 +565,7 @@ Campaign::Runs Campaign::openRuns() {
 Result<std::vector<std::size_t>> Campaign::runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks,
                                                     int jobs, const Handler& handle) {
     if (tasks.empty()) return std::vector<std::size_t>();
+
     std::size_t done = 0;
     m_output.printProgress(stage, done, tasks.size());
 

@@ -27,6 +27,7 @@ QString CampaignNotes::aboutFailureWithoutFaults(const RunResult& result, bool i
             "the program is too busy to be repeated for every fault, and was stopped after %n request(s); give it "
             "less work",
             nullptr, requests);
+
     if (result.ending == TimedOut) {
         const QString advice = m_options.usesFixture
                                    ? tr("raise timeout=")
@@ -54,6 +55,7 @@ QString CampaignNotes::aboutInstances(const RunResult& result) const {
             .arg(result.instances.leaders.at(0))
             .arg(result.instances.leaders.at(1));
     }
+
     if (result.ending == InvariantFailed)
         return tr(
             "the --invariant command fails even without faults; if it cannot tell yet, it must exit with code 125");
@@ -74,7 +76,7 @@ QStringList CampaignNotes::aboutInapplicableFaults(const std::vector<PlannedRun>
         const auto hasFault = [fault](const PlannedRun& each) { return each.inject.fault == fault; };
         if (!m_options.selects(fault) || std::ranges::any_of(plans, hasFault)) continue;
 
-        faultsByReason[reasonAgainst(fault, traits)] << QString::fromUtf8(toString(fault));
+        faultsByReason[reasonAgainst(fault, traits)] << toQString(fault);
     }
 
     QStringList out;
@@ -82,9 +84,10 @@ QStringList CampaignNotes::aboutInapplicableFaults(const std::vector<PlannedRun>
         out << tr("Not tested: %1, because %2.").arg(faults.join(u", "), reason);
 
     const bool isPartlyRepeatable = traits.unrepeatableInstances.size() < m_options.instanceCount;
+    if (!isPartlyRepeatable) return out;
+
     for (const std::size_t instance : traits.unrepeatableInstances)
-        if (isPartlyRepeatable)
-            out << tr("Not tested: crash of instance %1, because it fails when it runs a second time.").arg(instance);
+        out << tr("Not tested: crash of instance %1, because it fails when it runs a second time.").arg(instance);
     return out;
 }
 
@@ -114,6 +117,7 @@ QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBa
                                       : tr("Session timeouts were limited to %1 (--session-timeout)."))
                    .arg(limit);
     }
+
     if (m_options.hasLeader()) {
         const std::string time = formatDuration(m_options.stepDownTime.value_or(m_profile.sessionTimeout));
         out << tr("After a pause, a restart or a forced expiry, an instance had %1 to step down (--step-down).")
@@ -121,6 +125,7 @@ QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBa
     }
     if (m_options.instanceCount > 1 && !m_options.probes.contains(Probe::Invariant))
         out << tr("Without --invariant, the test cannot show whether a former leader or lock holder is fenced off.");
+
     if (m_options.isService()) {
         if (m_options.probes.contains(Probe::Check)) return out;
         return out << tr("The data and the output of a service are not compared. Use --check to examine them.");
@@ -132,6 +137,7 @@ QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBa
             items << abbreviated(shownPattern(pattern));
         if (!items.isEmpty()) out << text.arg(joinedForNote(items));
     };
+
     const OutputBaseline& output = baseline.output();
     addNote(tr("These znodes vary even without faults, so at most their shape was compared: %1"),
             baseline.variablePaths());

@@ -24,6 +24,7 @@ CampaignOutput::CampaignOutput(const FaultReport& report, bool printsJson)
 
 void CampaignOutput::printPlan() {
     if (!m_printsJson) return;
+
     QJsonArray runs;
     for (const FaultRun& run : m_report.runs)
         runs << m_report.toJson(run);
@@ -68,6 +69,7 @@ void CampaignOutput::printReport(int exitCode) {
     }
 
     if (m_report.error.isEmpty()) return;
+
     QStringList lines = m_report.error.split(u'\n');
     process::printError(lines.takeFirst().toStdString());
     for (const QString& line : std::as_const(lines))

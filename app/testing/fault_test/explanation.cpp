@@ -103,6 +103,7 @@ Explanation Explainer::explain() const {
         out.data << rowOf(difference);
     for (const std::string& path : m_judgment.missingZnodes)
         out.data << QStringList{shownPattern(path), tr("present", "a znode"), tr("no znode")};
+
     if (m_history.fault) listEvents(out);
     return out;
 }
@@ -110,55 +111,57 @@ Explanation Explainer::explain() const {
 // --- Titles
 
 QString Explainer::title() const {
+    using enum Symptom;
     const auto retryTitle = [this](const QString& text) {
         QString out = text.arg(shown(m_inject.request.path));
         if (m_run.ending == RunResult::Ending::Failed) return out;
         return tr("%1, and the service did not recover").arg(out);
     };
+
     switch (m_judgment.symptom) {
-        case Symptom::FailedBeforeFault:
+        case FailedBeforeFault:
             return tr("The program failed without a fault");
-        case Symptom::LostConnection:
+        case LostConnection:
             return tr("The program gives up when it loses its connection");
-        case Symptom::ProgramFailed:
+        case ProgramFailed:
             if (m_run.errorLine().isEmpty()) return tr("The program failed");
             return tr("The program failed: %1").arg(abbreviated(m_run.errorLine(), MaxQuoteLength));
-        case Symptom::WorkloadFailed:
+        case WorkloadFailed:
             return tr("The workload failed: %1").arg(describeFailedProbe(Probe::Workload));
-        case Symptom::Hang:
+        case Hang:
             return tr("The program hangs");
-        case Symptom::DifferentData:
+        case DifferentData:
             return tr("The program left different data in %1")
                 .arg(shownPattern(m_judgment.differences.data.front().expected.path));
-        case Symptom::DifferentOutput:
+        case DifferentOutput:
             return tr("The program printed a different result");
-        case Symptom::PartialUpdate:
+        case PartialUpdate:
             return tr("A crash left a partial update in %1")
                 .arg(shownPattern(m_judgment.differences.data.front().expected.path));
-        case Symptom::TwoLeaders:
+        case TwoLeaders:
             return tr("Two instances led at the same time");
-        case Symptom::NoLeader:
+        case NoLeader:
             return tr("No instance took over");
-        case Symptom::InvariantFailed:
+        case InvariantFailed:
             return tr("The invariant failed: %1").arg(describeFailedProbe(Probe::Invariant));
-        case Symptom::NotRecovered:
+        case NotRecovered:
             return tr("The service did not recover: %1").arg(describeFailedCondition());
-        case Symptom::CheckFailed:
+        case CheckFailed:
             return tr("The check failed: %1").arg(describeFailedProbe(Probe::Check));
-        case Symptom::RetryGotNodeExists:
+        case RetryGotNodeExists:
             return retryTitle(tr("A retry got NodeExists for the program's own znode %1"));
-        case Symptom::RetryGotBadVersion:
+        case RetryGotBadVersion:
             return retryTitle(tr("A retry got BadVersion after the program's own write to %1"));
-        case Symptom::RetryGotNoNode:
+        case RetryGotNoNode:
             return retryTitle(tr("A retry got NoNode after the program's own delete of %1"));
-        case Symptom::OrphanedEphemeral:
+        case OrphanedEphemeral:
             return tr("An ephemeral znode was orphaned");
-        case Symptom::MissingEphemeral:
+        case MissingEphemeral:
             return tr("The ephemeral znode %1 is missing")
                 .arg(shownPattern(m_judgment.differences.data.front().expected.path));
-        case Symptom::WriteAppliedTwice:
+        case WriteAppliedTwice:
             return tr("A retry applied the write twice");
-        case Symptom::None:
+        case None:
             break;
     }
     return {};
@@ -171,7 +174,7 @@ QString Explainer::describeFailedProbe(Probe probe) const {
 }
 
 QString Explainer::describeFailedCondition() const {
-    if (const auto* znode = m_run.failedStep ? std::get_if<scenario::ExpectZnode>(&*m_run.failedStep) : nullptr)
+    if (const auto* znode = m_run.failedZnodeStep())
         return (znode->minCount > 1 ? tr("one of %1 is missing") : tr("%1 is missing")).arg(shown(znode->path));
 
     const std::optional<Probe> probe = m_run.failedProbeStep();
@@ -184,36 +187,38 @@ QString Explainer::describeFailedCondition() const {
 // --- Descriptions
 
 QString Explainer::describeFault() const {
+    using enum RequestFault;
     if (!m_history.fault) return tr("The fault had not been injected yet.");
 
     const bool hasRequest = m_history.faultedRequest.has_value();
     const QString request = hasRequest ? shown(m_inject.request) : QString();
     const QString committed =
         m_history.committedFaultedRequest() ? u' ' + tr("The write had been committed.") : QString();
+
     switch (m_inject.fault) {
-        case RequestFault::RequestLost:
+        case RequestLost:
             return tr("The connection broke before the server processed %1.").arg(request);
-        case RequestFault::ResponseLost:
+        case ResponseLost:
             return tr("The response to %1 was lost.").arg(request) + committed;
-        case RequestFault::Disconnect:
+        case Disconnect:
             return hasRequest ? tr("The connection broke just before the event for the watch of %1.").arg(request)
                               : tr("The connection broke while the service was ready.");
-        case RequestFault::SessionExpired:
+        case SessionExpired:
             return hasRequest ? tr("The session expired before the response to %1.").arg(request) + committed
                               : tr("The session expired while the service was ready.");
-        case RequestFault::LeaderCrash:
+        case LeaderCrash:
             return hasRequest ? tr("The leader crashed before the response to %1.").arg(request) + committed
                               : tr("The leader crashed while the service was ready.");
-        case RequestFault::SlowResponse:
+        case SlowResponse:
             return tr("The response to %1 was delayed, while the other sessions went on.").arg(request);
-        case RequestFault::StaleRead:
+        case StaleRead:
             return tr("Session \"%1\" used a follower that was one second behind the other servers.")
                 .arg(shown(m_inject.client));
-        case RequestFault::Crash:
-        case RequestFault::Isolate:
-        case RequestFault::Pause:
+        case Crash:
+        case Isolate:
+        case Pause:
             return describeInstanceFault();
-        case RequestFault::Outage:
+        case Outage:
             break;
     }
     return hasRequest ? tr("At %1, all servers went down for longer than the session timeout.").arg(request)
@@ -264,9 +269,9 @@ QString Explainer::describeMissedChange() const {
         if (each.client == read.client && each.kind == ProgramEvent::Kind::Request) break;
 
         const std::string& path = each.request.path;
-        const bool isRelated =
+        const bool isReadPathOrChild =
             each.write && path != "/" && (path == read.request.path || tree::parentPath(path) == read.request.path);
-        if (isRelated && each.client != read.client)
+        if (isReadPathOrChild && each.client != read.client)
             return tr("Before the reader continued, session \"%1\" sent %2.")
                 .arg(shown(each.client), shown(each.request));
     }
@@ -308,9 +313,11 @@ QStringList Explainer::describeEffect() const {
         if (title().contains(message)) return {tr("The --invariant command then failed.")};
         return {tr("The --invariant command then failed: %1").arg(message)};
     }
+
     if (m_judgment.symptom == Symptom::PartialUpdate)
         return {tr(
             "After a restart, the program exited with code 0, but its data matches neither one complete run nor two.")};
+
     if (m_judgment.symptom == Symptom::Hang) {
         const VirtualTime waited = m_history.endTime - m_history.events[*m_history.fault].time;
         return {tr("The program was still running %1 later.").arg(durationText(waited, SmallestUnit::Second)),
@@ -333,11 +340,14 @@ QStringList Explainer::describeEffect() const {
     } else if (!m_judgment.differences.output.empty()) {
         out << tr("The program exited with code 0, but its output differs.");
     }
+
     const bool hasVerdict = m_run.ending == Failed || m_run.ending == ConditionFailed || m_run.ending == TimedOut;
     if (hasVerdict || m_options.isService()) out << tr("Result: %1.").arg(m_run.message);
+
     const bool isNotReady = m_run.ending == ConditionFailed && m_run.failedProbeStep() == Probe::Ready;
     if (isNotReady && !m_run.messageOf(Probe::Ready).isEmpty())
         out << tr("That command printed \"%1\".").arg(m_run.messageOf(Probe::Ready));
+
     const bool precedesCheck = m_run.ending == Failed || m_run.ending == NotInjected;
     if (precedesCheck && m_run.hasCheckFailed()) out << tr("The check failed afterward.");
     return out << describeError();
@@ -450,16 +460,17 @@ QStringList Explainer::rowOf(const OutputDifference& difference) {
 }
 
 std::pair<QString, QString> Explainer::describe(const ProgramEvent& event) const {
+    using enum ProgramEvent::Kind;
     switch (event.kind) {
-        case ProgramEvent::Kind::Fault:
+        case Fault:
             return {faultTitle(m_inject.fault), {}};
-        case ProgramEvent::Kind::NewSession:
+        case NewSession:
             return {tr("Connected"), tr("new session")};
-        case ProgramEvent::Kind::Reconnected:
+        case Reconnected:
             return {tr("Reconnected"), tr("same session")};
-        case ProgramEvent::Kind::WatchEvent:
+        case WatchEvent:
             return {tr("Event for %1").arg(shown(event.request.path)), {}};
-        case ProgramEvent::Kind::Request:
+        case Request:
             break;
     }
 
@@ -477,11 +488,12 @@ std::pair<QString, QString> Explainer::describe(const ProgramEvent& event) const
 }
 
 void Explainer::listEvents(Explanation& out) const {
-    constexpr std::size_t Before = 3;
-    constexpr std::size_t After = 6;
+    constexpr std::size_t EventsBeforeFault = 3;
+    constexpr std::size_t EventsAfterFault = 6;
     const std::size_t fault = *m_history.fault;
-    const std::size_t first = fault - std::min(fault, Before);
-    const std::size_t last = std::min(fault + After, m_history.events.size() - 1);
+    const std::size_t first = fault - std::min(fault, EventsBeforeFault);
+    const std::size_t last = std::min(fault + EventsAfterFault, m_history.events.size() - 1);
+
     std::set<std::size_t> indices{m_history.faultedRequest.value_or(fault)};
     for (std::size_t i = first; i <= last; ++i)
         indices.insert(i);
@@ -528,6 +540,7 @@ QString requestTitle(const command::Inject& inject) {
     // The moments are keywords of --only.
     const std::string_view moment = momentOf(inject);
     const QString request = moment.empty() ? shown(inject.request) : shown(moment);
+
     QStringList details;
     if (inject.client != command::programName(1) && command::isProgramName(inject.client))
         details << shown(inject.client);

@@ -181,6 +181,7 @@ Series seriesIn(const ProgramHistory& run, const RequestClasses& classes, const 
 
         const auto found = classes.find(event.request);
         if (found == classes.end()) continue;
+
         const RequestPattern& pattern = found->second;
         std::uint32_t& count = counts[{clientFor(pattern), pattern}];
         if (!wildcards.contains(pattern)) ++count;
@@ -265,18 +266,18 @@ bool canDisable(RequestFault fault, const InjectionPoint& point, const ProgramTr
 }
 
 bool appliesTo(RequestFault fault, const InjectionPoint& point, const ProgramTraits& traits) {
-    if (point.moment == Moment::Start || fault == RequestFault::StaleRead)
-        return point.moment == Moment::Start && fault == RequestFault::StaleRead;
+    using enum RequestFault;
+    if (point.moment == Moment::Start || fault == StaleRead) return point.moment == Moment::Start && fault == StaleRead;
     if (point.request.operation == "closeSession")
         return point.moment == Moment::Request && lostMessageOf(fault) == LostMessage::Request;
     if (disablesInstance(fault)) return canDisable(fault, point, traits);
 
     if (point.moment == Moment::AfterRequest) return false;
-    const bool hitsAllClients = fault == RequestFault::LeaderCrash || fault == RequestFault::Outage;
+    const bool hitsAllClients = fault == LeaderCrash || fault == Outage;
     if (hitsAllClients && command::standbyRankOf(point.client) != 0) return false;
     if (point.moment == Moment::Ready) return !needsRequest(fault);
-    if (fault == RequestFault::SlowResponse) return point.isContested;
-    return fault != RequestFault::Disconnect || point.awaitsEvent;
+    if (fault == SlowResponse) return point.isContested;
+    return fault != Disconnect || point.awaitsEvent;
 }
 
 /// Each shard makes its own plan, perhaps on another machine. A run's shard therefore depends neither on its position
@@ -380,6 +381,7 @@ std::vector<InjectionPoint> findInjectionPoints(const Baseline& baseline, const 
     const std::vector<ProgramHistory>& runs = baseline.runs();
     const RequestClasses classes = classifyRequests(baseline, options);
     const std::set<RequestPattern> unbound = patternsOfAnySession(runs, classes);
+
     Series longest;
     Series shortest;
     std::map<SeriesKey, std::size_t> runCounts;

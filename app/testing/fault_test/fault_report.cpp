@@ -16,13 +16,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString keywordOf(auto value) {
-    return QString::fromUtf8(toString(value));
-}
-
 /// Returns an empty string for a selected run.
 QString excludingOption(const FaultRun& run) {
-    return run.plan.isSelected() ? QString() : u"--"_s + keywordOf(run.plan.exclusion);
+    return run.plan.isSelected() ? QString() : u"--"_s + toQString(run.plan.exclusion);
 }
 
 QJsonArray rowsAsJson(const QList<QStringList>& rows, const QStringList& keys) {
@@ -91,20 +87,20 @@ QString joinedForNote(const QStringList& items) {
 }
 
 QString FaultRun::title() const {
-    return keywordOf(plan.inject.fault) + u" at "_s + requestTitle(plan.inject);
+    return toQString(plan.inject.fault) + u" at "_s + requestTitle(plan.inject);
 }
 
 QString FaultRun::place() const {
     const RequestPattern& request = plan.inject.request;
     std::string moment(momentOf(plan.inject));
     if (moment.empty()) moment = request.operation + ' ' + command::quoteIfNeeded(request.path);
-    return keywordOf(plan.inject.fault) + u' ' + toQString(moment);
+    return toQString(plan.inject.fault) + u' ' + toQString(moment);
 }
 
 QString FaultRun::acceptanceLine() const {
     constexpr std::size_t MaxDamageBytes = 200;
     constexpr qsizetype HashDigits = 8;
-    QString line = keywordOf(judgment.symptom) + u' ' + place();
+    QString line = toQString(judgment.symptom) + u' ' + place();
     if (judgment.damage.empty()) return line;
 
     std::string damage = judgment.damage;
@@ -135,6 +131,7 @@ std::vector<FaultReport::Finding> FaultReport::findings() const {
             merged.insert(merged.end(), finding.begin(), finding.end());
             finding.clear();
         }
+
         merged.push_back(&run);
         std::erase(out, Finding());
         out.push_back(std::move(merged));
@@ -147,8 +144,13 @@ std::vector<FaultReport::Finding> FaultReport::findings() const {
 }
 
 bool FaultReport::hasReachedEnough() const {
-    const int attempted = static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun);
-    return 5 * (countOf(FaultOutcome::NotReached) + unfinishedCount) <= attempted + unfinishedCount;
+    constexpr int RunsPerToleratedMiss = 5;
+    const int missed = countOf(FaultOutcome::NotReached) + unfinishedCount;
+    return RunsPerToleratedMiss * missed <= attemptedCount() + unfinishedCount;
+}
+
+int FaultReport::attemptedCount() const {
+    return static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun);
 }
 
 std::vector<std::size_t> FaultReport::selectedRuns() const {
@@ -176,9 +178,8 @@ QString FaultReport::headline() const {
     if (findingCount == 0)
         found = std::ranges::any_of(runs, &FaultRun::isAccepted) ? tr("No new findings") : tr("No findings");
 
-    const int runCount = static_cast<int>(runs.size()) - countOf(FaultOutcome::NotRun);
     const QString format = error.isEmpty() ? tr("%1 in %2", "findings in runs") : tr("Incomplete: %1 in %2");
-    return format.arg(found, tr("%n run(s)", nullptr, runCount));
+    return format.arg(found, tr("%n run(s)", nullptr, attemptedCount()));
 }
 
 QString FaultReport::summary() const {
@@ -220,14 +221,16 @@ QStringList FaultReport::allNotes() const {
                   "workload retry, or use --allow-errors: %1")
                    .arg(joinedForNote(interrupted));
     }
+
     if (!unanswered.isEmpty())
         out << tr("In these runs, the --is-leader command did not always answer, so two leaders may have gone unseen: "
                   "%1")
                    .arg(joinedForNote(unanswered));
     if (!undecided.isEmpty())
         out << tr("At the end of these runs, the --invariant command could not tell: %1").arg(joinedForNote(undecided));
+
     for (const auto& [exclusion, count] : excluded)
-        out << tr("%1 left out %n run(s).", nullptr, count).arg(spellOption(keywordOf(exclusion), usesFixture));
+        out << tr("%1 left out %n run(s).", nullptr, count).arg(spellOption(toQString(exclusion), usesFixture));
     for (const auto& [option, count] : tolerated)
         out << tr("%1 covers %n failed run(s).", nullptr, count).arg(spellOption(option, usesFixture));
     return out;
@@ -248,6 +251,7 @@ QString FaultReport::describe(const Finding& finding) {
         const bool isAlike = run->judgment.symptom == first.judgment.symptom;
         runs << (isAlike ? run->title() : u"%1 (%2)"_s.arg(run->title(), run->explanation.title));
     }
+
     if (first.attemptCount > 1) {
         runs.first() =
             tr("%1, failed %2 of %3 times")
@@ -255,6 +259,7 @@ QString FaultReport::describe(const Finding& finding) {
     } else {
         runs.first() = tr("%1, failed in its only attempt").arg(first.title());
     }
+
     if (runs.size() > MaxListedRuns + 1)
         runs = runs.first(MaxListedRuns) << tr("and %n more", nullptr, static_cast<int>(runs.size() - MaxListedRuns));
     out << tr("Faults:") << u"  "_s + runs.join(u"\n  ");
@@ -303,9 +308,9 @@ QJsonObject FaultReport::toJson(const FaultRun& run) const {
     QJsonObject out{{u"index"_s, static_cast<int>(indexOf(run))},
                     {u"point"_s, static_cast<int>(run.plan.point)},
                     {u"request"_s, requestTitle(run.plan.inject)},
-                    {u"fault"_s, keywordOf(run.plan.inject.fault)},
+                    {u"fault"_s, toQString(run.plan.inject.fault)},
                     {u"command"_s, toQString(command::format(run.plan.inject))},
-                    {u"outcome"_s, keywordOf(judgment.outcome)}};
+                    {u"outcome"_s, toQString(judgment.outcome)}};
     if (!run.plan.isSelected()) out.insert(u"excludedBy", excludingOption(run));
     out.insert(u"seconds", static_cast<double>(run.duration.ms()) / 1000);
     if (judgment.outcome == FaultOutcome::NotRun) return out;
@@ -318,7 +323,7 @@ QJsonObject FaultReport::toJson(const FaultRun& run) const {
     if (!isFailure(judgment.outcome)) return out;
 
     out.insert(u"title", run.explanation.title);
-    out.insert(u"symptom", keywordOf(judgment.symptom));
+    out.insert(u"symptom", toQString(judgment.symptom));
     out.insert(u"lesson", run.explanation.lesson);
     out.insert(u"data", rowsAsJson(run.explanation.data, {u"path"_s, u"expected"_s, u"actual"_s}));
     out.insert(u"attempts", run.attemptCount);
@@ -326,6 +331,7 @@ QJsonObject FaultReport::toJson(const FaultRun& run) const {
     out.insert(u"flaky", run.isFlaky());
     out.insert(u"accepted", run.isAccepted);
     out.insert(u"acceptLine", run.acceptanceLine());
+
     out.insert(u"scenario", run.scenarioFile);
     out.insert(u"recording", run.recordingFile);
     out.insert(u"outputFile", run.outputFile);
@@ -340,7 +346,7 @@ QJsonObject FaultReport::toJson() const {
         for (const FaultRun* run : finding)
             members << toJson(*run);
         const FaultRun& first = *finding.front();
-        list << QJsonObject{{u"outcome"_s, keywordOf(first.judgment.outcome)},
+        list << QJsonObject{{u"outcome"_s, toQString(first.judgment.outcome)},
                             {u"title"_s, first.explanation.title},
                             {u"flaky"_s, first.isFlaky()},
                             {u"runs"_s, members}};
@@ -348,7 +354,7 @@ QJsonObject FaultReport::toJson() const {
 
     QJsonObject totals;
     for (int i = 0; i <= static_cast<int>(FaultOutcome::NotRun); ++i)
-        totals.insert(keywordOf(static_cast<FaultOutcome>(i)), countOf(static_cast<FaultOutcome>(i)));
+        totals.insert(toQString(static_cast<FaultOutcome>(i)), countOf(static_cast<FaultOutcome>(i)));
     return {{u"summary"_s, headline()},
             {u"findings"_s, list},
             {u"counts"_s, totals},

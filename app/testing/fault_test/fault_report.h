@@ -58,6 +58,8 @@ public:
     /// Returns the findings that make the test fail, worst first.
     std::vector<Finding> findings() const;
     int countOf(FaultOutcome outcome) const;
+    /// Returns the number of runs that have an outcome.
+    int attemptedCount() const;
     /// Returns false if so many attempted runs were not reached or not finished that the absence of findings means
     /// little.
     bool hasReachedEnough() const;

@@ -62,11 +62,13 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
     if (options.isService()) out << u"--terminate"_s;
     if (options.instanceCount > 0) add(u"--instances"_s, QString::number(options.instanceCount));
     if (options.stepDownTime) add(u"--step-down"_s, u"%1ms"_s.arg(options.stepDownTime->ms()));
+
     add(u"--recording"_s, trace);
     if (!isForUser) add(u"--program-output"_s, outputFileFor(trace));
     for (const auto& [probe, command] : options.probes)
         add(optionOf(probe), command);
     if (options.allowsErrors) out << u"--allow-errors"_s;
+
     add(u"--apache"_s, options.apacheHome);
     if (options.listenAddress != QHostAddress::LocalHost) add(u"--listen"_s, options.listenAddress.toString());
     if (options.isService() && !options.sessionTimeout)
@@ -79,9 +81,10 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
 /// By default, a session lasts at most 20 ticks. The other limits are long, so that a busy machine causes no faults of
 /// its own.
 std::string trialScenario(const FaultTestOptions& options, const std::string& title, const std::string& steps) {
+    constexpr int TicksPerSession = 20;
     const VirtualTime sessionTimeout = options.sessionTimeout.value_or(FaultTestOptions::DefaultSessionTimeout);
     return fmt::format("scenario {}\nensemble zab replicas=3 tick={}ms initLimit=100 syncLimit=50\n{}",
-                       command::quote(title), sessionTimeout.ms() / 20, steps);
+                       command::quote(title), sessionTimeout.ms() / TicksPerSession, steps);
 }
 
 FaultTrial::FaultTrial(const FaultTestOptions& options, const QString& parent)
@@ -90,6 +93,7 @@ FaultTrial::FaultTrial(const FaultTestOptions& options, const QString& parent)
 Result<void> FaultTrial::start(const std::string& steps, VirtualTime limit) {
     if (!m_directory.isValid())
         return Error{"cannot create a temporary directory", m_directory.errorString().toStdString()};
+
     const QString scenario = m_directory.filePath(u"run.scenario"_s);
     QS_TRY(saveFile(scenario, trialScenario(m_options, "Fault test", steps)));
 
@@ -207,6 +211,7 @@ QString FaultTrial::describe(const RunOutcome& outcome, const ProgramHistory& hi
 Result<RunResult> FaultTrial::result() const {
     const auto ended = ending();
     QS_TRY(ended);
+
     auto opened = backend::openTrace(recordingPath());
     QS_TRY(opened);
     trace::Recording recording = std::move(opened).value();

@@ -78,6 +78,7 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
         verdict.time = history.events[*history.fault].time;
         verdict.faults = {{verdict.time, command::format(inject)}};
     }
+
     const auto copy = keepRecording(recording, name, verdict);
     QS_TRY(copy);
     run.recordingFile = *copy;

@@ -15,6 +15,7 @@
 namespace qs::testing {
 
 using namespace Qt::StringLiterals;
+using tree::ErrorCode;
 
 namespace {
 
@@ -78,16 +79,16 @@ std::optional<Symptom> symptomOfRetry(const ProgramHistory& history) {
     const ProgramEvent* last = findLast(history, [request](const ProgramEvent& each) {
         return each.response && each.client == request->client && isWrite(each.request);
     });
-    if (last && last->response != tree::ErrorCode::Ok && last->request != request->request) return std::nullopt;
+    if (last && last->response != ErrorCode::Ok && last->request != request->request) return std::nullopt;
 
     const auto isSameWrite = [request](const ProgramEvent& each) {
         return each.write && each.request == request->request;
     };
     const bool wasCreatedAgain = std::any_of(later.begin(), retry, isSameWrite);
-    const tree::ErrorCode code = *retry->response;
-    if (code == tree::ErrorCode::NodeExists && !wasCreatedAgain) return Symptom::RetryGotNodeExists;
-    if (code == tree::ErrorCode::BadVersion) return Symptom::RetryGotBadVersion;
-    if (code == tree::ErrorCode::NoNode && request->request.operation == "delete") return Symptom::RetryGotNoNode;
+    const ErrorCode code = *retry->response;
+    if (code == ErrorCode::NodeExists && !wasCreatedAgain) return Symptom::RetryGotNodeExists;
+    if (code == ErrorCode::BadVersion) return Symptom::RetryGotBadVersion;
+    if (code == ErrorCode::NoNode && request->request.operation == "delete") return Symptom::RetryGotNoNode;
     return std::nullopt;
 }
 
@@ -187,11 +188,12 @@ Judgment Judge::judgeError() const {
     const QString line = errorLine.isEmpty() ? lastMessageOf(m_run.standardError) : errorLine;
     Judgment out{.outcome = FaultOutcome::Error, .cause = causeOf(line), .damage = damageOf(line)};
     out.symptom = symptomOfRetry(m_history).value_or(Symptom::ProgramFailed);
+
     const bool sawConnectionBreak = !m_history.hasKeptConnections() && m_inject.fault != RequestFault::Crash;
     if (out.symptom != Symptom::ProgramFailed || !sawConnectionBreak) return out;
 
     const auto isAnswered = [](const ProgramEvent& each) {
-        return each.response == tree::ErrorCode::Ok && each.request.operation != "closeSession";
+        return each.response == ErrorCode::Ok && each.request.operation != "closeSession";
     };
     const bool hasException = !lastExceptionOf(m_run.errorOutput()).isEmpty();
     const bool hasGivenUp = !hasException && std::ranges::none_of(m_history.eventsAfterFault(), isAnswered);
@@ -220,7 +222,6 @@ Judgment Judge::judgeProbe(FaultOutcome outcome, Symptom symptom, Probe probe) c
 
 Judgment Judge::judgeRecovery() const {
     const std::optional<Probe> probe = m_run.failedProbeStep();
-    const auto* znode = m_run.failedStep ? std::get_if<scenario::ExpectZnode>(&*m_run.failedStep) : nullptr;
     if (probe == Probe::IsLeader && m_run.instances.leaders.size() > 1)
         return {FaultOutcome::Unsafe, Symptom::TwoLeaders};
     if (probe == Probe::IsLeader) return {FaultOutcome::Different, Symptom::NoLeader};
@@ -231,7 +232,7 @@ Judgment Judge::judgeRecovery() const {
     } else if (probe) {
         // What a probe prints depends on how far the service has come, so the message is no part of the cause.
         out.cause = out.damage = toString(*probe);
-    } else if (znode) {
+    } else if (const auto* znode = m_run.failedZnodeStep()) {
         out.cause = out.damage = znode->path;
     } else {
         out.cause = out.damage = "not-reconnected";
@@ -394,6 +395,10 @@ std::optional<Probe> RunResult::failedProbeStep() const {
     return failedStep ? probeOf(*failedStep) : std::nullopt;
 }
 
+const scenario::ExpectZnode* RunResult::failedZnodeStep() const {
+    return failedStep ? std::get_if<scenario::ExpectZnode>(&*failedStep) : nullptr;
+}
+
 bool RunResult::hasCheckFailed() const {
     return failedProbes.contains(Probe::Check) || failedProbeStep() == Probe::Check;
 }
@@ -417,10 +422,13 @@ std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome) {
 
     if (kind == VerdictKind::TwoLeaders) return TwoLeaders;
     if (kind == VerdictKind::InvariantFailed) return InvariantFailed;
-    if (kind == VerdictKind::StepFailed && step && probeOf(*step) == Probe::IsLeader && outcome.programExitCode)
-        return ConditionFailed;  // --allow-errors must not excuse this.
+
+    // The other instances must take over from one that has failed, so --allow-errors must not excuse this step.
+    const bool awaitedLeader = kind == VerdictKind::StepFailed && step && probeOf(*step) == Probe::IsLeader;
+    if (awaitedLeader && outcome.programExitCode) return ConditionFailed;
     if (outcome.hasProgramFailed) return Failed;
-    if (outcome.verdict.kind == VerdictKind::ServiceVanished) return ConditionFailed;
+    if (kind == VerdictKind::ServiceVanished) return ConditionFailed;
+
     if (!step) return Succeeded;  // Even if the audit of the run has failed, the history shows what was tested.
     if (isOneOf<scenario::ExpectZnode>(*step)) return ConditionFailed;
 

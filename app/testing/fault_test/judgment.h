@@ -78,6 +78,8 @@ struct RunResult {
     QString errorLine() const;
     /// Returns the probe of `failedStep`, or nullopt if there is none.
     std::optional<Probe> failedProbeStep() const;
+    /// Returns `failedStep` if it has expected a znode, or else null.
+    const scenario::ExpectZnode* failedZnodeStep() const;
     /// Returns true also if the check has not finished.
     bool hasCheckFailed() const;
     /// Returns the last message of a probe that has failed, or an empty string if there is none.

@@ -36,6 +36,7 @@ std::string findMostSimilar(const PrintedLines& lines, const std::string& patter
         const qsizetype shared = (words & expected).size();
         const bool isSimilar = expected.isEmpty() ? words.isEmpty() : 2 * shared >= expected.size();
         if (!isSimilar || shared <= most) continue;
+
         most = shared;
         out = line;
     }
@@ -49,6 +50,7 @@ OutputBaseline::OutputBaseline(const std::vector<ProgramHistory>& runs, std::vec
     : m_ignoredLines(std::move(ignoredLines)),
       m_isTooLong(std::ranges::any_of(runs, [](const ProgramHistory& run) { return !run.printedLines; })) {
     if (m_isTooLong) return;
+
     for (const auto& [line, count] : *runs.front().printedLines)
         if (!isIgnored(line) && isLogLine(toQString(line))) m_logLines.push_back(line);
 
@@ -103,8 +105,8 @@ bool OutputBaseline::expects(const LineCount& expected) const {
 
 std::vector<OutputDifference> OutputBaseline::compare(const ProgramHistory& run) const {
     if (!run.printedLines) return {};
-    const PrintedLines lines = comparedLinesOf(run);
 
+    const PrintedLines lines = comparedLinesOf(run);
     std::vector<OutputDifference> out;
     PrintedLines newLines = lines;
     for (const auto& [pattern, expectedCount] : m_counts) {

@@ -70,9 +70,11 @@ VirtualTime TrialSteps::limitFor(std::optional<RequestFault> fault) const {
     constexpr std::int64_t Slowdown = 4;
     constexpr std::int64_t RetryMs = 15'000;
     constexpr std::int64_t BackoffMs = 20'000;
+
     VirtualTime downtime;
     if (fault == RequestFault::Outage) downtime = outageDuration(m_profile.sessionTimeout);
     if (fault && disablesInstance(*fault)) downtime = m_profile.sessionTimeout + RecoveryTime;
+
     if (m_options.timeout) return *m_options.timeout + downtime;
     if (!fault) return LimitWithoutFaults;
 
@@ -83,16 +85,18 @@ VirtualTime TrialSteps::limitFor(std::optional<RequestFault> fault) const {
     // A backoff that doubles can end as long after the fault as that has lasted.
     if (disablesInstance(*fault)) ms += 2 * downtime.ms();
     if (fault == RequestFault::Outage) ms += 2 * downtime.ms() + BackoffMs;
-    return VirtualTime::ofMs((ms / 1000 + 1) * 1000);
+
+    return VirtualTime::ofMs((ms / 1000 + 1) * 1000);  // Whole seconds read better in a scenario.
 }
 
 VirtualTime TrialSteps::estimateFor(std::optional<RequestFault> fault) const {
+    using enum RequestFault;
     VirtualTime out = m_profile.duration;
     if (m_options.isService()) out = out + SettleTime;
-    const bool addsDelay = fault == RequestFault::SlowResponse || fault == RequestFault::StaleRead;
-    if (fault == RequestFault::LeaderCrash || addsDelay) out = out + SettleTime;
+    const bool addsDelay = fault == SlowResponse || fault == StaleRead;
+    if (fault == LeaderCrash || addsDelay) out = out + SettleTime;
     if (fault && disablesInstance(*fault)) out = out + m_profile.sessionTimeout + RecoveryTime;
-    if (fault == RequestFault::Outage) out = out + outageDuration(m_profile.sessionTimeout) + m_profile.sessionTimeout;
+    if (fault == Outage) out = out + outageDuration(m_profile.sessionTimeout) + m_profile.sessionTimeout;
     return out;
 }
 
@@ -174,7 +178,9 @@ std::string TrialSteps::forFault(const PlannedRun& plan, const Differences& diff
 std::string TrialSteps::forService(const PlannedRun& plan) const {
     const command::Inject& inject = plan.inject;
     const VirtualTime limit = limitFor(inject.fault);
+    // Twice the duration of a run without faults, rounded up to whole seconds.
     const VirtualTime twiceTheLearning = VirtualTime::ofMs((m_profile.duration.ms() / 500 + 1) * 1000);
+
     std::string recovery = waitLine(SettleTime) + expectWorking(limit);
     if (disablesInstance(inject.fault))
         recovery.insert(0, "# The next step waits for the end of the fault.\n" + expectSessionCount(0, limit));

@@ -34,6 +34,7 @@ const QRegularExpression& wordExpression() {
         const auto group = [](const QString& name, const QString& text) { return u"(?<%1>%2)"_s.arg(name, text); };
         const QString end = uR"((?![A-Za-z\d]))"_s;
         const QString number = u"(?!-)"_s + expressionOf(Wildcard::Number).pattern();
+
         const QStringList choices{group(u"host"_s, hostNameExpression()) + end,
                                   group(u"uuid"_s, expressionOf(Wildcard::Uuid).pattern()),
                                   group(u"time"_s, expressionOf(Wildcard::Time).pattern()),

@@ -13,11 +13,14 @@
 #include "app/common/process/cleanup_process.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/temporary_directory.h"
+#include "app/testing/test_run/report_output.h"
 #include "app/testing/test_run/run_setup.h"
 #include "app/testing/test_run/test_run.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {
+
+using process::failWith;
 
 namespace {
 
@@ -52,10 +55,19 @@ void printEndsOfLogs(const backend::ServerSet& servers) {
     for (const auto& [id, server] : servers.servers) {
         QFile log(server.logPath);
         if (!log.open(QIODevice::ReadOnly)) continue;
+
         const QStringList lines = QString::fromUtf8(log.readAll()).split(u'\n', Qt::SkipEmptyParts);
         for (const QString& line : lines.last(std::min(MaxLines, lines.size())))
             process::printDiagnostic(QStringLiteral("log of server %1: %2").arg(id.value).arg(line));
     }
+}
+
+bool keepsOutput(const RunOptions& options, const std::optional<scenario::Scenario>& play) {
+    const auto readsOutput = [](const scenario::ScenarioStep& step) {
+        const auto* expected = std::get_if<scenario::ExpectProgram>(&step.action);
+        return expected && expected->condition == scenario::ExpectProgram::Condition::Output;
+    };
+    return !options.programOutputFile.isEmpty() || (play && std::ranges::any_of(play->steps, readsOutput));
 }
 
 /// Runs one ensemble. If `play` is set, plays that scenario and stores its outcome in `result`.
@@ -66,31 +78,35 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
     if (startsServers || !options.program.isEmpty()) {
         auto created = createTemporaryDirectory(options.hasProgram() ? DirectoryPlacement::PreferMemory
                                                                      : DirectoryPlacement::Default);
-        if (!created) return process::failWith(created.error().message());
+        if (!created) return failWith(created.error().message());
         directory = std::move(created).value();
     }
+
     const QString path = directory ? directory->path() : QString();
     std::optional<process::CleanupProcess> cleanup;
     if (directory || options.hasProgram()) cleanup.emplace(path);
 
     const auto backend = prepareBackend(options, play, path);
-    if (!backend) return process::failWith(backend.error().message());
+    if (!backend) return failWith(backend.error().message());
+
     const auto* named = std::get_if<cluster::DaemonBackendOptions>(&*backend);
     if (named) {
         if (const auto daemon = cluster::DaemonConnection::open(named->cluster); !daemon)
-            return process::failWith(daemon.error().message());
+            return failWith(daemon.error().message());
     }
 
     std::unique_ptr<backend::TraceFile> trace;
     if (!options.recordingFile.isEmpty()) {
         trace = std::make_unique<backend::TraceFile>(options.recordingFile);
-        if (!trace->error().empty()) return process::failWith(trace->error());
+        if (!trace->error().empty()) return failWith(trace->error());
     }
 
-    TestRun run(options, *backend, std::move(trace), play,
-                {.directory = path, .cleanup = cleanup ? &*cleanup : nullptr});
+    TestRun run(
+        options, *backend, std::move(trace), play,
+        {.directory = path, .cleanup = cleanup ? &*cleanup : nullptr, .keepsOutput = keepsOutput(options, play)});
     if (named && !options.program.isEmpty())
         QObject::connect(&run, &TestRun::begun, [named] { warnOfEarlierFaults(named->cluster); });
+
     const int status = run.exec();
     result = run.result();
     if (startsServers && run.hasEnsembleFailed())
@@ -107,7 +123,7 @@ Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(DirectoryPlaceme
                             QStorageInfo(memory).bytesAvailable() >= MinFreeBytes;
     const auto root =
         findTrustedTemporaryRoot(qEnvironmentVariable(TemporaryRootEnvVar, usesMemory ? memory : QString()));
-    if (!root) return root.error();
+    QS_TRY(root);
 
     auto out = std::make_unique<QTemporaryDir>(*root + QStringLiteral("/quorumscope-XXXXXX"));
     if (!out->isValid())
@@ -118,14 +134,15 @@ Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(DirectoryPlaceme
 int runHeadless(const RunOptions& options, JunitFile& junit) {
     if (options.ownerPid != 0) {
         if (net::processKeyOf(options.ownerPid) == 0)
-            return process::failWith(fmt::format("--owner: there is no process {}", options.ownerPid));
+            return failWith(fmt::format("--owner: there is no process {}", options.ownerPid));
         ::setsid();  // The owner ends the run, also after Ctrl+C.
     }
 
     std::optional<scenario::ScenarioResult> result;
     if (options.readsStatements()) return runOnce(options, std::nullopt, result);
+
     const auto branches = backend::readBranches(options.scenarioPath, options.selection);
-    if (!branches) return process::failWith(branches.error().message());
+    if (!branches) return failWith(branches.error().message());
     if (const int exitCode = process::exitCodeOf(checkBranches(options, *branches))) return exitCode;
 
     std::vector<scenario::ScenarioResult> played;
@@ -133,10 +150,12 @@ int runHeadless(const RunOptions& options, JunitFile& junit) {
     for (const scenario::Scenario& branch : *branches) {
         result.reset();
         const int status = runOnce(options, withProgramNames(branch, options.program.value(0)), result);
+
         const bool hasFinished = result && &branch == &branches->back();
         if (process::QuitSignals::lastSignalNumber() != 0 && !hasFinished)
-            return process::failWith("interrupted before the scenario finished",
-                                     128 + process::QuitSignals::lastSignalNumber());
+            return failWith("interrupted before the scenario finished",
+                            SignalExitBase + process::QuitSignals::lastSignalNumber());
+
         if (!result) return status;
         worst = std::max(worst, status);
         played.push_back(*result);

@@ -172,6 +172,7 @@ void InstanceTracker::onApplied(VirtualTime time, const tree::Txn& txn) {
 
     appendBounded(m_writes, time);
     if (!createsEphemeral(txn.body)) return;
+
     m_usesEphemerals = true;
     appendBounded(m_instances[command::instanceOf(session->client)].ephemeralCreates, time);
 }

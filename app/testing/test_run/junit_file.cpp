@@ -27,9 +27,11 @@ Result<void> JunitFile::renameEarlierReport() {
     if (!isJunitReport(m_path)) return {};
     Result<io::DirectoryEntry> file = io::DirectoryEntry::resolve(nativePath(m_path));
     QS_TRY(file);
+
     // Do not rename a file that is given as a descriptor link (/dev/fd/N). The parent process may have opened it for
     // appending.
     if (file->isFdLink()) return {};
+
     if (!file->renameFile(file->name(), file->name() + EarlierReportSuffix))
         return Error{m_path.toStdString(), std::string("cannot replace the earlier report: ") + std::strerror(errno)};
     m_renamed = std::move(file).value();

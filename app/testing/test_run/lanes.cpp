@@ -116,9 +116,8 @@ QJsonValue Lanes::toJson() const {
     for (const Lane& lane : lanes) {
         QJsonArray spans;
         for (const LaneSpan& span : lane.spans) {
-            spans << QJsonObject{{u"kind"_s, QString::fromUtf8(toString(span.kind))},
-                                 {u"fromMs"_s, msOf(span.from)},
-                                 {u"toMs"_s, msOf(span.to)}};
+            spans << QJsonObject{
+                {u"kind"_s, toQString(span.kind)}, {u"fromMs"_s, msOf(span.from)}, {u"toMs"_s, msOf(span.to)}};
         }
         instances << QJsonObject{{u"instance"_s, static_cast<int>(lane.instance)}, {u"spans"_s, spans}};
     }

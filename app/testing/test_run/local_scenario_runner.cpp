@@ -10,6 +10,12 @@
 
 namespace qs::testing {
 
+using control::SetTrigger;
+using model::NodeState;
+using scenario::StepAction;
+using scenario::StepList;
+using scenario::WaitForEvent;
+
 namespace {
 
 /// A server that has just started acknowledges nothing until it has read its data.
@@ -20,7 +26,7 @@ constexpr VirtualTime PauseTimeout = VirtualTime::ofMs(2000);
 constexpr std::size_t MaxModelBytes = std::size_t{32} << 20U;
 
 /// Returns true if a command follows the `on` step at `index` before any time passes.
-bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
+bool precedesCommand(const StepList& steps, std::size_t index) {
     using namespace scenario;
     for (std::size_t i = index + 1; i < steps.size(); ++i) {
         if (isOneOf<RunCommand>(steps[i].action)) return true;
@@ -30,7 +36,7 @@ bool precedesCommand(const scenario::StepList& steps, std::size_t index) {
 }
 
 template <class Command>
-bool isCommand(const scenario::StepList& steps, std::size_t index) {
+bool isCommand(const StepList& steps, std::size_t index) {
     if (index >= steps.size()) return false;
     const auto* step = std::get_if<scenario::RunCommand>(&steps[index].action);
     if (!step) return false;
@@ -41,21 +47,21 @@ bool isCommand(const scenario::StepList& steps, std::size_t index) {
 
 /// Returns true if the step at `index` waits for a client, and the next one arms a fault. The client's first request
 /// would otherwise be over before the command takes effect.
-bool mayHitFirstRequest(const scenario::StepList& steps, std::size_t index) {
+bool mayHitFirstRequest(const StepList& steps, std::size_t index) {
     if (!isOneOf<scenario::WaitForClient>(steps[index].action)) return false;
     return isCommand<command::DropResponse>(steps, index + 1) || isCommand<command::Inject>(steps, index + 1);
 }
 
 /// Returns true for `expect injected`. The trace shows that the fault has fired before the servers have carried it out.
-bool awaitsInjection(const scenario::StepAction& action) {
+bool awaitsInjection(const StepAction& action) {
     const auto* expected = std::get_if<scenario::ExpectProgram>(&action);
     return expected && expected->condition == scenario::ExpectProgram::Condition::Injected;
 }
 
 /// Returns the types of the records that can complete the step (see scenario::StepEvaluator). A server cannot pause
 /// after its own death, and has nothing left to do at that point.
-const char* recordTypesOf(const scenario::WaitForEvent& on) {
-    using enum scenario::WaitForEvent::EventKind;
+const char* recordTypesOf(const WaitForEvent& on) {
+    using enum WaitForEvent::EventKind;
     switch (on.eventKind) {
         case Proposed:
             return "Proposed,SlotProposed";
@@ -96,17 +102,17 @@ const char* recordTypesOf(const scenario::WaitForEvent& on) {
 }
 
 /// Returns true if the step at `index` is an `on` step at whose event the servers must pause for a command.
-bool needsPause(const scenario::StepList& steps, std::size_t index) {
-    const auto* on = std::get_if<scenario::WaitForEvent>(&steps[index].action);
+bool needsPause(const StepList& steps, std::size_t index) {
+    const auto* on = std::get_if<WaitForEvent>(&steps[index].action);
     if (!on) return false;
 
     const bool canPause = *recordTypesOf(*on) != '\0';
     return canPause && precedesCommand(steps, index);
 }
 
-control::SetTrigger triggerFor(const scenario::WaitForEvent& on) {
-    using enum scenario::WaitForEvent::EventKind;
-    control::SetTrigger out;
+SetTrigger triggerFor(const WaitForEvent& on) {
+    using enum WaitForEvent::EventKind;
+    SetTrigger out;
     out.events = recordTypesOf(on);
     out.sendsToPeersFirst = on.eventKind == Sent;
 
@@ -114,7 +120,7 @@ control::SetTrigger triggerFor(const scenario::WaitForEvent& on) {
     if (kind) out.messageKind = fmt::format("{}", *kind);
 
     // Without the path, the servers only pause more often.
-    if (on.path.size() <= control::SetTrigger::MaxPathBytes) out.path = on.path;
+    if (on.path.size() <= SetTrigger::MaxPathBytes) out.path = on.path;
     return out;
 }
 
@@ -134,7 +140,7 @@ const char* unsupportedSetting(const simulator::SimulatorConfig& config, bool is
 }
 
 /// Returns why a local cluster cannot play the step at `index`, or an empty text if it can.
-Text unsupportedStepReason(const scenario::StepList& steps, std::size_t index, const command::NodeBindings& names,
+Text unsupportedStepReason(const StepList& steps, std::size_t index, const command::NodeBindings& names,
                            const trace::Coverage& coverage) {
     using namespace scenario;
     const StepAction& action = steps[index].action;
@@ -172,6 +178,7 @@ public:
             if (node.isAlive && node.role == trace::Role::Following) roles.followers.insert(id);
             if (!node.isAlive || node.isFrozen) roles.stopped.insert(id);
         }
+
         const auto found = command::select(roles, selection);
         return found ? *found : std::vector<NodeId>();
     }
@@ -181,20 +188,20 @@ public:
         return m_model.state.sites().toleratesSiteFailure(m_model.state.membership());
     }
     trace::Role role(NodeId node) const override {
-        const model::NodeState& view = m_model.state.node(node);
+        const NodeState& view = m_model.state.node(node);
         return view.isAlive ? view.role : trace::Role::Down;
     }
     bool serving(NodeId node) const override {
-        const model::NodeState& view = m_model.state.node(node);
+        const NodeState& view = m_model.state.node(node);
         return view.isAlive && view.isServing && !view.isFrozen;
     }
     const tree::Tree* treeOf(NodeId node) const override {
-        const model::NodeState& view = m_model.state.node(node);
+        const NodeState& view = m_model.state.node(node);
         return view.isAlive ? &view.tree : nullptr;
     }
     bool converged() const override {
         if (!leader()) return false;
-        const model::NodeState& leading = m_model.state.node(leader());
+        const NodeState& leading = m_model.state.node(leader());
         for (const auto& [id, node] : m_model.state.nodes())
             if (node.isAlive && (!serving(id) || !hasSameHistory(node, leading))) return false;
         return true;
@@ -241,11 +248,11 @@ private:
         return external;
     }
 
-    bool hasSameHistory(const model::NodeState& a, const model::NodeState& b) const {
+    bool hasSameHistory(const NodeState& a, const NodeState& b) const {
         if (a.lastAppliedTxn == b.lastAppliedTxn) return true;
 
         // An Apache server that restarts before the first write reports the start of its epoch, and the others 0:0.
-        const auto hasNoWrite = [this](const model::NodeState& node) {
+        const auto hasNoWrite = [this](const NodeState& node) {
             return tables().zxid(node.lastAppliedTxn).counter() == 0;
         };
         return hasNoWrite(a) && hasNoWrite(b) && a.tree.digest() == b.tree.digest();
@@ -269,6 +276,7 @@ Result<void> LocalScenarioRunner::validate(const scenario::Scenario& scenario, c
     if (!traitsOf(scenario.config.protocol).hasLeader)
         return Error{scenario.file,
                      "a local cluster requires the protocol " + protocolKeywords(&ProtocolTraits::hasLeader)};
+
     if (const char* setting = unsupportedSetting(scenario.config, !coverage.isComplete()))
         return Error{scenario.file,
                      fmt::format("this cluster does not support {}= in the ensemble line; use the simulator", setting)};
@@ -468,9 +476,9 @@ void LocalScenarioRunner::observeUnseen(std::size_t count) {
 }
 
 /// Returns the `on` step that the next record could complete.
-const scenario::WaitForEvent* LocalScenarioRunner::nextOn() const {
+const WaitForEvent* LocalScenarioRunner::nextOn() const {
     for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i)
-        if (const auto* on = std::get_if<scenario::WaitForEvent>(&m_scenario.steps[i].action)) return on;
+        if (const auto* on = std::get_if<WaitForEvent>(&m_scenario.steps[i].action)) return on;
     return nullptr;
 }
 
@@ -481,22 +489,22 @@ VirtualTime LocalScenarioRunner::dueTime(const scenario::DelayStep& delay, Virtu
 }
 
 /// Returns the trigger of the next `on` step that precedes a command, unless a delay keeps that step far away.
-control::SetTrigger LocalScenarioRunner::nextTrigger() const {
+SetTrigger LocalScenarioRunner::nextTrigger() const {
     for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i) {
-        const scenario::StepAction& action = m_scenario.steps[i].action;
+        const StepAction& action = m_scenario.steps[i].action;
         if (const auto* delay = std::get_if<scenario::DelayStep>(&action)) {
             const bool isRunning = i == m_next && m_started;
             const VirtualTime due = dueTime(*delay, isRunning ? m_stepStart : m_now);
             if (due > m_now + TriggerLead) break;
         }
 
-        if (needsPause(m_scenario.steps, i)) return triggerFor(std::get<scenario::WaitForEvent>(action));
+        if (needsPause(m_scenario.steps, i)) return triggerFor(std::get<WaitForEvent>(action));
         if (mayHitFirstRequest(m_scenario.steps, i)) return {.events = "SessionOpened", .messageKind = {}, .path = {}};
     }
     return {};
 }
 
-bool LocalScenarioRunner::updateTrigger(const control::SetTrigger& trigger) {
+bool LocalScenarioRunner::updateTrigger(const SetTrigger& trigger) {
     if (m_trigger == trigger) return false;
     m_trigger = trigger;
 
@@ -517,7 +525,7 @@ bool LocalScenarioRunner::updateTrigger(const control::SetTrigger& trigger) {
 
 /// Never disarms, because that would resume a paused server. That is left to resumeServers().
 bool LocalScenarioRunner::armNextTrigger() {
-    const control::SetTrigger trigger = nextTrigger();
+    const SetTrigger trigger = nextTrigger();
     if (trigger.events.empty()) return false;
     return updateTrigger(trigger);
 }
@@ -569,7 +577,7 @@ void LocalScenarioRunner::runSteps() {
     if (m_onStarted && start() == Progress::Waiting) return;
 
     while (m_next < m_scenario.steps.size()) {
-        const scenario::StepAction& action = m_scenario.steps[m_next].action;
+        const StepAction& action = m_scenario.steps[m_next].action;
         if (isOneOf<scenario::RunCommand>(action) && armNextTrigger()) return;
         if (!m_started) {
             m_started = true;
@@ -585,7 +593,7 @@ void LocalScenarioRunner::runSteps() {
     finish(std::nullopt);
 }
 
-LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::StepAction& action) {
+LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const StepAction& action) {
     using namespace scenario;
     if (m_matchedAt) return awaitPause();
     if (const auto* delay = std::get_if<DelayStep>(&action))
@@ -595,7 +603,7 @@ LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::StepA
     return StepEvaluator::canEvaluate(action) ? evaluate(action) : Progress::Done;
 }
 
-LocalScenarioRunner::Progress LocalScenarioRunner::evaluate(const scenario::StepAction& action) {
+LocalScenarioRunner::Progress LocalScenarioRunner::evaluate(const StepAction& action) {
     const Result<bool> isDone = m_evaluator.isDone(action, ClusterProbe(*this), m_checks);
     if (!isDone.ok()) {
         fail(isDone.error().text.english);
@@ -613,6 +621,7 @@ LocalScenarioRunner::Progress LocalScenarioRunner::evaluate(const scenario::Step
 
 LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCommand& step) {
     if (m_timesDone == step.repeatCount) return Progress::Done;
+
     const auto command = parseCommand(step.text);
     if (!command) {
         fail(step.text + ": " + command.error().message());

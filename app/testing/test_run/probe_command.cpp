@@ -4,6 +4,7 @@
 #include <QThread>
 
 #include "app/common/process/quit_signals.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 
@@ -28,7 +29,7 @@ std::string_view toString(Probe probe) {
 }
 
 QString optionOf(Probe probe) {
-    return u"--"_s + QString::fromUtf8(toString(probe));
+    return u"--"_s + toQString(probe);
 }
 
 std::optional<Probe> probeOf(const scenario::StepAction& step) {

@@ -22,6 +22,8 @@ namespace qs::testing {
 namespace {
 
 using analysis::ProgramSession;
+using analysis::SessionChange;
+using tree::Znode;
 
 class HistoryReader {
 public:
@@ -53,8 +55,8 @@ private:
     bool isInUse(SessionId id) const;
     std::size_t add(ProgramEvent event);
 
-    void onConnected(VirtualTime time, const analysis::SessionChange& change);
-    void onDisconnected(VirtualTime time, const analysis::SessionChange& change);
+    void onConnected(VirtualTime time, const SessionChange& change);
+    void onDisconnected(VirtualTime time, const SessionChange& change);
     void onExpiredSessionRefused();
     void onRequest(VirtualTime time, const trace::ClientCall& call, SessionLog& log);
     void onResponse(const trace::ClientReturn& response, SessionLog& log);
@@ -68,7 +70,7 @@ private:
     const tree::Tree& programTree() const { return m_treeBeforeProbes ? *m_treeBeforeProbes : m_out.lastTree; }
     /// Returns true if the transaction has changed the tree.
     bool apply(const tree::Txn& txn);
-    FinalZnode finalZnodeOf(const std::string& path, const tree::Znode& znode) const;
+    FinalZnode finalZnodeOf(const std::string& path, const Znode& znode) const;
     void keepEphemerals(SessionId id, SessionLog& log);
     bool hasStartedOver(const SessionLog& log) const;
     bool wasDoneAtFault() const;
@@ -89,11 +91,11 @@ private:
     std::string m_selectedClient;            ///< The sender of the request that m_armed has selected.
 };
 
-std::string dataOf(const tree::Znode& znode) {
+std::string dataOf(const Znode& znode) {
     return znode.data ? std::string(*znode.data) : std::string();
 }
 
-bool isPartOfFinalData(std::string_view path, const tree::Znode& znode) {
+bool isPartOfFinalData(std::string_view path, const Znode& znode) {
     if (path == "/" || isSystemPath(path) || znode.kind == tree::ZnodeKind::Ephemeral) return false;
     const bool isEmptyContainer = znode.kind == tree::ZnodeKind::Container && dataOf(znode).empty();
     return !isEmptyContainer;
@@ -120,10 +122,10 @@ void HistoryReader::observe(const trace::Record& record) {
         }
     }
 
-    for (const analysis::SessionChange& change : m_sessions.observe(record, m_tables)) {
-        if (change.kind == analysis::SessionChange::Kind::Disconnected) {
+    for (const SessionChange& change : m_sessions.observe(record, m_tables)) {
+        if (change.kind == SessionChange::Kind::Disconnected) {
             onDisconnected(record.at, change);
-        } else if (change.kind != analysis::SessionChange::Kind::Ended) {
+        } else if (change.kind != SessionChange::Kind::Ended) {
             onConnected(record.at, change);
         }
     }
@@ -160,8 +162,8 @@ std::size_t HistoryReader::add(ProgramEvent event) {
 
 // --- Sessions
 
-void HistoryReader::onConnected(VirtualTime time, const analysis::SessionChange& change) {
-    const bool isNew = change.kind == analysis::SessionChange::Kind::Opened;
+void HistoryReader::onConnected(VirtualTime time, const SessionChange& change) {
+    const bool isNew = change.kind == SessionChange::Kind::Opened;
     if (isNew) {
         for (auto& [id, other] : m_logs)
             if (other.cutOffAt && time > *other.cutOffAt + other.timeout) other.isLost = true;
@@ -171,15 +173,16 @@ void HistoryReader::onConnected(VirtualTime time, const analysis::SessionChange&
     log.client = change.session.client;
     log.timeout = change.session.timeout;
     m_out.sessionTimeout = std::max(m_out.sessionTimeout, log.timeout);
+
     log.cutOffAt.reset();
     log.isLost = false;
     log.unanswered.clear();
     log.hasWrittenAfterFault = false;  // The client has not seen the result of a write before its reconnection.
-    if (change.kind == analysis::SessionChange::Kind::Moved) log.wasCutOff = true;
+    if (change.kind == SessionChange::Kind::Moved) log.wasCutOff = true;
     add({isNew ? Kind::NewSession : Kind::Reconnected, time, log.client});
 }
 
-void HistoryReader::onDisconnected(VirtualTime time, const analysis::SessionChange& change) {
+void HistoryReader::onDisconnected(VirtualTime time, const SessionChange& change) {
     if (change.session.isClosing) return;  // The end of this connection is no fault.
 
     SessionLog& log = m_logs[change.id];
@@ -209,7 +212,9 @@ void HistoryReader::onRequest(VirtualTime time, const trace::ClientCall& call, S
     log.unanswered.emplace_back(call.xid, index);
     if (codec::isWriteOpcode(call.opcode)) log.writes[call.xid] = index;
 
-    if (!m_armed || !command::targetsClient(*m_armed, log.client) || !m_armed->request.matches(request)) return;
+    const bool isCounted = m_armed && command::targetsClient(*m_armed, log.client) && m_armed->request.matches(request);
+    if (!isCounted) return;
+
     --m_armed->occurrence;
     if (m_armed->occurrence != 0) return;
 
@@ -223,6 +228,7 @@ void HistoryReader::onResponse(const trace::ClientReturn& response, SessionLog& 
     const auto call =
         std::ranges::find_if(log.unanswered, [&](const auto& each) { return each.first == response.xid; });
     if (call == log.unanswered.end()) return;
+
     m_out.events[call->second].response = response.error;
     log.unanswered.erase(call);
 }
@@ -230,6 +236,7 @@ void HistoryReader::onResponse(const trace::ClientReturn& response, SessionLog& 
 /// A server handles a connection's requests in order, so the oldest unanswered one has set the watch.
 void HistoryReader::onWatchSet(const std::string& path, SessionLog& log) {
     if (log.unanswered.empty()) return;
+
     const std::size_t index = log.unanswered.front().second;
     if (m_out.events[index].request.path != path) return;
     m_out.events[index].watch = ProgramEvent::Watch::Waiting;
@@ -280,11 +287,14 @@ void HistoryReader::onCommand(VirtualTime time, const trace::CommandIssued& issu
 
     const auto* inject = std::get_if<command::Inject>(command);
     if (!inject || m_out.fault) return;
+
+    // The command appears twice in the trace: when it arms the fault, and when the fault fires.
     const bool hasFired = issued.source == trace::CommandSource::ExternalClient;
     if (!hasFired) {
         m_armed = *inject;
         return;
     }
+
     m_out.fault = add({Kind::Fault, time, m_selectedClient.empty() ? inject->client : m_selectedClient});
     m_out.faultKind = inject->fault;
     m_isFaultPending = !disablesInstance(inject->fault) && !m_out.hasKeptConnections();
@@ -295,7 +305,7 @@ void HistoryReader::onCommand(VirtualTime time, const trace::CommandIssued& issu
 void HistoryReader::onCommitted(const tree::TxnPtr& txn) {
     const auto* deletion = std::get_if<tree::DeleteTxn>(&txn->body);
     if (deletion && deletion->isAutomaticCleanup) {
-        const tree::Znode* znode = m_out.lastTree.find(deletion->path);
+        const Znode* znode = m_out.lastTree.find(deletion->path);
         if (znode && isPartOfFinalData(deletion->path, *znode)) m_timedOut[deletion->path] = {dataOf(*znode)};
     }
 
@@ -325,23 +335,24 @@ bool HistoryReader::apply(const tree::Txn& txn) {
     const std::vector<tree::TreeChange> changes = m_out.lastTree.apply(txn).changes;
 
     for (const tree::TreeChange& change : changes) {
-        const tree::Znode* old = before.find(change.path);
-        const tree::Znode* znode = m_out.lastTree.find(change.path);
+        const Znode* old = before.find(change.path);
+        const Znode* znode = m_out.lastTree.find(change.path);
         const bool isOverwritten = old && znode && dataOf(*old) != dataOf(*znode);
         if (isOverwritten && !m_treeBeforeProbes) m_previousData[change.path] = dataOf(*old);
         if (change.kind != tree::ChangeKind::Created) continue;
         m_previousData.erase(change.path);
 
         // The transaction does not say whether the server has chosen the name, but that is then the parent's cversion.
-        const tree::Znode* parent = before.find(tree::parentPath(change.path));
+        const Znode* parent = before.find(tree::parentPath(change.path));
         const std::int64_t first = parent ? parent->cversion : 0;
         const auto number = sequenceSuffixOf(change.path);
-        if (number && *number >= first && *number < first + std::ssize(changes)) m_out.sequenceNumbers.insert(*number);
+        const bool isServerChosen = number && *number >= first && *number < first + std::ssize(changes);
+        if (isServerChosen) m_out.sequenceNumbers.insert(*number);
     }
     return !changes.empty();
 }
 
-FinalZnode HistoryReader::finalZnodeOf(const std::string& path, const tree::Znode& znode) const {
+FinalZnode HistoryReader::finalZnodeOf(const std::string& path, const Znode& znode) const {
     FinalZnode out{.data = dataOf(znode), .version = static_cast<std::uint32_t>(znode.version)};
     if (const auto previous = m_previousData.find(path); previous != m_previousData.end())
         out.previousData = previous->second;
@@ -394,7 +405,7 @@ void HistoryReader::addEphemeralsToFinalData() {
 }
 
 ProgramHistory HistoryReader::finish() && {
-    programTree().forEach([this](std::string_view path, const tree::Znode& znode) {
+    programTree().forEach([this](std::string_view path, const Znode& znode) {
         if (isPartOfFinalData(path, znode)) m_out.data.emplace(path, finalZnodeOf(std::string(path), znode));
     });
     addEphemeralsToFinalData();
@@ -447,6 +458,7 @@ Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected
         return Error{{},
                      fmt::format("{} has the data {} instead of {}", path, shown(znode.data), shown(*expected.data))};
     }
+
     const std::string withData = expected.data ? " with the data " + shown(*expected.data) : std::string();
     return Error{{},
                  fmt::format("the number of znodes that match {}{} is {} instead of {}", expected.path, withData, count,
@@ -508,6 +520,7 @@ Result<ProgramHistory> readProgramHistory(trace::Recording& recording) {
         const bool lacksStart = part.checkpoint && part.checkpoint->lastSeq != 0;
         if (lacksStart || window.estimatedBytes() > MaxBytes)
             return Error{{}, "the history of the cluster is too long to be examined"};
+
         reader.read(part.batch);
     } while (!window.isAtEnd());
 

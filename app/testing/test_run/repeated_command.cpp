@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/common/process/program_process.h"
+#include "app/testing/test_run/report_output.h"
 
 namespace qs::testing {
 
@@ -23,7 +24,8 @@ constexpr qsizetype MaxOutputBytes = 4000;
 int exitCodeOf(const QProcess& process) {
     constexpr int CannotExecute = 126;
     if (process.error() == QProcess::FailedToStart) return CannotExecute;
-    return process.exitStatus() == QProcess::CrashExit ? 128 + process.exitCode() : process.exitCode();
+    if (process.exitStatus() == QProcess::CrashExit) return SignalExitBase + process.exitCode();
+    return process.exitCode();
 }
 
 }  // namespace

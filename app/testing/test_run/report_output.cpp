@@ -23,7 +23,7 @@ void ReportOutput::print(const char* type, QJsonObject object) {
 int ReportOutput::abortCode() const {
     if (m_hasFailed) return process::ExitBadInput;
     if (process::standardOutput().error() == 0) return 0;
-    return io::isOutputClosed() ? 128 + SIGPIPE : process::ExitBadInput;
+    return io::isOutputClosed() ? SignalExitBase + SIGPIPE : process::ExitBadInput;
 }
 
 void ReportOutput::fail(const std::string& message) {

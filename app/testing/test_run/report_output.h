@@ -6,6 +6,9 @@
 
 namespace qs::testing {
 
+/// A shell reports a process that a signal has ended with this exit code plus the number of the signal.
+inline constexpr int SignalExitBase = 128;
+
 class ReportOutput {
 public:
     /// Escapes control characters, and appends a line feed.

@@ -61,12 +61,14 @@ void RunEnsemble::repeatCall(void (backend::RunControl::*method)(Parameter), con
 void RunEnsemble::beginRun(const std::function<void()>& next) {
     const bool isSimulated = m_capabilities.canPlayScenarios;
     if (isSimulated) return next();
+
     m_waitTime.start();
     repeatCall(&backend::RunControl::beginRun, m_scope, next);
 }
 
 void RunEnsemble::endRun(const std::function<void()>& next) {
     if (!isShared()) return next();
+
     m_waitTime.start();
     repeatCall(&backend::RunControl::endRun, m_scope.program.run, next);
 }

@@ -25,8 +25,7 @@ InstanceOutcome parseInstances(const QJsonObject& object) {
                         .hasForeignSession = object[u"foreignSession"].toBool(),
                         .wasWorkloadInterrupted = object[u"workloadInterrupted"].toBool()};
     for (const Probe probe : AllProbes)
-        if (object[u"undecidedProbes"].toArray().contains(QString::fromUtf8(toString(probe))))
-            out.undecidedProbes.insert(probe);
+        if (object[u"undecidedProbes"].toArray().contains(toQString(probe))) out.undecidedProbes.insert(probe);
 
     const QJsonArray leaders = object[u"leaders"].toArray();
     for (const auto& instance : leaders)
@@ -40,19 +39,19 @@ QJsonObject RunOutcome::toJson() const {
     QJsonArray commands;
     for (const analysis::InjectedFault& fault : faults)
         commands.append(toQString(fault.command));
+
     const std::string step = failedStep ? scenario::withoutPassword(scenario::format(*failedStep)) : std::string();
+
     QJsonObject probes;
     for (const auto& [probe, output] : failedProbes)
-        probes.insert(QString::fromUtf8(toString(probe)), output);
-    QJsonArray undecided;
-    for (const Probe probe : instances.undecidedProbes)
-        undecided.append(QString::fromUtf8(toString(probe)));
+        probes.insert(toQString(probe), output);
+
     QJsonArray leaders;
     for (const std::size_t instance : instances.leaders)
         leaders.append(static_cast<int>(instance));
 
     return {{u"exitCode"_s, exitCode},
-            {u"kind"_s, QString::fromUtf8(toString(verdict.kind))},
+            {u"kind"_s, toQString(verdict.kind)},
             {u"message"_s, toQString(verdict.message)},
             {u"faults"_s, commands},
             {u"programFailed"_s, hasProgramFailed},
@@ -64,7 +63,7 @@ QJsonObject RunOutcome::toJson() const {
             {u"failedInstance"_s, static_cast<int>(instances.failedInstance)},
             {u"foreignSession"_s, instances.hasForeignSession},
             {u"workloadInterrupted"_s, instances.wasWorkloadInterrupted},
-            {u"undecidedProbes"_s, undecided},
+            {u"undecidedProbes"_s, QJsonArray::fromStringList(toStringList(instances.undecidedProbes))},
             {u"invariantsChecked"_s, areInvariantsChecked},
             {u"recording"_s, recording.isEmpty() ? QJsonValue() : QFileInfo(recording).absoluteFilePath()}};
 }
@@ -80,9 +79,10 @@ std::optional<RunOutcome> RunOutcome::fromJson(const QJsonObject& object) {
                    .instances = parseInstances(object),
                    .areInvariantsChecked = object[u"invariantsChecked"].toBool(),
                    .recording = object[u"recording"].toString()};
+
     if (object[u"programExitCode"].isDouble()) out.programExitCode = object[u"programExitCode"].toInt();
     for (const Probe probe : AllProbes) {
-        const QJsonValue output = object[u"failedProbes"][QString::fromUtf8(toString(probe))];
+        const QJsonValue output = object[u"failedProbes"][toQString(probe)];
         if (output.isString()) out.failedProbes[probe] = output.toString();
     }
 

@@ -10,6 +10,7 @@
 namespace qs::testing {
 
 using namespace Qt::StringLiterals;
+using process::printDiagnostic;
 
 void RunOutput::printServing(const QString& hosts) {
     if (m_options.printsJson) return print("serving", {{u"hosts"_s, hosts}});
@@ -23,6 +24,7 @@ void RunOutput::printResponse(bool ok, const QString& text, QJsonObject details)
         details.insert(u"text", text);
         return print("response", details);
     }
+
     QString line = (ok ? u"ok "_s : u"error "_s) + text;
     print(line.replace(u'\n', u' ').trimmed().toStdString());
 }
@@ -44,37 +46,42 @@ void RunOutput::printProgramOutput(const QByteArray& bytes) {
     stream.writeLine(bytes.endsWith('\n') ? bytes.chopped(1) : bytes);
 }
 
-void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result) {
-    if (!outcome.areInvariantsChecked)
-        process::printDiagnostic(
-            u"warning: the invariants were not checked, because the cluster's trace is incomplete"_s);
-    if (m_options.printsJson) return print("verdict", outcome.toJson());
-
+/// Prints what the verdict does not say: what could not be checked, and the output of the probes that have failed.
+void RunOutput::printWarnings(const RunOutcome& outcome) {
     if (outcome.instances.wasWorkloadInterrupted)
-        process::printDiagnostic(
+        printDiagnostic(
             u"warning: the --workload command failed while an instance was killed or frozen, which is not an error"_s);
     if (outcome.instances.undecidedProbes.contains(Probe::IsLeader))
-        process::printDiagnostic(
+        printDiagnostic(
             u"warning: the --is-leader command did not always answer, so two leaders may have gone unseen"_s);
     if (outcome.instances.undecidedProbes.contains(Probe::Invariant))
-        process::printDiagnostic(u"warning: at the end, the --invariant command could not tell"_s);
+        printDiagnostic(u"warning: at the end, the --invariant command could not tell"_s);
+
     if (outcome.instances.failedInstance != 0 && outcome.faults.empty())
-        process::printDiagnostic(
-            u"if the instances need different ports or files, derive those from QUORUMSCOPE_INSTANCE"_s);
+        printDiagnostic(u"if the instances need different ports or files, derive those from QUORUMSCOPE_INSTANCE"_s);
+
     for (const auto& [probe, output] : outcome.failedProbes) {
         if (probe == Probe::Invariant && !output.contains(u'\n')) continue;  // The verdict quotes the last line.
 
         const QString heading = u"the %1 command failed"_s.arg(optionOf(probe));
-        process::printDiagnostic(output.isEmpty() ? heading : heading + u':');
+        printDiagnostic(output.isEmpty() ? heading : heading + u':');
         for (const QString& line : output.split(u'\n', Qt::SkipEmptyParts))
-            process::printDiagnostic(u"  "_s + line);
+            printDiagnostic(u"  "_s + line);
     }
+}
+
+void RunOutput::printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result) {
+    if (!outcome.areInvariantsChecked)
+        printDiagnostic(u"warning: the invariants were not checked, because the cluster's trace is incomplete"_s);
+    if (m_options.printsJson) return print("verdict", outcome.toJson());
+
+    printWarnings(outcome);
 
     const bool hasRecording = !outcome.recording.isEmpty();
     const QString hint = u"To see what happened, run: quorumscope "_s + shellCommand({outcome.recording});
     if (!result) {  // Standard output has exactly one line for each statement.
         if (!outcome.verdict.message.empty()) process::printError(outcome.verdict.message);
-        if (hasRecording) process::printDiagnostic(hint);
+        if (hasRecording) printDiagnostic(hint);
         return;
     }
 

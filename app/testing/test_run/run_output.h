@@ -27,6 +27,8 @@ public:
     void printOutcome(const RunOutcome& outcome, const std::optional<scenario::ScenarioResult>& result);
 
 private:
+    static void printWarnings(const RunOutcome& outcome);
+
     const RunOptions& m_options;
 };
 

@@ -10,16 +10,19 @@
 
 namespace qs::testing {
 
+using cluster::AnyBackendOptions;
+using scenario::Scenario;
+
 namespace {
 
 // --- Checks
 
-using Branches = std::vector<scenario::Scenario>;
+using Branches = std::vector<Scenario>;
 
 /// Returns the first step of any branch for which `matches` holds, or null.
 template <class Predicate>
 const scenario::ScenarioStep* findStep(const Branches& branches, Predicate matches) {
-    for (const scenario::Scenario& branch : branches)
+    for (const Scenario& branch : branches)
         for (const scenario::ScenarioStep& step : branch.steps)
             if (matches(step.action)) return &step;
     return nullptr;
@@ -93,7 +96,7 @@ Result<void> checkForProcesses(const RunOptions& options, const Branches& branch
     const char* hint = couldUseSimulator && !options.program.isEmpty() ? " (--backend sim selects the simulator)" : "";
 
     const trace::Coverage coverage = coverageOf(options);
-    for (const scenario::Scenario& branch : branches)
+    for (const Scenario& branch : branches)
         if (const auto problem = LocalScenarioRunner::validate(branch, coverage).failure())
             return Error{problem->location, problem->text.english + hint};
     return {};
@@ -129,8 +132,7 @@ bool hasQuorumsOf(const simulator::SimulatorConfig& config, const Membership& me
     return true;
 }
 
-Result<void> checkFitsCluster(const scenario::Scenario& play, const std::string& cluster,
-                              const backend::ServerSet& servers) {
+Result<void> checkFitsCluster(const Scenario& play, const std::string& cluster, const backend::ServerSet& servers) {
     const Membership& members = servers.membership;
     const bool hasSameSize =
         play.config.voterCount == members.voters.size() && play.config.observerCount == members.observers.size();
@@ -148,19 +150,18 @@ Result<void> checkFitsCluster(const scenario::Scenario& play, const std::string&
                     cluster)};
 }
 
-Result<cluster::AnyBackendOptions> openNamedCluster(const QString& name,
-                                                    const std::optional<scenario::Scenario>& play) {
+Result<AnyBackendOptions> openNamedCluster(const QString& name, const std::optional<Scenario>& play) {
     const auto cluster = cluster::Cluster::open(name);
     const auto servers = serversOf(cluster);
     QS_TRY(servers);
     if (play) QS_TRY(checkFitsCluster(*play, cluster->name().toStdString(), *servers));
-    return cluster::AnyBackendOptions(
+
+    return AnyBackendOptions(
         cluster::DaemonBackendOptions{.cluster = *cluster, .servers = *servers, .readsHistory = false});
 }
 
-Result<cluster::AnyBackendOptions> createTemporaryCluster(cluster::ClusterPlan plan,
-                                                          const std::optional<scenario::Scenario>& play,
-                                                          const QString& directory) {
+Result<AnyBackendOptions> createTemporaryCluster(cluster::ClusterPlan plan, const std::optional<Scenario>& play,
+                                                 const QString& directory) {
     plan.isTemporary = true;
     if (play) {
         plan.voters = play->config.voterCount;
@@ -176,7 +177,7 @@ Result<cluster::AnyBackendOptions> createTemporaryCluster(cluster::ClusterPlan p
     const auto cluster = cluster::Cluster::create(QStringLiteral("run"), plan, directory);
     const auto servers = serversOf(cluster);
     QS_TRY(servers);
-    return cluster::AnyBackendOptions(backend::LocalBackendOptions{*servers});
+    return AnyBackendOptions(backend::LocalBackendOptions{*servers});
 }
 
 }  // namespace
@@ -192,7 +193,7 @@ ProgramUnderTest programUnderTest(const RunOptions& options) {
             .isTestRunner = hasOwner};
 }
 
-Result<void> checkBranches(const RunOptions& options, const std::vector<scenario::Scenario>& branches) {
+Result<void> checkBranches(const RunOptions& options, const std::vector<Scenario>& branches) {
     const std::string file = options.scenarioPath.toStdString();
     if (branches.size() > 1 && !options.recordingFile.isEmpty())
         return Error{file, "cannot write a trace for a scenario with several branches; select one with --branch"};
@@ -207,9 +208,8 @@ Result<void> checkBranches(const RunOptions& options, const std::vector<scenario
     return checkForProcesses(options, branches);
 }
 
-Result<cluster::AnyBackendOptions> prepareBackend(const RunOptions& options,
-                                                  const std::optional<scenario::Scenario>& play,
-                                                  const QString& directory) {
+Result<AnyBackendOptions> prepareBackend(const RunOptions& options, const std::optional<Scenario>& play,
+                                         const QString& directory) {
     if (const auto* named = std::get_if<NamedCluster>(&options.ensemble)) return openNamedCluster(named->name, play);
     if (const auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble))
         return createTemporaryCluster(*plan, play, directory);
@@ -219,7 +219,7 @@ Result<cluster::AnyBackendOptions> prepareBackend(const RunOptions& options,
     simulator.program = programUnderTest(options);
     simulator.acceptsSteps = !play;
     simulator.logsFailedStep = !play;
-    return cluster::AnyBackendOptions(simulator);
+    return AnyBackendOptions(simulator);
 }
 
 }  // namespace qs::testing

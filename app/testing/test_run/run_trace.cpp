@@ -79,6 +79,7 @@ void RunTrace::startRecording(const std::shared_ptr<trace::Recording>& recording
 void RunTrace::onBatch(const trace::BatchPtr& batch) {
     m_backend.backend().acknowledge();
     if (m_isStopped) return;
+
     m_recorder->append(*batch);
     onProgress(*batch);
 }
@@ -86,6 +87,7 @@ void RunTrace::onBatch(const trace::BatchPtr& batch) {
 void RunTrace::onBlock(const QByteArray& block) {
     m_backend.backend().acknowledge();
     if (m_isStopped) return;
+
     const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
     if (!progress) return emit sourceFailed("cannot read the cluster's trace: " + progress.error().message());
     onProgress(*progress);
@@ -101,6 +103,7 @@ void RunTrace::readViolations(const trace::Batch& batch) {
                 process::printDiagnostic(
                     toQString(fmt::format("warning: invariant {} was violated before this run", check.id)));
             }
+
             if (precedesRun) earlier = check.violationCount;
             check.violationCount -= std::min(check.violationCount, earlier);
         }

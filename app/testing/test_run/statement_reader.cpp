@@ -14,6 +14,7 @@
 namespace qs::testing {
 
 using namespace Qt::StringLiterals;
+using process::AsyncLineReader;
 
 namespace {
 
@@ -61,8 +62,7 @@ std::string argumentOf(const QByteArray& line) {
 
 QString commandHelp(FaultSupport backend) {
     QStringList usages{u"kill NODES, stop NODES, restart NODES, add-server [observer], remove-server NODE"_s};
-    for (const std::string& usage : command::faultUsages(backend))
-        usages << toQString(usage);
+    usages << toStringList(command::faultUsages(backend));
     usages << u"heal all, reset LINK, disk NODES wipe"_s;
     if (backend == FaultSupport::Simulator) {
         usages << u"release all, deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK"_s
@@ -80,11 +80,13 @@ QString commandHelp(FaultSupport backend) {
 
 std::string withProgramName(const std::string& statement, const QString& program) {
     if (program.isEmpty()) return statement;
+
     static const QRegularExpression invalid(u"[^A-Za-z0-9_-]"_s);
     const QString name = program.section(u'/', -1).replace(invalid, u"-"_s);
     const QRegularExpression pattern(uR"(^([\w\s]*\w\s+client\s+)%1(?:-(\d+))?(?!\S))"_s.arg(name));
     const auto match = pattern.match(QString::fromLatin1(statement));
     if (!match.hasMatch()) return statement;
+
     return match.captured(1).toStdString() + command::programName(std::max(1U, match.captured(2).toUInt())) +
            statement.substr(static_cast<std::size_t>(match.capturedEnd()));
 }
@@ -96,11 +98,11 @@ StatementReader::StatementReader(simulator::SimulatorConfig ensemble, FaultSuppo
       m_dispatcher(dispatcher),
       m_program(std::move(program)),
       m_input(STDIN_FILENO) {
-    connect(&m_input, &process::AsyncLineReader::lineRead, this, &StatementReader::enqueue);
-    connect(&m_input, &process::AsyncLineReader::lineTooLong, this,
-            [this] { enqueue(QByteArray(process::AsyncLineReader::MaxLineBytes + 1, '.')); });
-    connect(&m_input, &process::AsyncLineReader::readFailed, this, &StatementReader::readFailed);
-    connect(&m_input, &process::AsyncLineReader::inputEnded, this, [this] {
+    connect(&m_input, &AsyncLineReader::lineRead, this, &StatementReader::enqueue);
+    connect(&m_input, &AsyncLineReader::lineTooLong, this,
+            [this] { enqueue(QByteArray(AsyncLineReader::MaxLineBytes + 1, '.')); });
+    connect(&m_input, &AsyncLineReader::readFailed, this, &StatementReader::readFailed);
+    connect(&m_input, &AsyncLineReader::inputEnded, this, [this] {
         m_hasInputEnded = true;
         proceed();
     });
@@ -123,9 +125,11 @@ int StatementReader::exitCode() const {
 void StatementReader::enqueue(const QByteArray& line) {
     const QByteArray trimmed = line.trimmed();
     if (trimmed.startsWith('#')) return;
+
     const std::string statement = trimmed.isEmpty() ? std::string() : withProgramName(line.toStdString(), m_program);
     m_lines.enqueue(QByteArray::fromStdString(statement));
     if (m_lines.size() >= MaxWaitingLines) m_input.setEnabled(false);
+
     // Deferred, so that all lines that arrived together are queued first.
     QMetaObject::invokeMethod(this, &StatementReader::proceed, Qt::QueuedConnection);
 }
@@ -174,6 +178,7 @@ void StatementReader::proceed() {
             m_lines.dequeue();
             continue;
         }
+
         const qsizetype length = statementLength(0);
         if (length == 0) break;
 
@@ -189,20 +194,20 @@ void StatementReader::proceed() {
 
     m_input.setEnabled(m_lines.size() < MaxWaitingLines);
     if (m_isBusy || !m_lines.isEmpty() || !m_hasInputEnded) return;
+
     stop();
     emit ended(false);
 }
 
 bool StatementReader::handleDirectly(const QByteArray& line) {
     const auto command = command::parse(line.toStdString());
-    const bool isTooLong = line.size() > process::AsyncLineReader::MaxLineBytes;
+    const bool isTooLong = line.size() > AsyncLineReader::MaxLineBytes;
     const bool isDirectCommand = command && !involvesRun(*command);
     if (!isDirectCommand && !isTooLong && !isReaderCommand(line)) return false;
-    m_lines.dequeue();
 
+    m_lines.dequeue();
     if (isTooLong) {
-        respond(process::ExitBadInput,
-                u"command too long (limit: %1 bytes)"_s.arg(process::AsyncLineReader::MaxLineBytes));
+        respond(process::ExitBadInput, u"command too long (limit: %1 bytes)"_s.arg(AsyncLineReader::MaxLineBytes));
     } else if (isReaderCommand(line)) {
         handleReaderCommand(line);
     } else {
@@ -269,7 +274,7 @@ Result<void> StatementReader::play(const QList<qsizetype>& lineCounts) {
     using enum scenario::EnsembleCheck;
     const auto check = traitsOf(m_ensemble.protocol).hasReconfiguration ? Keywords : KeywordsAndNodes;
     auto parsed = scenario::parse(lines.join('\n').toStdString(), "stdin", {}, check);
-    if (!parsed) return parsed.error();
+    QS_TRY(parsed);
     if (!parsed->branches.empty()) return Error{{}, "branches require a scenario file"};
 
     m_steps = std::move(parsed).value();
@@ -311,6 +316,7 @@ void StatementReader::onStepsEnded(const scenario::ScenarioReport& report) {
             respond(process::ExitRefused, toQString(report.failure->text.english));
             break;
         }
+
         for (const QByteArray& line : lines)
             if (QString::fromUtf8(line.trimmed()).contains(definition) && !m_definitions.contains(line.trimmed()))
                 m_definitions << line.trimmed();

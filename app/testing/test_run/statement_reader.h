@@ -1,6 +1,5 @@
 // Reads scenario statements from standard input and executes them in order. Each statement gets one response.
-// An `on` step and its indented block are one statement, which ends at the next
-// unindented or empty line.
+// An `on` step and its indented block are one statement, which ends at the next unindented or empty line.
 #pragma once
 
 #include <QJsonObject>
@@ -22,8 +21,8 @@ std::string withProgramName(const std::string& statement, const QString& program
 class StatementReader : public QObject {
     Q_OBJECT
 public:
-    /// The statements about the run itself: `sessions`, `audit`, `fail TEXT`, `begin [client=optional]` and `end
-    /// [FILE]`.
+    /// The statements about the run itself: `sessions`, `audit`, `fail TEXT`, `begin [client=optional]` and
+    /// `end [FILE]`.
     enum class Query { Sessions, Audit, Fail, Begin, BeginWithOptionalClient, End };
 
     /// `ensemble` and `backend` describe the running ensemble. `dispatcher` must outlive this object. See

@@ -15,6 +15,7 @@
 #include "app/common/process/diagnostic.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/testing/test_run/program_history.h"
+#include "app/testing/test_run/report_output.h"
 #include "app/testing/test_run/run_setup.h"
 #include "engine/base/format.h"
 #include "engine/trace/command/keywords.h"
@@ -23,6 +24,7 @@
 namespace qs::testing {
 
 using namespace Qt::StringLiterals;
+using cluster::AnyBackendOptions;
 
 namespace {
 
@@ -31,7 +33,7 @@ constexpr int LeaderTimeoutMs = 5'000;   ///< How long to wait for a leader in a
 constexpr int ExitHintDelayMs = 10'000;  ///< After this time, the run says that it is waiting for the program.
 constexpr int OwnerCheckIntervalMs = 100;
 
-simulator::SimulatorConfig ensembleOf(const cluster::AnyBackendOptions& kind) {
+simulator::SimulatorConfig ensembleOf(const AnyBackendOptions& kind) {
     if (const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&kind)) return simulator->config;
 
     const trace::EnsembleSettings settings = cluster::settingsOf(kind);
@@ -42,13 +44,13 @@ simulator::SimulatorConfig ensembleOf(const cluster::AnyBackendOptions& kind) {
     return out;
 }
 
-backend::RunScope scopeOf(const RunOptions& options, const cluster::AnyBackendOptions& kind) {
+backend::RunScope scopeOf(const RunOptions& options, const AnyBackendOptions& kind) {
     return {.program = programUnderTest(options),
             .isTest = options.isTest(),
             .needsAllServers = !cluster::capabilitiesOf(kind).runsInBackground};
 }
 
-RunTrace::Options traceOptionsOf(const RunOptions& options, const cluster::AnyBackendOptions& kind,
+RunTrace::Options traceOptionsOf(const RunOptions& options, const AnyBackendOptions& kind,
                                  const backend::Backend& backend) {
     const Capabilities capabilities = cluster::capabilitiesOf(kind);
     // A LocalScenarioRunner reads the recording.
@@ -75,20 +77,7 @@ std::uint64_t countUnexpected(const scenario::Scenario& played, const std::vecto
     return out;
 }
 
-bool keepsOutput(const RunOptions& options, const std::optional<scenario::Scenario>& play) {
-    const auto readsOutput = [](const scenario::ScenarioStep& step) {
-        const auto* expected = std::get_if<scenario::ExpectProgram>(&step.action);
-        return expected && expected->condition == scenario::ExpectProgram::Condition::Output;
-    };
-    return !options.programOutputFile.isEmpty() || (play && std::ranges::any_of(play->steps, readsOutput));
-}
-
-TestedProgram::Setup withOutputKept(TestedProgram::Setup setup, bool keepsOutput) {
-    setup.keepsOutput = keepsOutput;
-    return setup;
-}
-
-FaultSupport faultSupportOf(const cluster::AnyBackendOptions& kind) {
+FaultSupport faultSupportOf(const AnyBackendOptions& kind) {
     if (std::holds_alternative<backend::SimulatorBackendOptions>(kind)) return FaultSupport::Simulator;
     return backend::localFaultSupport(cluster::settingsOf(kind).coverage);
 }
@@ -99,7 +88,7 @@ QJsonValue idOrNull(NodeId node) {
 
 }  // namespace
 
-TestRun::TestRun(const RunOptions& options, const cluster::AnyBackendOptions& kind,
+TestRun::TestRun(const RunOptions& options, const AnyBackendOptions& kind,
                  std::unique_ptr<backend::TraceFile> traceFile, const std::optional<scenario::Scenario>& play,
                  TestedProgram::Setup setup)
     : m_options(options),
@@ -110,11 +99,12 @@ TestRun::TestRun(const RunOptions& options, const cluster::AnyBackendOptions& ki
       m_trace(traceOptionsOf(options, kind, m_ensemble.backend().backend()), m_ensemble.backend(),
               m_ensemble.dispatcher(), std::move(traceFile)),
       m_instances(cluster::settingsOf(kind).membership.allMembers(), options.stepDownTime),
-      m_program(options, withOutputKept(std::move(setup), keepsOutput(options, play)), m_trace, m_instances),
+      m_program(options, std::move(setup), m_trace, m_instances),
       m_monitor(options, m_trace, m_program, m_instances) {
     if (m_ensemble.isShared()) m_trace.ignoreViolationsBefore(VirtualTime::never());
     connectEnsemble();
     if (!m_ensemble.capabilities().canPlayScenarios) connectLocalRunner(kind);
+
     if (!m_scenario) {
         m_statements = std::make_unique<StatementReader>(ensembleOf(kind), faultSupportOf(kind),
                                                          m_ensemble.dispatcher(), options.program.value(0));
@@ -152,7 +142,7 @@ void TestRun::connectEnsemble() {
     });
 }
 
-void TestRun::connectLocalRunner(const cluster::AnyBackendOptions& kind) {
+void TestRun::connectLocalRunner(const AnyBackendOptions& kind) {
     m_localRunner = std::make_unique<LocalScenarioRunner>(
         cluster::settingsOf(kind), m_ensemble.backend(), m_ensemble.dispatcher(),
         LocalScenarioRunner::ProgramAccess{.holds = std::bind_front(&TestRun::probeProgram, this),
@@ -196,8 +186,8 @@ void TestRun::connectStatements() {
     connect(reader, &StatementReader::readFailed, this,
             [this](int error) { m_output.fail(fmt::format("cannot read standard input: {}", std::strerror(error))); });
     connect(reader, &StatementReader::ended, this, [this, hasOwner](bool hasQuit) {
-        if (hasOwner && !hasQuit)
-            return abort(process::ExitBadInput);  // The owner has crashed, or has discarded the run.
+        const bool isDiscarded = hasOwner && !hasQuit;  // The owner may also have crashed.
+        if (isDiscarded) return abort(process::ExitBadInput);
         onAllStepsEnded();
     });
 }
@@ -243,6 +233,7 @@ void TestRun::begin() {
     if (m_stage != Stage::Entering) return;
     const bool hasProgram = m_options.hasProgram();
     if (m_ensemble.isShared() && hasProgram && !m_ensemble.leader()) return failEnsemble("the cluster has no leader");
+
     m_stage = Stage::Playing;
     emit begun();
 
@@ -308,6 +299,7 @@ void TestRun::onTraceGrown() {
                 m_sessionsAtFault.insert(id);
         }
     }
+
     if (m_localRunner) m_localRunner->follow(*m_trace.recording(), m_trace.checks());
 }
 
@@ -483,22 +475,24 @@ void TestRun::onAllStepsEnded() {
 }
 
 void TestRun::respondToQuery(StatementReader::Query query, const std::string& argument) {
+    using enum StatementReader::Query;
     switch (query) {
-        case StatementReader::Query::Sessions:
+        case Sessions:
             return listSessions();
-        case StatementReader::Query::Fail:
+        case Fail:
             if (!m_steps.failure) m_steps.failure = {m_audit->timeBeforeTeardown(m_trace.now()), argument};
             return m_statements->respondToQuery(true, {});
-        case StatementReader::Query::Begin:
-        case StatementReader::Query::BeginWithOptionalClient:
-            m_audit->beginTest(m_trace.now(), query == StatementReader::Query::Begin);
+        case Begin:
+        case BeginWithOptionalClient:
+            m_audit->beginTest(m_trace.now(), query == Begin);
             m_hasTraceGap = !m_nodesInGap.empty();
             return m_statements->respondToQuery(true, {});
-        case StatementReader::Query::End:
+        case End:
             return endTest(toQString(argument));
-        case StatementReader::Query::Audit:
+        case Audit:
             break;
     }
+
     RunState current = state();
     current.steps.failure.reset();  // The caller has already seen which statements have failed.
     const Verdict verdict = judgeRun(current, *m_audit);
@@ -541,7 +535,7 @@ void TestRun::listSessions() {
         if (session.isSuperseded) continue;
         names << toQString(session.client);
         sessions << QJsonObject{
-            {u"client"_s, names.last()}, {u"id"_s, toQString(toString(id))}, {u"server"_s, idOrNull(session.server)}};
+            {u"client"_s, names.last()}, {u"id"_s, toQString(id)}, {u"server"_s, idOrNull(session.server)}};
     }
 
     const QJsonObject details{{u"sessions"_s, sessions},
@@ -590,22 +584,25 @@ void TestRun::conclude() {
 
     const bool hadPassed = judgeRun(state(), *m_audit).hasPassed();
     RunOutcome outcome = judgeAndTerminate();
-    if (const int signal = process::QuitSignals::lastSignalNumber(); signal != 0 && hadPassed && m_options.isTest()) {
+    const int signal = process::QuitSignals::lastSignalNumber();
+    const bool isInterruptedTest = signal != 0 && hadPassed && m_options.isTest();
+    if (isInterruptedTest) {
         m_result.reset();
-        m_exitCode = 128 + signal;
+        m_exitCode = SignalExitBase + signal;
         return QCoreApplication::exit();
     }
 
-    if (m_result && m_result->report.failure && m_result->report.completedStepCount < m_scenario->steps.size())
-        outcome.failedStep = m_scenario->steps[m_result->report.completedStepCount].action;
+    const bool hasFailedStep =
+        m_result && m_result->report.failure && m_result->report.completedStepCount < m_scenario->steps.size();
+    if (hasFailedStep) outcome.failedStep = m_scenario->steps[m_result->report.completedStepCount].action;
 
     // The check may also clean up for the next run.
-    const bool hasFailedAtCheck = outcome.failedStep && probeOf(*outcome.failedStep) == Probe::Check;
+    const std::optional<Probe> failedProbe = outcome.failedStep ? probeOf(*outcome.failedStep) : std::nullopt;
     const bool wereStepsCutShort = m_scenario && (!m_result || m_result->report.failure);
-    if (wereStepsCutShort && !hasFailedAtCheck) m_program.runFinalCheck();
+    if (wereStepsCutShort && failedProbe != Probe::Check) m_program.runFinalCheck();
+
     outcome.failedProbes = m_program.failedProbes();
-    outcome.failedProbes.merge(
-        m_monitor.failedProbes(outcome.failedStep ? probeOf(*outcome.failedStep) : std::nullopt));
+    outcome.failedProbes.merge(m_monitor.failedProbes(failedProbe));
     if (m_scenario) completeResult(outcome.verdict);
 
     const int ofStatements = m_statements && m_options.ownerPid == 0 ? m_statements->exitCode() : 0;
@@ -633,9 +630,11 @@ RunOutcome TestRun::judgeAndTerminate() {
     if (out.verdict.hasPassed()) out.verdict = judgeRun(after, *m_audit);
     const auto failure = programFailure(m_steps.failure ? before : after, *m_audit);
     out.hasProgramFailed = failure || hasExitedEarly;
-    if (failure) out.instances.failedInstance = failure->instance;
-    if (failure && !failure->wasKilled && !failure->isBackground && !failure->followsSigterm)
-        out.programExitCode = failure->code;
+    if (!failure) return out;
+
+    out.instances.failedInstance = failure->instance;
+    const bool hasExitedByItself = !failure->wasKilled && !failure->isBackground && !failure->followsSigterm;
+    if (hasExitedByItself) out.programExitCode = failure->code;
     return out;
 }
 
@@ -681,6 +680,7 @@ void TestRun::report(RunOutcome outcome) {
     outcome.areInvariantsChecked = m_trace.areInvariantsChecked();
     const bool keepsRecording = outcome.exitCode != 0 && m_options.isTest();
     const bool isKeptInTraceFile = m_trace.hasFile() && m_options.failureRecordingFile.isEmpty();
+
     if (keepsRecording)
         m_trace.recording()->setVerdict({outcome.verdict.time, outcome.verdict.message, outcome.faults});
     closeTraceFile();
@@ -710,7 +710,7 @@ void TestRun::closeTraceFile() {
 void TestRun::onSignal() {
     const int signal = process::QuitSignals::lastSignalNumber();
     const bool hasStartedProgram = m_stage == Stage::Playing && !m_options.program.isEmpty();
-    abort(m_options.isTest() ? 128 + signal : m_statements->exitCode());
+    abort(m_options.isTest() ? SignalExitBase + signal : m_statements->exitCode());
     if (signal != SIGTERM || !hasStartedProgram || !m_trace.recording()) return;
 
     RunState current = state();

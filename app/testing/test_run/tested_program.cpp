@@ -55,8 +55,9 @@ Result<void> TestedProgram::start(const QString& hosts, analysis::FaultAudit& au
 
     for (const auto& [probe, command] : m_options.probes) {
         if (isMonitored(probe)) continue;
-        for (const std::size_t instance :
-             probe == Probe::Ready ? instanceNumbers(m_options) : std::vector<std::size_t>{0})
+
+        const auto instances = probe == Probe::Ready ? instanceNumbers(m_options) : std::vector<std::size_t>{0};
+        for (const std::size_t instance : instances)
             m_probes[probe].emplace_back(probe, command, probeVariables(instance));
     }
     return m_options.program.isEmpty() ? Result<void>() : startInstances();
@@ -247,8 +248,11 @@ Result<bool> TestedProgram::pollWorkload() {
     Result<bool> isDone = command.pollExit();
     if (!isDone || !*isDone || !command.failure()) return isDone;
 
-    bool& consequence = m_hasWorkloadMetFault ? m_wasWorkloadInterrupted : m_hasWorkloadFailed;
-    consequence = true;
+    if (m_hasWorkloadMetFault) {
+        m_wasWorkloadInterrupted = true;
+    } else {
+        m_hasWorkloadFailed = true;
+    }
     return true;
 }
 

@@ -14,6 +14,11 @@ namespace {
 constexpr char Escape = '\\';
 constexpr std::size_t MinHexLength = 8;
 
+/// Returns true for the characters that end a <value>.
+bool isValueSeparator(char c) {
+    return std::string_view("\"',; \t\n").find(c) != std::string_view::npos;
+}
+
 /// Removes the wildcard at the start of `text`, if there is one. # is the short form of <number>.
 std::optional<Wildcard> takeWildcard(std::string_view& text) {
     if (text.starts_with('#')) {
@@ -59,10 +64,6 @@ const QRegularExpression& expressionOf(Wildcard wildcard) {
             uR"(\d:\d\d:\d\d(?:\.\d+)?|(?:\d+[hm])*\d+(?:\.\d+)? ?(?:(?:milli)?seconds?|secs?|(?:[mnu]|\xC2\xB5)?s)(?![A-Za-z\d]))"_s),
         QRegularExpression(uR"(-?\d+(?:\.\d+)?(?:[eE][-+]\d+)?)"_s)};
     return expressions.at(static_cast<std::size_t>(wildcard));
-}
-
-bool isValueSeparator(char c) {
-    return std::string_view("\"',; \t\n").find(c) != std::string_view::npos;
 }
 
 std::string escapePattern(std::string_view bytes) {
@@ -119,11 +120,13 @@ std::vector<std::size_t> ValuePattern::endsOf(Wildcard wildcard, std::string_vie
     std::size_t unread = 0;  // A later start within the same run of characters adds no end.
     for (const std::size_t start : starts) {
         if (start < unread) continue;
+
         std::size_t last = start;
         while (last < bytes.size() && accepts(wildcard, bytes[last]))
             ++last;
         for (std::size_t end = start + minLength; end <= last; ++end)
             out.push_back(end);
+
         unread = last + 1;
     }
     return out;

@@ -14,8 +14,6 @@ enum class Wildcard : std::uint8_t { Uuid, Time, Address, Duration, Number, Hex,
 std::string_view toString(Wildcard wildcard);
 /// Returns the expression for the texts that the wildcard matches. Requires: `wildcard` is one of the first five.
 const QRegularExpression& expressionOf(Wildcard wildcard);
-/// Returns true for the characters that end a <value>.
-bool isValueSeparator(char c);
 
 /// Returns the pattern that matches only `bytes`.
 std::string escapePattern(std::string_view bytes);

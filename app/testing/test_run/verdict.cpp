@@ -6,17 +6,19 @@
 
 namespace qs::testing {
 
+using analysis::FaultAudit;
+
 namespace {
 
 /// The ephemeral znodes of a dead service still satisfy the expectations for a while.
-bool hasServiceDied(const RunState& run, const analysis::FaultAudit& audit) {
+bool hasServiceDied(const RunState& run, const FaultAudit& audit) {
     if (run.program.hasExitedInstance && run.program.hasProcesses) return true;
 
     const bool hasExited = !audit.exitTime().isNever() && !run.program.hasKilledInstance;
     return hasExited && !audit.sessions().openSessions().empty();
 }
 
-VerdictKind decide(const RunState& run, const analysis::FaultAudit& audit) {
+VerdictKind decide(const RunState& run, const FaultAudit& audit) {
     using enum VerdictKind;
     if (run.wasStopped) return Stopped;
     if (run.hasUnexpectedViolation) return InvariantViolated;
@@ -39,7 +41,7 @@ VerdictKind decide(const RunState& run, const analysis::FaultAudit& audit) {
 
 // --- Messages
 
-trace::Verdict explainFailedStep(const RunState& run, const analysis::FaultAudit& audit) {
+trace::Verdict explainFailedStep(const RunState& run, const FaultAudit& audit) {
     trace::Verdict out = *run.steps.failure;
     if (audit.exitTime() <= out.time && !run.steps.isExitExpected)
         out.message += fmt::format(" (the program had already exited at {})", audit.exitTime() - run.startTime);
@@ -64,7 +66,7 @@ std::string explainMissingConnection(const RunState& run) {
     return problem + "; it must connect to the servers in ZOOKEEPER_HOSTS";
 }
 
-trace::Verdict explain(VerdictKind kind, const RunState& run, const analysis::FaultAudit& audit) {
+trace::Verdict explain(VerdictKind kind, const RunState& run, const FaultAudit& audit) {
     using enum VerdictKind;
     switch (kind) {
         case Stopped:
@@ -117,7 +119,7 @@ int exitCodeOf(VerdictKind kind) {
     return kind == VerdictKind::InvariantViolated ? process::ExitViolation : process::ExitRefused;
 }
 
-std::optional<process::ProcessFailure> programFailure(const RunState& run, const analysis::FaultAudit& audit) {
+std::optional<process::ProcessFailure> programFailure(const RunState& run, const FaultAudit& audit) {
     const ProgramState& program = run.program;
     if (program.daemonFailure) return program.daemonFailure;
     if (program.failure) return program.failure;
@@ -127,12 +129,12 @@ std::optional<process::ProcessFailure> programFailure(const RunState& run, const
     return std::nullopt;
 }
 
-bool isProgramActive(const RunState& run, const analysis::FaultAudit& audit) {
+bool isProgramActive(const RunState& run, const FaultAudit& audit) {
     if (run.program.isRunning) return true;
     return run.program.hasProcesses && audit.isUsingCluster(run.now);
 }
 
-bool canEndRun(const RunState& run, const analysis::FaultAudit& audit) {
+bool canEndRun(const RunState& run, const FaultAudit& audit) {
     const bool willNeverConnect = run.now >= audit.exitTime() && !audit.hasConnected();
     if (willNeverConnect || run.monitorFailure) return true;
     if (programFailure(run, audit)) return run.steps.haveEnded || !run.outlivesFailure;
@@ -146,7 +148,7 @@ bool canEndRun(const RunState& run, const analysis::FaultAudit& audit) {
     return !awaitsExit && !awaitsReaction;
 }
 
-Verdict judgeRun(const RunState& run, const analysis::FaultAudit& audit) {
+Verdict judgeRun(const RunState& run, const FaultAudit& audit) {
     const VerdictKind kind = decide(run, audit);
     const trace::Verdict explanation = explain(kind, run, audit);
     return {.kind = kind, .time = explanation.time, .message = explanation.message};
