@@ -51,10 +51,7 @@ QStringList takeEarlyOptions(QStringList& arguments) {
 decltype(Invocation::options) openClusterOr(const QString& name, decltype(Invocation::options) otherwise) {
     if (!isUnknownWord(name) || !cluster::Cluster::names().contains(name)) return otherwise;
 
-    ClusterOptions out;
-    out.action = ClusterAction::Open;
-    out.name = name;
-    return out;
+    return ClusterOptions{.action = OpenCluster{}, .name = name};
 }
 
 /// The program under test, whose arguments must not be parsed as ours.
@@ -71,12 +68,12 @@ private:
     TrailingProgram takeProgram(QStringList& arguments) const;
     QString explainMissingSeparator(QStringList ours, QStringList program) const;
     void checkFirstWord() const;
-    void checkEarlyOptions(cli::Command subcommand) const;
+    void checkEarlyOptions(Command subcommand) const;
     decltype(Invocation::options) finish(const QStringList& program) const;
     std::string complete(const QStringList& words) const;
 
-    cli::CommandLine m_line{"quorumscope", ProgramDescription, std::string(ProgramHelp) + ExitCodesHelp};
-    const cli::Command m_root = m_line.root();
+    CommandLine m_line{"quorumscope", ProgramDescription, std::string(ProgramHelp) + ExitCodesHelp};
+    const Command m_root = m_line.root();
     DisplayOptions m_display;
     QString m_junitReportPath;
 
@@ -90,9 +87,8 @@ private:
     ExportParser m_export{m_root, m_display};
     ConnectParser m_connect{m_root, m_display};
     CompareParser m_compare{m_root, m_display};
-    const std::vector<cli::Subcommand> m_engineCommands{cli::addFuzzCommand(m_root), cli::addModelCheckCommand(m_root),
-
-                                                        cli::addListCommand(m_root)};
+    const std::vector<Subcommand> m_engineCommands{addFuzzCommand(m_root), addModelCheckCommand(m_root),
+                                                   addListCommand(m_root)};
 };
 
 ParsedArguments ArgumentParser::parse(QStringList arguments) try {
@@ -112,14 +108,14 @@ ParsedArguments ArgumentParser::parse(QStringList arguments) try {
     if (!text) throw UsageError{toQString(text.error().message())};
     return Invocation{finish(program.words), m_display, m_junitReportPath};
 } catch (const UsageError& error) {
-    const cli::Command selected = m_line.selected();
+    const Command selected = m_line.selected();
     const std::optional<std::string> report = isGiven(selected, "--help") ? std::nullopt : selected.valueOf("--junit");
     return BadArguments{error.message, toQString(report.value_or(""))};
 }
 
 /// Removes the program from the arguments of `run` and `fault-test`.
 TrailingProgram ArgumentParser::takeProgram(QStringList& arguments) const {
-    const std::optional<cli::Command> command = m_root.findCommand(arguments.value(0).toStdString());
+    const std::optional<Command> command = m_root.findCommand(arguments.value(0).toStdString());
     if (command != m_run.command() && command != m_faultTest.command()) return {};
 
     if (const qsizetype separator = arguments.indexOf(u"--"); separator > 0) {
@@ -131,6 +127,7 @@ TrailingProgram ArgumentParser::takeProgram(QStringList& arguments) const {
 
     const std::optional<std::size_t> surplus = command->findSurplusWord(toStdStrings(arguments.mid(1)));
     if (!surplus) return {};
+
     const qsizetype start = static_cast<qsizetype>(*surplus) + 1;
     const QStringList words = arguments.mid(start);
     if (words.first().endsWith(u".scenario")) return {};  // A second scenario is no program.
@@ -165,7 +162,7 @@ void ArgumentParser::checkFirstWord() const {
         throw UsageError{toQString("'" + word + "' is neither a file nor a subcommand; " + *hint)};
 }
 
-void ArgumentParser::checkEarlyOptions(cli::Command subcommand) const {
+void ArgumentParser::checkEarlyOptions(Command subcommand) const {
     for (const std::string& early : m_root.givenOptions()) {
         requireThat(mayPrecedeSubcommand(early),
                     u"%1 cannot precede the subcommand '%2'"_s.arg(toQString(early), toQString(subcommand.name())));
@@ -173,7 +170,7 @@ void ArgumentParser::checkEarlyOptions(cli::Command subcommand) const {
 }
 
 decltype(Invocation::options) ArgumentParser::finish(const QStringList& program) const {
-    const std::optional<cli::Command> selected = m_root.selectedCommand();
+    const std::optional<Command> selected = m_root.selectedCommand();
     if (!selected) {
         const WindowOptions window = m_window.finish();
         return openClusterOr(window.path, window);
@@ -192,14 +189,14 @@ decltype(Invocation::options) ArgumentParser::finish(const QStringList& program)
         return openClusterOr(connection.connectString, connection);
     }
     if (selected == m_compare.command()) return m_compare.finish();
-    return std::ranges::find(m_engineCommands, *selected, &cli::Subcommand::command)->action;
+    return std::ranges::find(m_engineCommands, *selected, &Subcommand::command)->action;
 }
 
 /// Returns nothing where a file name is expected, which the shell then completes itself.
 std::string ArgumentParser::complete(const QStringList& words) const {
     const QString partial = words.value(words.size() - 1);
     const QString previous = words.value(words.size() - 2);
-    cli::Command command = m_root;
+    Command command = m_root;
     for (const QString& word : words.mid(0, words.size() - 1))
         command = command.findCommand(word.toStdString()).value_or(command);
 
@@ -207,16 +204,16 @@ std::string ArgumentParser::complete(const QStringList& words) const {
     const bool isFirstArgument = !isHelp && previous.toStdString() == command.name();
     const bool takesCluster = m_cluster.takesCluster(command) || m_znode.takesCluster(command) ||
                               m_history.takesCluster(command) || command == m_export.command();
+
     QStringList out;
     if (partial.startsWith(u'-')) {
-        for (const std::string& option : command.visibleOptions())
-            out << toQString(option);
+        out = toStringList(command.visibleOptions());
     } else if ((isFirstArgument && takesCluster) || previous == u"--cluster") {
         out = cluster::Cluster::names();
     } else if (isFirstArgument && command == m_root.findCommand("list")) {
         out = {u"scenarios"_s, u"checks"_s};
     } else if (!previous.startsWith(u'-')) {
-        for (const cli::Command each : command.visibleCommands())
+        for (const Command each : command.visibleCommands())
             out << toQString(each.name());
         if (words.size() == 1) out << u"help"_s;
     }

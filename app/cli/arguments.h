@@ -21,8 +21,8 @@ namespace qs::cli {
 /// A valid command line.
 struct Invocation {
     /// A cli::Action is a subcommand that needs only the engine, together with its options.
-    std::variant<WindowOptions, ClusterOptions, ZnodeOptions, HistoryOptions, testing::RunOptions, cli::FastRunOptions,
-                 testing::FaultTestOptions, ExportOptions, ConnectOptions, CompareOptions, cli::Action>
+    std::variant<WindowOptions, ClusterOptions, ZnodeOptions, HistoryOptions, testing::RunOptions, FastRunOptions,
+                 testing::FaultTestOptions, ExportOptions, ConnectOptions, CompareOptions, Action>
         options;
     DisplayOptions display;
     QString junitReportPath;  ///< The value of --junit, or empty.

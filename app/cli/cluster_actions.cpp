@@ -14,15 +14,20 @@
 #include "app/model/store/znode_text.h"
 #include "app/testing/test_run/statement_reader.h"
 #include "engine/base/io/read_file.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
+using cluster::Cluster;
+using cluster::ClusterLifecycle;
+using cluster::DaemonConnection;
+using process::printDiagnostic;
 
 namespace {
 
-int report(const Error& error, int exitCode) {
+int report(const Error& error, int exitCode = process::ExitBadInput) {
     return process::failWith(translated(error).toStdString(), exitCode);
 }
 
@@ -30,10 +35,12 @@ int report(const Error& error, int exitCode) {
 Result<QStringList> withStandardInput(QStringList settings) {
     if (settings.removeAll(u"-") == 0) return settings;
     const auto text = io::readStandardInput(io::MaxConfigBytes);
-    if (!text) return text.error();
+    QS_TRY(text);
+
     const qsizetype given = settings.size();
     for (const QString& line : toQString(*text).split(u'\n'))
         if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) settings << line.trimmed();
+
     if (settings.size() == given) return Error{"standard input", "expected KEY=VALUE, found no settings"};
     return settings;
 }
@@ -46,20 +53,21 @@ int exitCodeOfRefusal(const Text& refusal) {
 }
 
 /// Returns true if every server that the selection may mean is running, or with `isRunning` false, is down.
-bool areAll(const command::NodeSelection& servers, bool isRunning, cluster::DaemonConnection& daemon) {
+bool areAll(const command::NodeSelection& servers, bool isRunning, DaemonConnection& daemon) {
     const auto differs = [&](const ServerStatus& server) {
         const auto maySelect = [&server](const command::NodeSelector& each) {
             return each.kind != command::NodeSelector::Kind::Node || each.node == server.id;
         };
         return (server.pid != 0) != isRunning && std::ranges::any_of(servers.set, maySelect);
     };
+
     const auto status = daemon.report();
     return status && std::ranges::none_of(status->servers, differs);
 }
 
 /// Returns true if the daemon has refused the command only because the requested state holds. The daemon must refuse
 /// such a command, because it would test nothing in a scenario.
-bool alreadyHolds(const command::Command& command, const Text& refusal, cluster::DaemonConnection& daemon) {
+bool alreadyHolds(const command::Command& command, const Text& refusal, DaemonConnection& daemon) {
     const bool isAboutOneServer = refusal.phrase == Phrase::NodeNotEligible;
     const bool hasReason = isAboutOneServer || refusal.phrase == Phrase::NoEligibleNode;
     const Phrase reason = hasReason ? refusal.parts.back().phrase : refusal.phrase;
@@ -92,82 +100,97 @@ bool alreadyHolds(const command::Command& command, const Text& refusal, cluster:
     return std::ranges::count(unchanged, reason) > 0;
 }
 
+bool changesSettings(const ConfigureCluster& config) {
+    return !config.settings.filter(u"=").isEmpty() || !config.removedKeys.isEmpty();
+}
+
 /// One command for one existing cluster.
 class ClusterCommand {
     Q_DECLARE_TR_FUNCTIONS(ClusterCommand)
 public:
-    ClusterCommand(cluster::Cluster cluster, const ClusterOptions& options)
+    ClusterCommand(Cluster cluster, const ClusterOptions& options)
         : m_cluster(std::move(cluster)),
           m_options(options),
           m_server(options.server == 0 ? NodeId() : NodeId{static_cast<quint16>(options.server)}) {}
 
     int run() {
-        using enum ClusterAction;
         if (const int status = checkServer(); status != 0) return status;
-        const ClusterAction action = m_options.action;
-        const auto isAssignment = [](const QString& setting) { return setting.contains(u'='); };
-        const bool changesConfig =
-            std::ranges::any_of(m_options.settings, isAssignment) || !m_options.removedKeys.isEmpty();
-        if (action == Status) return printClusterStatus(m_cluster, m_options.printsJson);
-        if (action == Address) return printClusterAddress(m_cluster, m_options.printsJson);
-        if (action == Logs) return printClusterLogs(m_cluster, m_options);
-        if (action == Config && !changesConfig)
-            return printClusterConfig(m_cluster, m_options.settings, m_options.printsJson);
-        if (action == Exec) return execute();
-        if (action == RecordReads) return recordReads();
-        if (action == Create && !m_options.startsCluster)
-            return succeed(tr("Created cluster '%1'.").arg(m_cluster.name()));
 
+        const ClusterAction& action = m_options.action;
+        if (isOneOf<ShowStatus>(action)) return printClusterStatus(m_cluster, m_options.printsJson);
+        if (isOneOf<ShowAddress>(action)) return printClusterAddress(m_cluster, m_options.printsJson);
+        if (const auto* logs = std::get_if<ShowLogs>(&action))
+            return printClusterLogs(m_cluster, m_server, logs->follows, m_options.printsJson);
+        if (isOneOf<ExecuteCommand>(action)) return execute();
+        if (const auto* reads = std::get_if<RecordReads>(&action)) return recordReads(reads->isOn);
+
+        const auto* config = std::get_if<ConfigureCluster>(&action);
+        if (config && !changesSettings(*config))
+            return printClusterConfig(m_cluster, config->settings, m_options.printsJson);
+
+        const auto* create = std::get_if<CreateCluster>(&action);
+        if (create && !create->startsCluster) return succeed(tr("Created cluster '%1'.").arg(m_cluster.name()));
+
+        return changeUnderLock(action);
+    }
+
+private:
+    /// Runs the actions that start, stop or reconfigure servers, of which only one may run at a time.
+    int changeUnderLock(const ClusterAction& action) {
         const auto lock = cluster::FileLock::acquire(m_cluster.commandLockPath());
-        if (!lock) return report(lock.error(), process::ExitRefused);
+        if (!lock) return refuse(lock.error());
         if (!*lock) return refuse(tr("cluster '%1' is busy with another command; try again").arg(m_cluster.name()));
         m_cluster.finishInterruptedChange();
-        if (action == Stop && m_cluster.state() == cluster::Cluster::State::Crashed)
+
+        const bool stops = isOneOf<StopCluster>(action);
+        if (stops && m_cluster.state() == Cluster::State::Crashed)
             return succeed(tr("Cluster '%1' is not running, because its daemon has crashed.").arg(m_cluster.name()));
-        if (action == Stop && m_cluster.state() == cluster::Cluster::State::Stopped)
+        if (stops && m_cluster.state() == Cluster::State::Stopped)
             return succeed(tr("Cluster '%1' is already stopped.").arg(m_cluster.name()));
 
-        cluster::ClusterLifecycle lifecycle(m_cluster, **lock);
+        ClusterLifecycle lifecycle(m_cluster, **lock);
         if (m_options.selectsLeader) {
             const auto leader = lifecycle.findLeader();
-            if (!leader) return report(leader.error(), process::ExitRefused);
+            if (!leader) return refuse(leader.error());
             m_server = *leader;
             if (!m_server) return refuse(tr("cluster '%1' has no leader").arg(m_cluster.name()));
         }
 
-        if (action == Config) return configure(lifecycle);
-        if (action == Remove) return remove(lifecycle);
-        if (action == AddServer || action == RemoveServer) return resize(lifecycle);
-        return action == Stop ? stop(lifecycle) : start(lifecycle);
+        if (const auto* config = std::get_if<ConfigureCluster>(&action)) return configure(lifecycle, *config);
+        if (isOneOf<RemoveCluster>(action)) return remove(lifecycle);
+        if (isOneOf<AddServer, RemoveServer>(action)) return resize(lifecycle);
+        return stops ? stop(lifecycle) : start(lifecycle);
     }
 
-private:
     static int succeed(const QString& message) {
         printLine(message);
         return 0;
     }
 
+    static int refuse(const Error& error) { return report(error, process::ExitRefused); }
     static int refuse(const QString& message) { return process::failWith(message.toStdString(), process::ExitRefused); }
 
     int checkServer() const {
         if (m_options.server == 0) return 0;
+
         const auto set = m_cluster.servers();
         if (!set || set->servers.contains(m_server)) return 0;
         return process::failWith(
             tr("cluster '%1' has no server %2").arg(m_cluster.name()).arg(m_options.server).toStdString());
     }
 
-    Result<void> startOrRestart(cluster::ClusterLifecycle& lifecycle) const {
-        if (m_options.action != ClusterAction::Restart)
-            return m_server ? lifecycle.startServer(m_server) : lifecycle.start(m_options.ownerPid);
-        if (m_options.isRolling) return lifecycle.restartRolling();
+    Result<void> startOrRestart(ClusterLifecycle& lifecycle) const {
+        const auto* restart = std::get_if<RestartCluster>(&m_options.action);
+        if (!restart) return m_server ? lifecycle.startServer(m_server) : lifecycle.start(m_options.ownerPid);
+
+        if (restart->isRolling) return lifecycle.restartRolling();
         return m_server ? lifecycle.restartServer(m_server) : lifecycle.restart();
     }
 
     /// Handles `create --start`, `start` and `restart`, and prints the connect string.
-    int start(cluster::ClusterLifecycle& lifecycle) const {
+    int start(ClusterLifecycle& lifecycle) const {
         if (lifecycle.ignoresInheritedJvmFlags()) {
-            process::printDiagnostic(
+            printDiagnostic(
                 tr("SERVER_JVMFLAGS applies only when a cluster is created. To change the Java options, run "
                    "'quorumscope cluster config %1 jvmFlags=OPTIONS'.")
                     .arg(m_cluster.name()));
@@ -175,61 +198,63 @@ private:
 
         if (const auto error = startOrRestart(lifecycle).failure()) {
             cluster::logToCluster(m_cluster, cluster::LogEntry::Level::Warn, translated(*error));
-            return report(*error, process::ExitRefused);
+            return refuse(*error);
         }
+
         if (const auto set = m_cluster.servers(); set && !net::exposureWarning(set->listenAddress).isEmpty()) {
-            process::printDiagnostic(net::exposureWarning(set->listenAddress));
-            process::printDiagnostic(tr("To accept only local connections, set the client address to 127.0.0.1 "
-                                        "(clientPortAddress and the server lines) in %1.")
-                                         .arg(set->configPaths().join(u", ")));
+            printDiagnostic(net::exposureWarning(set->listenAddress));
+            printDiagnostic(tr("To accept only local connections, set the client address to 127.0.0.1 "
+                               "(clientPortAddress and the server lines) in %1.")
+                                .arg(set->configPaths().join(u", ")));
         }
         return printClusterAddress(m_cluster, false);
     }
 
-    int stop(cluster::ClusterLifecycle& lifecycle) const {
+    int stop(ClusterLifecycle& lifecycle) const {
         if (m_server) {
             const auto wasUp = lifecycle.stopServer(m_server);
-            if (!wasUp) return report(wasUp.error(), process::ExitRefused);
+            if (!wasUp) return refuse(wasUp.error());
             return succeed((*wasUp ? tr("Stopped server %1.") : tr("Server %1 is already down.")).arg(m_server.value));
         }
 
-        if (const auto error = lifecycle.stop().failure()) return report(*error, process::ExitRefused);
+        if (const auto error = lifecycle.stop().failure()) return refuse(*error);
         return succeed(tr("Stopped cluster '%1'.").arg(m_cluster.name()));
     }
 
-    int resize(cluster::ClusterLifecycle& lifecycle) const {
-        if (m_options.action == ClusterAction::AddServer) {
-            const auto added = lifecycle.addServer(m_options.addsObserver);
-            if (!added) return report(added.error(), process::ExitRefused);
+    int resize(ClusterLifecycle& lifecycle) const {
+        if (const auto* add = std::get_if<AddServer>(&m_options.action)) {
+            const auto added = lifecycle.addServer(add->isObserver);
+            if (!added) return refuse(added.error());
             printLine(tr("Added server %1.").arg(added->value));
         } else {
-            if (const auto error = lifecycle.removeServer(m_server).failure())
-                return report(*error, process::ExitRefused);
+            if (const auto error = lifecycle.removeServer(m_server).failure()) return refuse(*error);
             printLine(tr("Removed server %1.").arg(m_server.value));
         }
         return printClusterAddress(m_cluster, false);
     }
 
-    int remove(cluster::ClusterLifecycle& lifecycle) const {
+    int remove(ClusterLifecycle& lifecycle) const {
         const auto kept = lifecycle.remove();
-        if (!kept) return report(kept.error(), process::ExitRefused);
+        if (!kept) return refuse(kept.error());
+
         if (kept->isEmpty()) return succeed(tr("Removed cluster '%1'.").arg(m_cluster.name()));
         return succeed(
             tr("Removed cluster '%1'. Your own files were kept: %2").arg(m_cluster.name(), kept->join(u", ")));
     }
 
-    int configure(cluster::ClusterLifecycle& lifecycle) const {
+    int configure(ClusterLifecycle& lifecycle, const ConfigureCluster& config) const {
         if (m_options.printsJson) return process::failWith("--json cannot be used with a change");
+
         const auto set = m_cluster.servers();
-        const auto changed = set ? lifecycle.configure({m_options.settings, m_options.removedKeys}) : set.error();
-        if (!changed) return report(changed.error(), process::ExitBadInput);
+        const auto changed = set ? lifecycle.configure({config.settings, config.removedKeys}) : set.error();
+        if (!changed) return report(changed.error());
         if (!*changed) return succeed(tr("The configuration is unchanged."));
+
         if (!set->ownsData) printLine(tr("Changed %1.").arg(set->configPaths().join(u", ")));
 
-        const cluster::ClusterStatus status =
-            cluster::readClusterStatus(m_cluster, cluster::DaemonConnection::DefaultTimeoutMs);
-        if (status.state != cluster::Cluster::State::Running)
-            return succeed(tr("Saved. The change applies at the next start."));
+        const cluster::ClusterStatus status = cluster::readClusterStatus(m_cluster, DaemonConnection::DefaultTimeoutMs);
+        if (status.state != Cluster::State::Running) return succeed(tr("Saved. The change applies at the next start."));
+
         const bool canRoll = backend::allowsRollingRestart(status.report, set->membership);
         return succeed(tr("Saved. To apply the change, run 'quorumscope cluster restart %1'.")
                            .arg(m_cluster.name() + (canRoll ? u" --rolling"_s : QString())));
@@ -237,7 +262,7 @@ private:
 
     int listCommands() const {
         const auto set = m_cluster.servers();
-        if (!set) return report(set.error(), process::ExitBadInput);
+        if (!set) return report(set.error());
         return succeed(testing::commandHelp(set->isApache() ? FaultSupport::ApacheServers : FaultSupport::OwnServers));
     }
 
@@ -246,10 +271,10 @@ private:
 
         const bool isStatus = m_options.command == u"status";
         const auto command = command::parse(m_options.command.toStdString());
-        if (!command && !isStatus) return report(command.error(), process::ExitBadInput);
+        if (!command && !isStatus) return report(command.error());
 
-        const auto daemon = cluster::DaemonConnection::open(m_cluster);
-        if (!daemon) return report(daemon.error(), process::ExitRefused);
+        const auto daemon = DaemonConnection::open(m_cluster);
+        if (!daemon) return refuse(daemon.error());
 
         const cluster::daemon_protocol::Request request{isStatus ? QString() : m_options.command};
         const auto result = (*daemon)->execute(request);
@@ -267,54 +292,55 @@ private:
         return isOk ? succeed(translated(response->summary)) : refuse(translated(response->summary));
     }
 
-    int recordReads() const {
-        const auto daemon = cluster::DaemonConnection::open(m_cluster);
-        const Result<void> changed = daemon ? (*daemon)->setReadTracing(m_options.recordsReads) : daemon.error();
+    int recordReads(bool isOn) const {
+        const auto daemon = DaemonConnection::open(m_cluster);
+        const Result<void> changed = daemon ? (*daemon)->setReadTracing(isOn) : daemon.error();
         const auto status = changed ? (*daemon)->report() : changed.error();
-        if (!status) return report(status.error(), process::ExitRefused);
+        if (!status) return refuse(status.error());
 
-        if (m_options.recordsReads) return succeed(tr("All reads are being recorded."));
+        if (isOn) return succeed(tr("All reads are being recorded."));
         if (status->tracesReads) return succeed(tr("All reads are recorded until the running test ends."));
         return succeed(tr("Reads that set no watch are not being recorded."));
     }
 
-    const cluster::Cluster m_cluster;
+    const Cluster m_cluster;
     const ClusterOptions& m_options;
     NodeId m_server;  ///< Null if the command applies to the whole cluster.
 };
 
 /// Creates the cluster, with the data of a backup if the options name one.
-Result<cluster::Cluster> createCluster(const ClusterOptions& options) {
-    if (options.restorePaths.isEmpty()) return cluster::Cluster::create(options.name, options.plan);
+Result<Cluster> createCluster(const QString& name, const CreateCluster& options) {
+    if (options.restorePaths.isEmpty()) return Cluster::create(name, options.plan);
 
     const auto backup = cluster::readBackup(options.restorePaths, options.restoreZxid);
-    if (!backup) return backup.error();
+    QS_TRY(backup);
+
     cluster::ClusterPlan plan = options.plan;
     plan.restoredTree = backup->tree;
-    auto out = cluster::Cluster::create(options.name, plan);
+    auto out = Cluster::create(name, plan);
     if (!out) return out;
 
     for (const Error& warning : backup->warnings)
-        process::printDiagnostic(translated(warning));
+        printDiagnostic(translated(warning));
     const QString summary =
         ClusterCommand::tr("Restored %n znode(s) as of zxid %1.", nullptr, static_cast<int>(backup->tree.size()))
             .arg(model::longZxidText(backup->tree.lastZxid()));
-    process::printDiagnostic(summary);
+    printDiagnostic(summary);
     cluster::logToCluster(*out, cluster::LogEntry::Level::Info, summary);
     return out;
 }
 
 /// Clusters may share ports that the user has chosen, as long as only one of them runs.
-Result<cluster::Cluster> createAndWarnOfSharedPorts(const ClusterOptions& options) {
+Result<Cluster> createAndWarnOfSharedPorts(const QString& name, const CreateCluster& options) {
     const cluster::ClusterPlan& plan = options.plan;
     QStringList rivals;
-    if (plan.clientPort != 0) rivals = cluster::Cluster::namesUsingPorts(plan.clientPort, plan.voters + plan.observers);
+    if (plan.clientPort != 0) rivals = Cluster::namesUsingPorts(plan.clientPort, plan.voters + plan.observers);
 
-    auto out = createCluster(options);
+    auto out = createCluster(name, options);
     if (!out) return out;
 
     for (const QString& rival : rivals) {
-        process::printDiagnostic(
+        printDiagnostic(
             ClusterCommand::tr("Cluster '%1' shares ports with this cluster, so only one of them can run at a time.")
                 .arg(rival));
     }
@@ -324,18 +350,23 @@ Result<cluster::Cluster> createAndWarnOfSharedPorts(const ClusterOptions& option
 }  // namespace
 
 int runClusterCommand(ClusterOptions options) {
-    if (options.action == ClusterAction::List) return printClusterList(options.printsJson);
+    if (isOneOf<ListClusters>(options.action)) return printClusterList(options.printsJson);
 
-    QStringList& settings = options.action == ClusterAction::Create ? options.plan.settings : options.settings;
-    const auto expanded = withStandardInput(settings);
-    if (!expanded) return report(expanded.error(), process::ExitBadInput);
-    settings = *expanded;
+    auto* create = std::get_if<CreateCluster>(&options.action);
+    auto* config = std::get_if<ConfigureCluster>(&options.action);
+    if (create || config) {
+        QStringList& settings = create ? create->plan.settings : config->settings;
+        const auto expanded = withStandardInput(settings);
+        if (!expanded) return report(expanded.error());
+        settings = *expanded;
+    }
 
-    const bool isValidName = cluster::Cluster::nameError(options.name).isEmpty();
-    if (options.ignoresMissing && isValidName && !cluster::Cluster::names().contains(options.name)) return 0;
-    const auto cluster = options.action == ClusterAction::Create ? createAndWarnOfSharedPorts(options)
-                                                                 : cluster::Cluster::open(options.name);
-    return cluster ? ClusterCommand(*cluster, options).run() : report(cluster.error(), process::ExitBadInput);
+    const auto* removal = std::get_if<RemoveCluster>(&options.action);
+    const bool mayBeMissing = removal && removal->ignoresMissing && Cluster::nameError(options.name).isEmpty();
+    if (mayBeMissing && !Cluster::names().contains(options.name)) return 0;
+
+    const auto cluster = create ? createAndWarnOfSharedPorts(options.name, *create) : Cluster::open(options.name);
+    return cluster ? ClusterCommand(*cluster, options).run() : report(cluster.error());
 }
 
 }  // namespace qs::cli

@@ -5,6 +5,7 @@
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/overload.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::cli {
@@ -35,7 +36,7 @@ QString joinedCommand(QStringList words) {
 
 }  // namespace
 
-ClusterParser::ClusterParser(cli::Command program, DisplayOptions& display)
+ClusterParser::ClusterParser(Command program, DisplayOptions& display)
     : m_display(display),
       m_command(program.addCommand("cluster", "Create, start, inspect and remove local clusters",
                                    std::string(ClusterHelp) + ExitCodesHelp)) {
@@ -44,32 +45,32 @@ ClusterParser::ClusterParser(cli::Command program, DisplayOptions& display)
     addOtherActions();
 }
 
-cli::Command ClusterParser::addAction(ClusterAction action, const char* name, const char* group,
-                                      const char* description, const char* examples) {
-    const cli::Command app = m_command.addCommand(name, description, std::string("Examples:\n") + examples, group);
+Command ClusterParser::addAction(const ClusterAction& action, const char* name, const char* group,
+                                 const char* description, const char* examples) {
+    const Command app = m_command.addCommand(name, description, std::string("Examples:\n") + examples, group);
     m_actions[app] = action;
-    if (action != ClusterAction::List)
+    if (!isOneOf<ListClusters>(action))
         app.addOption("NAME", "", "Name of the cluster", anyText(m_options.name)).required();
 
     // The window uses these options when it runs a command.
     addLanguageOption(app, m_display).group("");
-    if (action == ClusterAction::Create || action == ClusterAction::Start)
+    if (isOneOf<CreateCluster, StartCluster>(action))
         app.addOption("--owner", "PID", "If this command starts the cluster, stop it when process PID exits",
                       processId(m_options.ownerPid));
 
-    if (action == ClusterAction::Start || action == ClusterAction::Logs)
+    if (isOneOf<StartCluster, ShowLogs>(action))
         app.addOption("SERVER", "", "ID of one server (default: all)", serverId());
-    if (action == ClusterAction::Stop || action == ClusterAction::Restart)
+    if (isOneOf<StopCluster, RestartCluster>(action))
         app.addOption("SERVER", "", "ID of one server, or leader (default: all)", serverIdOrLeader());
     return app;
 }
 
-cli::OptionValue ClusterParser::serverId() {
+OptionValue ClusterParser::serverId() {
     return integer(m_options.server, simulator::Bounds<int>{1, NodeId::MaxTraceableId});
 }
 
-cli::OptionValue ClusterParser::serverIdOrLeader() {
-    const cli::OptionValue id = serverId();
+OptionValue ClusterParser::serverIdOrLeader() {
+    const OptionValue id = serverId();
     const auto store = [this, id](const std::string& text) {
         m_options.selectsLeader = text == "leader";
         return m_options.selectsLeader || id.store(text);
@@ -78,8 +79,8 @@ cli::OptionValue ClusterParser::serverIdOrLeader() {
 }
 
 void ClusterParser::addCreate() {
-    const cli::Command create =
-        addAction(ClusterAction::Create, "create", ManageGroup, "Create a cluster",
+    const Command create =
+        addAction(CreateCluster{}, "create", ManageGroup, "Create a cluster",
                   "  quorumscope cluster create demo --start\n"
                   "  quorumscope cluster create big --servers 5 --observers 2 --set tickTime=500\n"
                   "  quorumscope cluster create real --apache /opt/apache-zookeeper-3.8.0-bin\n"
@@ -88,19 +89,21 @@ void ClusterParser::addCreate() {
                   "Without --port, the cluster gets the first free ports from 2181 on that no other\n"
                   "cluster has. \"--set -\" reads settings from standard input, which keeps secrets\n"
                   "off the command line.");
-    create.addFlag("--start", "Start the cluster and print its connect string", m_options.startsCluster);
+    auto& out = std::get<CreateCluster>(m_actions[create]);
+
+    create.addFlag("--start", "Start the cluster and print its connect string", out.startsCluster);
     create.addOption("--from-configs", "DIR", "Use the existing ZooKeeper configuration files in DIR, or one file",
                      fileName(m_existingConfigs));
 
-    const cli::Option restore =
+    const Option restore =
         create
             .addOption("--restore", "PATH",
                        "Start from a snapshot file or a server's data directory, which is only read. Repeat the option "
                        "to add a separate dataLogDir",
-                       appendedTo(m_options.restorePaths))
+                       appendedTo(out.restorePaths))
             .repeatable();
-    const auto zxid = [this](const QString& text) {
-        return (m_options.restoreZxid = parseZxid(text.toStdString())).has_value();
+    const auto zxid = [&out](const QString& text) {
+        return (out.restoreZxid = parseZxid(text.toStdString())).has_value();
     };
     create
         .addOption("--zxid", "ZXID", "With --restore: the last transaction to restore (default: the newest)",
@@ -122,100 +125,105 @@ void ClusterParser::addCreate() {
 }
 
 void ClusterParser::addLifecycleActions() {
-    using enum ClusterAction;
-    addAction(Start, "start", ManageGroup, "Start a cluster or one server, and wait until it is serving",
+    addAction(StartCluster{}, "start", ManageGroup, "Start a cluster or one server, and wait until it is serving",
               "  quorumscope cluster start demo\n  quorumscope cluster start demo 2");
-    addAction(Stop, "stop", ManageGroup, "Shut down a cluster or one server gracefully, and keep its data",
+    addAction(StopCluster{}, "stop", ManageGroup, "Shut down a cluster or one server gracefully, and keep its data",
               "  quorumscope cluster stop demo\n  quorumscope cluster stop demo 2");
 
-    const cli::Command restart =
-        addAction(Restart, "restart", ManageGroup, "Restart a running cluster or one server",
+    const Command restart =
+        addAction(RestartCluster{}, "restart", ManageGroup, "Restart a running cluster or one server",
                   "  quorumscope cluster restart demo --rolling\n  quorumscope cluster restart demo leader");
     restart.addFlag("--rolling", "Restart one server at a time, the leader last, without losing the quorum",
-                    m_options.isRolling);
+                    std::get<RestartCluster>(m_actions[restart]).isRolling);
 
-    const cli::Command add =
-        addAction(AddServer, "add-server", ManageGroup, "Add a server to a running cluster",
-                  "  quorumscope cluster add-server demo\n"
-                  "  quorumscope cluster add-server demo --observer\n\n"
-                  "The server gets the next unused ID and the settings of the others. It joins by\n"
-                  "dynamic reconfiguration, so clients can keep writing. This requires ZAB. If the\n"
-                  "cluster has sites, the server joins the first one.");
-    add.addFlag("--observer", "Add an observer instead of a voter", m_options.addsObserver);
+    const Command add = addAction(AddServer{}, "add-server", ManageGroup, "Add a server to a running cluster",
+                                  "  quorumscope cluster add-server demo\n"
+                                  "  quorumscope cluster add-server demo --observer\n\n"
+                                  "The server gets the next unused ID and the settings of the others. It joins by\n"
+                                  "dynamic reconfiguration, so clients can keep writing. This requires ZAB. If the\n"
+                                  "cluster has sites, the server joins the first one.");
+    add.addFlag("--observer", "Add an observer instead of a voter", std::get<AddServer>(m_actions[add]).isObserver);
 
-    const cli::Command remove = addAction(RemoveServer, "remove-server", ManageGroup,
-                                          "Remove a server from a running cluster, and delete its data",
-                                          "  quorumscope cluster remove-server demo 4\n\n"
-                                          "At least two voters must remain. Removing the leader causes an election.");
+    const Command remove = addAction(RemoveServer{}, "remove-server", ManageGroup,
+                                     "Remove a server from a running cluster, and delete its data",
+                                     "  quorumscope cluster remove-server demo 4\n\n"
+                                     "At least two voters must remain. Removing the leader causes an election.");
     remove.addOption("SERVER", "", "ID of the server, or leader", serverIdOrLeader()).required();
 
-    const cli::Command config =
-        addAction(Config, "config", ManageGroup, "Show or change the settings in the zoo.cfg files",
+    const Command config =
+        addAction(ConfigureCluster{}, "config", ManageGroup, "Show or change the settings in the zoo.cfg files",
                   "  quorumscope cluster config demo\n"
                   "  quorumscope cluster config demo tickTime\n"
                   "  quorumscope cluster config demo maxSessionTimeout=60000\n"
                   "  quorumscope cluster config demo metricsProvider.httpPort=7000   # Prometheus\n"
                   "  quorumscope cluster config demo admin.serverPort=8080           # admin server\n\n"
                   "You can also edit the files. \"quorumscope cluster status NAME\" shows where they are.");
+    auto& configuration = std::get<ConfigureCluster>(m_actions[config]);
     config
         .addOption("SETTING", "", "KEY to show, KEY=VALUE to set, or - to read settings from standard input",
-                   appendedTo(m_options.settings))
+                   appendedTo(configuration.settings))
         .variadic();
-    config.addOption("--unset", "KEY", "Remove a setting; may be repeated", appendedTo(m_options.removedKeys))
+    config.addOption("--unset", "KEY", "Remove a setting; may be repeated", appendedTo(configuration.removedKeys))
         .repeatable();
     config.addFlag("--json", "Print JSON", m_options.printsJson);
 
-    addAction(Remove, "remove", ManageGroup, "Stop a cluster and delete its data", "  quorumscope cluster remove demo")
-        .addFlag("--if-exists", "Succeed if there is no such cluster", m_options.ignoresMissing);
-    addAction(Daemon, "daemon", "", "Start the daemon of a cluster", "");
+    const Command removal = addAction(RemoveCluster{}, "remove", ManageGroup, "Stop a cluster and delete its data",
+                                      "  quorumscope cluster remove demo");
+    removal.addFlag("--if-exists", "Succeed if there is no such cluster",
+                    std::get<RemoveCluster>(m_actions[removal]).ignoresMissing);
+
+    addAction(RunDaemon{}, "daemon", "", "Start the daemon of a cluster", "");
 }
 
 void ClusterParser::addOtherActions() {
-    using enum ClusterAction;
-    const auto addQuery = [this](ClusterAction action, const char* name, const char* help, const char* examples) {
-        const cli::Command app = addAction(action, name, UseGroup, help, examples);
+    const auto addQuery = [this](const ClusterAction& action, const char* name, const char* help,
+                                 const char* examples) {
+        const Command app = addAction(action, name, UseGroup, help, examples);
         app.addFlag("--json", "Print JSON", m_options.printsJson);
         return app;
     };
-    addQuery(List, "list", "List all clusters", "  quorumscope cluster list --json");
-    addQuery(Status, "status", "Show the state of a cluster's servers",
+
+    addQuery(ListClusters{}, "list", "List all clusters", "  quorumscope cluster list --json");
+    addQuery(ShowStatus{}, "status", "Show the state of a cluster's servers",
              "  quorumscope cluster status demo\n\n"
              "The exit code is 0 if a leader and a quorum are serving, 1 if the cluster is\n"
              "stopped or has no quorum, and 3 if an invariant was violated.");
-    addQuery(Address, "address", "Print the connect string of a running cluster",
+    addQuery(ShowAddress{}, "address", "Print the connect string of a running cluster",
              "  zkCli.sh -server \"$(quorumscope cluster address demo)\"");
-    const cli::Command logs = addQuery(Logs, "logs", "Print the logs of all servers, merged by time",
-                                       "  quorumscope cluster logs demo --follow\n  quorumscope cluster logs demo 2");
-    logs.addFlag("-f,--follow", "Keep printing new lines", m_options.follows);
 
-    const cli::Command exec = addAction(Exec, "exec", UseGroup, "Inject a fault, or run any other scenario command",
-                                        "  quorumscope cluster exec demo kill leader\n"
-                                        "  quorumscope cluster exec demo freeze 2\n"
-                                        "  quorumscope cluster exec demo 'cut 1<->2'\n"
-                                        "  quorumscope cluster exec demo heal all\n"
-                                        "  quorumscope cluster exec demo expire client python3\n"
-                                        "  quorumscope cluster exec demo help");
+    const Command logs = addQuery(ShowLogs{}, "logs", "Print the logs of all servers, merged by time",
+                                  "  quorumscope cluster logs demo --follow\n  quorumscope cluster logs demo 2");
+    logs.addFlag("-f,--follow", "Keep printing new lines", std::get<ShowLogs>(m_actions[logs]).follows);
+
+    const Command exec =
+        addAction(ExecuteCommand{}, "exec", UseGroup, "Inject a fault, or run any other scenario command",
+                  "  quorumscope cluster exec demo kill leader\n"
+                  "  quorumscope cluster exec demo freeze 2\n"
+                  "  quorumscope cluster exec demo 'cut 1<->2'\n"
+                  "  quorumscope cluster exec demo heal all\n"
+                  "  quorumscope cluster exec demo expire client python3\n"
+                  "  quorumscope cluster exec demo help");
     exec.addOption("COMMAND", "", "The command; \"help\" lists all commands", anyText(m_options.command));
 
-    const auto onOrOff = [this](const QString& text) {
-        m_options.recordsReads = text == u"on";
-        return m_options.recordsReads || text == u"off";
+    const Command reads =
+        addAction(RecordReads{}, "record-reads", UseGroup, "Also record the reads that set no watch, or stop doing so",
+                  "  quorumscope cluster record-reads demo on\n\n"
+                  "This slows down a busy cluster, and shortens its history. The setting lasts until\n"
+                  "the cluster stops. \"quorumscope history requests NAME\" lists the reads.");
+    const auto onOrOff = [&isOn = std::get<RecordReads>(m_actions[reads]).isOn](const QString& text) {
+        isOn = text == u"on";
+        return isOn || text == u"off";
     };
-    addAction(RecordReads, "record-reads", UseGroup, "Also record the reads that set no watch, or stop doing so",
-              "  quorumscope cluster record-reads demo on\n\n"
-              "This slows down a busy cluster, and shortens its history. The setting lasts until\n"
-              "the cluster stops. \"quorumscope history requests NAME\" lists the reads.")
-        .addOption("STATE", "", "on or off", storedBy(onOrOff, u"on or off"_s))
-        .required();
+    reads.addOption("STATE", "", "on or off", storedBy(onOrOff, u"on or off"_s)).required();
 
-    const cli::Command open =
-        addAction(Open, "open", UseGroup, "Show a running cluster in the window", "  quorumscope cluster open demo");
+    const Command open = addAction(OpenCluster{}, "open", UseGroup, "Show a running cluster in the window",
+                                   "  quorumscope cluster open demo");
     addThemeOption(open, m_display);
 }
 
-bool ClusterParser::takesCluster(cli::Command subcommand) const {
+bool ClusterParser::takesCluster(Command subcommand) const {
     const auto found = m_actions.find(subcommand);
-    return found != m_actions.end() && found->second != ClusterAction::Create && found->second != ClusterAction::List;
+    return found != m_actions.end() && !isOneOf<CreateCluster, ListClusters>(found->second);
 }
 
 void ClusterParser::takeScenarioCommand(QStringList& arguments) {
@@ -230,14 +238,15 @@ void ClusterParser::takeScenarioCommand(QStringList& arguments) {
     arguments.resize(start);
 }
 
-cluster::ClusterPlan ClusterParser::finishPlan(cli::Command create) const {
-    requireThat(m_options.startsCluster || !isGiven(create, "--owner"), u"--owner requires --start"_s);
+cluster::ClusterPlan ClusterParser::finishPlan(Command create, bool startsCluster) const {
+    requireThat(startsCluster || !isGiven(create, "--owner"), u"--owner requires --start"_s);
     if (isGiven(create, "--from-configs")) {
         forbid(create,
                {"--servers", "--observers", "--protocol", "--port", "--listen", "--set", "--production-times",
                 "--skip-port-check", "--apache", "--restore"},
                u"--from-configs, whose files define the ensemble"_s);
     }
+
     requireThat(traitsOf(m_ensemble.protocol).hasZooKeeperFormats || !isGiven(create, "--restore"),
                 u"--restore requires --protocol zab"_s);
     checkEnsembleOptions(create, m_ensemble);
@@ -250,16 +259,20 @@ cluster::ClusterPlan ClusterParser::finishPlan(cli::Command create) const {
 }
 
 ClusterOptions ClusterParser::finish() const {
-    const std::optional<cli::Command> subcommand = m_command.selectedCommand();
+    const std::optional<Command> subcommand = m_command.selectedCommand();
     if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope cluster --help'"_s};
 
     ClusterOptions out = m_options;
     out.action = m_actions.at(*subcommand);
-    requireThat(out.action != ClusterAction::Exec || !out.command.isEmpty(),
+
+    requireThat(!isOneOf<ExecuteCommand>(out.action) || !out.command.isEmpty(),
                 u"expected a command, such as 'kill leader'"_s);
-    if (out.isRolling) forbid(*subcommand, {"SERVER"}, u"--rolling, which restarts all servers"_s);
+    const auto* restart = std::get_if<RestartCluster>(&out.action);
+    if (restart && restart->isRolling) forbid(*subcommand, {"SERVER"}, u"--rolling, which restarts all servers"_s);
     if (out.server != 0) forbid(*subcommand, {"--owner"}, u"a single server"_s);
-    if (out.action == ClusterAction::Create) out.plan = finishPlan(*subcommand);
+
+    if (auto* create = std::get_if<CreateCluster>(&out.action))
+        create->plan = finishPlan(*subcommand, create->startsCluster);
     return out;
 }
 

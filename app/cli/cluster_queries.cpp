@@ -22,6 +22,9 @@
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
+using cluster::Cluster;
+using cluster::ClusterStatus;
+using process::failWith;
 
 namespace {
 
@@ -34,6 +37,7 @@ void printTable(const QList<QStringList>& rows) {
     for (const QStringList& row : rows)
         for (qsizetype i = 0; i < row.size(); ++i)
             widths[i] = std::max(widths[i], row[i].size());
+
     for (const QStringList& row : rows) {
         QString line;
         for (qsizetype i = 0; i < row.size(); ++i)
@@ -44,18 +48,18 @@ void printTable(const QList<QStringList>& rows) {
     }
 }
 
-QString stateName(cluster::Cluster::State state) {
-    if (state == cluster::Cluster::State::Running) return u"running"_s;
-    return state == cluster::Cluster::State::Stopped ? u"stopped"_s : u"crashed"_s;
+QString stateName(Cluster::State state) {
+    if (state == Cluster::State::Running) return u"running"_s;
+    return state == Cluster::State::Stopped ? u"stopped"_s : u"crashed"_s;
 }
 
-QString stateText(const cluster::ClusterStatus& status) {
+QString stateText(const ClusterStatus& status) {
     return status.lacksQuorum() ? u"no quorum"_s : stateName(status.state);
 }
 
-QString stateName(const ServerStatus& server, cluster::Cluster::State cluster) {
+QString stateName(const ServerStatus& server, Cluster::State cluster) {
     // Only the daemon knew which servers had been stopped before it crashed.
-    if (cluster == cluster::Cluster::State::Crashed) return u"down"_s;
+    if (cluster == Cluster::State::Crashed) return u"down"_s;
 
     if (server.pid == 0) return server.hasCrashed ? u"crashed"_s : u"stopped"_s;
     if (server.isFrozen) return u"frozen"_s;
@@ -70,25 +74,26 @@ QString zxidText(const ServerStatus& server, Protocol protocol) {
     return toQString(formatPosition(protocol, Zxid{server.lastZxid}));
 }
 
-QJsonObject summaryJson(const cluster::ClusterStatus& status) {
+QJsonObject summaryJson(const ClusterStatus& status) {
     QJsonObject out{{u"name"_s, status.name}, {u"state"_s, stateName(status.state)}};
     if (status.error) out.insert(u"error"_s, toQString(status.error->message()));
     if (status.report.servers.isEmpty()) return out;
+
     out.insert(u"protocol"_s, toQString(status.report.protocol));
     out.insert(u"implementation"_s, status.isApache ? u"apache"_s : u"quorumscope"_s);
     out.insert(u"serverCount"_s, status.report.servers.size());
     out.insert(u"address"_s, status.report.address());
-    if (status.state == cluster::Cluster::State::Running && !status.error)
-        out.insert(u"hasQuorum"_s, !status.lacksQuorum());
+    if (status.state == Cluster::State::Running && !status.error) out.insert(u"hasQuorum"_s, !status.lacksQuorum());
     return out;
 }
 
-QJsonObject serverJson(const ServerStatus& server, cluster::Cluster::State cluster) {
+QJsonObject serverJson(const ServerStatus& server, Cluster::State cluster) {
     QJsonObject out{
         {u"id"_s, server.id.value}, {u"state"_s, stateName(server, cluster)}, {u"clientPort"_s, server.clientPort}};
     out.insert(u"member"_s, server.isMember);
     if (!server.problem.isEmpty()) out.insert(u"problem"_s, server.problem);
     if (server.pid == 0) return out;
+
     out.insert(u"role"_s, roleName(server));
     out.insert(u"pid"_s, server.pid);
     out.insert(u"lastZxid"_s, QString(u"0x"_s + QString::number(server.lastZxid, 16)));
@@ -104,7 +109,7 @@ QString invariantsText(const ServersReport& report) {
     return report.uncheckedReason.isEmpty() ? u"checked"_s : report.uncheckedReason;
 }
 
-void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStatus& status) {
+void printStatusSummary(const Cluster& cluster, const ClusterStatus& status, const Result<backend::ServerSet>& set) {
     const ServersReport& report = status.report;
     QList<QStringList> summary{{u"Cluster:"_s, status.name},
                                {u"State:"_s, stateText(status)},
@@ -114,7 +119,11 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
     const auto add = [&summary](const QString& label, const QStringList& values) {
         if (!values.isEmpty()) summary << QStringList{label, values.join(u' ')};
     };
-    const auto set = cluster.servers();
+    const auto addLines = [&add](QString label, const QStringList& lines) {
+        for (const QString& line : lines)
+            add(std::exchange(label, {}), {line});
+    };
+
     if (set) {
         if (set->isApache()) {
             const auto found = control::findApacheInstallation(set->apacheHome.toStdString());
@@ -126,56 +135,90 @@ void printStatusText(const cluster::Cluster& cluster, const cluster::ClusterStat
         add(u"Admin:"_s, set->urls(&backend::ServerEntry::adminUrl));
         add(u"Metrics:"_s, set->urls(&backend::ServerEntry::metricsUrl));
     }
-    if (status.state == cluster::Cluster::State::Running) add(u"Invariants:"_s, {invariantsText(report)});
+
+    const bool isRunning = status.state == Cluster::State::Running;
+    if (isRunning) add(u"Invariants:"_s, {invariantsText(report)});
     if (!report.historyProblem.isEmpty()) {
         add(u"History:"_s, {u"not stored: "_s + report.historyProblem});
     } else if (QFileInfo::exists(cluster.historyDirectory())) {
         add(u"History:"_s, {cluster.historyDirectory()});
     }
-    if (status.state == cluster::Cluster::State::Running)
-        add(u"Reads:"_s, {report.tracesReads ? u"all recorded"_s : u"recorded only if they set a watch"_s});
+    if (isRunning) add(u"Reads:"_s, {report.tracesReads ? u"all recorded"_s : u"recorded only if they set a watch"_s});
 
-    const auto addLines = [&add](QString label, const QStringList& lines) {
-        for (const QString& line : lines)
-            add(std::exchange(label, {}), {line});
-    };
     if (!report.sites.isEmpty()) add(u"Sites:"_s, {report.sites});
     addLines(u"Faults:"_s, report.faults);
+
     QStringList incidents = readRecentIncidents(cluster);
     if (!incidents.isEmpty())
         incidents << u"For details, run 'quorumscope history incidents %1 --since 1h'."_s.arg(status.name);
     addLines(u"Incidents:"_s, incidents);
+
     printTable(summary);
+}
+
+void printServerTable(const ClusterStatus& status) {
     QList<QStringList> rows{u"ID STATE ROLE PORT PID ZXID CONNECTIONS MEMORY UPTIME"_s.split(u' ')};
-    for (const ServerStatus& server : report.servers) {
+    for (const ServerStatus& server : status.report.servers) {
         rows << QStringList{QString::number(server.id.value), stateName(server, status.state),
                             server.pid == 0 ? u"-"_s : roleName(server), QString::number(server.clientPort)};
         if (server.pid == 0) continue;
-        rows.last() << QString::number(server.pid) << zxidText(server, report.protocol)
+
+        rows.last() << QString::number(server.pid) << zxidText(server, status.report.protocol)
                     << QString::number(server.connectionCount) << u"%1MiB"_s.arg(server.residentBytes >> 20)
                     << durationText(VirtualTime::ofMs(server.uptimeMs), SmallestUnit::Second);
     }
+
     printLine({});
     printTable(rows);
+}
+
+/// Prints what needs the user's attention: servers that cannot start or are not members, and pending changes.
+void printStatusAdvice(const ClusterStatus& status, const Result<backend::ServerSet>& set) {
+    const ServersReport& report = status.report;
     for (const ServerStatus& server : report.servers) {
         if (server.isMember && server.problem.isEmpty()) continue;
+
         printLine({});
         if (!server.problem.isEmpty())
             printLine(u"Server %1 cannot start: %2"_s.arg(server.id.value).arg(server.problem));
         if (server.isMember) continue;
-        if (!set || !set->fixedMembershipReason().empty()) {
+
+        const bool canRemove = set && set->fixedMembershipReason().empty();
+        if (canRemove) {
+            printLine(u"Server %1 is not a member. To delete it, run 'quorumscope cluster remove-server %2 %1'."_s
+                          .arg(server.id.value)
+                          .arg(status.name));
+        } else {
             printLine(u"Server %1 is not a member."_s.arg(server.id.value));
-            continue;
         }
-        printLine(u"Server %1 is not a member. To delete it, run 'quorumscope cluster remove-server %2 %1'."_s
-                      .arg(server.id.value)
-                      .arg(status.name));
     }
+
     if (!report.needsClusterRestart && std::ranges::none_of(report.servers, &ServerStatus::needsRestart)) return;
+
     printLine({});
     const bool canRoll = set && backend::allowsRollingRestart(report, set->membership);
     printLine(u"The configuration has changed. To apply it, run 'quorumscope cluster restart %1%2'."_s.arg(
         status.name, canRoll ? u" --rolling"_s : QString()));
+}
+
+QJsonObject statusJson(const Cluster& cluster, const ClusterStatus& status) {
+    const ServersReport& report = status.report;
+    QJsonArray servers;
+    for (const ServerStatus& server : report.servers)
+        servers << serverJson(server, status.state);
+
+    QJsonObject out = summaryJson(status);
+    out.insert(u"servers"_s, servers);
+    out.insert(u"directory"_s, cluster.directory());
+    out.insert(u"needsClusterRestart"_s, report.needsClusterRestart);
+    out.insert(u"faults"_s, QJsonArray::fromStringList(report.faults));
+    if (!report.sites.isEmpty()) out.insert(u"sites"_s, report.sites);
+
+    out.insert(u"violations"_s, static_cast<qint64>(report.violationCount));
+    out.insert(u"invariantsChecked"_s, status.state == Cluster::State::Running && report.uncheckedReason.isEmpty());
+    if (!report.historyProblem.isEmpty()) out.insert(u"historyProblem"_s, report.historyProblem);
+    out.insert(u"recordsReads"_s, report.tracesReads);
+    return out;
 }
 
 }  // namespace
@@ -187,7 +230,7 @@ void printLine(const QString& line) {
 int printClusterList(bool asJson) {
     QJsonArray json;
     QList<QStringList> rows{u"NAME STATE PROTOCOL SERVERS ADDRESS"_s.split(u' ')};
-    for (const cluster::ClusterStatus& status : cluster::readAllClusters()) {
+    for (const ClusterStatus& status : cluster::readAllClusters()) {
         json << summaryJson(status);
         rows << QStringList{status.name, stateText(status)};
         if (status.error) {
@@ -197,6 +240,7 @@ int printClusterList(bool asJson) {
                         << status.report.address();
         }
     }
+
     if (asJson) {
         printJson(QJsonDocument(json));
     } else {
@@ -205,45 +249,34 @@ int printClusterList(bool asJson) {
     return 0;
 }
 
-int printClusterStatus(const cluster::Cluster& cluster, bool asJson) {
-    const cluster::ClusterStatus status =
-        cluster::readClusterStatus(cluster, cluster::DaemonConnection::DefaultTimeoutMs);
-    if (status.error) return process::failWith(status.error->message(), process::ExitRefused);
+int printClusterStatus(const Cluster& cluster, bool asJson) {
+    const ClusterStatus status = cluster::readClusterStatus(cluster, cluster::DaemonConnection::DefaultTimeoutMs);
+    if (status.error) return failWith(status.error->message(), process::ExitRefused);
+
     if (asJson) {
-        QJsonObject json = summaryJson(status);
-        QJsonArray servers;
-        for (const ServerStatus& server : status.report.servers)
-            servers << serverJson(server, status.state);
-        json.insert(u"servers"_s, servers);
-        json.insert(u"directory"_s, cluster.directory());
-        json.insert(u"needsClusterRestart"_s, status.report.needsClusterRestart);
-        json.insert(u"faults"_s, QJsonArray::fromStringList(status.report.faults));
-        if (!status.report.sites.isEmpty()) json.insert(u"sites"_s, status.report.sites);
-        json.insert(u"violations"_s, static_cast<qint64>(status.report.violationCount));
-        json.insert(u"invariantsChecked"_s,
-                    status.state == cluster::Cluster::State::Running && status.report.uncheckedReason.isEmpty());
-        if (!status.report.historyProblem.isEmpty()) json.insert(u"historyProblem"_s, status.report.historyProblem);
-        json.insert(u"recordsReads"_s, status.report.tracesReads);
-        printJson(QJsonDocument(json));
+        printJson(QJsonDocument(statusJson(cluster, status)));
     } else {
-        printStatusText(cluster, status);
+        const auto set = cluster.servers();
+        printStatusSummary(cluster, status, set);
+        printServerTable(status);
+        printStatusAdvice(status, set);
     }
-    if (status.state != cluster::Cluster::State::Running)
-        return process::failWith(cluster::DaemonConnection::checkRunning(cluster).failure().value_or(Error{}).message(),
-                                 process::ExitRefused);
+
+    if (status.state != Cluster::State::Running)
+        return failWith(cluster::DaemonConnection::checkRunning(cluster).failure().value_or(Error{}).message(),
+                        process::ExitRefused);
     if (status.report.violationCount != 0)
-        return process::failWith(
-            "an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
-            process::ExitViolation);
-    return status.lacksQuorum()
-               ? process::failWith("the cluster has no quorum, or is electing a leader", process::ExitRefused)
-               : 0;
+        return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
+                        process::ExitViolation);
+    if (status.lacksQuorum())
+        return failWith("the cluster has no quorum, or is electing a leader", process::ExitRefused);
+    return 0;
 }
 
-int printClusterAddress(const cluster::Cluster& cluster, bool asJson) {
+int printClusterAddress(const Cluster& cluster, bool asJson) {
     const auto daemon = cluster::DaemonConnection::open(cluster);
     const auto report = daemon ? (*daemon)->report() : daemon.error();
-    if (!report) return process::failWith(report.error().message(), process::ExitRefused);
+    if (!report) return failWith(report.error().message(), process::ExitRefused);
 
     if (asJson) {
         printJson(QJsonDocument(QJsonObject{{u"address"_s, report->address()}}));
@@ -253,34 +286,40 @@ int printClusterAddress(const cluster::Cluster& cluster, bool asJson) {
     return 0;
 }
 
-int printClusterConfig(const cluster::Cluster& cluster, const QStringList& keys, bool asJson) {
+int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJson) {
     const auto set = cluster.servers();
     const auto all = set ? cluster::readConfigEntries(*set) : set.error();
-    if (!all) return process::failWith(all.error().message());
+    if (!all) return failWith(all.error().message());
+
     for (const QString& key : keys)
         if (std::ranges::count(*all, key, &cluster::ConfigEntry::key) == 0)
-            return process::failWith(key.toStdString() + " is not set", process::ExitRefused);
+            return failWith(key.toStdString() + " is not set", process::ExitRefused);
+
     QJsonArray json;
     for (const cluster::ConfigEntry& entry : *all) {
         if (!keys.isEmpty() && !keys.contains(entry.key)) continue;
+
         QJsonObject object{{u"key"_s, entry.key}, {u"value"_s, entry.value}};
         if (entry.server) object.insert(u"server"_s, entry.server.value);
         json << object;
+
         if (!asJson)
             printLine(entry.key + u'=' + entry.value +
                       (entry.server ? u"  # server %1"_s.arg(entry.server.value) : QString()));
     }
+
     if (asJson) printJson(QJsonDocument(json));
     return 0;
 }
 
-int printClusterLogs(const cluster::Cluster& cluster, const ClusterOptions& options) {
+int printClusterLogs(const Cluster& cluster, NodeId server, bool follows, bool asJson) {
     constexpr int FollowIntervalMs = 100;
     for (cluster::ClusterLogReader reader(cluster);; QThread::msleep(FollowIntervalMs)) {
         for (const cluster::LogEntry& entry : reader.read()) {
-            if (options.server != 0 && entry.server != NodeId{static_cast<quint16>(options.server)}) continue;
+            if (server && entry.server != server) continue;
+
             const QString source = entry.server ? u"server %1"_s.arg(entry.server.value) : u"cluster"_s;
-            if (!options.printsJson) {
+            if (!asJson) {
                 printLine(u"%1 %2 %3 %4"_s.arg(entry.time, source.leftJustified(9), entry.levelName().leftJustified(5),
                                                entry.message));
                 continue;
@@ -293,7 +332,7 @@ int printClusterLogs(const cluster::Cluster& cluster, const ClusterOptions& opti
         }
 
         const bool isAbandoned = std::fflush(stdout) != 0 || io::isOutputClosed();
-        if (!options.follows || isAbandoned || !QFileInfo::exists(cluster.directory())) return 0;
+        if (!follows || isAbandoned || !QFileInfo::exists(cluster.directory())) return 0;
     }
 }
 

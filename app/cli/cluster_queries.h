@@ -1,7 +1,6 @@
 // Prints the state, settings and logs of named clusters, as text or as JSON. Each function returns an exit code.
 #pragma once
 
-#include "app/cli/cluster_command.h"
 #include "app/cluster/directory/cluster.h"
 
 namespace qs::cli {
@@ -14,6 +13,7 @@ int printClusterStatus(const cluster::Cluster& cluster, bool asJson);
 int printClusterAddress(const cluster::Cluster& cluster, bool asJson);
 /// Prints the settings with these keys, or all settings if there are no keys.
 int printClusterConfig(const cluster::Cluster& cluster, const QStringList& keys, bool asJson);
-int printClusterLogs(const cluster::Cluster& cluster, const ClusterOptions& options);
+/// Prints the log of one server, or all logs if `server` is null.
+int printClusterLogs(const cluster::Cluster& cluster, NodeId server, bool follows, bool asJson);
 
 }  // namespace qs::cli

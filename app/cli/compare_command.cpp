@@ -7,7 +7,7 @@ namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
-CompareParser::CompareParser(cli::Command program, DisplayOptions& display) : m_text(cli::addCompareCommand(program)) {
+CompareParser::CompareParser(Command program, DisplayOptions& display) : m_text(addCompareCommand(program)) {
     command().addOption("--output", "FILE", "Write the report for --sites as a slide in PNG, SVG or PDF format",
                         fileName(m_slidePath));
     addLanguageOption(command(), display);

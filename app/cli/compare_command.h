@@ -9,20 +9,20 @@ namespace qs::cli {
 struct CompareOptions {
     std::vector<std::string> deployments;  ///< The values of --sites.
     QString slidePath;                     ///< The slide to write, or empty to print the result.
-    cli::Action printResult;
+    Action printResult;
 };
 
 class CompareParser {
 public:
-    CompareParser(cli::Command program, DisplayOptions& display);
+    CompareParser(Command program, DisplayOptions& display);
     Q_DISABLE_COPY_MOVE(CompareParser)
 
-    cli::Command command() const { return m_text.subcommand.command; }
+    Command command() const { return m_text.subcommand.command; }
     /// Returns the parsed options, or throws a UsageError.
     CompareOptions finish() const;
 
 private:
-    const cli::CompareCommand m_text;
+    const CompareCommand m_text;
     QString m_slidePath;
 };
 

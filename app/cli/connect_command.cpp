@@ -9,7 +9,7 @@ namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
-ConnectParser::ConnectParser(cli::Command program, DisplayOptions& display)
+ConnectParser::ConnectParser(Command program, DisplayOptions& display)
     : m_command(program.addCommand("connect", "Inspect a running ZooKeeper ensemble in a window",
                                    "Examples:\n  quorumscope connect zk1:2181,zk2:2181/app")) {
     m_command

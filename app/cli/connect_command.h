@@ -11,15 +11,15 @@ struct ConnectOptions {
 
 class ConnectParser {
 public:
-    ConnectParser(cli::Command program, DisplayOptions& display);
+    ConnectParser(Command program, DisplayOptions& display);
     Q_DISABLE_COPY_MOVE(ConnectParser)
 
-    cli::Command command() const { return m_command; }
+    Command command() const { return m_command; }
     /// Returns the parsed options, or throws a UsageError.
     ConnectOptions finish() const;
 
 private:
-    const cli::Command m_command;
+    const Command m_command;
     ConnectOptions m_options;
 };
 

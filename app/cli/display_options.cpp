@@ -6,11 +6,11 @@ namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
-cli::Option addThemeOption(cli::Command command, DisplayOptions& out) {
+Option addThemeOption(Command command, DisplayOptions& out) {
     return command.addOption("--theme", "THEME", "light or dark", oneOf(out.theme, {u"light"_s, u"dark"_s}));
 }
 
-cli::Option addLanguageOption(cli::Command command, DisplayOptions& out) {
+Option addLanguageOption(Command command, DisplayOptions& out) {
     return command.addOption("--language", "LANGUAGE", "en or zh_CN", oneOf(out.language, {u"en"_s, u"zh_CN"_s}));
 }
 

@@ -13,7 +13,7 @@ struct DisplayOptions {
     QString language;  ///< "en" or "zh_CN".
 };
 
-cli::Option addThemeOption(cli::Command command, DisplayOptions& out);
-cli::Option addLanguageOption(cli::Command command, DisplayOptions& out);
+Option addThemeOption(Command command, DisplayOptions& out);
+Option addLanguageOption(Command command, DisplayOptions& out);
 
 }  // namespace qs::cli

@@ -14,10 +14,9 @@ namespace {
 
 constexpr const char* EnsembleGroup = "Ensemble";
 
-cli::OptionValue protocolWith(bool ProtocolTraits::*capability, Protocol& out) {
-    QStringList names;
-    for (const Protocol each : protocolsWith(capability))
-        names << QString::fromUtf8(toString(each));
+OptionValue protocolWith(bool ProtocolTraits::*capability, Protocol& out) {
+    const QStringList names = toStringList(protocolsWith(capability));
+
     const auto store = [&out, names](const QString& text) {
         out = parseProtocol(text.toStdString()).value_or(DefaultProtocol);
         return names.contains(text);
@@ -27,7 +26,7 @@ cli::OptionValue protocolWith(bool ProtocolTraits::*capability, Protocol& out) {
 
 }  // namespace
 
-void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKinds kinds) {
+void addEnsembleOptions(Command command, EnsembleArguments& out, EnsembleKinds kinds) {
     const bool includesSimulator = kinds == EnsembleKinds::IncludingSimulator;
     const auto add = [command](const auto&... arguments) { command.addOption(arguments...).group(EnsembleGroup); };
     add("--servers", "N", "Number of replicas that vote, 1 to 9 (default: 3)",
@@ -57,7 +56,7 @@ void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKi
         storedBy(speed, u"a number from 0.001 to 1000"_s));
 }
 
-void addListenOption(cli::Command command, QHostAddress& address) {
+void addListenOption(Command command, QHostAddress& address) {
     const auto store = [&address](const QString& text) {
         return address.setAddress(text) && address.protocol() == QAbstractSocket::IPv4Protocol;
     };
@@ -69,7 +68,7 @@ void addListenOption(cli::Command command, QHostAddress& address) {
         .group(EnsembleGroup);
 }
 
-void addServerOptions(cli::Command command, QString& apacheHome, QStringList& settings) {
+void addServerOptions(Command command, QString& apacheHome, QStringList& settings) {
     const auto home = [&apacheHome](const QString& text) {
         apacheHome = text.isEmpty() ? toQString(control::defaultApacheHome()) : text;
         return true;
@@ -87,7 +86,7 @@ void addServerOptions(cli::Command command, QString& apacheHome, QStringList& se
         .group(EnsembleGroup);
 }
 
-void addServerOptions(cli::Command command, EnsembleArguments& out) {
+void addServerOptions(Command command, EnsembleArguments& out) {
     addServerOptions(command, out.apacheHome, out.settings);
     command
         .addFlag("--production-times", "Use production timeouts: ticks of 2 s, and sessions of 4 to 40 s",
@@ -95,11 +94,10 @@ void addServerOptions(cli::Command command, EnsembleArguments& out) {
         .group(EnsembleGroup);
 }
 
-void checkEnsembleOptions(cli::Command command, const EnsembleArguments& options) {
+void checkEnsembleOptions(Command command, const EnsembleArguments& options) {
     const ProtocolTraits& traits = traitsOf(options.protocol);
     if (!traits.hasLeader) {
-        forbid(command, {"--observers"},
-               u"--protocol %1, which has no observers"_s.arg(QString::fromUtf8(toString(options.protocol))));
+        forbid(command, {"--observers"}, u"--protocol %1, which has no observers"_s.arg(toQString(options.protocol)));
     }
     if (isGiven(command, "--apache")) requireThat(traits.hasZooKeeperFormats, u"--apache requires --protocol zab"_s);
     checkListenAddress(command, options.listenAddress);
@@ -110,7 +108,7 @@ void checkEnsembleOptions(cli::Command command, const EnsembleArguments& options
                 u"--port %1 is too high for %2 servers; the highest port is 65535"_s.arg(port).arg(nodes));
 }
 
-void checkListenAddress(cli::Command command, const QHostAddress& address) {
+void checkListenAddress(Command command, const QHostAddress& address) {
     requireThat(!isGiven(command, "--apache") || address == QHostAddress::LocalHost,
                 u"--listen cannot be used with --apache, whose proxies accept only local connections"_s);
 }

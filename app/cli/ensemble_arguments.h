@@ -31,17 +31,17 @@ struct EnsembleArguments {
 enum class EnsembleKinds { ProcessesOnly, IncludingSimulator };
 
 /// Adds the protocol, the size and the client address. For the simulator, also adds --seed and --speed.
-void addEnsembleOptions(cli::Command command, EnsembleArguments& out, EnsembleKinds kinds);
-void addListenOption(cli::Command command, QHostAddress& address);
+void addEnsembleOptions(Command command, EnsembleArguments& out, EnsembleKinds kinds);
+void addListenOption(Command command, QHostAddress& address);
 /// Adds --apache and --set.
-void addServerOptions(cli::Command command, QString& apacheHome, QStringList& settings);
+void addServerOptions(Command command, QString& apacheHome, QStringList& settings);
 /// Also adds --production-times.
-void addServerOptions(cli::Command command, EnsembleArguments& out);
+void addServerOptions(Command command, EnsembleArguments& out);
 
 /// Throws a UsageError if the options contradict each other.
-void checkEnsembleOptions(cli::Command command, const EnsembleArguments& options);
+void checkEnsembleOptions(Command command, const EnsembleArguments& options);
 /// Throws a UsageError if --listen and --apache contradict each other.
-void checkListenAddress(cli::Command command, const QHostAddress& address);
+void checkListenAddress(Command command, const QHostAddress& address);
 /// Completes "--servers cannot be used with ..." if a scenario file defines the ensemble.
 QString scenarioDefinesEnsemble();
 

@@ -20,6 +20,7 @@
 #include "app/testing/fault_test/campaign.h"
 #include "app/testing/test_run/headless.h"
 #include "engine/base/io/standard_streams.h"
+#include "engine/base/overload.h"
 
 namespace qs::cli {
 
@@ -35,8 +36,7 @@ void setApplicationInfo() {
     QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
 }
 
-/// Overwrites the value of a secret zoo.cfg key in a command-line argument, because any user can read arguments with
-/// ps.
+/// Overwrites the value of a secret zoo.cfg key in an argument, because any user can read the arguments with ps.
 void maskSecret(char* argument) {
     constexpr std::string_view Prefix = "--set=";
     char* setting = std::string_view(argument).starts_with(Prefix) ? argument + Prefix.size() : argument;
@@ -72,7 +72,7 @@ Result<void> checkInputFile(const Invocation& invocation) {
     QString path;
     if (const auto* run = std::get_if<testing::RunOptions>(&invocation.options)) {
         path = run->scenarioPath;
-    } else if (const auto* fastRun = std::get_if<cli::FastRunOptions>(&invocation.options)) {
+    } else if (const auto* fastRun = std::get_if<FastRunOptions>(&invocation.options)) {
         path = toQString(fastRun->scenarioFile);
     } else if (const auto* window = std::get_if<WindowOptions>(&invocation.options)) {
         return checkScenarioName(window->path);
@@ -83,10 +83,10 @@ Result<void> checkInputFile(const Invocation& invocation) {
     return Error{path.toStdString(), "expected a scenario; a recording can be opened in the window or exported"};
 }
 
-Result<int> playFast(const cli::FastRunOptions& options) {
+Result<int> playFast(const FastRunOptions& options) {
     const auto branches = backend::readBranches(toQString(options.scenarioFile), options.selection);
-    if (!branches) return branches.error();
-    return cli::playAtFullSpeed(options, *branches);
+    QS_TRY(branches);
+    return playAtFullSpeed(options, *branches);
 }
 
 /// Has one overload for the options of each command. Each returns the exit code.
@@ -100,14 +100,14 @@ struct CommandRunner {
     int operator()(const WindowOptions&) { return runInGui(); }
     int operator()(const ExportOptions&) { return runInGui(); }
     int operator()(const ConnectOptions&) { return runInGui(); }
-    int operator()(const cli::Action& action) { return cli::runAction(ProgramName, action); }
+    int operator()(const Action& action) { return runAction(ProgramName, action); }
 
-    int operator()(const cli::FastRunOptions& options) {
-        return cli::runAction(ProgramName, [&options] { return playFast(options); });
+    int operator()(const FastRunOptions& options) {
+        return runAction(ProgramName, [&options] { return playFast(options); });
     }
 
     int operator()(const CompareOptions& options) {
-        return options.slidePath.isEmpty() ? cli::runAction(ProgramName, options.printResult) : runInGui();
+        return options.slidePath.isEmpty() ? runAction(ProgramName, options.printResult) : runInGui();
     }
 
     int operator()(const testing::RunOptions& options) {
@@ -130,8 +130,8 @@ struct CommandRunner {
     }
 
     int operator()(const ClusterOptions& options) {
-        if (options.action == ClusterAction::Open) return runInGui();
-        if (options.action != ClusterAction::Daemon) return runTranslated([&] { return runClusterCommand(options); });
+        if (isOneOf<OpenCluster>(options.action)) return runInGui();
+        if (!isOneOf<RunDaemon>(options.action)) return runTranslated([&] { return runClusterCommand(options); });
 
         resetSignals();
         const auto cluster = cluster::Cluster::open(options.name);
@@ -173,9 +173,11 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingComman
 
 int runCommandLine(int argc, char** argv, DrawingCommand draw) {
     if (argc > 3 && argv[1] == process::ReaperOption) return runReaperWithMaskedSecrets(argc, argv);
+
     io::prepareStandardStreams();
     process::escapeQtMessages();
     setApplicationInfo();
+
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {
         arguments.append(QString::fromLocal8Bit(argv[i]));

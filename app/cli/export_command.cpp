@@ -51,12 +51,12 @@ QStringList wordsOfRule(const char* list) {
     return QString::fromLatin1(list).split(u' ');
 }
 
-cli::OptionValue exportTime(QString& out) {
+OptionValue exportTime(QString& out) {
     return storedBy([&out](const QString& text) { return isHistoryTime(out = text); },
                     u"a duration such as 3s or 2500ms, or a time such as 14:09:12"_s);
 }
 
-cli::OptionValue windowSize(QSize& out) {
+OptionValue windowSize(QSize& out) {
     const auto store = [&out](const QString& text) {
         static const QRegularExpression pattern(uR"(^(\d{1,5})x(\d{1,5})$)"_s);
         const auto match = pattern.match(text);
@@ -76,7 +76,7 @@ ExportSourceKind kindOfSource(const QString& name) {
 
 }  // namespace
 
-ExportParser::ExportParser(cli::Command program, DisplayOptions& display)
+ExportParser::ExportParser(Command program, DisplayOptions& display)
     : m_command(program.addCommand("export", "Export a picture, a diagram, a worksheet or a page for a bug report",
                                    std::string(ExportHelp) + ExitCodesHelp)) {
     ExportOptions& out = m_options;
@@ -105,12 +105,13 @@ ExportParser::ExportParser(cli::Command program, DisplayOptions& display)
 }
 
 ExportContent ExportParser::selectedContent() const {
+    using enum ExportContent;
     const QString extension = QFileInfo(m_options.outputPath).suffix().toLower();
-    if (m_wantsWindow) return ExportContent::Window;
-    if (m_wantsWorksheet) return ExportContent::Worksheet;
-    if (m_wantsSequence || extension == u"mmd") return ExportContent::SequenceDiagram;
-    if (isGiven(m_command, "--incident") || extension == u"html") return ExportContent::BugReport;
-    return ExportContent::View;
+    if (m_wantsWindow) return Window;
+    if (m_wantsWorksheet) return Worksheet;
+    if (m_wantsSequence || extension == u"mmd") return SequenceDiagram;
+    if (isGiven(m_command, "--incident") || extension == u"html") return BugReport;
+    return View;
 }
 
 void ExportParser::checkContent(ExportContent content) const {

@@ -29,10 +29,10 @@ struct ExportOptions {
 
 class ExportParser {
 public:
-    ExportParser(cli::Command program, DisplayOptions& display);
+    ExportParser(Command program, DisplayOptions& display);
     Q_DISABLE_COPY_MOVE(ExportParser)
 
-    cli::Command command() const { return m_command; }
+    Command command() const { return m_command; }
     /// Returns the parsed options, or throws a UsageError.
     ExportOptions finish() const;
 
@@ -41,7 +41,7 @@ private:
     void checkContent(ExportContent content) const;
     void checkSource(const ExportOptions& options) const;
 
-    const cli::Command m_command;
+    const Command m_command;
     ExportOptions m_options;
     bool m_wantsSequence = false;
     bool m_wantsWindow = false;

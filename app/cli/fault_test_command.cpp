@@ -31,14 +31,14 @@ constexpr const char* FaultTestHelp =
     "  2  The test could not run, or reached too few of its faults\n"
     "  3  An invariant was violated";
 
-cli::OptionValue znodePatterns(std::vector<std::string>& out) {
+OptionValue znodePatterns(std::vector<std::string>& out) {
     return {[&out](const std::string& text) { return tree::validatePath(out.emplace_back(text)) == nullptr; },
             "a path such as /services/*"};
 }
 
 /// Accepts a positive time of at most a day.
 template <class Out>
-cli::OptionValue timeLimit(Out& out) {
+OptionValue timeLimit(Out& out) {
     const auto store = [&out](const QString& text) {
         const VirtualTime time = parseDuration(text.toStdString()).value_or(VirtualTime());
         out = time;
@@ -49,7 +49,7 @@ cli::OptionValue timeLimit(Out& out) {
 
 }  // namespace
 
-FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, QString& junitReportPath)
+FaultTestParser::FaultTestParser(Command program, DisplayOptions& display, QString& junitReportPath)
     : m_command(program.addCommand(
           "fault-test", "Try every fault at every request of a program, and report what breaks it", FaultTestHelp)) {
     testing::FaultTestOptions& out = m_options;
@@ -57,11 +57,13 @@ FaultTestParser::FaultTestParser(cli::Command program, DisplayOptions& display, 
     addServiceOptions();
     addInstanceOptions(m_command, out.instanceCount, out.stepDownTime, out.probes);
     addLimits();
+
     m_command.addOption(
         "--failure-files", "DIR",
         "Keep the scenarios, recordings and output of failed runs in DIR (default: in ./quorumscope-failures)",
         fileName(out.outputDirectory));
     m_command.addOption("--junit", "FILE", "Write the results as JUnit XML", fileName(junitReportPath));
+
     m_command.addFlag("--json", "Print one JSON object per line", out.printsJson);
 
     const auto sessionTimeout = [&out](const QString& text) {
@@ -94,9 +96,10 @@ void FaultTestParser::addFailureOptions() {
             znodePatterns(out.ignoredZnodes))
         .repeatable();
     judging("--ignore-output", "PATTERN", "Do not compare these lines of the standard output; may be repeated",
-            cli::appendedTo(out.ignoredLines))
+            appendedTo(out.ignoredLines))
         .repeatable();
-    const cli::Option accepted =
+
+    const Option accepted =
         judging("--accepted", "FILE", "The findings in FILE do not fail the test", fileName(out.acceptedFile));
     m_command.addFlag("--accept", "Add all findings to the --accepted file", out.acceptsFindings)
         .needs(accepted)
@@ -132,6 +135,7 @@ void FaultTestParser::addLimits() {
             return fault.has_value();
         });
     };
+
     const auto shard = [&out](const QString& text) {
         out.shard = text.section(u'/', 0, 0).toUInt();
         out.shardCount = text.section(u'/', 1).toUInt();
@@ -142,20 +146,20 @@ void FaultTestParser::addLimits() {
     add("--only", "PATTERN",
         "Test only these requests, such as setData, '/lock/*' or 'delete /lock/*', or the moments start, ready, leader "
         "and standby; may be repeated",
-        cli::appendedTo(out.only))
+        appendedTo(out.only))
         .repeatable();
     add("--faults", "LIST",
         "Inject only these faults: request-lost, response-lost, disconnect, session-expired, leader-crash, outage, "
         "crash, isolate, pause, slow-response, stale-read",
         storedBy(faults, u"a list of faults, such as request-lost,response-lost"_s));
     add("--max-runs", "N", "Try at most N pairs of a request and a fault (default: 1000)",
-        cli::integer(out.maxRuns, 1, 100'000));
+        integer(out.maxRuns, 1, 100'000));
     add("--max-time", "DURATION", "End the test after this time. The most valuable runs are made first",
         timeLimit(out.maxTime));
     add("--shard", "I/N", "Split the runs into N parts, and make only those of part I",
         storedBy(shard, u"a part such as 1/4"_s));
     add("--jobs", "N", "Make at most N runs at a time (default: four per core, because most runs wait)",
-        cli::integer(out.jobs, 1, 64));
+        integer(out.jobs, 1, 64));
     add("--timeout", "DURATION",
         "How long the program may take (default: 60s without faults; after a fault, derived from those runs)",
         timeLimit(out.timeout));

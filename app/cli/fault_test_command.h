@@ -8,10 +8,10 @@ namespace qs::cli {
 
 class FaultTestParser {
 public:
-    FaultTestParser(cli::Command program, DisplayOptions& display, QString& junitReportPath);
+    FaultTestParser(Command program, DisplayOptions& display, QString& junitReportPath);
     Q_DISABLE_COPY_MOVE(FaultTestParser)
 
-    cli::Command command() const { return m_command; }
+    Command command() const { return m_command; }
     /// Returns the parsed options, or throws a UsageError. `program` is what follows "--".
     testing::FaultTestOptions finish(const QStringList& program) const;
     /// Returns how the user has written an option such as "--jobs". The pytest plugin passes on the arguments of a
@@ -23,7 +23,7 @@ private:
     void addServiceOptions();
     void addLimits();
 
-    const cli::Command m_command;
+    const Command m_command;
     testing::FaultTestOptions m_options;
 };
 

@@ -16,6 +16,7 @@
 #include "app/common/strings/translation.h"
 #include "app/model/diagnostics/incident_text.h"
 #include "engine/base/io/standard_streams.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/cli/subcommand.h"
 #include "engine/simulation/cli/trace_file.h"
@@ -42,7 +43,9 @@ public:
             if (m_lacksDaemon)
                 m_output.warn(plainError(tr("%1; reading only the stored history").arg(translated(*error))));
         }
-        return m_options.action == HistoryAction::Explain ? explain() : list();
+
+        const auto* question = std::get_if<ExplainSubject>(&m_options.action);
+        return question ? explain(question->subject) : list();
     }
 
 private:
@@ -79,7 +82,7 @@ private:
         QDateTime latest = m_source.latestMeantTime();
         if (!m_options.since.isEmpty()) {
             const auto since = resolve(m_options.since, latest);
-            if (!since) return since.error();
+            QS_TRY(since);
             out.firstMs = since->firstMs;
 
             // In "--since 14:00 --until 15:00", both times are on the same day, even if it is only 14:30.
@@ -89,7 +92,7 @@ private:
 
         if (!m_options.until.isEmpty()) {
             const auto until = resolve(m_options.until, latest);
-            if (!until) return until.error();
+            QS_TRY(until);
             out.lastMs = until->lastMs;
         }
 
@@ -101,11 +104,11 @@ private:
 
     Result<void> list() {
         const auto period = requestedPeriod();
-        if (!period) return period.error();
+        QS_TRY(period);
 
         std::optional<process::QuitSignals> quitSignals;
         if (m_options.follows) quitSignals.emplace();
-        if (m_options.action == HistoryAction::Requests) noteUnrecordedReads();
+        if (isOneOf<ListRequests>(m_options.action)) noteUnrecordedReads();
 
         const std::unique_ptr<HistoryList> list = makeHistoryList(m_options, *period, m_output);
         HistoryCoverage coverage(m_source, *period, m_output);
@@ -120,15 +123,14 @@ private:
 
         if (!coverage.covers(*period))
             return plainError(tr("nothing was recorded in the requested period; %1").arg(coverage.describeHistory()));
-        if (!list->emptyRemark().isEmpty()) m_output.note(list->emptyRemark().arg(coverage.describePeriod()));
+        if (!list->hasFound()) m_output.note(list->emptyRemark().arg(coverage.describePeriod()));
         return {};
     }
 
     void noteUnrecordedReads() {
         if (!m_source.cluster()) {
             const HistoryRun& run = *m_source.openRun();
-            const bool isSimulated = !run.context().clock.isReal();
-            if (!isSimulated && !run.recording().header().tracesAllReads)
+            if (run.hasClockTimes() && !run.recording().header().tracesAllReads)
                 m_output.note(tr("Reads that set no watch may not have been recorded."));
         } else if (m_source.daemon() && m_source.daemon()->tracesReads()) {
             m_output.note(tr("Reads that set no watch have been recorded only since that was turned on."));
@@ -170,7 +172,7 @@ private:
             list.read(run);
             if (!error) continue;
 
-            const QString time = model::HistoryText::time(run.context().now, run.context().clock);
+            const QString time = run.timeText(run.context().now);
             if (error->text.phrase == Phrase::DaemonUnresponsive) {
                 m_output.note(tr("The daemon has not responded since %1.").arg(time));
                 continue;
@@ -187,9 +189,7 @@ private:
 
     /// Connects to the next daemon of the cluster, unless nobody is reading any more.
     Result<void> awaitNextRun() {
-        const auto currentStart = [this] {
-            return m_source.openRun() ? m_source.openRun()->recording().header().startUnixMs : 0;
-        };
+        const auto currentStart = [this] { return m_source.openRun() ? m_source.openRun()->startUnixMs() : 0; };
         const std::int64_t previousStart = currentStart();
         const cluster::Cluster& cluster = *m_source.cluster();
 
@@ -211,17 +211,16 @@ private:
 
     // --- Explanations ------------------------------------------------------------------------------------------------
 
-    Result<void> explain() {
-        const QString& subject = m_options.subject;
+    Result<void> explain(const QString& subject) {
         HistoryExplanation explanation(m_output);
-        if (findById(explanation)) {
+        if (findById(subject, explanation)) {
             explanation.print(m_options.printsJson);
             return {};
         }
 
         // "14:30" is a zxid or a time.
         const bool mayBeTime = m_source.hasClockTimes() || !parseTransactionId(subject);
-        if (isHistoryTime(subject) && mayBeTime) return explainMoment(explanation);
+        if (isHistoryTime(subject) && mayBeTime) return explainMoment(subject, explanation);
 
         HistoryCoverage coverage(m_source, Period(), m_output);
         coverage.visit([](const HistoryRun&) {});
@@ -246,23 +245,22 @@ private:
         return isFound;
     }
 
-    bool findById(HistoryExplanation& explanation) {
-        const std::string id = m_options.subject.toStdString();
-        if (isIncidentId(m_options.subject))
+    bool findById(const QString& subject, HistoryExplanation& explanation) {
+        const std::string id = subject.toStdString();
+        if (isIncidentId(subject))
             return search([&](const HistoryRun& run) { return explanation.findIncident(run, id); });
 
         // A transaction is looked up first, because that reads only a few segments.
-        const std::optional<Zxid> zxid = parseTransactionId(m_options.subject);
+        const std::optional<Zxid> zxid = parseTransactionId(subject);
         if (zxid && search([&](const HistoryRun& run) { return explanation.findTransaction(run, *zxid); })) return true;
 
         const std::optional<SessionId> session = parseSessionId(id);
         return session && search([&](const HistoryRun& run) { return explanation.findSession(run, *session); });
     }
 
-    Result<void> explainMoment(HistoryExplanation& explanation) {
-        const QString& subject = m_options.subject;
+    Result<void> explainMoment(const QString& subject, HistoryExplanation& explanation) {
         const auto moment = resolve(subject, m_source.latestMeantTime());
-        if (!moment) return moment.error();
+        QS_TRY(moment);
 
         const Period nearby{moment->firstMs - NearbyMs, moment->lastMs + NearbyMs};
         HistoryCoverage coverage(m_source, nearby, m_output);
@@ -293,7 +291,7 @@ private:
 
 Result<void> saveRun(trace::Recording& run, const QString& path, HistoryOutput& output) {
     const auto contents = run.contents();
-    if (!contents) return contents.error();
+    QS_TRY(contents);
     QS_TRY(backend::saveRecording(*contents, path, [](int) { return true; }));
 
     const analysis::WallClock clock(run.header().startUnixMs);
@@ -307,10 +305,12 @@ Result<void> saveRun(trace::Recording& run, const QString& path, HistoryOutput& 
 int runOnLatestRun(const HistoryOptions& options, HistoryOutput& output) {
     const auto run = openLatestRun(options.source);
     if (!run) return process::failWith(translated(run.error()).toStdString());
-    if (options.action == HistoryAction::Record) return process::exitCodeOf(saveRun(**run, options.outputPath, output));
+
+    if (const auto* save = std::get_if<SaveRecording>(&options.action))
+        return process::exitCodeOf(saveRun(**run, save->outputPath, output));
 
     return runAction("quorumscope", [&]() -> Result<int> {
-        const auto read = options.action == HistoryAction::Trace ? printTrace : checkTrace;
+        const auto read = isOneOf<PrintTrace>(options.action) ? printTrace : checkTrace;
         const Result<int> exitCode = read(**run, options.printsJson, std::cout);
         if (!exitCode) return Error{options.source.toStdString(), exitCode.error().message()};
         return *exitCode;
@@ -320,9 +320,7 @@ int runOnLatestRun(const HistoryOptions& options, HistoryOutput& output) {
 }  // namespace
 
 int runHistoryCommand(const HistoryOptions& options, HistoryOutput& output) {
-    using enum HistoryAction;
-    if (options.action == Trace || options.action == Check || options.action == Record)
-        return runOnLatestRun(options, output);
+    if (isOneOf<PrintTrace, CheckTrace, SaveRecording>(options.action)) return runOnLatestRun(options, output);
 
     const auto source = HistorySource::open(options.source);
     const Result<void> result = source ? HistoryCommand(**source, options, output).run() : source.error();
@@ -333,6 +331,7 @@ int runHistoryCommand(const HistoryOptions& options, HistoryOutput& output) {
 QStringList readRecentIncidents(const cluster::Cluster& cluster) {
     constexpr int TimeoutMs = 1'000;
     constexpr qsizetype MaxListed = 3;
+
     const QDateTime since = QDateTime::currentDateTime().addSecs(-3600);
     QStringList paths = cluster::historyFiles(cluster.historyDirectory());
     paths.removeIf([&since](const QString& path) { return QFileInfo(path).lastModified() < since; });
@@ -348,8 +347,7 @@ QStringList readRecentIncidents(const cluster::Cluster& cluster) {
             if (run.periodOf(incident.start, incident.end).lastMs < since.toMSecsSinceEpoch()) continue;
             if (out.size() == MaxListed) return false;
 
-            out << u"%1  %2  %3"_s.arg(toQString(incident.id),
-                                       model::HistoryText::time(incident.start, run.context().clock),
+            out << u"%1  %2  %3"_s.arg(toQString(incident.id), run.timeText(incident.start),
                                        model::IncidentText(incident, run.context()).title());
         }
         return true;

@@ -5,6 +5,7 @@
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
 #include "app/model/diagnostics/history_text.h"
+#include "engine/base/overload.h"
 
 namespace qs::cli {
 
@@ -65,9 +66,35 @@ constexpr const char* CheckExitCodesHelp =
     "  2  The input is invalid, or the output cannot be written\n"
     "  3  An invariant was violated";
 
-cli::OptionValue historyTime(QString& out) {
+OptionValue historyTime(QString& out) {
     return storedBy([&out](const QString& text) { return isHistoryTime(out = text); },
                     u"a duration such as 90s, 10m or 1h, or a time such as 14:09:12"_s);
+}
+
+void addClientOptions(Command list, ClientFilter& out) {
+    const auto session = [&out](const QString& text) {
+        out.session = parseSessionId(text.toStdString()).value_or(SessionId{});
+        return static_cast<bool>(out.session);
+    };
+    list.addOption("--session", "ID", "Only this session",
+                   storedBy(session, u"a session ID such as 0x100000003a20001"_s));
+    list.addOption("--program", "NAME", "Only this program or client", anyText(out.program));
+    list.addOption("--pid", "PID", "Only this process", processId(out.processId));
+}
+
+void addRequestOptions(Command list, ListRequests& out) {
+    const auto latency = [&out](const QString& text) {
+        return (out.slowerThan = parseDuration(text.toStdString())).has_value();
+    };
+    list.addOption("--slower-than", "DURATION", "Only requests that took longer",
+                   storedBy(latency, u"a duration such as 100ms or 1.5s"_s));
+
+    const auto path = [&out](const QString& text) { return (out.pathGlob = text).startsWith(u'/'); };
+    list.addOption("--path", "PATTERN", "Only requests for these paths; * matches any text, including slashes",
+                   storedBy(path, u"a path that starts with /, such as '/orders/*'"_s));
+
+    list.addFlag("--failed", "Only requests that returned an error or lost their connection", out.selectsFailed);
+    addClientOptions(list, out.client);
 }
 
 }  // namespace
@@ -90,64 +117,60 @@ bool isHistoryTime(const QString& text) {
     return parseDuration(text.toStdString()) || model::parseClockTime(text, QDateTime::currentDateTime());
 }
 
-HistoryParser::HistoryParser(cli::Command program, DisplayOptions& display)
+HistoryParser::HistoryParser(Command program, DisplayOptions& display)
     : m_display(display),
       m_command(program.addCommand("history", "Find out what went wrong in a local cluster or a recording, and why",
                                    std::string(HistoryHelp) + HistoryExitCodesHelp)) {
-    using enum HistoryAction;
-    addListOptions(addAction(Incidents, "incidents", "List what went wrong, with the causes", IncidentsHelp,
+    addListOptions(addAction(ListIncidents{}, "incidents", "List what went wrong, with the causes", IncidentsHelp,
                              HistoryExitCodesHelp));
 
-    const cli::Command requests =
-        addAction(Requests, "requests", "List the requests of clients", RequestsHelp, HistoryExitCodesHelp);
+    const Command requests =
+        addAction(ListRequests{}, "requests", "List the requests of clients", RequestsHelp, HistoryExitCodesHelp);
     addListOptions(requests);
-    const auto latency = [this](const QString& text) {
-        return (m_options.slowerThan = parseDuration(text.toStdString())).has_value();
-    };
-    requests.addOption("--slower-than", "DURATION", "Only requests that took longer",
-                       storedBy(latency, u"a duration such as 100ms or 1.5s"_s));
-    const auto path = [this](const QString& text) { return (m_options.pathGlob = text).startsWith(u'/'); };
-    requests.addOption("--path", "PATTERN", "Only requests for these paths; * matches any text, including slashes",
-                       storedBy(path, u"a path that starts with /, such as '/orders/*'"_s));
-    requests.addFlag("--failed", "Only requests that returned an error or lost their connection",
-                     m_options.selectsFailed);
-    addClientOptions(requests);
+    addRequestOptions(requests, std::get<ListRequests>(m_actions[requests]));
 
-    const cli::Command sessions = addAction(Sessions, "sessions", "List the open and ended sessions, by process",
-                                            SessionsHelp, HistoryExitCodesHelp);
+    const Command sessions = addAction(ListSessions{}, "sessions", "List the open and ended sessions, by process",
+                                       SessionsHelp, HistoryExitCodesHelp);
     addListOptions(sessions);
-    addClientOptions(sessions);
+    addClientOptions(sessions, std::get<ListSessions>(m_actions[sessions]).client);
 
-    const auto subject = [this](const QString& text) {
-        m_options.subject = text;
+    const Command explain =
+        addAction(ExplainSubject{}, "explain", "Explain an incident, a session, a transaction or a moment", ExplainHelp,
+                  HistoryExitCodesHelp);
+    const auto subject = [&out = std::get<ExplainSubject>(m_actions[explain])](const QString& text) {
+        out.subject = text;
         return isIncidentId(text) || parseTransactionId(text) || isHistoryTime(text);
     };
-    addAction(Explain, "explain", "Explain an incident, a session, a transaction or a moment", ExplainHelp,
-              HistoryExitCodesHelp)
+    explain
         .addOption("WHAT", "", "The ID of an incident or a session, a zxid, or a time",
                    storedBy(subject, u"an incident such as i3f9a1c, a session ID, a zxid or a time"_s))
         .required();
 
-    addAction(Trace, "trace", "Print the latest run, one record per line", TraceHelp, "");
-    addAction(Check, "check", "Check the latest run against all invariants", "  quorumscope history check demo",
+    addAction(PrintTrace{}, "trace", "Print the latest run, one record per line", TraceHelp, "");
+    addAction(CheckTrace{}, "check", "Check the latest run against all invariants", "  quorumscope history check demo",
               CheckExitCodesHelp);
-    addAction(Record, "record", "Save the latest run as one recording, also after a stop or a crash", RecordHelp, "")
-        .addOption("--output", "FILE", "The recording to write", fileName(m_options.outputPath))
+
+    const Command record =
+        addAction(SaveRecording{}, "record", "Save the latest run as one recording, also after a stop or a crash",
+                  RecordHelp, "");
+    record
+        .addOption("--output", "FILE", "The recording to write",
+                   fileName(std::get<SaveRecording>(m_actions[record]).outputPath))
         .required();
 }
 
-cli::Command HistoryParser::addAction(HistoryAction action, const char* name, const char* description, const char* help,
-                                      const char* exitCodesHelp) {
-    const cli::Command out = m_command.addCommand(name, description, std::string("Examples:\n") + help + exitCodesHelp);
+Command HistoryParser::addAction(const HistoryAction& action, const char* name, const char* description,
+                                 const char* help, const char* exitCodesHelp) {
+    const Command out = m_command.addCommand(name, description, std::string("Examples:\n") + help + exitCodesHelp);
     m_actions[out] = action;
 
     out.addOption("SOURCE", "", "A cluster, running or stopped, or a recording", fileName(m_options.source)).required();
-    if (action != HistoryAction::Record) out.addFlag("--json", "Print JSON, one object per line", m_options.printsJson);
+    if (!isOneOf<SaveRecording>(action)) out.addFlag("--json", "Print JSON, one object per line", m_options.printsJson);
     addLanguageOption(out, m_display);
     return out;
 }
 
-void HistoryParser::addListOptions(cli::Command list) {
+void HistoryParser::addListOptions(Command list) {
     list.addOption("--since", "TIME",
                    "Start this long ago (1h), or at this time (14:09, '2027-01-02 14:09:12'). In a simulator's "
                    "recording, a duration counts from its start",
@@ -156,19 +179,8 @@ void HistoryParser::addListOptions(cli::Command list) {
     list.addFlag("-f,--follow", "Keep printing, also after a restart of the cluster", m_options.follows);
 }
 
-void HistoryParser::addClientOptions(cli::Command list) {
-    const auto session = [this](const QString& text) {
-        m_options.session = parseSessionId(text.toStdString()).value_or(SessionId{});
-        return static_cast<bool>(m_options.session);
-    };
-    list.addOption("--session", "ID", "Only this session",
-                   storedBy(session, u"a session ID such as 0x100000003a20001"_s));
-    list.addOption("--program", "NAME", "Only this program or client", anyText(m_options.program));
-    list.addOption("--pid", "PID", "Only this process", processId(m_options.processId));
-}
-
 HistoryOptions HistoryParser::finish() const {
-    const std::optional<cli::Command> subcommand = m_command.selectedCommand();
+    const std::optional<Command> subcommand = m_command.selectedCommand();
     if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope history --help'"_s};
     if (m_options.follows) forbid(*subcommand, {"--until"}, u"--follow"_s);
     forbidOverwriting(*subcommand, {"--output"}, m_options.source);

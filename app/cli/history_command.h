@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <variant>
 
 #include "app/cli/display_options.h"
 #include "engine/base/ids.h"
@@ -10,30 +11,46 @@
 
 namespace qs::cli {
 
-enum class HistoryAction { Incidents, Requests, Sessions, Explain, Trace, Check, Record };
-
-struct HistoryOptions {
-    HistoryAction action = HistoryAction::Incidents;
-    QString source;  ///< The name of a cluster, or the path of a recording.
-    bool printsJson = false;
-
-    // For the lists.
-    QString since;  ///< A duration or a clock time, or empty. Its meaning depends on the source.
-    QString until;
-    bool follows = false;
-
-    // For `requests` and `sessions`. Empty values select everything.
+/// Selects the sessions of some clients. An empty value selects everything.
+struct ClientFilter {
     SessionId session;
     QString program;
     qint64 processId = 0;
+};
 
-    // For `requests`.
+// Each subcommand is a struct with the options that only that subcommand has.
+
+struct ListIncidents {};
+struct ListRequests {
+    ClientFilter client;
     std::optional<VirtualTime> slowerThan;
-    QString pathGlob;
+    QString pathGlob;  ///< Empty selects all paths.
     bool selectsFailed = false;
+};
+struct ListSessions {
+    ClientFilter client;
+};
+struct ExplainSubject {
+    QString subject;  ///< The ID of an incident or a session, a zxid, or a time.
+};
+struct PrintTrace {};
+struct CheckTrace {};
+struct SaveRecording {
+    QString outputPath;
+};
 
-    QString subject;     ///< For `explain`.
-    QString outputPath;  ///< For `record`.
+using HistoryAction =
+    std::variant<ListIncidents, ListRequests, ListSessions, ExplainSubject, PrintTrace, CheckTrace, SaveRecording>;
+
+struct HistoryOptions {
+    HistoryAction action;
+    QString source;  ///< The name of a cluster, or the path of a recording.
+    bool printsJson = false;
+
+    // The three lists share these options.
+    QString since;  ///< A duration or a clock time, or empty. Its meaning depends on the source.
+    QString until;
+    bool follows = false;
 };
 
 /// Returns true if the text has the form of an incident's ID.
@@ -45,25 +62,24 @@ bool isHistoryTime(const QString& text);
 
 class HistoryParser {
 public:
-    HistoryParser(cli::Command program, DisplayOptions& display);
+    HistoryParser(Command program, DisplayOptions& display);
     Q_DISABLE_COPY_MOVE(HistoryParser)
 
-    cli::Command command() const { return m_command; }
+    Command command() const { return m_command; }
     /// Returns true if the first argument of the subcommand can be the name of a cluster.
-    bool takesCluster(cli::Command subcommand) const { return m_actions.contains(subcommand); }
+    bool takesCluster(Command subcommand) const { return m_actions.contains(subcommand); }
     /// Returns the parsed options, or throws a UsageError.
     HistoryOptions finish() const;
 
 private:
-    cli::Command addAction(HistoryAction action, const char* name, const char* description, const char* help,
-                           const char* exitCodesHelp);
-    void addListOptions(cli::Command list);
-    void addClientOptions(cli::Command list);
+    Command addAction(const HistoryAction& action, const char* name, const char* description, const char* help,
+                      const char* exitCodesHelp);
+    void addListOptions(Command list);
 
     DisplayOptions& m_display;
-    const cli::Command m_command;
+    const Command m_command;
     HistoryOptions m_options;
-    std::map<cli::Command, HistoryAction> m_actions;
+    std::map<Command, HistoryAction> m_actions;  ///< The options of a subcommand are parsed into its entry.
 };
 
 }  // namespace qs::cli

@@ -31,7 +31,7 @@ void HistoryCoverage::add(const HistoryRun& run) {
     }
 
     m_runs.emplace_back();
-    m_startUnixMs = run.recording().header().startUnixMs;
+    m_startUnixMs = run.startUnixMs();
     m_wasKilled = m_source.cluster() && run.recording().isUnfinished();
     m_damage = m_wasKilled ? std::nullopt : run.fileDamage();
     update(run);
@@ -79,7 +79,7 @@ void HistoryCoverage::reportBreakBefore(const HistoryRun& run) {
     if (!gap.overlaps(m_period)) return;
     if (m_damage) m_output.warn(*m_damage);
 
-    const bool isSameRun = run.recording().header().startUnixMs == m_startUnixMs;
+    const bool isSameRun = run.startUnixMs() == m_startUnixMs;
     QString remark = tr("The history has nothing from %1 to %2, when the cluster was started again.");
     if (m_damage || isSameRun || !run.hasBeginning()) {
         remark = tr("The history from %1 to %2 is damaged or was not stored.");
@@ -87,8 +87,9 @@ void HistoryCoverage::reportBreakBefore(const HistoryRun& run) {
         remark = tr("The history has nothing from %1, when the daemon exited unexpectedly, to %2.");
     }
 
+    constexpr qint64 ShortGapMs = 2000;  // In whole seconds, both ends of a shorter gap could look the same.
     const auto precision =
-        gap.lastMs - gap.firstMs < 2000 ? HistoryText::Precision::Milliseconds : HistoryText::Precision::Seconds;
+        gap.lastMs - gap.firstMs < ShortGapMs ? HistoryText::Precision::Milliseconds : HistoryText::Precision::Seconds;
     m_output.note(
         remark.arg(periodTimeText(gap.firstMs, true, precision), periodTimeText(gap.lastMs, true, precision)));
 }

@@ -13,6 +13,8 @@
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
+using analysis::Incident;
+using analysis::TracedRequest;
 using model::HistoryText;
 using model::IncidentText;
 using model::RequestText;
@@ -29,6 +31,7 @@ QStringList drawWaterfall(const std::vector<model::WaterfallRow>& rows) {
         totalUs = std::max(totalUs, row.end.us);
         labelWidth = std::max(labelWidth, row.label.size());
     }
+
     const auto columnOf = [totalUs](VirtualTime time) {
         return std::clamp<qsizetype>(time.us * WaterfallColumns / totalUs, 0, WaterfallColumns);
     };
@@ -57,13 +60,13 @@ Error locateInRun(const Error& error, const HistoryRun& run) {
 }  // namespace
 
 bool HistoryExplanation::findIncident(const HistoryRun& run, const std::string& id) {
-    for (const analysis::Incident& incident : run.log().incidents()) {
+    for (const Incident& incident : run.log().incidents()) {
         const auto effect = std::ranges::find(incident.effects, id, &analysis::Effect::id);
         if (effect == incident.effects.end()) continue;
 
         m_json.insert(u"type"_s, u"incident"_s);
         addIncident(incident, incident.id == id ? nullptr : &*effect, run);
-        if (const analysis::TracedRequest* slowest = IncidentText(incident, run.context()).slowestRequest())
+        if (const TracedRequest* slowest = IncidentText(incident, run.context()).slowestRequest())
             addRequest(explain(*slowest, run), tr("The slowest request:"));
         return true;
     }
@@ -77,7 +80,7 @@ bool HistoryExplanation::findSession(const HistoryRun& run, SessionId id) {
 
     const analysis::TracedSession& session = **found;
     m_json.insert(u"type"_s, u"session"_s);
-    m_json.insert(u"session"_s, sessionJson(SessionSummary::of(session, run), run.context().clock.isReal()));
+    m_json.insert(u"session"_s, sessionJson(SessionSummary::of(session, run), run.hasClockTimes()));
     addParagraph(HistoryText::session(session, run.context()));
     addExpiry(id, run);
     return true;
@@ -91,7 +94,8 @@ bool HistoryExplanation::findTransaction(const HistoryRun& run, Zxid zxid) {
     const analysis::TracedTxn& traced = **found;
     m_json.insert(u"type"_s, u"transaction"_s);
     m_json.insert(u"transaction"_s, transactionJson(*traced.txn, traced.appliedAt, run));
-    const QString time = HistoryText::time(traced.appliedAt, run.context().clock, HistoryText::Precision::Milliseconds);
+
+    const QString time = run.timeText(traced.appliedAt, HistoryText::Precision::Milliseconds);
     QStringList sentences{tr("The transaction with %1 (%2) was first applied at %3: %4")
                               .arg(RequestText::txnId(zxid, run.context()), toQString(toHex(zxid)), time,
                                    translated(trace::describeTxn(traced.txn->body)))};
@@ -111,11 +115,11 @@ bool HistoryExplanation::findTransaction(const HistoryRun& run, Zxid zxid) {
 }
 
 void HistoryExplanation::examine(const HistoryRun& run, Period period) {
-    for (const analysis::Incident& incident : run.log().incidents())
+    for (const Incident& incident : run.log().incidents())
         if (run.periodOf(incident.start, incident.end).overlaps(period)) addIncident(incident, nullptr, run);
 
-    std::optional<analysis::TracedRequest> slowest;
-    const auto consider = [&](const analysis::TracedRequest& request) {
+    std::optional<TracedRequest> slowest;
+    const auto consider = [&](const TracedRequest& request) {
         const bool isSlower = !slowest || request.latency > slowest->latency;
         if (isSlower && run.periodOf(request.receivedAt, request.endTime()).overlaps(period)) slowest = request;
     };
@@ -139,24 +143,23 @@ void HistoryExplanation::addParagraph(const QStringList& lines) {
     m_lines << lines;
 }
 
-void HistoryExplanation::addIncident(const analysis::Incident& incident, const analysis::Effect* effect,
-                                     const HistoryRun& run) {
+void HistoryExplanation::addIncident(const Incident& incident, const analysis::Effect* effect, const HistoryRun& run) {
     const IncidentText text(incident, run.context());
     m_incidents << incidentJson(incident, run);
     addParagraph({tr("Incident %1 at %2 (%3): %4")
-                      .arg(toQString(incident.id), HistoryText::time(incident.start, run.context().clock),
-                           IncidentText::label(incident.kind()), text.title())});
+                      .arg(toQString(incident.id), run.timeText(incident.start), IncidentText::label(incident.kind()),
+                           text.title())});
 
     for (const QString& paragraph : effect ? text.paragraphs(*effect) : text.paragraphs())
         addParagraph({paragraph});
 }
 
 void HistoryExplanation::addExpiry(SessionId session, const HistoryRun& run) {
-    for (const analysis::Incident& incident : run.log().incidents())
+    for (const Incident& incident : run.log().incidents())
         if (const analysis::Effect* expiry = incident.expiryOf(session)) addIncident(incident, expiry, run);
 }
 
-void HistoryExplanation::addIncidentOf(const analysis::TracedRequest& request, const HistoryRun& run) {
+void HistoryExplanation::addIncidentOf(const TracedRequest& request, const HistoryRun& run) {
     if (request.latency < analysis::SlowRequestTime) return;
 
     const auto includesRequest = [&request](const analysis::Effect& effect) {
@@ -164,7 +167,7 @@ void HistoryExplanation::addIncidentOf(const analysis::TracedRequest& request, c
         return symptom.as<analysis::SlowRequests>() && symptom.start <= request.receivedAt &&
                request.receivedAt <= symptom.end;
     };
-    for (const analysis::Incident& incident : run.log().incidents()) {
+    for (const Incident& incident : run.log().incidents()) {
         if (std::ranges::none_of(incident.effects, includesRequest)) continue;
 
         const IncidentText text(incident, run.context());
@@ -174,7 +177,7 @@ void HistoryExplanation::addIncidentOf(const analysis::TracedRequest& request, c
     }
 }
 
-std::optional<HistoryExplanation::ExplainedRequest> HistoryExplanation::explain(const analysis::TracedRequest& request,
+std::optional<HistoryExplanation::ExplainedRequest> HistoryExplanation::explain(const TracedRequest& request,
                                                                                 const HistoryRun& run) {
     const auto timeline = analysis::timelineOf(request, run.recording());
     if (!timeline) {

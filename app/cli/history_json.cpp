@@ -21,7 +21,7 @@ QJsonValue jsonOfTime(std::optional<qint64> ms, bool isClockTime) {
 
 QJsonValue jsonOfTime(VirtualTime time, const HistoryRun& run) {
     if (time.isNever()) return {};
-    return jsonOfTime(run.msAt(time), run.context().clock.isReal());
+    return jsonOfTime(run.msAt(time), run.hasClockTimes());
 }
 
 QJsonValue jsonOfDuration(VirtualTime duration) {

@@ -20,6 +20,7 @@ struct SessionSummary {
     std::uint64_t requestCount = 0;
 
     static SessionSummary of(const analysis::TracedSession& session, const HistoryRun& run);
+    bool isOpen() const { return !isLost && end == analysis::SessionEnd::None; }
     /// Returns "open", "closed", "expired" or "unknown".
     QString state() const;
 };

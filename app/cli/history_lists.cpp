@@ -14,16 +14,19 @@
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
+using analysis::Incident;
+using analysis::TracedRequest;
+using analysis::TracedSession;
 using model::HistoryText;
 
 namespace {
 
-bool selectsClient(const HistoryOptions& options, SessionId session, const analysis::ClientProcess& client) {
-    if (options.session && options.session != session) return false;
-    if (options.processId != 0 && options.processId != client.processId) return false;
-    if (options.program.isEmpty()) return true;
+bool selectsClient(const ClientFilter& filter, SessionId session, const analysis::ClientProcess& client) {
+    if (filter.session && filter.session != session) return false;
+    if (filter.processId != 0 && filter.processId != client.processId) return false;
+    if (filter.program.isEmpty()) return true;
 
-    const std::string name = options.program.toStdString();
+    const std::string name = filter.program.toStdString();
     return name == client.program || name == client.name;
 }
 
@@ -39,21 +42,19 @@ QString pidCell(const analysis::ClientProcess& client) {
 class IncidentList final : public HistoryList {
     Q_DECLARE_TR_FUNCTIONS(HistoryList)
 public:
-    IncidentList(const HistoryOptions& options, Period period, HistoryOutput& output)
-        : m_options(options), m_period(period), m_output(output) {}
+    using HistoryList::HistoryList;
 
     void read(const HistoryRun&) override {}
 
     void refresh(const HistoryRun& run) override {
         const qint64 logStartMs = run.msAt(run.log().startTime());
         if (logStartMs > std::max(run.period().firstMs, m_period.firstMs)) {
-            m_output.note(tr("Incidents before %1 may be missing.")
-                              .arg(HistoryText::time(run.log().startTime(), run.context().clock)));
+            m_output.note(tr("Incidents before %1 may be missing.").arg(run.timeText(run.log().startTime())));
         }
 
         std::map<std::string, QString> states;
-        std::vector<analysis::Incident> changed;
-        for (analysis::Incident& incident : run.log().incidents()) {
+        std::vector<Incident> changed;
+        for (Incident& incident : run.log().incidents()) {
             if (!run.periodOf(incident.start, incident.end).overlaps(m_period)) continue;
 
             const QString& state = states[incident.id] = stateOf(incident, run);
@@ -68,12 +69,12 @@ public:
         m_printed.clear();
     }
 
-    QString emptyRemark() const override { return m_hasFound ? QString() : tr("No incidents %1."); }
+    QString emptyRemark() const override { return tr("No incidents %1."); }
 
 private:
     /// Returns a text that changes when the incident is worth printing again. The numbers of an ongoing incident change
     /// all the time.
-    static QString stateOf(const analysis::Incident& incident, const HistoryRun& run) {
+    static QString stateOf(const Incident& incident, const HistoryRun& run) {
         QStringList out{toQString(incident.kind()), QString::number(incident.effects.size())};
         for (const analysis::Cause& cause : incident.mainEffect().causes)
             out << toQString(cause.kind) << toQString(cause.node) << toQString(cause.peer);
@@ -82,7 +83,7 @@ private:
         return out.join(u' ');
     }
 
-    static QStringList cellsOf(const analysis::Incident& incident, const HistoryRun& run) {
+    static QStringList cellsOf(const Incident& incident, const HistoryRun& run) {
         const model::IncidentText text(incident, run.context());
         QString duration = durationText(std::min(incident.end, run.context().now) - incident.start);
         if (incident.isOngoing()) {
@@ -91,42 +92,38 @@ private:
             duration = u"-"_s;
         }
 
-        return {toQString(incident.id), HistoryText::time(incident.start, run.context().clock), duration,
-                toQString(incident.kind()), tr("%1. %2").arg(text.title(), text.summary())};
+        return {toQString(incident.id), run.timeText(incident.start), duration, toQString(incident.kind()),
+                tr("%1. %2").arg(text.title(), text.summary())};
     }
 
-    void print(const std::vector<analysis::Incident>& incidents, const HistoryRun& run) {
+    void print(const std::vector<Incident>& incidents, const HistoryRun& run) {
         static const QStringList titles = u"ID|START|DURATION  |KIND           |WHAT HAPPENED"_s.split(u'|');
         m_hasFound = m_hasFound || !incidents.empty();
-        if (m_options.printsJson) {
-            for (const analysis::Incident& incident : incidents)
+        if (m_printsJson) {
+            for (const Incident& incident : incidents)
                 m_output.printJson(incidentJson(incident, run));
             return;
         }
 
         QList<QStringList> rows;
-        for (const analysis::Incident& incident : incidents)
+        for (const Incident& incident : incidents)
             m_output.reserve(rows.emplaceBack(cellsOf(incident, run)));
         for (const QStringList& row : rows)
             m_output.printRow(titles, row);
     }
 
-    const HistoryOptions& m_options;
-    const Period m_period;
-    HistoryOutput& m_output;
     std::map<std::string, QString> m_printed;  ///< The stateOf() the current run's incidents, by ID.
-    bool m_hasFound = false;
 };
 
 class RequestList final : public HistoryList {
     Q_DECLARE_TR_FUNCTIONS(HistoryList)
 public:
-    RequestList(const HistoryOptions& options, Period period, HistoryOutput& output)
-        : m_options(options), m_glob(options.pathGlob.toStdString()), m_period(period), m_output(output) {}
+    RequestList(const ListRequests& filter, bool printsJson, Period period, HistoryOutput& output)
+        : HistoryList(printsJson, period, output), m_filter(filter), m_glob(filter.pathGlob.toStdString()) {}
 
     void read(const HistoryRun& run) override {
         if (!m_scanner) {
-            const auto onRequest = [this, &run](const analysis::TracedRequest& request) { print(request, run); };
+            const auto onRequest = [this, &run](const TracedRequest& request) { print(request, run); };
             m_scanner.emplace(onRequest, nullptr, m_period, m_output);
         }
         m_scanner->read(run);
@@ -135,15 +132,15 @@ public:
     void refresh(const HistoryRun&) override {}
 
     void endRun(const HistoryRun& run) override {
-        for (const analysis::TracedRequest& request : m_scanner->state().pendingRequests())
+        for (const TracedRequest& request : m_scanner->state().pendingRequests())
             print(request, run);
         m_scanner.reset();
     }
 
-    QString emptyRemark() const override { return m_hasFound ? QString() : tr("No matching requests %1."); }
+    QString emptyRemark() const override { return tr("No matching requests %1."); }
 
 private:
-    bool matchesPath(const analysis::TracedRequest& request) const {
+    bool matchesPath(const TracedRequest& request) const {
         if (!trace::hasOperations(request.opcode)) return matchesGlob(request.path, m_glob);
 
         return std::ranges::any_of(toQString(request.path).split(u'\n'), [this](const QString& operation) {
@@ -151,50 +148,46 @@ private:
         });
     }
 
-    bool selects(const analysis::TracedRequest& request, const HistoryRun& run) const {
-        if (m_options.slowerThan && request.latency <= *m_options.slowerThan) return false;
+    bool selects(const TracedRequest& request, const HistoryRun& run) const {
+        if (m_filter.slowerThan && request.latency <= *m_filter.slowerThan) return false;
 
         const bool hasFailed = request.end == analysis::RequestEnd::Aborted || request.error != tree::ErrorCode::Ok;
-        if (m_options.selectsFailed && !hasFailed) return false;
+        if (m_filter.selectsFailed && !hasFailed) return false;
         if (!m_glob.empty() && !matchesPath(request)) return false;
-        if (!selectsClient(m_options, request.session, request.client)) return false;
+        if (!selectsClient(m_filter.client, request.session, request.client)) return false;
         return run.periodOf(request.receivedAt, request.endTime()).overlaps(m_period);
     }
 
-    void print(const analysis::TracedRequest& request, const HistoryRun& run) {
+    void print(const TracedRequest& request, const HistoryRun& run) {
         static const QStringList titles =
             u"TIME|LATENCY|SERVER|SESSION|PROGRAM     |PID    |ZXID        |RESULT    |REQUEST"_s.split(u'|');
         if (!selects(request, run)) return;
 
         m_hasFound = true;
-        if (m_options.printsJson) return m_output.printJson(requestJson(request, run));
+        if (m_printsJson) return m_output.printJson(requestJson(request, run));
 
         const QString zxid = request.zxid == Zxid{} ? u"-"_s : toQString(toHex(request.zxid));
-        m_output.printRow(
-            titles, {HistoryText::time(request.receivedAt, run.context().clock, HistoryText::Precision::Milliseconds),
-                     durationText(request.latency), toQString(request.server), toQString(request.session),
-                     orDash(HistoryText::program(request.client)), pidCell(request.client), zxid,
-                     model::RequestText::result(request), model::RequestText::operation(request)});
+        m_output.printRow(titles, {run.timeText(request.receivedAt, HistoryText::Precision::Milliseconds),
+                                   durationText(request.latency), toQString(request.server), toQString(request.session),
+                                   orDash(HistoryText::program(request.client)), pidCell(request.client), zxid,
+                                   model::RequestText::result(request), model::RequestText::operation(request)});
     }
 
-    const HistoryOptions& m_options;
+    const ListRequests& m_filter;
     const std::string m_glob;
-    const Period m_period;
-    HistoryOutput& m_output;
     std::optional<RunScanner> m_scanner;  ///< That of the current run.
-    bool m_hasFound = false;
 };
 
 class SessionList final : public HistoryList {
     Q_DECLARE_TR_FUNCTIONS(HistoryList)
 public:
-    SessionList(const HistoryOptions& options, Period period, HistoryOutput& output)
-        : m_options(options), m_period(period), m_output(output) {}
+    SessionList(const ClientFilter& filter, bool printsJson, Period period, HistoryOutput& output)
+        : HistoryList(printsJson, period, output), m_filter(filter) {}
 
     void read(const HistoryRun& run) override {
         if (!m_scanner) {
-            m_hasClockTimes = run.context().clock.isReal();
-            const auto onEnded = [this, &run](const analysis::TracedSession& session) {
+            m_hasClockTimes = run.hasClockTimes();
+            const auto onEnded = [this, &run](const TracedSession& session) {
                 add(takeSummary(session, run));
                 m_printedOpen.erase(session.id);
             };
@@ -230,14 +223,14 @@ public:
         printRows();
     }
 
-    QString emptyRemark() const override { return m_hasFound ? QString() : tr("No matching sessions %1."); }
+    QString emptyRemark() const override { return tr("No matching sessions %1."); }
 
 private:
     /// Grouping requires holding the rows back. A longer list is printed in several parts.
     static constexpr std::size_t MaxHeldSessions = 50'000;
 
     /// Adds what the earlier runs know about the session.
-    SessionSummary summaryOf(const analysis::TracedSession& session, const HistoryRun& run) const {
+    SessionSummary summaryOf(const TracedSession& session, const HistoryRun& run) const {
         SessionSummary out = SessionSummary::of(session, run);
         const auto found = m_earlier.find(session.id);
         if (found == m_earlier.end()) return out;
@@ -251,7 +244,7 @@ private:
         return out;
     }
 
-    SessionSummary takeSummary(const analysis::TracedSession& session, const HistoryRun& run) {
+    SessionSummary takeSummary(const TracedSession& session, const HistoryRun& run) {
         SessionSummary out = summaryOf(session, run);
         m_earlier.erase(session.id);
         return out;
@@ -265,10 +258,10 @@ private:
 
     void add(const SessionSummary& session) {
         const Period life{session.openedMs.value_or(Period::Earliest), session.endedMs.value_or(Period::Latest)};
-        if (!life.overlaps(m_period) || !selectsClient(m_options, session.id, session.client)) return;
+        if (!life.overlaps(m_period) || !selectsClient(m_filter, session.id, session.client)) return;
 
         m_hasFound = true;
-        if (m_options.printsJson) return m_output.printJson(sessionJson(session, m_hasClockTimes));
+        if (m_printsJson) return m_output.printJson(sessionJson(session, m_hasClockTimes));
 
         m_rows.push_back(session);
         if (m_rows.size() == MaxHeldSessions) printRows();
@@ -310,31 +303,30 @@ private:
     }
 
     void printHeading(const std::vector<SessionSummary>& sessions) {
-        const auto openCount = std::ranges::count(sessions, u"open"_s, &SessionSummary::state);
+        const auto openCount = std::ranges::count_if(sessions, &SessionSummary::isOpen);
         m_output.printLine({});
         m_output.printLine(tr("%1: %2 open, %3 in total")
                                .arg(HistoryText::process(sessions.front().client), QString::number(openCount),
                                     QString::number(sessions.size())));
     }
 
-    const HistoryOptions& m_options;
-    const Period m_period;
-    HistoryOutput& m_output;
+    const ClientFilter& m_filter;
     std::optional<RunScanner> m_scanner;            ///< That of the current run.
     std::map<SessionId, SessionSummary> m_earlier;  ///< The sessions that earlier runs have left open.
     std::set<SessionId> m_printedOpen;              ///< The open sessions that refresh() has printed.
     std::vector<SessionSummary> m_rows;             ///< Not printed yet.
     bool m_groupsRows = true;                       ///< False once single changes are being printed.
     bool m_hasClockTimes = true;
-    bool m_hasFound = false;
 };
 
 }  // namespace
 
 std::unique_ptr<HistoryList> makeHistoryList(const HistoryOptions& options, Period period, HistoryOutput& output) {
-    if (options.action == HistoryAction::Requests) return std::make_unique<RequestList>(options, period, output);
-    if (options.action == HistoryAction::Sessions) return std::make_unique<SessionList>(options, period, output);
-    return std::make_unique<IncidentList>(options, period, output);
+    if (const auto* requests = std::get_if<ListRequests>(&options.action))
+        return std::make_unique<RequestList>(*requests, options.printsJson, period, output);
+    if (const auto* sessions = std::get_if<ListSessions>(&options.action))
+        return std::make_unique<SessionList>(sessions->client, options.printsJson, period, output);
+    return std::make_unique<IncidentList>(options.printsJson, period, output);
 }
 
 RunScanner::RunScanner(analysis::RequestScanner::RequestSink onRequest, analysis::RequestScanner::SessionSink onSession,
@@ -347,7 +339,7 @@ void RunScanner::startAt(VirtualTime time) {
 }
 
 bool RunScanner::hasPassedPeriod(const HistoryRun& run) const {
-    const std::vector<analysis::TracedRequest>& pending = m_scanner->pendingRequests();
+    const std::vector<TracedRequest>& pending = m_scanner->pendingRequests();
     const VirtualTime unfinishedFrom = pending.empty() ? m_cursor->readUpTo() : pending.front().receivedAt;
     return run.msAt(unfinishedFrom) > m_period.lastMs;
 }
@@ -363,8 +355,7 @@ void RunScanner::read(const HistoryRun& run) {
         const VirtualTime resumesAt = recording.summary(recording.firstSegment()).startTime;
         const QString remark = QCoreApplication::translate(
             "HistoryList", "The history from %1 to %2 was dropped before this command had read it.");
-        m_output.note(remark.arg(HistoryText::time(m_cursor->readUpTo(), run.context().clock),
-                                 HistoryText::time(resumesAt, run.context().clock)));
+        m_output.note(remark.arg(run.timeText(m_cursor->readUpTo()), run.timeText(resumesAt)));
         startAt(resumesAt);
     }
 

@@ -10,6 +10,8 @@ namespace qs::cli {
 /// Receives the runs oldest first: read() at least once for each, and then endRun().
 class HistoryList {
 public:
+    HistoryList(bool printsJson, Period period, HistoryOutput& output)
+        : m_printsJson(printsJson), m_period(period), m_output(output) {}
     virtual ~HistoryList() = default;
 
     /// Reads what is new in the run.
@@ -20,11 +22,18 @@ public:
     /// Prints what has been held back, because no more runs follow for now.
     virtual void flush() {}
 
-    /// Returns the sentence that says that nothing was found, with %1 for the period, or an empty string.
+    bool hasFound() const { return m_hasFound; }
+    /// Returns the sentence that says that nothing was found, with %1 for the period.
     virtual QString emptyRemark() const = 0;
+
+protected:
+    const bool m_printsJson;
+    const Period m_period;
+    HistoryOutput& m_output;
+    bool m_hasFound = false;
 };
 
-/// Requires: the action is not Explain, and the options and the output outlive the list.
+/// Requires: the action is one of the three lists, and the options and the output outlive the list.
 std::unique_ptr<HistoryList> makeHistoryList(const HistoryOptions& options, Period period, HistoryOutput& output);
 
 /// Passes the requests and sessions of one run to the functions of a RequestScanner. It reports a damaged segment, and

@@ -9,18 +9,22 @@
 
 namespace qs::cli {
 
+using cluster::Cluster;
+using cluster::HistoryPart;
+using cluster::StoredRun;
+
 namespace {
 
 /// A word that names neither a cluster nor a file counts as a cluster, so that the error says so.
 bool isClusterSource(const QString& name) {
-    const bool isValidName = cluster::Cluster::nameError(name).isEmpty();
+    const bool isValidName = Cluster::nameError(name).isEmpty();
     const bool isFile = QFileInfo(name).isFile() || name.endsWith(u".qsrec") || !isValidName;
-    return !isFile || cluster::Cluster::names().contains(name);
+    return !isFile || Cluster::names().contains(name);
 }
 
 }  // namespace
 
-HistoryRun::HistoryRun(cluster::HistoryPart part, bool isLive)
+HistoryRun::HistoryRun(HistoryPart part, bool isLive)
     : m_part(std::move(part)), m_isLive(isLive), m_start(recording().summary(recording().firstSegment()).startTime) {
     m_context.settings = recording().header().settings;
     update();
@@ -47,24 +51,24 @@ Period HistoryRun::periodOf(VirtualTime start, VirtualTime end) const {
 
 Result<std::shared_ptr<trace::Recording>> openLatestRun(const QString& name) {
     if (isClusterSource(name)) {
-        const auto cluster = cluster::Cluster::open(name);
+        const auto cluster = Cluster::open(name);
         return cluster ? cluster::readLatestRun(*cluster) : cluster.error();
     }
 
     auto opened = backend::openTrace(name);
-    if (!opened) return opened.error();
+    QS_TRY(opened);
     return std::make_shared<trace::Recording>(std::move(opened).value());
 }
 
 Result<std::shared_ptr<HistorySource>> HistorySource::open(const QString& name) {
     if (isClusterSource(name)) {
-        const auto cluster = cluster::Cluster::open(name);
-        if (!cluster) return cluster.error();
+        const auto cluster = Cluster::open(name);
+        QS_TRY(cluster);
         return std::make_shared<HistorySource>(*cluster, cluster::historyFiles(cluster->historyDirectory()));
     }
 
     const auto saved = openLatestRun(name);
-    if (!saved) return saved.error();
+    QS_TRY(saved);
 
     const Protocol protocol = (*saved)->header().settings.protocol;
     if (!analysis::hasIncidents(protocol)) {
@@ -72,13 +76,13 @@ Result<std::shared_ptr<HistorySource>> HistorySource::open(const QString& name) 
                              "'quorumscope history trace' to print its events")
                               .arg(name, toQString(protocol)));
     }
-    return std::make_shared<HistorySource>(cluster::HistoryPart{*saved, {{VirtualTime{}, name}}});
+    return std::make_shared<HistorySource>(HistoryPart{*saved, {{VirtualTime{}, name}}});
 }
 
-HistorySource::HistorySource(cluster::Cluster cluster, QStringList paths)
+HistorySource::HistorySource(Cluster cluster, QStringList paths)
     : m_cluster(std::move(cluster)), m_paths(std::move(paths)) {}
 
-HistorySource::HistorySource(cluster::HistoryPart recording)
+HistorySource::HistorySource(HistoryPart recording)
     : m_openRun(std::make_unique<HistoryRun>(std::move(recording), false)) {}
 
 QDateTime HistorySource::latestMeantTime() const {
@@ -90,7 +94,7 @@ QDateTime HistorySource::latestMeantTime() const {
 
 Result<void> HistorySource::connect(int timeoutMs) {
     const auto daemon = cluster::LatestRun::open(*m_cluster, timeoutMs);
-    if (!daemon) return daemon.error();
+    QS_TRY(daemon);
 
     m_daemon = *daemon;
     m_openRun = std::make_unique<HistoryRun>(m_daemon->part(), true);
@@ -103,18 +107,18 @@ Result<void> HistorySource::follow() {
     return {};
 }
 
-std::vector<cluster::StoredRun> HistorySource::storedRuns() const {
-    std::vector<cluster::StoredRun> out = cluster::groupByRun(m_paths);
+std::vector<StoredRun> HistorySource::storedRuns() const {
+    std::vector<StoredRun> out = cluster::groupByRun(m_paths);
     if (!m_daemon) return out;
 
-    const std::int64_t current = m_openRun->recording().header().startUnixMs;
-    std::erase_if(out, [current](const cluster::StoredRun& run) { return run.startUnixMs == current; });
+    const std::int64_t current = m_openRun->startUnixMs();
+    std::erase_if(out, [current](const StoredRun& run) { return run.startUnixMs == current; });
     if (!m_daemon->earlierPaths().isEmpty()) out.push_back({current, m_daemon->earlierPaths()});
     return out;
 }
 
-std::vector<cluster::HistoryPart> HistorySource::openParts(QStringList paths) {
-    std::vector<cluster::HistoryPart> out;
+std::vector<HistoryPart> HistorySource::openParts(QStringList paths) {
+    std::vector<HistoryPart> out;
     while (!paths.isEmpty()) {
         const QString newest = paths.last();
         const auto part = cluster::takeLastPart(paths);
@@ -131,13 +135,13 @@ void HistorySource::visit(Order order, const Visitor& visitor) {
     const bool isReversed = order == Order::NewestFirst;
     if (isReversed && m_openRun && !visitor(*m_openRun)) return;
 
-    std::vector<cluster::StoredRun> runs = storedRuns();
+    std::vector<StoredRun> runs = storedRuns();
     if (isReversed) std::ranges::reverse(runs);
-    for (const cluster::StoredRun& run : runs) {
-        std::vector<cluster::HistoryPart> parts = openParts(run.paths);
+    for (const StoredRun& run : runs) {
+        std::vector<HistoryPart> parts = openParts(run.paths);
         if (isReversed) std::ranges::reverse(parts);
 
-        for (cluster::HistoryPart& part : parts)
+        for (HistoryPart& part : parts)
             if (!visitor(HistoryRun(std::move(part), false))) return;
     }
 

@@ -43,6 +43,13 @@ public:
     /// Returns true if the recording begins when the servers were started.
     bool hasBeginning() const { return recording().summary(recording().firstSegment()).firstSeq == 1; }
 
+    std::int64_t startUnixMs() const { return recording().header().startUnixMs; }
+    /// Returns false for a run in virtual time.
+    bool hasClockTimes() const { return m_context.clock.isReal(); }
+    QString timeText(VirtualTime time,
+                     model::HistoryText::Precision precision = model::HistoryText::Precision::Seconds) const {
+        return model::HistoryText::time(time, m_context.clock, precision);
+    }
     qint64 msAt(VirtualTime time) const { return m_context.clock.toUnixMs(time); }
     /// What has not ended lasts until the end of the run.
     Period periodOf(VirtualTime start, VirtualTime end) const;
@@ -80,7 +87,7 @@ public:
     /// Returns null unless the source is connected.
     const cluster::LatestRun* daemon() const { return m_daemon.get(); }
     /// Returns false for a recording in virtual time.
-    bool hasClockTimes() const { return m_cluster || m_openRun->context().clock.isReal(); }
+    bool hasClockTimes() const { return m_cluster || m_openRun->hasClockTimes(); }
     /// A time of day denotes its last occurrence up to this moment.
     QDateTime latestMeantTime() const;
 

@@ -7,23 +7,23 @@ namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
-cli::OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected) {
+OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected) {
     return {[store = std::move(store)](const std::string& text) { return store(toQString(text)); },
             expected.toStdString()};
 }
 
-cli::OptionValue anyText(QString& out) {
+OptionValue anyText(QString& out) {
     return storedBy([&out](const QString& text) {
         out = text;
         return true;
     });
 }
 
-cli::OptionValue fileName(QString& out) {
+OptionValue fileName(QString& out) {
     return storedBy([&out](const QString& text) { return !(out = text).isEmpty(); }, u"a file name"_s);
 }
 
-cli::OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe) {
+OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe) {
     const auto store = [&out, probe](const QString& text) {
         out[probe] = text.trimmed();
         return !out[probe].isEmpty();
@@ -31,15 +31,15 @@ cli::OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe)
     return storedBy(store, u"a shell command"_s);
 }
 
-void addInstanceOptions(cli::Command command, std::size_t& count, std::optional<VirtualTime>& stepDownTime,
+void addInstanceOptions(Command command, std::size_t& count, std::optional<VirtualTime>& stepDownTime,
                         testing::ProbeCommands& probes) {
     constexpr std::uint64_t MaxInstances = 9;
     const auto add = [&command](const auto&... arguments) {
         return command.addOption(arguments...).group("Several instances");
     };
     add("--instances", "N", "Start N copies of the program, each with its number in QUORUMSCOPE_INSTANCE",
-        cli::integer(count, 1, MaxInstances));
-    const cli::Option isLeader =
+        integer(count, 1, MaxInstances));
+    const Option isLeader =
         add("--is-leader", "COMMAND",
             "A shell command that succeeds if the instance in QUORUMSCOPE_INSTANCE leads. Two leaders fail the test",
             probeCommand(probes, testing::Probe::IsLeader));
@@ -62,19 +62,19 @@ void checkInstanceOptions(std::size_t count, const testing::ProbeCommands& probe
                 u"--is-leader requires --instances 2 or more"_s);
 }
 
-cli::OptionValue appendedTo(QStringList& out) {
+OptionValue appendedTo(QStringList& out) {
     return storedBy([&out](const QString& text) {
         out.append(text);
         return true;
     });
 }
 
-cli::OptionValue oneOf(QString& out, const QStringList& choices) {
+OptionValue oneOf(QString& out, const QStringList& choices) {
     return storedBy([&out, choices](const QString& text) { return choices.contains(out = text); },
                     choices.join(u" or "_s));
 }
 
-cli::OptionValue processId(qint64& out) {
+OptionValue processId(qint64& out) {
     return integer(out, simulator::Bounds<qint64>{1, std::numeric_limits<int>::max()});
 }
 

@@ -13,23 +13,23 @@
 namespace qs::cli {
 
 /// `store` returns false if the value is invalid.
-cli::OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected = {});
-cli::OptionValue anyText(QString& out);
-cli::OptionValue fileName(QString& out);
-cli::OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe);
+OptionValue storedBy(std::function<bool(const QString&)> store, const QString& expected = {});
+OptionValue anyText(QString& out);
+OptionValue fileName(QString& out);
+OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe);
 /// Adds --instances, --is-leader, --step-down and --invariant, which `run` and `fault-test` share.
-void addInstanceOptions(cli::Command command, std::size_t& count, std::optional<VirtualTime>& stepDownTime,
+void addInstanceOptions(Command command, std::size_t& count, std::optional<VirtualTime>& stepDownTime,
                         testing::ProbeCommands& probes);
 /// Throws a usage error if those options do not fit together.
 void checkInstanceOptions(std::size_t count, const testing::ProbeCommands& probes);
-cli::OptionValue appendedTo(QStringList& out);
-cli::OptionValue oneOf(QString& out, const QStringList& choices);
-cli::OptionValue processId(qint64& out);
+OptionValue appendedTo(QStringList& out);
+OptionValue oneOf(QString& out, const QStringList& choices);
+OptionValue processId(qint64& out);
 
 template <class Out, class Number>
-cli::OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {
-    return cli::integer([&out](std::uint64_t value) { out = static_cast<Number>(value); },
-                        static_cast<std::uint64_t>(bounds.min), static_cast<std::uint64_t>(bounds.max));
+OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {
+    return integer([&out](std::uint64_t value) { out = static_cast<Number>(value); },
+                   static_cast<std::uint64_t>(bounds.min), static_cast<std::uint64_t>(bounds.max));
 }
 
 }  // namespace qs::cli

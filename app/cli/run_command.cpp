@@ -3,6 +3,7 @@
 #include "app/cli/option_values.h"
 #include "app/cli/scenario_argument.h"
 #include "app/cli/usage.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::cli {
 
@@ -39,7 +40,7 @@ constexpr const char* RunHelp =
 
 }  // namespace
 
-RunParser::RunParser(cli::Command program, QString& junitReportPath)
+RunParser::RunParser(Command program, QString& junitReportPath)
     : m_command(program.addCommand("run", "Run a scenario in headless mode, for example in CI", RunHelp)) {
     m_command
         .addOption("FILE", "",
@@ -53,7 +54,7 @@ RunParser::RunParser(cli::Command program, QString& junitReportPath)
         oneOf(m_backend, {u"sim"_s, u"local"_s}));
     m_command.addOption("--cluster", "NAME", "Use this running cluster", anyText(m_clusterName));
     m_command.addFlag("--fast", "Run the scenario in the simulator at full speed, without external clients", m_isFast);
-    cli::addFastRunOptions(m_command, m_fastOptions);
+    addFastRunOptions(m_command, m_fastOptions);
 
     m_command.addOption("--junit", "FILE", "Write the result as JUnit XML", fileName(junitReportPath));
     m_command.addOption("--recording", "FILE", "Write the trace of the run to FILE, as a recording",
@@ -110,7 +111,7 @@ decltype(testing::RunOptions::ensemble) RunParser::chooseEnsemble(bool hasProgra
     const bool usesServers = m_backend.isEmpty() ? prefersServers : m_backend == u"local";
     if (usesServers) {
         requireThat(traitsOf(m_ensemble.protocol).hasLeader,
-                    u"--protocol %1 requires --backend sim"_s.arg(QString::fromUtf8(toString(m_ensemble.protocol))));
+                    u"--protocol %1 requires --backend sim"_s.arg(toQString(m_ensemble.protocol)));
         forbid(m_command, {"--seed", "--speed"}, u"--backend local, which runs in real time; add --backend sim"_s);
         return clusterPlanOf(m_ensemble);
     }
@@ -119,6 +120,7 @@ decltype(testing::RunOptions::ensemble) RunParser::chooseEnsemble(bool hasProgra
            u"the simulator; add --backend local, or use --param for a parameter of the scenario"_s);
     forbid(m_command, {"--production-times", "--apache", "--is-leader", "--invariant"},
            u"the simulator; add --backend local"_s);
+
     backend::SimulatorBackendOptions simulator =
         simulatorOptionsOf(m_ensemble, backend::SimulatorBackendOptions{}.clientPort);
     simulator.busyPortPolicy = BusyPortPolicy::Fail;
@@ -139,23 +141,26 @@ testing::RunOptions RunParser::finish(const QStringList& program) const {
     if (program.isEmpty())
         forbid(m_command, {"--instances", "--is-leader", "--invariant"}, u"a run without a program"_s);
     checkInstanceOptions(out.instanceCount, out.probes);
+
     if (out.readsStatements()) {
         forbid(m_command, {"--junit", "--branch", "--param"}, u"standard input; use a scenario file"_s);
     } else {
         forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
         forbid(m_command, {"--seed"}, u"a scenario, except with --fast; use seed= in its first line"_s);
     }
+
     forbidOverwriting(m_command, {"--recording", "--failure-recording", "--junit", "--program-output"},
                       out.scenarioPath);
     return out;
 }
 
-cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
+FastRunOptions RunParser::finishFast(const QStringList& program) const {
     const QString fast = QString::fromLatin1(fastOption());
     const QString context = fast + u", which runs only the simulator, at full speed"_s;
     requireThat(program.isEmpty(), u"a program cannot be used with "_s + context);
     requireThat(m_backend != u"local", u"--backend local cannot be used with "_s + context);
     requireThat(!m_options.readsStatements(), fast + u" cannot be used with standard input; use a scenario file"_s);
+
     forbid(m_command, {"--set"}, fast + u"; use --param for a parameter of the scenario"_s);
     forbid(m_command,
            {"--cluster", "--junit", "--failure-recording", "--terminate", "--ready", "--workload", "--check",
@@ -164,7 +169,7 @@ cli::FastRunOptions RunParser::finishFast(const QStringList& program) const {
            context);
     forbid(m_command, {"--servers", "--observers", "--protocol"}, scenarioDefinesEnsemble());
 
-    cli::FastRunOptions out = m_fastOptions;
+    FastRunOptions out = m_fastOptions;
     out.scenarioFile = resolveScenario(m_options.scenarioPath).toStdString();
     out.recordingFile = m_options.recordingFile.toStdString();
     out.printsJson = m_options.printsJson;

@@ -1,5 +1,5 @@
-// `quorumscope run`. It plays a scenario in real time, so that clients can connect (app/testing/test_run), or with --fast in
-// the simulator alone (engine/simulation/cli/fast_run.h).
+// `quorumscope run`. It plays a scenario in real time, so that clients can connect (app/testing/test_run), or with
+// --fast in the simulator alone (engine/simulation/cli/fast_run.h).
 #pragma once
 
 #include "app/cli/ensemble_arguments.h"
@@ -10,10 +10,10 @@ namespace qs::cli {
 
 class RunParser {
 public:
-    RunParser(cli::Command program, QString& junitReportPath);
+    RunParser(Command program, QString& junitReportPath);
     Q_DISABLE_COPY_MOVE(RunParser)
 
-    cli::Command command() const { return m_command; }
+    Command command() const { return m_command; }
     bool isFast() const { return fastOption() != nullptr; }
 
     // These return the parsed options, or throw a UsageError. `program` is what follows "--".
@@ -21,16 +21,16 @@ public:
     /// Requires: !isFast().
     testing::RunOptions finish(const QStringList& program) const;
     /// Requires: isFast().
-    cli::FastRunOptions finishFast(const QStringList& program) const;
+    FastRunOptions finishFast(const QStringList& program) const;
 
 private:
     /// Returns the given option that makes the run fast, or null if there is none.
     const char* fastOption() const;
     decltype(testing::RunOptions::ensemble) chooseEnsemble(bool hasProgram) const;
 
-    const cli::Command m_command;
+    const Command m_command;
     testing::RunOptions m_options;
-    cli::FastRunOptions m_fastOptions;
+    FastRunOptions m_fastOptions;
     EnsembleArguments m_ensemble;
     QString m_backend;
     QString m_clusterName;

@@ -22,6 +22,7 @@ QString similarScenarioName(const QString& typed) {
         const auto tail = std::mismatch(typed.rbegin(), typed.rend(), name.rbegin(), name.rend()).first;
         const qsizetype matching = (head - typed.begin()) + (tail - typed.rbegin());
         if (matching <= best) continue;
+
         best = matching;
         out = name;
     }

@@ -9,7 +9,7 @@ namespace qs::cli {
 
 using namespace Qt::StringLiterals;
 
-bool isGiven(cli::Command command, const char* option) {
+bool isGiven(Command command, const char* option) {
     return command.valueOf(option).has_value();
 }
 
@@ -17,12 +17,12 @@ void requireThat(bool condition, const QString& message) {
     if (!condition) throw UsageError{message};
 }
 
-void forbid(cli::Command command, std::initializer_list<const char*> options, const QString& context) {
+void forbid(Command command, std::initializer_list<const char*> options, const QString& context) {
     for (const char* option : options)
         requireThat(!isGiven(command, option), u"%1 cannot be used with %2"_s.arg(QLatin1String(option), context));
 }
 
-void forbidOverwriting(cli::Command command, std::initializer_list<const char*> options, const QString& input) {
+void forbidOverwriting(Command command, std::initializer_list<const char*> options, const QString& input) {
     for (const char* option : options) {
         const std::optional<std::string> output = command.valueOf(option);
         if (!output) continue;

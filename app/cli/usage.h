@@ -21,14 +21,14 @@ inline constexpr const char* ExitCodesHelp =
     "  2  The input is invalid, or the output cannot be written\n"
     "  3  An invariant was violated";
 
-bool isGiven(cli::Command command, const char* option);
+bool isGiven(Command command, const char* option);
 
 // The following functions throw a UsageError.
 
 void requireThat(bool condition, const QString& message);
 /// Rejects each of the options. `context` completes the sentence "--seed cannot be used with ...".
-void forbid(cli::Command command, std::initializer_list<const char*> options, const QString& context);
+void forbid(Command command, std::initializer_list<const char*> options, const QString& context);
 /// Rejects each of the options if it names the file `input`.
-void forbidOverwriting(cli::Command command, std::initializer_list<const char*> options, const QString& input);
+void forbidOverwriting(Command command, std::initializer_list<const char*> options, const QString& input);
 
 }  // namespace qs::cli

@@ -6,7 +6,7 @@
 
 namespace qs::cli {
 
-WindowParser::WindowParser(cli::Command program, DisplayOptions& display) : m_command(program) {
+WindowParser::WindowParser(Command program, DisplayOptions& display) : m_command(program) {
     WindowOptions& out = m_options;
     m_command.addOption("FILE", "",
                         "Scenario, lesson, saved run, recording or data directory to open, or the name of a built-in "

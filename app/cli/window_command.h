@@ -15,15 +15,15 @@ struct WindowOptions {
 
 class WindowParser {
 public:
-    WindowParser(cli::Command program, DisplayOptions& display);
+    WindowParser(Command program, DisplayOptions& display);
     Q_DISABLE_COPY_MOVE(WindowParser)
 
-    cli::Command command() const { return m_command; }
+    Command command() const { return m_command; }
     /// Returns the parsed options, or throws a UsageError.
     WindowOptions finish() const;
 
 private:
-    const cli::Command m_command;
+    const Command m_command;
     WindowOptions m_options;
 };
 

@@ -23,11 +23,16 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree_import.h"
 #include "engine/base/io/read_file.h"
+#include "engine/base/overload.h"
 #include "engine/client/session/command_adapter.h"
 
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
+using command::ClientRequest;
+using command::ClientVerb;
+using process::failWith;
+using tree::ErrorCode;
 
 namespace {
 
@@ -92,26 +97,34 @@ QJsonObject statJson(const tree::Stat& stat) {
 
 /// What a command reads before it connects.
 struct ZnodeInput {
-    std::string data;
-    std::vector<std::string> credentials = {};
-    std::shared_ptr<const model::SubtreeFile> subtree = {};  ///< Only for an import.
+    std::string data;  ///< For `set` and `create`.
+    std::vector<std::string> credentials;
+    std::shared_ptr<const model::SubtreeFile> subtree;  ///< Only for an import.
 };
 
-Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
+Result<void> readCredentials(const QString& file, ZnodeInput& out) {
+    const auto text = readInput(file, io::MaxConfigBytes);
+    QS_TRY(text);
+
+    out.credentials.push_back(text->substr(0, text->find_first_of("\r\n")));
+    if (out.credentials.back().find(':') != std::string::npos) return {};
+    return backend::fileError(file, u"expected USER:PASSWORD"_s);
+}
+
+Result<void> readData(const DataArgument& data, ZnodeInput& out) {
     constexpr std::size_t MaxDataBytes = std::size_t{16} << 20U;
-    ZnodeInput out{options.data.value_or(QString()).toStdString()};
-    if (!options.authFile.isEmpty()) {
-        const auto text = readInput(options.authFile, io::MaxConfigBytes);
-        if (!text) return text.error();
-        out.credentials.push_back(text->substr(0, text->find_first_of("\r\n")));
-        if (out.credentials.back().find(':') == std::string::npos)
-            return backend::fileError(options.authFile, u"expected USER:PASSWORD"_s);
-    }
-    if (options.file.isEmpty() || options.action == ZnodeAction::Export) return out;
-    const bool isImport = options.action == ZnodeAction::Import;
-    const auto bytes = readInput(options.file, isImport ? model::MaxSubtreeFileBytes : MaxDataBytes);
-    if (!bytes) return bytes.error();
-    if (!isImport) return out.data = *bytes, out;
+    const Result<std::string> bytes =
+        data.file.isEmpty() ? data.text.toStdString() : readInput(data.file, MaxDataBytes);
+    QS_TRY(bytes);
+
+    out.data = *bytes;
+    return {};
+}
+
+Result<void> readSubtree(const ImportZnodes& options, ZnodeInput& out) {
+    const auto bytes = readInput(options.file, model::MaxSubtreeFileBytes);
+    QS_TRY(bytes);
+
     auto subtree = model::parseSubtree(QByteArray::fromStdString(*bytes));
     if (!subtree) return backend::fileError(options.file, toQString(subtree.error().message()));
     out.subtree = std::make_shared<model::SubtreeFile>(std::move(subtree).value());
@@ -119,6 +132,16 @@ Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
     const auto isRestricted = [](const model::SubtreeZnode& znode) { return znode.acl != tree::openAcl(); };
     if (options.overwrites || std::ranges::any_of(out.subtree->znodes, isRestricted))
         out.credentials.push_back(importCredentialsOf(*bytes));
+    return {};
+}
+
+Result<ZnodeInput> readZnodeInput(const ZnodeOptions& options) {
+    ZnodeInput out;
+    if (!options.authFile.isEmpty()) QS_TRY(readCredentials(options.authFile, out));
+
+    if (const auto* set = std::get_if<SetZnode>(&options.action)) QS_TRY(readData(set->data, out));
+    if (const auto* create = std::get_if<CreateZnode>(&options.action)) QS_TRY(readData(create->data, out));
+    if (const auto* load = std::get_if<ImportZnodes>(&options.action)) QS_TRY(readSubtree(*load, out));
     return out;
 }
 
@@ -129,7 +152,7 @@ bool isClusterWithoutQuorum(const QString& ensemble) {
     return cluster && cluster::readClusterStatus(*cluster, cluster::DaemonConnection::DefaultTimeoutMs).lacksQuorum();
 }
 
-/// Sends one request at a time. Each action returns why it has failed, or nullopt on success.
+/// Runs any subcommand except `watch`, and sends one request at a time.
 class ZnodeCommand {
 public:
     ZnodeCommand(const client::ConnectString& ensemble, const ZnodeOptions& options, const ZnodeInput& input)
@@ -140,46 +163,33 @@ public:
 
     int run() {
         for (const std::string& credentials : m_input.credentials) {
-            command::ClientRequest request = requestFor(command::ClientVerb::Auth);
+            ClientRequest request = requestFor(ClientVerb::Auth);
             request.data = credentials;
             if (const auto response = send(request); !response) return refuse(response.error());
         }
-        if (m_options.action == ZnodeAction::Export) return exportZnodes();
-        const Result<void> done = act();
-        return done.ok() ? 0 : refuse(done.error());
+
+        if (const auto* save = std::get_if<ExportZnodes>(&m_options.action)) return exportZnodes(*save);
+        return process::exitCodeOf(act(m_options.action), process::ExitRefused);
     }
 
 private:
-    static int refuse(const Error& error) { return process::failWith(error.message(), process::ExitRefused); }
+    static int refuse(const Error& error) { return failWith(error.message(), process::ExitRefused); }
 
-    Result<void> act() {
-        switch (m_options.action) {
-            case ZnodeAction::List:
-                return list();
-            case ZnodeAction::Create:
-                return create();
-            case ZnodeAction::Delete:
-                return remove();
-            case ZnodeAction::Import:
-                return importZnodes();
-            case ZnodeAction::Get:
-                return access(command::ClientVerb::Get);
-            case ZnodeAction::Set:
-                return access(command::ClientVerb::Set);
-            case ZnodeAction::Stat:
-            case ZnodeAction::Watch:
-            case ZnodeAction::Export:
-                break;
-        }
-        return access(command::ClientVerb::Exists);
+    Result<void> act(const ZnodeAction& action) {
+        if (const auto* options = std::get_if<ListZnodes>(&action)) return list(*options);
+        if (const auto* options = std::get_if<CreateZnode>(&action)) return create(*options);
+        if (const auto* options = std::get_if<DeleteZnode>(&action)) return remove(*options);
+        if (const auto* options = std::get_if<ImportZnodes>(&action)) return importZnodes(*options);
+        if (const auto* options = std::get_if<SetZnode>(&action)) return access(ClientVerb::Set, options->version);
+        return access(isOneOf<GetZnode>(action) ? ClientVerb::Get : ClientVerb::Exists);
     }
 
-    command::ClientRequest requestFor(command::ClientVerb verb) const {
-        command::ClientRequest out;
+    ClientRequest requestFor(ClientVerb verb, int version = AnyZnodeVersion) const {
+        ClientRequest out;
         out.verb = verb;
         out.path = m_path;
         out.data = m_input.data;
-        out.version = m_options.version;
+        out.version = version;
         return out;
     }
 
@@ -197,11 +207,11 @@ private:
     }
 
     /// A response with one of the `tolerated` errors counts as a success.
-    Result<client::Response> send(const command::ClientRequest& request,
-                                  std::initializer_list<tree::ErrorCode> tolerated = {}) {
+    Result<client::Response> send(const ClientRequest& request, std::initializer_list<ErrorCode> tolerated = {}) {
         client::Response out = exchange(client::requestOf(request));
         QString problem = client::failureReason(out, request);
         if (problem.isEmpty() || std::ranges::count(tolerated, out.error) > 0) return out;
+
         if (m_client.isRefused()) {
             problem += u"; only the window supports SASL, so use 'quorumscope connect ADDRESS'"_s;
         } else if (out.withdrawn) {
@@ -210,8 +220,9 @@ private:
         if (out.withdrawn && isClusterWithoutQuorum(m_options.ensemble))
             problem = u"cluster '%1' has no quorum, or is electing a leader; see 'quorumscope cluster status %1'"_s.arg(
                 m_options.ensemble);
+
         if (out.connectionLoss) problem += u", so the outcome is unknown"_s;
-        if (out.error == tree::ErrorCode::BadVersion && request.version >= 0)
+        if (out.error == ErrorCode::BadVersion && request.version >= 0)
             problem = u"the znode does not have version %1"_s.arg(request.version);
         return Error{request.path.empty() ? m_path : request.path, problem.toStdString()};
     }
@@ -229,16 +240,17 @@ private:
 
     /// Reads the subtree at the command's path, which must exist.
     Result<tree::Tree> readExistingTree(model::TreeDetail detail) {
-        QS_TRY(send(requestFor(command::ClientVerb::Exists)));
+        QS_TRY(send(requestFor(ClientVerb::Exists)));
         auto out = readTree({m_path, {}, detail});
         if (out && !out->find(m_path)) return Error{m_path, "another client has deleted the znode"};
         return out;
     }
 
     Result<void> execute(const model::WritePlan& plan) {
-        for (const command::ClientRequest& request : plan.requests) {
+        for (const ClientRequest& request : plan.requests) {
             const auto response = send(request);
             if (response) continue;
+
             const bool isPartial = &request != plan.requests.data();
             return plainError(toQString(response.error().message()) +
                               (isPartial ? u"; the earlier changes have been applied"_s : QString()));
@@ -250,26 +262,30 @@ private:
         if (m_options.printsJson) printBytes(document.toJson());
     }
 
-    Result<void> access(command::ClientVerb verb) {
-        const auto response = send(requestFor(verb));
-        if (!response) return response.error();
+    /// Runs `get`, `set` or `stat`.
+    Result<void> access(ClientVerb verb, int version = AnyZnodeVersion) {
+        const auto response = send(requestFor(verb, version));
+        QS_TRY(response);
+
         QJsonObject json{{u"path"_s, toQString(m_path)}, {u"stat"_s, statJson(response->stat)}};
-        if (verb == command::ClientVerb::Get)
+        if (verb == ClientVerb::Get)
             json.insert(u"data"_s, model::dataJson(response->isDataNull ? tree::Data() : tree::Data(response->data)));
         printJson(QJsonDocument(json));
+
         if (m_options.printsJson) return {};
-        if (verb == command::ClientVerb::Get) printBytes(response->data);
-        if (verb != command::ClientVerb::Exists) return {};
+        if (verb == ClientVerb::Get) printBytes(response->data);
+        if (verb != ClientVerb::Exists) return {};
         for (const auto& [name, value] : statFields(response->stat))
             printLine(name + u" = "_s + value.toVariant().toString());
         return {};
     }
 
-    Result<void> list() {
+    Result<void> list(const ListZnodes& options) {
         QStringList names;
-        if (m_options.isRecursive) {
+        if (options.isRecursive) {
             const auto tree = readExistingTree(model::TreeDetail::Stats);
-            if (!tree) return tree.error();
+            QS_TRY(tree);
+
             for (std::vector<std::string> pending{m_path}; !pending.empty();) {
                 const std::string path = std::move(pending.back());
                 pending.pop_back();
@@ -279,11 +295,11 @@ private:
                     pending.push_back(model::childPath(path, *child));
             }
         } else {
-            const auto response = send(requestFor(command::ClientVerb::List));
-            if (!response) return response.error();
-            for (const std::string& name : response->children)
-                names << toQString(name);
+            const auto response = send(requestFor(ClientVerb::List));
+            QS_TRY(response);
+            names = toStringList(response->children);
         }
+
         printJson(QJsonDocument(QJsonArray::fromStringList(names)));
         if (!m_options.printsJson) std::ranges::for_each(names, printLine);
         return {};
@@ -292,46 +308,51 @@ private:
     /// Creates the missing ancestors of the command's path. Existing ones may deny this client all access.
     Result<void> createParents() {
         for (auto end = m_path.find('/', 1); end != std::string::npos; end = m_path.find('/', end + 1)) {
-            command::ClientRequest request;
+            ClientRequest request;
             request.path = m_path.substr(0, end);
-            request.verb = command::ClientVerb::Exists;
-            auto response = send(request, {tree::ErrorCode::NoNode, tree::ErrorCode::NoAuth});
-            request.verb = command::ClientVerb::Create;
-            if (response && response->error == tree::ErrorCode::NoNode)
-                response = send(request, {tree::ErrorCode::NodeExists});
-            if (!response) return response.error();
+            request.verb = ClientVerb::Exists;
+            auto response = send(request, {ErrorCode::NoNode, ErrorCode::NoAuth});
+
+            request.verb = ClientVerb::Create;
+            if (response && response->error == ErrorCode::NoNode) response = send(request, {ErrorCode::NodeExists});
+            QS_TRY(response);
         }
         return {};
     }
 
-    Result<void> create() {
-        if (m_options.createsParents) QS_TRY(createParents());
-        command::ClientRequest request = requestFor(command::ClientVerb::Create);
-        request.sequential = m_options.isSequential;
-        request.container = m_options.isContainer;
-        request.ttlMs = m_options.ttlMs;
-        request.acl = m_options.acl.toStdString();
+    Result<void> create(const CreateZnode& options) {
+        if (options.createsParents) QS_TRY(createParents());
+
+        ClientRequest request = requestFor(ClientVerb::Create);
+        request.sequential = options.isSequential;
+        request.container = options.isContainer;
+        request.ttlMs = options.ttlMs;
+        request.acl = options.acl.toStdString();
+
         const auto response = send(request);
-        if (!response) return response.error();
+        QS_TRY(response);
+
         const QString path = toQString(response->path);
-        m_options.printsJson ? printJson(QJsonDocument(QJsonObject{{u"path"_s, path}})) : printLine(path);
+        printJson(QJsonDocument(QJsonObject{{u"path"_s, path}}));
+        if (!m_options.printsJson) printLine(path);
         return {};
     }
 
-    Result<void> remove() {
-        model::WritePlan plan{{requestFor(command::ClientVerb::Delete)}, 1};
-        if (m_options.isRecursive) {
+    Result<void> remove(const DeleteZnode& options) {
+        model::WritePlan plan{{requestFor(ClientVerb::Delete, options.version)}, 1};
+        if (options.isRecursive) {
             if (m_path == "/" || model::isReservedPath(m_path)) return Error{m_path, "this znode cannot be deleted"};
             const auto tree = readExistingTree(model::TreeDetail::Stats);
-            if (!tree) return tree.error();
+            QS_TRY(tree);
             plan = model::planDeletion(*tree, {m_path});
         }
+
         QS_TRY(execute(plan));
         printJson(QJsonDocument(QJsonObject{{u"deleted"_s, plan.deleteCount}}));
         return {};
     }
 
-    int exportZnodes() {
+    int exportZnodes(const ExportZnodes& options) {
         const auto tree = readExistingTree(model::TreeDetail::Everything);
         if (!tree) return refuse(tree.error());
         const auto subtree = model::exportSubtree(*tree, m_path, ensembleAccess());
@@ -340,28 +361,28 @@ private:
         // By default, an incomplete export must not replace a complete one.
         const bool isComplete = subtree->unreadablePaths.empty();
         std::ranges::for_each(model::unreadableLines(*subtree), process::printDiagnostic);
-        if (!isComplete && !m_options.skipsUnreadable)
-            return process::failWith("nothing was exported; add --auth, or --skip-unreadable to export the rest",
-                                     process::ExitRefused);
+        if (!isComplete && !options.skipsUnreadable)
+            return failWith("nothing was exported; add --auth, or --skip-unreadable to export the rest",
+                            process::ExitRefused);
 
         const auto bytes = model::serializeSubtree(*subtree);
         if (!bytes) return refuse(bytes.error());
-        if (const auto error = writeExport(*bytes).failure()) return process::failWith(error->message());
+        if (const auto error = writeExport(options.file, *bytes).failure()) return failWith(error->message());
 
         std::ranges::for_each(model::uncheckedLines(*subtree), process::printDiagnostic);
         if (isComplete) return 0;
-        return process::failWith("the export omits the znodes listed above, and their descendants",
-                                 process::ExitRefused);
+        return failWith("the export omits the znodes listed above, and their descendants", process::ExitRefused);
     }
 
-    Result<void> writeExport(const QByteArray& bytes) const {
-        if (!m_options.file.isEmpty() && m_options.file != u"-") return model::saveExport(m_options.file, bytes);
+    static Result<void> writeExport(const QString& file, const QByteArray& bytes) {
+        if (!file.isEmpty() && file != u"-") return model::saveExport(file, bytes);
+
         QS_TRY(makeRedirectedOutputPrivate());
         printBytes(bytes);
         return {};
     }
 
-    Result<void> importZnodes() {
+    Result<void> importZnodes(const ImportZnodes& options) {
         if (ensembleAccess().reserves(m_path)) return Error{m_path, "/zookeeper is reserved for the server"};
         QS_TRY(createParents());
 
@@ -372,10 +393,10 @@ private:
             return paths.contains(model::relativePath(m_path, path));
         };
         const auto tree = readTree({m_path, isInFile});
-        if (!tree) return tree.error();
+        QS_TRY(tree);
 
         model::SubtreeImport copy(m_input.subtree, *tree,
-                                  {.target = m_path, .access = ensembleAccess(), .overwrites = m_options.overwrites});
+                                  {.target = m_path, .access = ensembleAccess(), .overwrites = options.overwrites});
         runImport(copy);
         printImportResult(copy);
         if (copy.plan().differences.empty()) return {};
@@ -422,22 +443,26 @@ int runZnodeCommand(const ZnodeOptions& options) {
     QString address = options.ensemble;
     if (cluster::Cluster::nameError(address).isEmpty()) {  // A connect string has a port, which no name can contain.
         const auto cluster = cluster::Cluster::open(address);
-        if (!cluster) return process::failWith(cluster.error().message() + "; for a host, add its port");
+        if (!cluster) return failWith(cluster.error().message() + "; for a host, add its port");
+
         const auto daemon = cluster::DaemonConnection::open(*cluster);
         const auto report = daemon ? (*daemon)->report() : daemon.error();
-        if (!report) return process::failWith(report.error().message(), process::ExitRefused);
+        if (!report) return failWith(report.error().message(), process::ExitRefused);
+
         // The client waits for a frozen server before it tries the next one.
         ServersReport healthyFirst = *report;
         std::ranges::stable_partition(healthyFirst.servers, &ServerStatus::isHealthy);
         address = healthyFirst.address();
     }
+
     const auto ensemble = client::parseConnectString(address.toStdString());
-    if (!ensemble) return process::failWith("'" + address.toStdString() + "': " + ensemble.error().message());
-    if (ensemble->servers.size() > NodeId::MaxTraceableId)
-        return process::failWith("the connect string has too many servers");
+    if (!ensemble) return failWith("'" + address.toStdString() + "': " + ensemble.error().message());
+    if (ensemble->servers.size() > NodeId::MaxTraceableId) return failWith("the connect string has too many servers");
+
     const auto input = readZnodeInput(options);
-    if (!input) return process::failWith(input.error().message());
-    if (options.action == ZnodeAction::Watch) return watchZnode(*ensemble, options, input->credentials);
+    if (!input) return failWith(input.error().message());
+
+    if (isOneOf<WatchZnode>(options.action)) return watchZnode(*ensemble, options, input->credentials);
     return ZnodeCommand(*ensemble, options, *input).run();
 }
 

@@ -27,14 +27,15 @@ constexpr int WatchCloseTimeoutMs = 2000;
 constexpr int PipeCheckIntervalMs = 200;
 
 QString changeKeyword(tree::WatchEventType type) {
+    using enum tree::WatchEventType;
     switch (type) {
-        case tree::WatchEventType::NodeCreated:
+        case NodeCreated:
             return u"created"_s;
-        case tree::WatchEventType::NodeDeleted:
+        case NodeDeleted:
             return u"deleted"_s;
-        case tree::WatchEventType::NodeDataChanged:
+        case NodeDataChanged:
             return u"changed"_s;
-        case tree::WatchEventType::NodeChildrenChanged:
+        case NodeChildrenChanged:
             return u"children"_s;
     }
     return u"unknown"_s;
@@ -70,7 +71,9 @@ client::ClientConfig watcherConfig(const client::ConnectString& ensemble) {
 class ZnodeWatcher {
 public:
     ZnodeWatcher(const client::ConnectString& ensemble, const ZnodeOptions& options)
-        : m_options(options), m_socket(watcherConfig(ensemble), [&ensemble](NodeId server) {
+        : m_options(options),
+          m_watch(std::get<WatchZnode>(options.action)),
+          m_socket(watcherConfig(ensemble), [&ensemble](NodeId server) {
               const client::ServerAddress& address = ensemble.servers[server.value - 1U];
               return net::ServerEndpoint{toQString(address.host), address.port};
           }) {}
@@ -141,7 +144,7 @@ private:
 
     void addWatch() {
         submit(
-            {.verb = client::Verb::AddWatch, .path = m_options.path.toStdString(), .recursive = m_options.isRecursive});
+            {.verb = client::Verb::AddWatch, .path = m_options.path.toStdString(), .recursive = m_watch.isRecursive});
     }
 
     void onResponse(const client::Response& response) {
@@ -161,7 +164,7 @@ private:
         process::OutputStream& output = process::standardOutput();
         output.writeLine(changeLine(event, m_options.printsJson));
 
-        const bool isLast = ++m_changeCount == m_options.maxChanges;
+        const bool isLast = ++m_changeCount == m_watch.maxChanges;
         if (isLast || output.error() != 0) finish(0);
     }
 
@@ -176,6 +179,7 @@ private:
     }
 
     const ZnodeOptions& m_options;
+    const WatchZnode& m_watch;
     net::ClientSocket m_socket;
     QEventLoop m_loop;
     State m_state = State::Starting;

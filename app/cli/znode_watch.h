@@ -10,8 +10,8 @@
 
 namespace qs::cli {
 
-/// Prints changes until a signal or ZnodeOptions::maxChanges ends the command, and returns the exit code. `credentials`
-/// are digest credentials. Requires a QCoreApplication whose event loop is not running.
+/// Prints changes until a signal or WatchZnode::maxChanges ends the command, and returns the exit code. `credentials`
+/// are digest credentials. Requires a WatchZnode action, and a QCoreApplication whose event loop is not running.
 int watchZnode(const client::ConnectString& ensemble, const ZnodeOptions& options,
                const std::vector<std::string>& credentials);
 

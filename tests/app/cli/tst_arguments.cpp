@@ -151,8 +151,9 @@ private slots:
     void repeatedOptionKeepsTheLastValueExceptForSet() {
         const auto options =
             optionsOf<ClusterOptions>(u"cluster create d --servers 0 --servers 09 --set a=1 --set [b,c]"_s);
-        QCOMPARE(options.plan.voters, 9);
-        QCOMPARE(options.plan.settings, (QStringList{u"a=1"_s, u"[b,c]"_s}));
+        const auto& plan = std::get<CreateCluster>(options.action).plan;
+        QCOMPARE(plan.voters, 9);
+        QCOMPARE(plan.settings, (QStringList{u"a=1"_s, u"[b,c]"_s}));
     }
 
     void suggestsCorrection_data() {

@@ -251,7 +251,7 @@ private slots:
     void windowTakesNameOfCluster() {
         const auto invocation = std::get<Invocation>(parseArguments({u"quorumscope"_s, u"twice"_s}));
         const auto& options = std::get<ClusterOptions>(invocation.options);
-        QCOMPARE(options.action, ClusterAction::Open);
+        QVERIFY(std::holds_alternative<OpenCluster>(options.action));
         QCOMPARE(options.name, u"twice"_s);
     }
 
