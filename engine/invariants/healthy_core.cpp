@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "engine/trace/command/command.h"
-#include "engine/trace/command/sites_text.h"
 
 namespace qs::invariants {
 
@@ -19,9 +18,13 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
     } else if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r)) {
         m_faults.apply(r, tables);
         isFault = true;
-        trace::as<trace::NodeStarted>(r) ? m_alive.insert(r.node) : m_alive.erase(r.node);
+        if (trace::as<trace::NodeStarted>(r)) {
+            m_alive.insert(r.node);
+        } else {
+            m_alive.erase(r.node);
+        }
     } else if (const auto* sites = trace::as<trace::SitesChanged>(r)) {
-        m_sites = command::sitesDefinedBy(tables.text(sites->command));
+        m_sites = tables.sites(*sites);
     } else {
         isFault = m_membership.apply(r);
     }

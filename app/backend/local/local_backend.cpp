@@ -12,7 +12,6 @@
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
-#include "engine/trace/command/sites_text.h"
 
 namespace qs::backend {
 

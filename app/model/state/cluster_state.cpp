@@ -5,7 +5,6 @@
 #include "app/model/store/history_walk.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
-#include "engine/trace/command/sites_text.h"
 
 namespace qs::model {
 
@@ -302,7 +301,7 @@ void ClusterState::apply(const trace::Record& r) {
                    [&](const trace::FaultChanged& e) {
                        if (e.kind == FaultKind::Cut && e.on) m_cutAt = r.at;
                    },
-                   [&](const trace::SitesChanged& e) { m_sites = command::sitesDefinedBy(tables.text(e.command)); },
+                   [&](const trace::SitesChanged& e) { m_sites = tables.sites(e); },
                    [&](const trace::MessageSent& e) { send(r, e); },
                    [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
                    [&](const trace::MessageReleased& e) { release(e, r.at); },

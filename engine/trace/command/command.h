@@ -471,6 +471,8 @@ std::string format(const Command& command);
 std::string formatRedacted(const Command& command);
 /// Returns the text of a request without its client, such as `set /hello "c"`.
 std::string formatOperation(const ClientRequest& request);
+/// Returns the arguments of the `sites` command that defines the sites, such as "east=1,2 west=3 east<->west=70ms".
+std::string formatSites(const Sites& sites);
 /// Returns the request with its password, if any, replaced by the hash.
 ClientRequest withoutPassword(ClientRequest request);
 /// Parses a standalone node selection, as used in scenario steps.

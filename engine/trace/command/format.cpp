@@ -3,7 +3,6 @@
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/keywords.h"
-#include "engine/trace/command/sites_text.h"
 #include "engine/trace/command/tokens.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -261,6 +260,22 @@ std::vector<std::string> faultUsages(FaultSupport backend) {
         if (type.syntax.clearArgument == "ok") argument += "|ok";
         for (const std::string_view keyword : {type.syntax.keyword, type.syntax.clearKeyword})
             if (!keyword.empty()) out.push_back(joinWords({keyword, target, type.syntax.word, argument}));
+    }
+    return out;
+}
+
+std::string formatSites(const Sites& sites) {
+    if (sites.empty()) return "none";
+
+    std::string out;
+    for (const Site& site : sites.list) {
+        const std::string nodes = fmt::format("{}", fmt::join(site.nodes.nodes(), ","));
+        out += fmt::format("{}{}={}", out.empty() ? "" : " ", site.name, nodes.empty() ? "none" : nodes);
+    }
+    for (std::size_t first = 0; first < sites.list.size(); ++first) {
+        for (std::size_t second = first + 1; second < sites.list.size(); ++second)
+            out += fmt::format(" {}<->{}={}", sites.list[first].name, sites.list[second].name,
+                               formatDuration(sites.roundTrip(first, second)));
     }
     return out;
 }

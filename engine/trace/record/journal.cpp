@@ -6,7 +6,7 @@ namespace qs::trace {
 
 std::uint64_t Journal::write(NodeId node, const Event& event) {
     m_records.push_back({++m_seq, m_now, m_cause, node, event});
-    if (std::holds_alternative<CommandIssued>(event)) m_tables.parseCommands(std::span(m_records).last(1));
+    if (isOneOf<CommandIssued, SitesChanged>(event)) m_tables.parseCommands(std::span(m_records).last(1));
     return m_seq;
 }
 

@@ -38,10 +38,17 @@ void Tables::append(const Batch& batch) {
 
 void Tables::parseCommands(std::span<const Record> records) {
     for (const Record& record : records) {
-        const auto* issued = as<CommandIssued>(record);
-        if (issued && issued->text.index > m_evictedTextCount)
-            m_texts.modify(issued->text.index - m_evictedTextCount - 1).parseCommand();
+        TextRef text;
+        if (const auto* issued = as<CommandIssued>(record)) text = issued->text;
+        if (const auto* changed = as<SitesChanged>(record)) text = changed->command;
+
+        if (text.index > m_evictedTextCount) m_texts.modify(text.index - m_evictedTextCount - 1).parseCommand();
     }
+}
+
+Sites Tables::sites(const SitesChanged& changed) const {
+    const auto* definition = std::get_if<command::SetSites>(entry(changed.command).command.get());
+    return definition ? definition->sites : Sites();
 }
 
 const TxnEntry& Tables::evictedEntry(TxnRef ref) const {

@@ -15,6 +15,7 @@
 #include "engine/base/paxos_rules.h"
 #include "engine/base/persistent_map.h"
 #include "engine/base/persistent_vector.h"
+#include "engine/base/sites.h"
 #include "engine/base/text.h"
 #include "engine/trace/record/evicted_txn_table.h"
 #include "engine/trace/record/record.h"
@@ -39,7 +40,7 @@ struct TextEntry {
     void parseCommand();
 
     Text text;
-    CommandPtr command = nullptr;  ///< Set only if a CommandIssued record refers to the text.
+    CommandPtr command = nullptr;  ///< Set only if a record refers to the text as a command.
 };
 
 /// A transaction and its predecessor in the log of the leader that proposed it.
@@ -63,6 +64,8 @@ public:
     const Text& translatableText(TextRef ref) const { return entry(ref).text; }
     /// Returns the command, or null if its text is invalid or was evicted.
     const command::Command* command(const CommandIssued& issued) const { return entry(issued.text).command.get(); }
+    /// Returns the new sites. Only a damaged recording has an invalid command, which yields no sites.
+    Sites sites(const SitesChanged& changed) const;
     /// Returns the transaction, or null if `ref` is 0 or the transaction was evicted.
     const tree::TxnPtr& txn(TxnRef ref) const { return entry(ref).txn; }
     const TreePtr& treeAfter(TxnRef ref) const { return entry(ref).treeAfterTxn; }
