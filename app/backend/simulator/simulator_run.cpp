@@ -28,11 +28,7 @@ ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
     ConnectionId last;
     for (const scenario::ScenarioStep& step : scenario.steps) {
         const auto* done = std::get_if<scenario::RunCommand>(&step.action);
-        if (!done) continue;
-
-        const auto command = command::parse(done->text);
-        const auto* open = command ? std::get_if<command::OpenClientConnection>(&*command) : nullptr;
-        if (open) last = std::max(last, open->connection);
+        if (done) last = std::max(last, done->openedConnection);
     }
     return last;
 }

@@ -259,7 +259,7 @@ std::string LineReader::readExpectedResult() {
     return t.text;
 }
 
-std::string LineReader::readCommandText() {
+RunCommand LineReader::readCommand() {
     std::string text;
     std::vector<int> starts;  // The column in `text` at which each word of the command starts.
     const std::size_t first = m_at;
@@ -271,7 +271,7 @@ std::string LineReader::readCommandText() {
     }
     if (starts.empty()) {
         failAtNextToken("expected a command");
-        return text;
+        return {text};
     }
     const auto parsed = command::parse(text, m_names);
     if (!parsed) {
@@ -285,7 +285,9 @@ std::string LineReader::readCommandText() {
         expectSupported(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), first);
         m_hasAddedServer = std::holds_alternative<command::AddServer>(*parsed);
     }
-    return text;
+
+    const auto* open = parsed ? std::get_if<command::OpenClientConnection>(&*parsed) : nullptr;
+    return {.text = text, .openedConnection = open ? open->connection : ConnectionId{}};
 }
 
 bool LineReader::hasKey(const Token& t, std::string_view key) {

@@ -36,7 +36,7 @@ public:
 
     /// Accepts nodes that the ensemble does not start with.
     void allowAnyNode() { m_allowsAnyNode = true; }
-    /// Whether readCommandText() has read an add-server command.
+    /// Whether readCommand() has read an add-server command.
     bool hasAddedServer() const { return m_hasAddedServer; }
 
     /// Adds `bytes` to expansionBytes(). If that would exceed MaxExpansionBytes, reports an error at token `at` and
@@ -82,7 +82,7 @@ public:
     std::string readExpectedResult();
     /// Validates the rest of the line as a command and returns it. Bound names are left unresolved, because their nodes
     /// are known only at run time.
-    std::string readCommandText();
+    RunCommand readCommand();
     /// Reports an error at `word` if the protocol does not support that keyword. For KEY=VALUE, only the key is
     /// checked.
     void expectSupported(command::KeywordKind kind, const command::Token& word);

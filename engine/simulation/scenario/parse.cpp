@@ -128,7 +128,8 @@ private:
         if (verb.text == "on") return on(in);
         if (verb.text == "repeat") {
             const auto times = static_cast<int>(in.readNumber("a repeat count", 1, MaxRepeats));
-            RunCommand repeated{in.readCommandText(), times};
+            RunCommand repeated = in.readCommand();
+            repeated.repeatCount = times;
             in.tryAddExpansionBytes(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
             return add(in, std::move(repeated));
         }
@@ -138,7 +139,7 @@ private:
     /// Reads a command whose first token has already been consumed.
     void addCommand(LineReader& in) {
         in.unreadToken();
-        add(in, RunCommand{in.readCommandText(), 1});
+        add(in, in.readCommand());
     }
 
     /// Reads a choice inside an `ask` block, or an option at the start of a `task` block. Returns false for any other

@@ -32,6 +32,8 @@ struct DelayStep {
 struct RunCommand {
     std::string text;     ///< The command as written. Bound names are not resolved yet.
     int repeatCount = 1;  ///< Set by `repeat N COMMAND`. All repetitions run at the same instant.
+    /// The connection that the command opens, if any. It spares the GUI parsing a long saved run again.
+    ConnectionId openedConnection = {};
     bool operator==(const RunCommand&) const = default;
 };
 /// Processes simulator events. `step N` processes the next N events, whenever they are due. `settle` calls
