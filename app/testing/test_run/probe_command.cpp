@@ -71,8 +71,9 @@ Result<bool> ProbeCommand::pollSuccess(bool isFinal) {
         m_isFinalAttempt = isFinal;
     }
 
-    Result<bool> hasExited = pollExit();
-    if (!hasExited || !*hasExited) return hasExited;
+    const Result<bool> hasExited = pollExit();
+    QS_TRY(hasExited);
+    if (!*hasExited) return false;
 
     m_nextAttempt.setRemainingTime(RetryDelayMs);
     if (m_failure && m_isFinalAttempt) return Error{{}, fmt::format("the --{} command failed", toString(m_probe))};
@@ -83,11 +84,14 @@ void ProbeCommand::runToEnd() {
     constexpr int TimeoutMs = 60'000;
     constexpr int PollIntervalMs = 5;
     m_attempt.reset();
-    m_failure = QString();  // A command that cannot start or does not exit has failed.
+    m_failure = QString();  // A failure without output, which remains if the command cannot start or does not exit.
 
     for (const QDeadlineTimer deadline(TimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
         const Result<bool> hasExited = pollExit();
-        if (!hasExited || *hasExited || process::QuitSignals::lastSignalNumber() != 0) break;
+        const bool isRunning = hasExited.ok() && !*hasExited;
+        const bool isInterrupted = process::QuitSignals::lastSignalNumber() != 0;
+        if (!isRunning || isInterrupted) break;
+
         QCoreApplication::processEvents();
     }
     m_attempt.reset();

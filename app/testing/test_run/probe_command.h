@@ -29,7 +29,8 @@ public:
     /// See process::environmentWith() for `variables`.
     ProbeCommand(Probe probe, QString command, std::map<std::string, QString> variables);
 
-    /// Call this repeatedly. It runs the command, and returns true once that has exited.
+    /// Call this repeatedly. It runs the command, and returns true once that has exited. Returns an error if the
+    /// command cannot start.
     Result<bool> pollExit();
     /// Call this repeatedly. It runs the command until that succeeds, and then returns true once. If `isFinal` is set,
     /// the program has exited, so the first failure is an error.
