@@ -15134,6 +15134,10 @@ token (czxid) %4</source>
         <source>A write in %1 takes %2 with %3, and %4 with %5.</source>
         <translation>在%1写入一次，%3 需要 %2，%5 需要 %4。</translation>
     </message>
+    <message>
+        <source>a list of at most 256 nodes</source>
+        <translation>最多包含 256 个节点的列表</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>

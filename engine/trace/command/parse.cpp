@@ -98,6 +98,9 @@ std::vector<NodeSelector> Parser::set(std::string_view list, const Token& token)
         const auto comma = list.find(',');
         out.push_back(selector(list.substr(0, comma), token));
         if (comma == std::string_view::npos) break;
+
+        // A selector is much larger than its text, and the tables of a trace keep it.
+        if (out.size() > NodeId::Max) fail(token, Phrase::ExpectShorterNodeList);
         list.remove_prefix(comma + 1);
     }
     return out;

@@ -1,6 +1,7 @@
 #include "engine/trace/record/tables.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/batch.h"
@@ -16,7 +17,7 @@ constexpr std::uint32_t EvictionBatchSize = 4'096;
 }  // namespace
 
 void TextEntry::parseCommand() {
-    if (command) return;
+    if (std::exchange(isParsed, true)) return;
 
     if (auto parsed = command::parse(text.english))
         command = std::make_shared<const command::Command>(std::move(parsed).value());
@@ -42,7 +43,9 @@ void Tables::parseCommands(std::span<const Record> records) {
         if (const auto* issued = as<CommandIssued>(record)) text = issued->text;
         if (const auto* changed = as<SitesChanged>(record)) text = changed->command;
 
-        if (text.index > m_evictedTextCount) m_texts.modify(text.index - m_evictedTextCount - 1).parseCommand();
+        // modify() would copy entries that are shared with a checkpoint.
+        if (text.index > m_evictedTextCount && !entry(text).isParsed)
+            m_texts.modify(text.index - m_evictedTextCount - 1).parseCommand();
     }
 }
 

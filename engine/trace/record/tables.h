@@ -36,11 +36,12 @@ using TreePtr = std::shared_ptr<const tree::Tree>;
 using CommandPtr = std::shared_ptr<const command::Command>;
 
 struct TextEntry {
-    /// Sets `command` unless it is set already, or the text is not a valid command.
+    /// Sets `command` if the text is a valid command. Only the first call parses the text.
     void parseCommand();
 
     Text text;
     CommandPtr command = nullptr;  ///< Set only if a record refers to the text as a command.
+    bool isParsed = false;
 };
 
 /// A transaction and its predecessor in the log of the leader that proposed it.

@@ -75,7 +75,7 @@ void TraceWindow::readTables(Batch& out) {
         const TextRef next{static_cast<std::uint32_t>(m_texts.size() + 1)};
         if (!m_texts.try_emplace(text.ref.index, next).second) continue;
         out.texts.push_back(text.entry.text);
-        // The parsed form of a command is at most as large as its text.
+        // The parsed form of a command is about as large as its text.
         m_estimatedBytes += (BytesPerText + text.entry.text.english.size()) * (text.entry.command ? 2 : 1);
     }
     for (; m_read.txns < tables.txns().size(); ++m_read.txns) {
