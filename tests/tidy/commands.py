@@ -13,24 +13,27 @@ import sources
 
 READERS = re.compile(r"engine/trace/command/|engine/simulation/scenario/(parse|line_reader)\.|"
                      r"app/gui/views/events/(command_console|completion)\.")
-SEARCH = r"(?:starts_?[wW]ith|ends_?[wW]ith|r?find|contains|indexOf|section|split|substr|compare|replace|remove)"
+SEARCH = r"(?:starts_?[wW]ith|ends_?[wW]ith|r?find|contains|\w*[iI]ndexOf|section|split|substr|compare|replace|remove)"
+CUT = r"(?:%s|left|mid|right|chop)" % SEARCH
 LITERAL = r'\s*(?:\w+\()?u?" ?'
-REPARSE = re.compile(r"\b(?:CommandIssued|issued)\b(?:(?!^ {0,4}\}$).)*?command::parse\(", re.DOTALL | re.MULTILINE)
+CONNECTION_VERBS = "(?:open|send|close)"
+REPARSE = re.compile(r"\b(?:CommandIssued|issued)\b(?:(?!^ {0,4}\}$).)*?command::parse\("
+                     r"|command::parse\([^;]*\btext\(", re.DOTALL | re.MULTILINE)
 FORMATTED = re.compile(r"(?:(?:command::format\w*|[cC]ommandText|requestPreviewText)\(|\btext\([^;)]*(?:ommand|issued))"
-                       r"[^;]*?\)\s*\.%s\(" % SEARCH)
+                       r"[^;]*?\)\s*\.%s\(" % CUT)
 
 
 def keywords(root):
     """Returns the first words of all commands."""
     parser = sources.read(root, "engine/trace/command/parse.cpp")
     faults = sources.read(root, "engine/base/faults.def")
-    return set(re.findall(r'\bword == "([\w-]+)"', parser) + re.findall(r'keyword = "([\w-]+)', faults))
+    return set(re.findall(r'\bword == "([\w-]+)"', parser) + re.findall(r'[kK]eyword = "([\w-]+)', faults))
 
 
 def check(root):
     keyword = "(?:%s)" % "|".join(sorted(keywords(root)))
     rules = {
-        re.compile(r'\.%s\(%s%s[ "]|[=!]=%s%s ' % (SEARCH, LITERAL, keyword, LITERAL, keyword)):
+        re.compile(r'(?:\.|->)%s\(%s(?:%s|(?<= )%s)[ "]|[=!]=%s%s ' % (SEARCH, LITERAL, keyword, CONNECTION_VERBS, LITERAL, keyword)):
             "test the type of the command instead of its text",
         REPARSE: "use commandOf() instead of parsing the command again",
         FORMATTED: "format the part that you need instead of cutting it out of a command",

@@ -208,11 +208,12 @@ class Terms(Tree):
 class Commands(Tree):
     def findings(self, text, path="app/model/a.cpp"):
         return commands.check(self.tree(**{"engine/trace/command/parse.cpp": 'word == "client" || word == "kill"',
-                                           "engine/base/faults.def": '.keyword = "cut client"', path: text}))
+                                           "engine/base/faults.def": '.keyword = "cut client", .clearKeyword = "thaw"', path: text}))
 
     def test_search_for_keyword(self):
         for code in ('text.starts_with("client ")', 'line.startsWith(u"cut ")', 'line.find("kill") != npos',
-                     'line.contains(QLatin1String(" kill "))', 'line == "kill 1"'):
+                     'line.contains(QLatin1String(" kill "))', 'line == "kill 1"', 'text->starts_with("thaw ")',
+                     'text.ends_with(" close")'):
             self.assert_one_finding(self.findings("\n" + code), "app/model/a.cpp:2: test the type")
             self.assertEqual(self.findings(code, "app/gui/views/events/command_console.cpp"), [])
         self.assertEqual(self.findings('key.starts_with("clientPort");  // not text.starts_with("client ")'), [])
@@ -221,6 +222,7 @@ class Commands(Tree):
         reads = "void a() {\n    const auto* issued = as<CommandIssued>(r);\n"
         parses = "    command::parse(text);\n}\n"
         self.assert_one_finding(self.findings(reads + parses), "app/model/a.cpp:3: use commandOf()")
+        self.assert_one_finding(self.findings("command::parse(tables.text(e.text));"), "use commandOf()")
         self.assertEqual(self.findings(reads + "}\nvoid b() {\n" + parses), [])
 
     def test_part_of_formatted_command(self):

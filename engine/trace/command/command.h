@@ -469,6 +469,7 @@ Result<Command> parse(std::string_view text, const NodeBindings& bindings = {});
 std::string format(const Command& command);
 /// Like format(), but replaces a password with its hash. Use this for traces, logs and files.
 std::string formatRedacted(const Command& command);
+std::string_view verbKeyword(ClientVerb verb);  ///< Such as "create" or "ls".
 /// Returns the text of a request without its client, such as `set /hello "c"`.
 std::string formatOperation(const ClientRequest& request);
 /// Returns the arguments of the `sites` command that defines the sites, such as "east=1,2 west=3 east<->west=70ms".

@@ -1,5 +1,5 @@
-#include "engine/base/enum_names.h"
 #include "engine/base/format.h"
+#include "engine/base/enum_names.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/keywords.h"
@@ -37,12 +37,6 @@ std::string nameText(const NameClient& c) {
     std::string out = fmt::format("name conn {} {}", c.connection.value, c.name);
     if (c.processId != 0) out += fmt::format(" process {} {}", c.processId, quoteIfNeeded(c.program));
     return out;
-}
-
-std::string_view verbKeyword(ClientVerb verb) {
-    for (const auto& [text, known] : ClientVerbKeywords)
-        if (known == verb) return text;
-    return "?";
 }
 
 /// Formats a path. A path that ends in a semicolon is quoted, because an unquoted semicolon separates the operations of
@@ -278,6 +272,12 @@ std::string formatSites(const Sites& sites) {
                                formatDuration(sites.roundTrip(first, second)));
     }
     return out;
+}
+
+std::string_view verbKeyword(ClientVerb verb) {
+    for (const auto& [text, known] : ClientVerbKeywords)
+        if (known == verb) return text;
+    return "?";
 }
 
 std::string formatOperation(const ClientRequest& request) {

@@ -281,7 +281,7 @@ std::optional<ClientMessage> messageInFlight(const model::PlacedClient& client, 
 
         // A client without a session sends its request once the response to its connect request has arrived.
         const ClientMessage connectResponse{out.kind, {}, client.connectedSince};
-        out = {ClientMessage::Kind::Request, requestText(*last, false).section(u' ', 0, 0).toUpper(),
+        out = {ClientMessage::Kind::Request, toQString(command::verbKeyword(last->request.verb)).toUpper(),
                std::max(last->requestedAt, connectResponse.arrivesAt())};
     } else if (!client.hasResponseInFlight) {
         return {};

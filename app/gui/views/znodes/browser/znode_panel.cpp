@@ -662,7 +662,8 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
         return emit statusMessage(format.arg(toQString(path), reason));
     }
     constexpr qsizetype MaxOperationLength = 108;
-    const QString what = toQString(command::formatOperation(response.request)).left(MaxOperationLength);
+    QString what = toQString(command::formatOperation(response.request));
+    what.truncate(MaxOperationLength);
     emit statusMessage(refused ? tr("%1 failed: %2").arg(what, reason)
                                : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
