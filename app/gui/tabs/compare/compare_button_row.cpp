@@ -9,19 +9,6 @@ namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// Returns why no fault can be injected now, or an empty string.
-QString faultsDisabledReason(const ComparisonState* state) {
-    if (!state) return CompareButtonRow::tr("The systems are starting.");
-    if (state->isViewingHistory()) return CompareButtonRow::tr("You are viewing history. Click \"Go to live\" first.");
-    if (state->isFinished)
-        return CompareButtonRow::tr("The comparison has finished. Click \"Start over\" to run a new one.");
-    return {};
-}
-
-}  // namespace
-
 CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* parent)
     : ButtonRow(parent),
       m_workloadText(
@@ -46,26 +33,32 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
     refresh(nullptr);
 }
 
-bool CompareButtonRow::canInjectFaults() const {
-    return m_partition->isEnabled();
+QString CompareButtonRow::faultsDisabledReason(const ComparisonState* state) {
+    if (!state) return tr("The systems are starting.");
+    if (state->isViewingHistory()) return tr("You are viewing history. Click \"Go to live\" first.");
+    if (state->isFinished) return tr("The comparison has finished. Click \"Start over\" to run a new one.");
+    return {};
 }
 
-/// Highlights the button for the suggested next step.
 void CompareButtonRow::refresh(const ComparisonState* state) {
     const bool isFinished = state && state->isFinished;
+    // A fault that is only scheduled counts too, because Heal cancels it.
     const bool hasFaults = state && (!state->faults.isEmpty() || !state->nextCommandTime().isNever());
     const QString disabledReason = faultsDisabledReason(state);
+    const bool hasNothingToHeal = disabledReason.isEmpty() && !hasFaults;
 
     setStatusText(state && state->activePartition() ? tr("Partitions are inevitable. You choose the trade-off.")
                                                     : m_workloadText);
 
+    // Once the systems have started, the user can always start over.
     setButtonState(*m_start, state ? QString() : disabledReason,
                    tr("Start both systems from scratch with the same workload"));
     setButtonState(*m_partition, disabledReason,
                    tr("Partition both systems in the same way. Click the arrow for other faults."));
-    setButtonState(*m_heal, !disabledReason.isEmpty() || hasFaults ? disabledReason : tr("There are no active faults."),
+    setButtonState(*m_heal, hasNothingToHeal ? tr("There are no active faults.") : disabledReason,
                    tr("Clear all faults in both systems"));
 
+    // Highlight the button for the suggested next step.
     m_start->setPrimary(isFinished);
     m_partition->setPrimary(!isFinished && !hasFaults);
     m_heal->setPrimary(!isFinished && hasFaults);

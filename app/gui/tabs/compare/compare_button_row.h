@@ -13,8 +13,8 @@ public:
 
     /// Updates the buttons and the status text. `state` is null while the systems are starting.
     void refresh(const ComparisonState* state);
-    /// Returns true if the state that was last passed to refresh() allows fault injection.
-    bool canInjectFaults() const;
+    /// Returns why no fault can be injected or healed in `state`, or an empty string. `state` may be null.
+    static QString faultsDisabledReason(const ComparisonState* state);
 
 signals:
     void startRequested();

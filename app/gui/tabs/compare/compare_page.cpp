@@ -7,7 +7,6 @@
 #include <QShortcut>
 #include <algorithm>
 #include <set>
-#include <span>
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
@@ -56,7 +55,7 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
     compare::SystemPlan store = zab;
     store.config.protocol = Protocol::Eventual;
     compare::SystemPlan leaderless = store;
-    leaderless.config.eventualSettings.rules = {2, 2};
+    leaderless.config.eventualSettings.rules = {.readQuorum = 2, .writeQuorum = 2};
     compare::SystemPlan siblings = store;
     siblings.config.eventualSettings.rules.keepsSiblings = true;
 
@@ -76,6 +75,27 @@ std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidg
     return out;
 }
 
+/// Returns the past times at which the workload started, or at which the faults or a system's availability changed.
+std::set<VirtualTime> momentsOf(const ComparisonState& live) {
+    std::set<VirtualTime> moments{live.plan.workload.startTime};
+    for (const FaultPeriod& fault : live.faultHistory)
+        moments.insert({fault.startTime, fault.endTime});
+
+    // A phase that begins with a fault is measured a little later, but is the same moment.
+    constexpr VirtualTime MinGap = VirtualTime::ofMs(500);
+    for (const SystemState& system : live.systems) {
+        for (const AvailabilitySpan& phase : system.availabilityHistory) {
+            const auto isNear = [&](VirtualTime moment) {
+                return moment >= phase.startTime - MinGap && moment <= phase.startTime + MinGap;
+            };
+            if (std::ranges::none_of(moments, isNear)) moments.insert(phase.startTime);
+        }
+    }
+
+    moments.erase(moments.lower_bound(live.liveTime), moments.end());
+    return moments;
+}
+
 }  // namespace
 
 ComparePage::ComparePage(ComparisonSession& session, model::LiveStatus& live, QWidget* parent)
@@ -88,7 +108,7 @@ ComparePage::ComparePage(ComparisonSession& session, model::LiveStatus& live, QW
       // Created before the buttons so that the panes come first in the tab order.
       m_panes(createPanes(session.thread.plan(), this)),
       m_conclusion(ui::named(new ui::ElidedLabel(this), u"compareConclusion"_s)),
-      m_caption(new ui::CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
+      m_caption(new ui::CaptionBar({.explain = m_why, .goLive = m_goLive}, this)),
       m_row(new CompareButtonRow(session.thread.plan().workload, this)),
       m_playback(new ui::PlaybackControls(u"compare"_s, m_pause, this)),
       m_timeline(new CompareTimeline(this)),
@@ -106,7 +126,7 @@ ComparePage::ComparePage(ComparisonSession& session, model::LiveStatus& live, QW
         ->setSpacing(0);
 
     connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::startOver);
-    connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
+    connect(m_row, &CompareButtonRow::presetRequested, this, &ComparePage::injectPreset);
     connect(m_row, &CompareButtonRow::healRequested, this, &ComparePage::heal);
     connect(m_timeline, &CompareTimeline::seekRequested, this, [this](VirtualTime moment) { showHistory({moment}); });
     for (std::size_t i = 0; i < m_panes.size(); ++i)
@@ -174,17 +194,18 @@ void ComparePage::setUpActions() {
     m_why->setToolTip(tr("Show the reads and writes behind the metrics, including anomalies and lost writes"));
     m_goLive->setToolTip(tr("Return to the live state"));
 
-    connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_session.isPaused); });
+    connect(m_pause, &QAction::triggered, this,
+            [this] { setRunState(m_session.isPaused() ? RunState::Running : RunState::PausedByUser); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
     connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
-    new QShortcut(Qt::Key_PageDown, this, [this] { goToMoment(true); });
-    new QShortcut(Qt::Key_PageUp, this, [this] { goToMoment(false); });
+    new QShortcut(Qt::Key_PageDown, this, [this] { goToNextMoment(); });
+    new QShortcut(Qt::Key_PageUp, this, [this] { goToPreviousMoment(); });
 }
 
 void ComparePage::execute(const QStringList& commands) {
     std::vector<compare::TimedCommand> timedCommands;
     for (const QString& each : commands)
-        timedCommands.push_back({{}, each.toStdString()});
+        timedCommands.push_back({.scheduledTime = {}, .command = each.toStdString()});
 
     goLive();
     m_session.thread.execute(timedCommands);
@@ -226,20 +247,26 @@ std::vector<ComparePage::PresenterShortcut> ComparePage::presenterShortcuts() {
     return {
         {Qt::Key_S, tr("start over"), [](ComparePage& page) { page.startOver(); }},
         {Qt::Key_Period, tr("pause or resume (also Space)"), [](ComparePage& page) { page.m_pause->trigger(); }},
-        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.injectFault(FaultPreset::LeaderInMajority); }},
+        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.injectPreset(FaultPreset::LeaderInMajority); }},
         {Qt::Key_M, tr("partition 2 | 2 | 1 (no majority)"),
-         [](ComparePage& page) { page.injectFault(FaultPreset::NoMajority); }},
+         [](ComparePage& page) { page.injectPreset(FaultPreset::NoMajority); }},
         {Qt::Key_K, tr("crash the leader node in both systems"),
-         [](ComparePage& page) { page.injectFault(u"kill"_s, true); }},
+         [](ComparePage& page) { page.applyToLeader(u"kill"_s); }},
         {Qt::Key_F, tr("freeze the leader node in both systems"),
-         [](ComparePage& page) { page.injectFault(u"freeze"_s, true); }},
-        {Qt::Key_T, tr("thaw all nodes"), [](ComparePage& page) { page.injectFault(u"thaw"_s, false); }},
-        {Qt::Key_R, tr("restart all crashed nodes"), [](ComparePage& page) { page.injectFault(u"restart"_s, false); }},
+         [](ComparePage& page) { page.applyToLeader(u"freeze"_s); }},
+        {Qt::Key_T, tr("thaw all nodes"), [](ComparePage& page) { page.applyToAllNodes(u"thaw"_s); }},
+        {Qt::Key_R, tr("restart all crashed nodes"), [](ComparePage& page) { page.applyToAllNodes(u"restart"_s); }},
         {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
 }
 
+// --- Faults --------------------------------------------------------------------------------------------------------
+
+bool ComparePage::canInjectFaults() const {
+    return CompareButtonRow::faultsDisabledReason(m_displayedState.get()).isEmpty();
+}
+
 void ComparePage::heal() {
-    if (!m_row->canInjectFaults()) return;
+    if (!canInjectFaults()) return;
 
     QStringList recoveryCommands;
     // Cancels faults that are scheduled but not yet active.
@@ -248,23 +275,27 @@ void ComparePage::heal() {
     execute(recoveryCommands);
 }
 
-void ComparePage::injectFault(FaultPreset preset) {
-    if (m_row->canInjectFaults()) m_session.thread.execute(faultPresetCommands(preset, *m_displayedState));
+void ComparePage::injectPreset(FaultPreset preset) {
+    if (canInjectFaults()) m_session.thread.execute(faultPresetCommands(preset, *m_displayedState));
 }
 
-void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
-    if (m_row->canInjectFaults())
-        execute({verb + u' ' + (leaderOnly ? QString::number(leaderFaultTarget(*m_displayedState).value) : u"all"_s)});
+void ComparePage::applyToLeader(const QString& verb) {
+    if (canInjectFaults()) execute({verb + u' ' + QString::number(leaderFaultTarget(*m_displayedState).value)});
 }
+
+void ComparePage::applyToAllNodes(const QString& verb) {
+    if (canInjectFaults()) execute({verb + u" all"_s});
+}
+
+// --- Pausing and history -------------------------------------------------------------------------------------------
 
 void ComparePage::startOver() {
     m_session.thread.restart();
-    setPaused(false);
+    setRunState(RunState::Running);
 }
 
-void ComparePage::setPaused(bool paused) {
-    m_session.isPaused = paused;
-    m_session.isPausedForHistory = false;
+void ComparePage::setRunState(RunState state) {
+    m_session.runState = state;
     m_eventAt = VirtualTime::never();
     updateRunning();
 }
@@ -272,49 +303,34 @@ void ComparePage::setPaused(bool paused) {
 void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
     if (!m_displayedState || moment.time >= m_displayedState->liveTime) return;
 
-    const bool wasRunning = !m_session.isPaused || m_session.isPausedForHistory;
-    setPaused(true);
-    m_session.isPausedForHistory = wasRunning;
-
+    setRunState(m_session.isPaused() ? m_session.runState : RunState::PausedForHistory);
     m_eventAt = moment.time;
     m_event = event;
     m_session.thread.requestState(moment);
 }
 
-void ComparePage::goToMoment(bool isForward) {
+void ComparePage::goToNextMoment() {
     if (!m_liveState) return;
 
-    std::set<VirtualTime> moments{m_liveState->plan.workload.startTime};
-    for (const FaultPeriod& fault : m_liveState->faultHistory)
-        moments.insert({fault.startTime, fault.endTime});
+    const std::set<VirtualTime> moments = momentsOf(*m_liveState);
+    const auto next = moments.upper_bound(m_eventAt);
+    if (next == moments.end()) return goLive();
+    showHistory({*next});
+}
 
-    // A phase that begins with a fault is measured a little later, but is the same moment.
-    constexpr VirtualTime MinGap = VirtualTime::ofMs(500);
-    for (const SystemState& system : m_liveState->systems) {
-        for (const AvailabilitySpan& phase : system.availabilityHistory) {
-            const bool isSeparate =
-                moments.lower_bound(phase.startTime - MinGap) == moments.upper_bound(phase.startTime + MinGap);
-            if (isSeparate) moments.insert(phase.startTime);
-        }
-    }
-    moments.erase(moments.lower_bound(m_liveState->liveTime), moments.end());
+void ComparePage::goToPreviousMoment() {
+    if (!m_liveState) return;
 
-    if (isForward) {
-        const auto next = moments.upper_bound(m_eventAt);
-        if (next == moments.end()) {
-            goLive();
-        } else {
-            showHistory({*next});
-        }
-    } else if (const auto current = moments.lower_bound(m_eventAt); current != moments.begin()) {
-        showHistory({*std::prev(current)});
-    }
+    // While the page is live, m_eventAt is later than every moment.
+    const std::set<VirtualTime> moments = momentsOf(*m_liveState);
+    const auto current = moments.lower_bound(m_eventAt);
+    if (current != moments.begin()) showHistory({*std::prev(current)});
 }
 
 void ComparePage::goLive() {
     m_eventAt = VirtualTime::never();
     m_session.thread.requestState({});
-    if (m_session.isPausedForHistory) setPaused(false);
+    if (m_session.runState == RunState::PausedForHistory) setRunState(RunState::Running);
 }
 
 void ComparePage::showWhyMenu() {
@@ -334,16 +350,15 @@ void ComparePage::showWhyMenu() {
 
         if (!system.lostWrites.empty())
             views::addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
-        const std::span newest =
-            std::span(system.lostWrites).last(std::min(system.lostWrites.size(), MaxListedLostWrites));
-        const compare::LostWrite* example = exampleLostWrite(system, *m_liveState);
-        const auto addLost = [&add](const compare::LostWrite& lost) {
-            add(lostWriteText(lost), {std::max(lost.lostAt, lost.write.completedAt), lost.write.key});
-        };
-        // Always list the lost write that the caption cites.
-        if (example && example < newest.data()) addLost(*example);
-        for (const compare::LostWrite& lost : newest)
-            addLost(lost);
+
+        // List the newest lost writes, and always the one that the caption cites.
+        const compare::LostWrite* cited = exampleLostWrite(system, *m_liveState);
+        for (std::size_t i = 0; i < system.lostWrites.size(); ++i) {
+            const compare::LostWrite& lost = system.lostWrites[i];
+            const bool isRecent = system.lostWrites.size() - i <= MaxListedLostWrites;
+            if (isRecent || &lost == cited)
+                add(lostWriteText(lost), {std::max(lost.lostAt, lost.write.completedAt), lost.write.key});
+        }
     }
 
     const QSize size = menu->sizeHint();
@@ -358,8 +373,10 @@ bool ComparePage::warnIfBusy() {
     return true;
 }
 
+// --- Showing the state ---------------------------------------------------------------------------------------------
+
 void ComparePage::updateRunning() {
-    m_session.thread.setRunning(isVisible() && !m_session.isPaused);
+    m_session.thread.setRunning(isVisible() && !m_session.isPaused());
     refresh();
 }
 
@@ -367,6 +384,7 @@ void ComparePage::pollState() {
     const ComparisonStatePtr newest = m_session.thread.latestState();
     if (!newest || newest == m_displayedState) return;
 
+    // A pane shows a newly selected system only when the first state of that system arrives.
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         if (isReplayPending(i, newest.get()) != isReplayPending(i, m_displayedState.get()))
             m_panes[i]->setSystem(newest->systems[i].plan);
@@ -383,20 +401,20 @@ void ComparePage::pollState() {
 }
 
 /// Returns true if the state still contains the pane's previous system instead of the newly selected one.
-bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* moment) const {
+bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* state) const {
     const compare::SystemPlan& chosen = m_session.thread.plan().systems[pane];
-    return moment && compare::format(moment->systems[pane].plan) != compare::format(chosen);
+    return state && compare::format(state->systems[pane].plan) != compare::format(chosen);
 }
 
 /// Updates everything that depends on the displayed state or on whether the simulation is running.
 void ComparePage::refresh() {
     m_row->refresh(m_displayedState.get());
-    if (m_timeBar->isHidden() && m_session.isPaused) m_row->setStatusText(tr("Paused. Press Space to resume."));
+    if (m_timeBar->isHidden() && m_session.isPaused()) m_row->setStatusText(tr("Paused. Press Space to resume."));
 
     const auto hasEvidence = [](const SystemState& system) {
         return !system.counterexample.empty() || !system.lostWrites.empty();
     };
-    m_pause->setState(m_session.isPaused ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
+    m_pause->setState(m_session.isPaused() ? ui::PauseAction::State::Paused : ui::PauseAction::State::Running);
     m_pause->setEnabled(isVisible() && m_displayedState && !m_displayedState->isFinished);
     m_why->setEnabled(m_liveState && std::ranges::any_of(m_liveState->systems, hasEvidence));
     m_goLive->setEnabled(m_displayedState && m_displayedState->isViewingHistory());
@@ -413,8 +431,8 @@ void ComparePage::refresh() {
             {tr("Please wait."), asSentence(tr("%1 is replaying the same run", "a system name").arg(name)), {}});
     }
 
-    m_caption->setCaption(
-        comparisonCaption(*m_displayedState, m_displayedState->now == m_eventAt ? m_event : QString()));
+    const bool isAtEvent = m_displayedState->now == m_eventAt;
+    m_caption->setCaption(comparisonCaption(*m_displayedState, isAtEvent ? m_event : QString()));
     m_playback->showTime(m_displayedState->now.us);
 }
 

@@ -54,6 +54,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    using RunState = ComparisonSession::RunState;
+
     void connectPane(std::size_t system);
     /// Fills a pane's menu with the systems that the pane can show.
     void populateSystemMenu(std::size_t pane);
@@ -63,34 +65,37 @@ private:
     void setUpActions();
     void updateHeights();
     void startOver();
+    bool canInjectFaults() const;
+    /// These four functions act on all systems. They do nothing unless canInjectFaults(), for example in history.
     void heal();
-    /// Injects the preset fault into all systems. Does nothing while fault injection is disabled, for example when
-    /// viewing history.
-    void injectFault(FaultPreset preset);
-    /// Applies the fault command `verb` to the leader, or to all nodes if `leaderOnly` is false.
-    void injectFault(const QString& verb, bool leaderOnly);
-    void setPaused(bool paused);
+    void injectPreset(FaultPreset preset);
+    /// `verb` is the first word of a command, such as "kill".
+    void applyToLeader(const QString& verb);
+    void applyToAllNodes(const QString& verb);
+    /// Also forgets the event that the user jumped to.
+    void setRunState(RunState state);
     /// Starts or pauses the simulation. The simulation runs only if the page is visible and the user has not paused.
     void updateRunning();
     /// Pauses and shows an earlier point in the run. `event` optionally describes what happened at that point.
     void showHistory(const HistoryCursor& moment, const QString& event = {});
     /// Leaves the history view and shows the live state. Resumes the simulation if it was paused only to view history.
     void goLive();
-    /// Goes to the next or previous change of the faults or of the availability. The live state follows the last one.
-    void goToMoment(bool isForward);
+    /// A moment is a change of the faults or of the availability. The live state follows the last one.
+    void goToNextMoment();
+    void goToPreviousMoment();
     /// Shows the "Why?" menu, which lists the operations that demonstrate each system's consistency anomalies and lost
     /// writes.
     void showWhyMenu();
     /// Executes the commands on all systems immediately.
     void execute(const QStringList& commands);
     bool warnIfBusy();
-    bool isReplayPending(std::size_t pane, const ComparisonState* moment) const;
+    bool isReplayPending(std::size_t pane, const ComparisonState* state) const;
     void pollState();
     void refresh();
 
     model::LiveStatus& m_live;
     ComparisonSession& m_session;
-    ComparisonStatePtr m_displayedState;
+    ComparisonStatePtr m_displayedState;           ///< Null until the systems have started.
     ComparisonStatePtr m_liveState;                ///< The most recently displayed live state.
     VirtualTime m_eventAt = VirtualTime::never();  ///< The time that the user jumped to, or never() while live.
     QString m_event;  ///< Description of the event that the user jumped to, which occurred at m_eventAt.

@@ -9,12 +9,18 @@
 namespace qs::tabs {
 
 struct ComparisonSession {
+    enum class RunState {
+        Running,
+        PausedByUser,      ///< Lasts until the user resumes or starts over, even if the user views history meanwhile.
+        PausedForHistory,  ///< The user went back in time while the run was running. "Go to live" resumes it.
+    };
+
     explicit ComparisonSession(const compare::ComparisonPlan& plan) : thread(plan) {}
 
+    bool isPaused() const { return runState != RunState::Running; }
+
     ComparisonThread thread;
-    bool isPaused = false;
-    /// True if the run was paused only to view history. Clicking "Go to live" then resumes the run.
-    bool isPausedForHistory = false;
+    RunState runState = RunState::Running;
 };
 
 class DeploymentComparison;
