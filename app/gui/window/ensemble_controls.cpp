@@ -40,6 +40,11 @@ public:
     }
 };
 
+/// Only Apache's servers yield an incomplete trace, because their state is inferred from network traffic.
+bool isApache(const trace::EnsembleSettings& settings) {
+    return !settings.coverage.isComplete();
+}
+
 /// Disables a button or an action if there is a reason, which then replaces its tooltip.
 template <class Control>
 void setAvailability(Control& control, const QString& disabledReason, const QString& tip = {}) {
@@ -77,8 +82,9 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewCont
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
 
     connect(&files, &RunFiles::openCanceled, this, &EnsembleControls::showRunningChoice);
+    // A reconfiguration changes the node count, but must not undo the user's choice.
     connect(&context.run.index, &model::TraceIndex::membershipChanged, this, [this] {
-        if (!m_isSwitching && !m_applyTimer.isActive()) showRunningChoice();
+        if (!m_isSwitching && !hasPendingChoice()) showRunningChoice();
     });
     showRunningChoice();
 }
@@ -125,6 +131,8 @@ QWidget* EnsembleControls::createNodeSwitch() {
         using enum EnsembleChoice::Nodes;
         if (segment == RecordingSegment) return showRunningChoice();
         if (segment == SimulatedSegment) return choose(m_choice.withNodes(Simulated));
+
+        // Apache's servers are real processes too, so that choice stays.
         choose(m_choice.isSimulated() ? m_choice.withNodes(Processes) : m_choice);
     });
     return m_nodeSwitch;
@@ -179,7 +187,7 @@ EnsembleChoice EnsembleControls::runningChoice() const {
     EnsembleChoice out{.protocol = {settings.protocol, settings.variant}, .voterCount = members.voters.size()};
     if (traitsOf(settings.protocol).hasLeader) out.observerCount = members.observers.size();
     if (!m_info.capabilities.isInMemory) out.nodes = EnsembleChoice::Nodes::Processes;
-    if (!settings.coverage.isComplete()) out.nodes = EnsembleChoice::Nodes::ApacheProcesses;
+    if (isApache(settings)) out.nodes = EnsembleChoice::Nodes::ApacheProcesses;
     return out;
 }
 
@@ -197,6 +205,7 @@ void EnsembleControls::choose(const EnsembleChoice& choice, int delayMs) {
 }
 
 void EnsembleControls::apply() {
+    // A recording or a failed ensemble is replaced even if the choice is the same.
     const bool isRunning = !m_info.capabilities.isReadOnly && m_context.live.failureReason().isEmpty();
     if (isRunning && m_choice == runningChoice()) return showRunningChoice();
 
@@ -207,10 +216,13 @@ void EnsembleControls::apply() {
     }
 
     m_isSwitching = true;
+
+    // If both notices apply, the one about the cluster wins.
     if (m_files.hasUnsaved()) m_notice = tr("Your previous run was saved under File > Open recent.");
     if (isRunning && !m_info.clusterName.isEmpty())
         m_notice =
             tr("The cluster \"%1\" is still running. You can stop it on the Clusters tab.").arg(m_info.clusterName);
+
     if (!m_choice.isSimulated()) return emit processesRequested(m_choice);
 
     // The settings of a lesson suit only its script.
@@ -225,7 +237,7 @@ EnsembleControls::Handover EnsembleControls::handover() const {
 
     out.notice = m_notice;
     out.replaysActions = m_context.live.speedSetting().replaysActions;
-    if (m_applyTimer.isActive()) out.pendingChoice = m_choice;
+    if (hasPendingChoice()) out.pendingChoice = m_choice;
     if (const QWidget* focused = window()->focusWidget(); isAncestorOf(focused))
         out.focusedControl = focused->objectName();
     return out;
@@ -258,7 +270,8 @@ void EnsembleControls::refresh() {
     }
 
     const NodeSegment segment = m_choice.isSimulated() ? SimulatedSegment : ProcessesSegment;
-    m_nodeSwitch->setCurrentIndex(isRecording && !m_applyTimer.isActive() ? RecordingSegment : segment);
+    const bool staysRecording = isRecording && !hasPendingChoice();
+    m_nodeSwitch->setCurrentIndex(staysRecording ? RecordingSegment : segment);
     setAvailability(*m_processes, m_choice.withNodes(EnsembleChoice::Nodes::Processes).unavailableReason(),
                     tr("The nodes are server processes on this computer and run in real time."));
 }
@@ -276,13 +289,17 @@ QString EnsembleControls::protocolText() const {
         return tr("%1 without rule %2").arg(name).arg(numberOf(rules.front(), variant));
     }
 
+    // With read or write quorums, the store is no longer an AP store.
     if (traitsOf(protocol).isLeaderless() && !settings.storeRules.isAlwaysAvailable()) return tr("Leaderless store");
     return model::BranchState::nameOf(m_choice.protocol);
 }
 
 QString EnsembleControls::nodeCountText() const {
+    // If Paxos has separate proposers and learners, the stepper changes only the acceptors. Other protocols have no
+    // roles.
     const PaxosRules& roles = m_context.run.index.settings().paxosRules;
-    if (roles.proposers != roles.acceptors) return tr("%n acceptor(s)", nullptr, m_choice.voterCount);
+    const bool hasSeparateRoles = roles.proposers != roles.acceptors;
+    if (hasSeparateRoles) return tr("%n acceptor(s)", nullptr, m_choice.voterCount);
     if (m_choice.observerCount > 0) return tr("%1 + %2 nodes").arg(m_choice.voterCount).arg(m_choice.observerCount);
     return tr("%n node(s)", nullptr, m_choice.voterCount);
 }
@@ -290,7 +307,7 @@ QString EnsembleControls::nodeCountText() const {
 QString EnsembleControls::summaryText() const {
     const model::TraceIndex& index = m_context.run.index;
     QStringList paragraphs{model::presenterOf(index).statusText(index), m_info.backendSummary()};
-    if (!index.settings().coverage.isComplete())
+    if (isApache(index.settings()))
         paragraphs << tr(
             "Roles, logs and data are inferred from the servers' network traffic. Inferred "
             "events are italic in the Events panel and have a dashed border in the sequence "

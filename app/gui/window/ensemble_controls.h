@@ -1,5 +1,11 @@
 // The controls at the top right that select what is running: the protocol, the number of nodes, and whether the nodes
 // are simulated or real processes. A change replaces the run, and with it the main window and these controls.
+//
+// A change takes two steps:
+//  1. choose() shows the choice, which is then *pending* until a timer calls apply().
+//  2. apply() requests the ensemble. The controls are then *switching* until the window is replaced.
+// The user can choose again while the controls are switching, so both can be true. If the next window arrives first,
+// the Handover carries the pending choice to it. If the choice is refused or canceled, showRunningChoice() ends both.
 #pragma once
 
 #include <QToolButton>
@@ -52,6 +58,7 @@ private:
     EnsembleChoice runningChoice() const;
     void showRunningChoice();
     void choose(const EnsembleChoice& choice, int delayMs = 0);
+    bool hasPendingChoice() const { return m_applyTimer.isActive(); }
     void apply();
 
     void refresh();
@@ -64,8 +71,8 @@ private:
     RunFiles& m_files;
     EnsembleChoice m_choice;
     bool m_isSwitching = false;
-    QString m_notice;  ///< See Handover::notice.
-    std::function<QString()> m_apacheReason;
+    QString m_notice;                         ///< Tells the user of the next window where this run is. May be empty.
+    std::function<QString()> m_apacheReason;  ///< Empty unless offerApache() has been called.
     ui::SingleShotTimer m_applyTimer{this, &EnsembleControls::apply};
 
     QToolButton* m_protocol;
