@@ -18,7 +18,7 @@ import sources
 RULES = {
     r"(?<!Application::)\bexec\(|\bQEventLoop\b|\bprocessEvents\(":
         ("openDialog(), QMenu::popup() or a callback",
-         ("app/cli/", "app/common/process/", "app/testing/", "app/gui/window/export_command_linux.",
+         ("app/cli/", "app/common/process/", "app/testing/", "app/gui/window/exported_run_linux.",
           "app/cluster/daemon/latest_run.", "app/gui/window/snapshot_window.")),  # These have no outer loop.
     r"\bQMessageBox::(about|critical|information|question|warning)\b|\bQ\w+Dialog::get\w+":
         ("showWarning(), openConfirmation() or openDialog()", ()),
