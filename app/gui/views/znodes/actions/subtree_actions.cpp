@@ -39,10 +39,10 @@ QMessageBox* makeListBox(QWidget* parent, const QString& title, const QString& t
 }
 
 /// Returns one line for each difference of the copy, up to a limit that keeps the window responsive.
-QStringList differenceLines(const model::SubtreeImport& copy) {
+QStringList differenceLines(const model::SubtreeImport& subtreeImport) {
     constexpr qsizetype MaxLines = 1000;
     constexpr qsizetype MaxLineLength = 1000;
-    const auto& differences = copy.plan().differences;
+    const auto& differences = subtreeImport.plan().differences;
 
     QStringList lines;
     for (const auto& entry : differences) {
@@ -54,7 +54,7 @@ QStringList differenceLines(const model::SubtreeImport& copy) {
     if (omitted > 0)
         lines
             << SubtreeActions::tr("Not shown: %1 more. 'quorumscope znode import' lists all differences.").arg(omitted);
-    return lines + model::uncheckedLines(copy.file());
+    return lines + model::uncheckedLines(subtreeImport.file());
 }
 
 }  // namespace
@@ -189,11 +189,11 @@ void SubtreeActions::confirmOmissions(const Export& exported, const ExportHandle
     ui::openConfirmation(box);
 }
 
-void SubtreeActions::showDifferences(const model::SubtreeImport& copy) {
-    if (copy.plan().differences.empty()) return;
+void SubtreeActions::showDifferences(const model::SubtreeImport& subtreeImport) {
+    if (subtreeImport.plan().differences.empty()) return;
 
-    QMessageBox* box =
-        makeListBox(m_window, tr("Paste incomplete"), tr("The copy differs from the source."), differenceLines(copy));
+    QMessageBox* box = makeListBox(m_window, tr("Paste incomplete"), tr("The copy differs from the source."),
+                                   differenceLines(subtreeImport));
     box->addButton(QMessageBox::Ok);
     ui::openDialog(ui::named(box, u"pasteResult"_s));
 }
@@ -288,15 +288,15 @@ void SubtreeActions::pasteSubtree() {
 }
 
 void SubtreeActions::pasteAt(const std::string& target, const std::shared_ptr<const model::SubtreeFile>& subtree) {
-    const auto start = [this, target](model::SubtreeImport copy) {
+    const auto start = [this, target](model::SubtreeImport subtreeImport) {
         const QString path = toQString(target);
-        if (copy.plan().steps.empty() && copy.plan().differences.empty())
+        if (subtreeImport.plan().steps.empty() && subtreeImport.plan().differences.empty())
             return emit statusMessage(tr("Nothing was pasted, because %1 already has the same znodes.").arg(path));
 
         const QString title = tr("Pasting %1").arg(path);
         if (!checkCanStart(title)) return;
         emit aboutToCreate(target);
-        m_batch.start(title, std::make_shared<model::SubtreeImport>(std::move(copy)));
+        m_batch.start(title, std::make_shared<model::SubtreeImport>(std::move(subtreeImport)));
     };
 
     readSubtree(target, [this, target, subtree, start](const tree::Tree& tree) {

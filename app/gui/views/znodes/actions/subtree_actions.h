@@ -78,7 +78,7 @@ private:
     static Result<Export> exportOf(const tree::Tree& tree, const std::string& path, model::EnsembleAccess access);
     /// Calls `onDone` if the export is complete, or if the user accepts that it omits the unreadable znodes.
     void confirmOmissions(const Export& exported, const ExportHandler& onDone);
-    void showDifferences(const model::SubtreeImport& copy);
+    void showDifferences(const model::SubtreeImport& subtreeImport);
     void startRecursiveAcl();
     void copyData();
     void writeDataFile();

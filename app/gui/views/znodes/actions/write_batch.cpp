@@ -27,24 +27,31 @@ void WriteBatch::start(const QString& title, std::vector<command::ClientRequest>
     if (isRunning() || requests.empty()) return;
 
     m_title = abbreviated(title, MaxTitleLength);
-    m_requests = std::move(requests);
-    sendNext();
+    m_source = RequestList{std::move(requests)};
+    continueList();
 }
 
-void WriteBatch::start(const QString& title, std::shared_ptr<model::SubtreeImport> copy) {
+void WriteBatch::start(const QString& title, ImportPtr subtreeImport) {
     if (isRunning()) return;
 
     m_title = abbreviated(title, MaxTitleLength);
-    m_import = std::move(copy);
+    m_source = std::move(subtreeImport);
     continueImport();
 }
 
+model::SubtreeImport* WriteBatch::runningImport() const {
+    const auto* running = std::get_if<ImportPtr>(&m_source);
+    return running ? running->get() : nullptr;
+}
+
 int WriteBatch::completedCount() const {
-    return m_import ? static_cast<int>(m_import->completedStepCount()) : static_cast<int>(m_next) - 1;
+    if (const auto* list = std::get_if<RequestList>(&m_source)) return list->sentCount - 1;
+    return static_cast<int>(runningImport()->completedStepCount());
 }
 
 int WriteBatch::totalCount() const {
-    return static_cast<int>(m_import ? m_import->plan().steps.size() : m_requests.size());
+    if (const auto* list = std::get_if<RequestList>(&m_source)) return static_cast<int>(list->requests.size());
+    return static_cast<int>(runningImport()->plan().steps.size());
 }
 
 QString WriteBatch::appendRemainingWork(const QString& unsaved) const {
@@ -60,26 +67,32 @@ void WriteBatch::send(const command::ClientRequest& request, const client::Reque
     emit changed();
 }
 
-void WriteBatch::sendNext() {
-    const command::ClientRequest& request = m_requests[m_next++];
+void WriteBatch::continueList() {
+    auto& list = std::get<RequestList>(m_source);
+    if (list.sentCount == totalCount()) return finish(Outcome::Completed, tr("%1: done.").arg(m_title));
+
+    const command::ClientRequest& request = list.requests[static_cast<std::size_t>(list.sentCount++)];
     send(request, client::requestOf(request));
 }
 
 void WriteBatch::continueImport() {
-    if (const auto request = m_import->nextRequest()) return send(model::commandOf(*request), *request);
+    if (const auto request = runningImport()->nextRequest()) return send(model::commandOf(*request), *request);
 
-    std::shared_ptr<model::SubtreeImport> copy = std::exchange(m_import, nullptr);
-    const auto count = static_cast<int>(copy->plan().differences.size());
+    // Take the import, because importEnded() needs it after finish() has dropped the source.
+    ImportPtr ended = std::move(std::get<ImportPtr>(m_source));
+    const auto count = static_cast<int>(ended->plan().differences.size());
     const QString message =
         count == 0 ? tr("%1: done.") : tr("%1: the copy has %n difference(s) from the source.", nullptr, count);
-    stop(!copy->wasStopped(), message.arg(m_title));
-    emit importEnded(*copy);
-    destroyAsync(std::move(copy));
+    finish(ended->wasStopped() ? Outcome::Stopped : Outcome::Completed, message.arg(m_title));
+
+    emit importEnded(*ended);
+    destroyAsync(std::move(ended));
 }
 
 bool WriteBatch::isWaitingFor(const command::ClientRequest& request) const {
     if (!isRunning() || !model::isGuiClient(request.client)) return false;
 
+    // The GUI's client fills in its own name, so the name is not compared.
     command::ClientRequest awaited = m_awaited;
     awaited.client = request.client;
     return request == awaited;
@@ -88,52 +101,51 @@ bool WriteBatch::isWaitingFor(const command::ClientRequest& request) const {
 void WriteBatch::handleRejection(const command::ClientRequest& request, const QString& cause) {
     if (!isWaitingFor(request)) return;
 
-    if (m_import) {
-        m_import->handleResult(client::OperationTimeout);  // The request was never sent.
+    if (runningImport()) {
+        runningImport()->handleResult(client::OperationTimeout);  // The request was never sent.
         return continueImport();
     }
 
     const QString reason = request.path.empty() ? cause : tr("%1: %2").arg(abbreviated(toQString(request.path)), cause);
-    stop(false, tr("%1: step %2 of %3 failed (%4).")
-                    .arg(m_title, QString::number(m_next), QString::number(m_requests.size()), reason));
+    finish(Outcome::Stopped,
+           tr("%1: step %2 of %3 failed (%4).")
+               .arg(m_title, QString::number(completedCount() + 1), QString::number(totalCount()), reason));
 }
 
 void WriteBatch::handleResponse(const analysis::RequestOutcome& response) {
     if (!isWaitingFor(response.request)) return;
 
-    if (m_import) {
-        m_import->handleResult(response.isOutcomeKnown ? response.error : client::ConnectionLoss);
-        continueImport();
-    } else if (!response.isOutcomeKnown) {
-        stop(false, tr("%1: connection lost. The outcome of step %2 of %3 is unknown.")
-                        .arg(m_title, QString::number(m_next), QString::number(m_requests.size())));
-    } else if (response.error != tree::ErrorCode::Ok) {
-        handleRejection(response.request, model::errorReasonText(response.error));
-    } else if (m_next == m_requests.size()) {
-        stop(true, tr("%1: done.").arg(m_title));
-    } else {
-        sendNext();
+    if (runningImport()) {
+        runningImport()->handleResult(response.isOutcomeKnown ? response.error : client::ConnectionLoss);
+        return continueImport();
     }
+
+    if (!response.isOutcomeKnown)
+        return finish(Outcome::Stopped,
+                      tr("%1: connection lost. The outcome of step %2 of %3 is unknown.")
+                          .arg(m_title, QString::number(completedCount() + 1), QString::number(totalCount())));
+    if (response.error != tree::ErrorCode::Ok)
+        return handleRejection(response.request, model::errorReasonText(response.error));
+    continueList();
 }
 
 void WriteBatch::cancel() {
     if (!isRunning()) return;
 
-    if (m_import) {
-        m_import->stop();
+    if (runningImport()) {
+        runningImport()->stop();
         return continueImport();
     }
 
-    stop(false, tr("%1: stopped after %2 of %3 steps. The request in flight may still be applied.")
-                    .arg(m_title, QString::number(completedCount()), QString::number(totalCount())));
+    finish(Outcome::Stopped, tr("%1: stopped after %2 of %3 steps. The request in flight may still be applied.")
+                                 .arg(m_title, QString::number(completedCount()), QString::number(totalCount())));
 }
 
-void WriteBatch::stop(bool ok, const QString& message) {
-    m_next = 0;
+void WriteBatch::finish(Outcome outcome, const QString& message) {
     m_awaited = {};
-    destroyAsync(std::exchange(m_requests, {}));
+    destroyAsync(std::exchange(m_source, Idle{}));
     emit changed();
-    emit finished(ok, message);
+    emit finished(outcome == Outcome::Completed, message);
 }
 
 }  // namespace qs::views
