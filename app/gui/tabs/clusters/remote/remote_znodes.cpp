@@ -436,14 +436,14 @@ void RemoteZnodePanel::save(const std::string& path, const std::string& bytes, s
         QString problem = client::failureReason(response);
         if (problem.isEmpty() && response.stat.czxid != created)
             problem = tr("the znode has since been deleted and recreated");
-        if (!problem.isEmpty()) return finishSave(path, bytes, problem, true);
+        if (!problem.isEmpty()) return finishSave(path, bytes, problem);
         write(model::setRequest(path, bytes, version));
     });
 }
 
 /// Writes the editor's text and reports the result to the editor.
 void RemoteZnodePanel::write(const command::ClientRequest& request) {
-    if (!m_changesAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
+    if (!m_changesAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"));
 
     m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
         finishSave(request.path, request.data, client::failureReason(response, request), !response.connectionLoss);
@@ -564,20 +564,20 @@ void RemoteZnodePanel::submitDialog(const views::RequestDialog& dialog) {
         if (problem.isEmpty()) {
             send(request, current);
         } else {
-            reportFailure(request, problem, true, current);
+            reportFailure(request, problem, current);
         }
     });
 }
 
 void RemoteZnodePanel::send(const command::ClientRequest& request, const std::optional<tree::Znode>& current) {
-    if (!m_changesAllowed) return reportFailure(request, tr("changes are no longer allowed"), true, current);
+    if (!m_changesAllowed) return reportFailure(request, tr("changes are no longer allowed"), current);
     m_client.sendRequest(client::requestOf(request), this, [this, request, current](const client::Response& response) {
         if (request.path == m_path) loadSelected();
 
         const QString problem = client::failureReason(response, request);
-        if (!problem.isEmpty()) return reportFailure(request, problem, !response.connectionLoss, current);
+        if (!problem.isEmpty()) return reportFailure(request, problem, current, !response.connectionLoss);
 
-        m_dialogs.handleResponse(request, {});
+        m_dialogs.handleSuccess(request);
         if (request.verb != command::ClientVerb::Create)
             return emit statusMessageChanged(tr("Saved the ACL of %1.").arg(serverPath(request.path)));
 
@@ -586,9 +586,9 @@ void RemoteZnodePanel::send(const command::ClientRequest& request, const std::op
     });
 }
 
-void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, const QString& problem, bool isOutcomeKnown,
-                                     const std::optional<tree::Znode>& current) {
-    m_dialogs.handleResponse(request, problem, isOutcomeKnown, current ? &*current : nullptr);
+void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, const QString& problem,
+                                     const std::optional<tree::Znode>& current, bool isOutcomeKnown) {
+    m_dialogs.handleFailure(request, {problem, isOutcomeKnown, current ? &*current : nullptr});
     const QString text = isOutcomeKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
     emit statusMessageChanged(text.arg(serverPath(request.path), problem));
 }

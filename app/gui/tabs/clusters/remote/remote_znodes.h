@@ -75,7 +75,8 @@ private:
 
     void save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created);
     void write(const command::ClientRequest& request);
-    void finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isOutcomeKnown);
+    void finishSave(const std::string& path, const std::string& bytes, const QString& problem,
+                    bool isOutcomeKnown = true);
     bool hasUnsavedText(const std::string& path) const;
     void selectWithoutRow(const std::string& path);
     void updateUnsavedList();
@@ -90,8 +91,8 @@ private:
     /// Sends the request to the server. `current` is the target znode with its current ACL, or nullopt if the request
     /// creates a znode.
     void send(const command::ClientRequest& request, const std::optional<tree::Znode>& current);
-    void reportFailure(const command::ClientRequest& request, const QString& problem, bool isOutcomeKnown,
-                       const std::optional<tree::Znode>& current);
+    void reportFailure(const command::ClientRequest& request, const QString& problem,
+                       const std::optional<tree::Znode>& current, bool isOutcomeKnown = true);
     void sendBatchRequest(const command::ClientRequest& request, const client::Request& exact);
     QString serverPath(const std::string& path) const;
 

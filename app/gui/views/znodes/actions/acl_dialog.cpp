@@ -328,9 +328,11 @@ command::ClientRequest AclDialog::request() const {
     return model::setAclRequest(m_path, acl(), m_aversion);
 }
 
-void AclDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) {
-    QString message =
-        (isOutcomeKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(reason);
+void AclDialog::showFailure(const RequestFailure& failure) {
+    QString message = (failure.isOutcomeKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1."))
+                          .arg(failure.reason);
+
+    const tree::Znode* current = failure.current;
     const bool hasAclChanged = current && (current->aversion != m_aversion || current->czxid != m_czxid);
     if (hasAclChanged) {
         m_czxid = current->czxid;

@@ -37,7 +37,7 @@ public:
     std::string acl() const;
     command::ClientRequest request() const override;
     /// Shows the failure and the znode's current ACL. The next request uses the current ACL version.
-    void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) override;
+    void showFailure(const RequestFailure& failure) override;
     /// Returns an error if `current` is not the znode whose ACL was read, or an empty string otherwise. The servers
     /// compare only the ACL version, which a recreated znode may share.
     QString znodeMismatchError(const tree::Znode* current) const;

@@ -118,10 +118,11 @@ QString CreateZnodeDialog::validationError() const {
     return parseTypedAcl(m_acl->text()).error;
 }
 
-void CreateZnodeDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode*) {
+void CreateZnodeDialog::showFailure(const RequestFailure& failure) {
     m_later->show();
     m_hint->setText(
-        (isOutcomeKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 May not have been created: %1.")).arg(reason));
+        (failure.isOutcomeKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 May not have been created: %1."))
+            .arg(failure.reason));
 }
 
 void CreateZnodeDialog::reject() {

@@ -28,7 +28,7 @@ public:
     std::string path() const;
     bool isSequential() const;
     command::ClientRequest request() const override;
-    void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) override;
+    void showFailure(const RequestFailure& failure) override;
     void reject() override;
 
 private:

@@ -32,7 +32,7 @@ void PendingDialogTracker::track(RequestDialog* dialog) {
 
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         ui::ignoreSecondClick();
-        forget(dialog);
+        forget(dialog);  // A reopened dialog already has an entry.
         m_entries.push_back({dialog, dialog->request()});
         m_input.startMonitoring();
         emit pathsChanged();
@@ -50,25 +50,37 @@ void PendingDialogTracker::takeFrom(PendingDialogTracker& other) {
     emit pathsChanged();
 }
 
-void PendingDialogTracker::handleResponse(const command::ClientRequest& request, const QString& reason,
-                                          bool isOutcomeKnown, const tree::Znode* current) {
+const PendingDialogTracker::Entry* PendingDialogTracker::markAnswered(const command::ClientRequest& request) {
     const auto entry = std::ranges::find_if(m_entries, [&request](const Entry& each) {
         return !each.hasResponse && each.sent.verb == request.verb && each.sent.path == request.path;
     });
-    if (entry == m_entries.end()) return;
+    if (entry == m_entries.end()) return nullptr;
+
+    entry->hasResponse = true;
+    return &*entry;
+}
+
+void PendingDialogTracker::handleSuccess(const command::ClientRequest& request) {
+    const Entry* entry = markAnswered(request);
+    if (!entry) return;
 
     RequestDialog* dialog = entry->dialog;
-    entry->hasResponse = true;
-    if (reason.isEmpty()) {
-        if (dialog->request() != entry->sent) return;  // The dialog was reopened and now has newer input.
-        dialog->hide();
-        dialog->deleteLater();
-        forget(dialog);
-        return emit succeeded(*dialog);
-    }
+    if (dialog->request() != entry->sent) return;  // The dialog was reopened and now has newer input.
 
-    dialog->showFailure(reason, isOutcomeKnown, current);
-    if (dialog != m_entries.back().dialog) return;
+    dialog->hide();
+    dialog->deleteLater();
+    forget(dialog);
+    emit succeeded(*dialog);
+}
+
+void PendingDialogTracker::handleFailure(const command::ClientRequest& request, const RequestFailure& failure) {
+    const Entry* entry = markAnswered(request);
+    if (!entry) return;
+
+    RequestDialog* dialog = entry->dialog;
+    dialog->showFailure(failure);
+    if (dialog != m_entries.back().dialog) return;  // The user has moved on to a later dialog.
+
     // Defer to the event loop, because the response may arrive before the dialog has closed.
     QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
         const bool isUserWaiting = m_input.isUserIdle() && !QApplication::activeModalWidget();
@@ -87,7 +99,7 @@ bool PendingDialogTracker::reopen(const std::string& path) {
     const auto entry = std::ranges::find_if(m_entries, [&path](const Entry& each) { return each.sent.path == path; });
     if (entry == m_entries.end()) return false;
 
-    if (!entry->hasResponse) entry->dialog->showFailure(tr("no response yet"), false, nullptr);
+    if (!entry->hasResponse) entry->dialog->showFailure({.reason = tr("no response yet"), .isOutcomeKnown = false});
     entry->dialog->reopenUnfocused();
     return true;
 }

@@ -12,6 +12,13 @@
 
 namespace qs::views {
 
+struct RequestFailure {
+    QString reason;              ///< A sentence fragment.
+    bool isOutcomeKnown = true;  ///< False if the request may have been applied.
+    /// The target znode with its current ACL, or null if the znode is unavailable.
+    const tree::Znode* current = nullptr;
+};
+
 class RequestDialog : public QDialog {
     Q_OBJECT
 public:
@@ -19,9 +26,7 @@ public:
 
     /// Call only after the dialog has been accepted.
     virtual command::ClientRequest request() const = 0;
-    /// Shows why the request failed or, if `isOutcomeKnown` is false, why its outcome is unknown. `current` is the
-    /// target znode with its current ACL, or null if the znode is unavailable.
-    virtual void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) = 0;
+    virtual void showFailure(const RequestFailure& failure) = 0;
     /// Opens the dialog without focusing any field, so that stray key presses, such as a second Enter, have no effect.
     void reopenUnfocused();
 
@@ -39,10 +44,9 @@ public:
     void track(RequestDialog* dialog);
     /// Takes over the dialogs of a panel that is about to be deleted.
     void takeFrom(PendingDialogTracker& other);
-    /// Handles the response to a request. The arguments match showFailure(), and an empty `reason` means success. Does
-    /// nothing unless a dialog is waiting for this request.
-    void handleResponse(const command::ClientRequest& request, const QString& reason, bool isOutcomeKnown = true,
-                        const tree::Znode* current = nullptr);
+    /// These two functions do nothing unless a dialog is waiting for the request.
+    void handleSuccess(const command::ClientRequest& request);
+    void handleFailure(const command::ClientRequest& request, const RequestFailure& failure);
 
     /// Returns the znode paths of the dialogs that are waiting for a response or for the user.
     std::vector<std::string> paths() const;
@@ -64,6 +68,8 @@ private:
         bool hasResponse = false;
     };
 
+    /// Marks the oldest entry that waits for this request as answered, and returns it. Returns null if there is none.
+    const Entry* markAnswered(const command::ClientRequest& request);
     void forget(const RequestDialog* dialog);
 
     QWidget& m_panel;

@@ -145,7 +145,7 @@ void ZnodeActions::send(const RequestDialog& dialog) {
     if (const auto* aclDialog = qobject_cast<const AclDialog*>(&dialog)) {
         const tree::Znode* current = m_tree().find(request.path);
         const QString reason = aclDialog->znodeMismatchError(current);
-        if (!reason.isEmpty()) return m_dialogs.handleResponse(request, reason, true, current);
+        if (!reason.isEmpty()) return m_dialogs.handleFailure(request, {.reason = reason, .current = current});
     }
 
     if (request.verb == command::ClientVerb::Create && !request.sequential) emit aboutToCreate(request.path);

@@ -628,7 +628,7 @@ void ZnodePanel::handleCommandResult(const command::Command& command, bool ok, c
 
     m_batch.handleRejection(*request, text);
     m_editor->handleResponse(request->path, request->data, text);
-    m_actions->pendingDialogs().handleResponse(*request, text);
+    m_actions->pendingDialogs().handleFailure(*request, {text});
 }
 
 void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
@@ -646,11 +646,12 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
     const std::string& path = response.request.path;
     if (isSave || response.request.verb == command::ClientVerb::Create)
         m_editor->handleResponse(path, response.request.data, reason, response.isOutcomeKnown);
-    const NodeId leader = m_index.leader();
-    m_actions->pendingDialogs().handleResponse(response.request, reason, response.isOutcomeKnown,
-                                               leader ? m_index.node(leader).tree.find(path) : nullptr);
+    if (reason.isEmpty()) return m_actions->pendingDialogs().handleSuccess(response.request);
 
-    if (reason.isEmpty()) return;
+    const NodeId leader = m_index.leader();
+    const tree::Znode* current = leader ? m_index.node(leader).tree.find(path) : nullptr;
+    m_actions->pendingDialogs().handleFailure(response.request, {reason, response.isOutcomeKnown, current});
+
     if (path == m_pendingPath) m_pendingPath.clear();
     if (inBatch) return;  // The batch reports its own result.
 
