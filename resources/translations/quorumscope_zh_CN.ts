@@ -68,22 +68,6 @@
         <translation>⚠ 用户 %1 的密码与 ACL 不匹配。即使密码错误，登录也会成功。</translation>
     </message>
     <message>
-        <source>⚠ Sign in first. The auth scheme refers to the users you are signed in as.</source>
-        <translation>⚠ 请先登录。auth 认证方式会将权限授予当前已登录的用户。</translation>
-    </message>
-    <message>
-        <source>⚠ No entry has Admin permission, so nobody will be able to change this ACL.</source>
-        <translation>⚠ 没有条目具有管理权限，保存后将无人能修改此 ACL。</translation>
-    </message>
-    <message>
-        <source>⚠ Anyone can still access this znode without a password. Remove the world entry or reduce its permissions.</source>
-        <translation>⚠ 任何人仍可免密访问该 znode。请删除 world 条目或收紧该条目的权限。</translation>
-    </message>
-    <message>
-        <source>⚠ You may lose access, because you are not signed in as a user listed in the ACL.</source>
-        <translation>⚠ 你可能会失去访问权限，因为当前登录的用户不在 ACL 中。</translation>
-    </message>
-    <message>
         <source>Only the users listed in the ACL will have access to this znode, and you are not signed in as one of them. A mistyped password cannot be corrected later.</source>
         <translation>只有 ACL 中列出的用户才能访问该 znode，而你未以其中任何用户登录。如果密码输错，之后将无法更正。</translation>
     </message>
@@ -148,40 +132,8 @@
         <translation>应用到整个子树(&amp;B)</translation>
     </message>
     <message>
-        <source>the only ID of the world scheme is anyone</source>
-        <translation>world 认证方式的 ID 只能是 anyone</translation>
-    </message>
-    <message>
-        <source>the ID is missing</source>
-        <translation>缺少 ID</translation>
-    </message>
-    <message>
-        <source>a digest ID is USER:HASH, with the hash of the password and not the password itself</source>
-        <translation>digest 的 ID 格式为 USER:HASH，其中应填写密码的哈希值，而不是密码本身</translation>
-    </message>
-    <message>
-        <source>expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa</source>
-        <translation>格式应为 SCHEME:ID:PERMISSIONS，权限由字母 cdrwa 组成</translation>
-    </message>
-    <message>
-        <source>⚠ Invalid ACL entry &quot;%1&quot;: %2.</source>
-        <translation>⚠ ACL 条目“%1”无效：%2。</translation>
-    </message>
-    <message>
         <source>Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa for the users you are signed in as. The letters stand for create, delete, read, write and admin.</source>
         <translation>用逗号或换行分隔条目。例如 world:anyone:r、ip:10.0.0.0/8:rw，以及表示当前已登录用户的 auth::cdrwa。这些字母依次表示创建、删除、读取、写入和管理。</translation>
-    </message>
-    <message>
-        <source>⚠ The servers may reject &quot;%1&quot;. Check its scheme and its ID.</source>
-        <translation>⚠ 服务器可能会拒绝“%1”。请检查其认证方式和 ID。</translation>
-    </message>
-    <message>
-        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Use &quot;Add to ACL&quot; instead.</source>
-        <translation>⚠ 你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。请改用“加入 ACL”。</translation>
-    </message>
-    <message>
-        <source>⚠ You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
-        <translation>⚠ 你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
     </message>
 </context>
 <context>
@@ -23067,6 +23019,57 @@ token (czxid) %4</source>
     <message>
         <source>failed multi</source>
         <translation>失败的 multi</translation>
+    </message>
+</context>
+<context>
+    <name>TypedAcl</name>
+    <message>
+        <source>⚠ Sign in first. The auth scheme refers to the users you are signed in as.</source>
+        <translation>⚠ 请先登录。auth 认证方式会将权限授予当前已登录的用户。</translation>
+    </message>
+    <message>
+        <source>⚠ No entry has Admin permission, so nobody will be able to change this ACL.</source>
+        <translation>⚠ 没有条目具有管理权限，保存后将无人能修改此 ACL。</translation>
+    </message>
+    <message>
+        <source>⚠ Anyone can still access this znode without a password. Remove the world entry or reduce its permissions.</source>
+        <translation>⚠ 任何人仍可免密访问该 znode。请删除 world 条目或收紧该条目的权限。</translation>
+    </message>
+    <message>
+        <source>⚠ You may lose access, because you are not signed in as a user listed in the ACL.</source>
+        <translation>⚠ 你可能会失去访问权限，因为当前登录的用户不在 ACL 中。</translation>
+    </message>
+    <message>
+        <source>the only ID of the world scheme is anyone</source>
+        <translation>world 认证方式的 ID 只能是 anyone</translation>
+    </message>
+    <message>
+        <source>the ID is missing</source>
+        <translation>缺少 ID</translation>
+    </message>
+    <message>
+        <source>a digest ID is USER:HASH, with the hash of the password and not the password itself</source>
+        <translation>digest 的 ID 格式为 USER:HASH，其中应填写密码的哈希值，而不是密码本身</translation>
+    </message>
+    <message>
+        <source>expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa</source>
+        <translation>格式应为 SCHEME:ID:PERMISSIONS，权限由字母 cdrwa 组成</translation>
+    </message>
+    <message>
+        <source>⚠ Invalid ACL entry &quot;%1&quot;: %2.</source>
+        <translation>⚠ ACL 条目“%1”无效：%2。</translation>
+    </message>
+    <message>
+        <source>⚠ The servers may reject &quot;%1&quot;. Check its scheme and its ID.</source>
+        <translation>⚠ 服务器可能会拒绝“%1”。请检查其认证方式和 ID。</translation>
+    </message>
+    <message>
+        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Use &quot;Add to ACL&quot; instead.</source>
+        <translation>⚠ 你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。请改用“加入 ACL”。</translation>
+    </message>
+    <message>
+        <source>⚠ You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
+        <translation>⚠ 你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
     </message>
 </context>
 <context>

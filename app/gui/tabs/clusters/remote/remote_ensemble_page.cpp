@@ -24,7 +24,7 @@
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/ui/widgets/second_click.h"
 #include "app/gui/views/topology/topology_view.h"
-#include "app/gui/views/znodes/actions/acl_dialog.h"
+#include "app/gui/views/znodes/actions/typed_acl.h"
 
 namespace qs::tabs {
 

@@ -9,7 +9,6 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <algorithm>
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
@@ -24,61 +23,6 @@
 namespace qs::views {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// Returns what is wrong with the entry as a clause, or an empty string. Servers can have plug-ins for other schemes.
-QString entryProblem(const tree::Acl& entry) {
-    if (entry.scheme == "world" && entry.id != "anyone")
-        return AclDialog::tr("the only ID of the world scheme is anyone");
-    if (entry.scheme != "auth" && entry.id.empty()) return AclDialog::tr("the ID is missing");
-
-    if (model::hasPlainPassword(entry))
-        return AclDialog::tr("a digest ID is USER:HASH, with the hash of the password and not the password itself");
-    return {};
-}
-
-/// Returns false if the scheme is not built into ZooKeeper, or if an address is not valid in IPv4.
-bool isStandard(const tree::Acl& entry) {
-    if (entry.scheme == "auth" || entry.scheme == "sasl" || entry.scheme == "x509") return true;
-
-    std::size_t expansionBudget = 0;
-    return tree::resolveAcl({entry}, {}, expansionBudget).has_value();
-}
-
-QString entryText(const tree::Acl& entry) {
-    return toQString(tree::formatAcl({entry}));
-}
-
-bool grants(const tree::Acl& entry, tree::AclPermission perm) {
-    return (entry.perms & static_cast<std::int32_t>(perm)) != 0;
-}
-
-}  // namespace
-
-QStringList userNamesOf(const QStringList& identities) {
-    QStringList out = toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
-    out.removeDuplicates();
-    return out;
-}
-
-TypedAcl parseTypedAcl(const QString& text) {
-    TypedAcl out;
-    for (const QString& part : QString(text).replace(u'\n', u',').split(u',')) {
-        const QString entry = part.trimmed();
-        if (entry.isEmpty()) continue;
-
-        const auto parsed = tree::parseAcl(entry.toStdString());
-        const QString problem =
-            parsed ? entryProblem(parsed->front())
-                   : AclDialog::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa");
-        if (!problem.isEmpty())
-            return {.entries = {},
-                    .error = AclDialog::tr("\u26a0 Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
-        out.entries.push_back(parsed->front());
-    }
-    return out;
-}
 
 AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
     : RequestDialog(parent),
@@ -227,7 +171,8 @@ void AclDialog::addUser() {
 
     QTextCursor entry = m_text->document()->find(listed, 0, QTextDocument::FindCaseSensitively);
     if (entry.isNull()) {
-        m_text->appendPlainText(entryText({tree::AllPermissions, "digest", identity}));
+        const tree::Acl entryForUser{tree::AllPermissions, "digest", identity};
+        m_text->appendPlainText(toQString(tree::formatAcl({entryForUser})));
     } else {
         entry.insertText(toQString("digest:" + identity));
     }
@@ -236,58 +181,10 @@ void AclDialog::addUser() {
     m_text->setFocus();
 }
 
-/// Returns true if an entry is known to grant the permission to the GUI's client. IP entries are ignored, because the
-/// client's address as seen by the servers is unknown.
-bool AclDialog::grantsMe(tree::AclPermission permission) const {
-    return std::ranges::any_of(typedAcl().entries, [&](const tree::Acl& entry) {
-        const bool namesUser = entry.scheme == "digest" || entry.scheme == "sasl";
-        const bool namesMe = namesUser && m_identities.contains(toQString(entry.id));
-        return (entry.scheme == "world" || entry.scheme == "auth" || namesMe) && grants(entry, permission);
-    });
-}
-
-bool AclDialog::locksOut() const {
-    return !grantsMe(tree::AclPermission::Read) && !grantsMe(tree::AclPermission::Admin);
-}
-
-/// Returns a warning about the access that the entries grant, or an empty string.
-QString AclDialog::warningAbout(const std::vector<tree::Acl>& entries) const {
-    if (const auto odd = std::ranges::find_if_not(entries, isStandard); odd != entries.end())
-        return tr("\u26a0 The servers may reject \"%1\". Check its scheme and its ID.")
-            .arg(abbreviated(entryText(*odd)));
-
-    const bool hasAuth = std::ranges::find(entries, "auth", &tree::Acl::scheme) != entries.end();
-    if (hasAuth && m_identities.isEmpty())
-        return tr("\u26a0 Sign in first. The auth scheme refers to the users you are signed in as.");
-    if (hasAuth && userNamesOf(m_identities).size() < m_identities.size())
-        return tr(
-            "\u26a0 You entered several passwords for one user, and the auth scheme accepts all of them. Use "
-            "\"Add to ACL\" instead.");
-
-    const auto grantsAdmin = [](const tree::Acl& entry) { return grants(entry, tree::AclPermission::Admin); };
-    if (std::ranges::none_of(entries, grantsAdmin))
-        return tr("\u26a0 No entry has Admin permission, so nobody will be able to change this ACL.");
-
-    const auto world = std::ranges::find(entries, "world", &tree::Acl::scheme);
-    const auto addsNothing = [&world](const tree::Acl& entry) {
-        return entry.scheme != "world" && (entry.perms & ~world->perms) == 0;
-    };
-    if (world != entries.end() && std::ranges::any_of(entries, addsNothing))
-        return tr(
-            "\u26a0 Anyone can still access this znode without a password. Remove the world entry or reduce its "
-            "permissions.");
-
-    if (locksOut()) return tr("\u26a0 You may lose access, because you are not signed in as a user listed in the ACL.");
-    if (!grantsMe(tree::AclPermission::Admin))
-        return tr(
-            "\u26a0 You may be unable to change this ACL again, because you are not signed in as a user with Admin "
-            "permission.");
-    return {};
-}
-
 void AclDialog::accept() {
+    const bool locksOut = typedAcl().locksOut(m_identities);
     QStringList warnings;
-    if (locksOut())
+    if (locksOut)
         warnings << tr(
             "Only the users listed in the ACL will have access to this znode, and you are not signed in as one of "
             "them. A mistyped password cannot be corrected later.");
@@ -304,7 +201,7 @@ void AclDialog::accept() {
     if (warnings.isEmpty()) return QDialog::accept();
 
     auto* box =
-        new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
+        new QMessageBox(QMessageBox::Question, locksOut ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
                         warnings.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
     connect(box, &QDialog::finished, this, [this](int button) {
         if (button == QMessageBox::Save) QDialog::accept();
@@ -372,7 +269,7 @@ void AclDialog::refresh() {
     QString error = typed.error;
     if (error.isEmpty() && typed.entries.empty()) error = tr("An ACL needs at least one entry.");
     if (!m_password->text().isEmpty()) error = tr("Add this user to the ACL or sign in before saving.");
-    m_hint->setText(error.isEmpty() ? warningAbout(typed.entries) : error);
+    m_hint->setText(error.isEmpty() ? typed.warningFor(m_identities) : error);
 
     const bool hasEffect = tree::formatAcl(typed.entries) != m_originalAcl || isRecursive();
     m_save->setEnabled(error.isEmpty() && hasEffect);

@@ -4,10 +4,9 @@
 
 #include <QStringList>
 #include <string>
-#include <vector>
 
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
-#include "engine/zookeeper/tree/acl.h"
+#include "app/gui/views/znodes/actions/typed_acl.h"
 
 class QCheckBox;
 class QLabel;
@@ -16,16 +15,6 @@ class QPlainTextEdit;
 class QPushButton;
 
 namespace qs::views {
-
-/// Returns the distinct user names of identities in the form "user:HASH" or, for SASL, "user".
-QStringList userNamesOf(const QStringList& identities);
-
-struct TypedAcl {
-    std::vector<tree::Acl> entries;  ///< Empty if there is an error.
-    QString error = {};              ///< A message that names the first invalid entry, or an empty string.
-};
-/// Parses entries in the syntax of tree::parseAcl(), separated by commas or line breaks. Blank text has no entries.
-TypedAcl parseTypedAcl(const QString& text);
 
 class AclDialog : public RequestDialog {
     Q_OBJECT
@@ -67,9 +56,6 @@ private:
     bool hasCredentials() const;
     void signIn();
     void addUser();
-    bool grantsMe(tree::AclPermission permission) const;
-    bool locksOut() const;
-    QString warningAbout(const std::vector<tree::Acl>& entries) const;
     void refresh();
 
     std::string m_path;

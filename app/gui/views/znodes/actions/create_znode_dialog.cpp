@@ -12,7 +12,7 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/gui/views/znodes/actions/acl_dialog.h"
+#include "app/gui/views/znodes/actions/typed_acl.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/gui/views/znodes/editor/znode_data_edit.h"
 #include "app/model/znodes/subtree.h"

@@ -1,0 +1,115 @@
+#include "app/gui/views/znodes/actions/typed_acl.h"
+
+#include <algorithm>
+
+#include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
+#include "app/model/znodes/client_text.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::views {
+
+namespace {
+
+/// Returns what is wrong with the entry as a clause, or an empty string. Servers can have plug-ins for other schemes.
+QString entryProblem(const tree::Acl& entry) {
+    if (entry.scheme == "world" && entry.id != "anyone")
+        return TypedAcl::tr("the only ID of the world scheme is anyone");
+    if (entry.scheme != "auth" && entry.id.empty()) return TypedAcl::tr("the ID is missing");
+
+    if (model::hasPlainPassword(entry))
+        return TypedAcl::tr("a digest ID is USER:HASH, with the hash of the password and not the password itself");
+    return {};
+}
+
+/// Returns false if the scheme is not built into ZooKeeper, or if an address is not valid in IPv4.
+bool isStandard(const tree::Acl& entry) {
+    if (entry.scheme == "auth" || entry.scheme == "sasl" || entry.scheme == "x509") return true;
+
+    std::size_t expansionBudget = 0;
+    return tree::resolveAcl({entry}, {}, expansionBudget).has_value();
+}
+
+bool grants(const tree::Acl& entry, tree::AclPermission perm) {
+    return (entry.perms & static_cast<std::int32_t>(perm)) != 0;
+}
+
+/// Returns true if an entry is known to grant the permission to a session with these identities. IP entries are
+/// ignored, because the client's address as seen by the servers is unknown.
+bool grantsSession(const std::vector<tree::Acl>& entries, const QStringList& identities,
+                   tree::AclPermission permission) {
+    return std::ranges::any_of(entries, [&](const tree::Acl& entry) {
+        const bool namesUser = entry.scheme == "digest" || entry.scheme == "sasl";
+        const bool namesMe = namesUser && identities.contains(toQString(entry.id));
+        return (entry.scheme == "world" || entry.scheme == "auth" || namesMe) && grants(entry, permission);
+    });
+}
+
+}  // namespace
+
+QStringList userNamesOf(const QStringList& identities) {
+    QStringList out = toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
+    out.removeDuplicates();
+    return out;
+}
+
+TypedAcl parseTypedAcl(const QString& text) {
+    TypedAcl out;
+    for (const QString& part : QString(text).replace(u'\n', u',').split(u',')) {
+        const QString entry = part.trimmed();
+        if (entry.isEmpty()) continue;
+
+        const auto parsed = tree::parseAcl(entry.toStdString());
+        const QString problem =
+            parsed ? entryProblem(parsed->front())
+                   : TypedAcl::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa");
+        if (!problem.isEmpty())
+            return {.entries = {},
+                    .error = TypedAcl::tr("\u26a0 Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
+        out.entries.push_back(parsed->front());
+    }
+    return out;
+}
+
+bool TypedAcl::locksOut(const QStringList& identities) const {
+    return !grantsSession(entries, identities, tree::AclPermission::Read) &&
+           !grantsSession(entries, identities, tree::AclPermission::Admin);
+}
+
+QString TypedAcl::warningFor(const QStringList& identities) const {
+    if (const auto odd = std::ranges::find_if_not(entries, isStandard); odd != entries.end())
+        return tr("\u26a0 The servers may reject \"%1\". Check its scheme and its ID.")
+            .arg(abbreviated(toQString(tree::formatAcl({*odd}))));
+
+    const bool hasAuth = std::ranges::find(entries, "auth", &tree::Acl::scheme) != entries.end();
+    if (hasAuth && identities.isEmpty())
+        return tr("\u26a0 Sign in first. The auth scheme refers to the users you are signed in as.");
+    if (hasAuth && userNamesOf(identities).size() < identities.size())
+        return tr(
+            "\u26a0 You entered several passwords for one user, and the auth scheme accepts all of them. Use "
+            "\"Add to ACL\" instead.");
+
+    const auto grantsAdmin = [](const tree::Acl& entry) { return grants(entry, tree::AclPermission::Admin); };
+    if (std::ranges::none_of(entries, grantsAdmin))
+        return tr("\u26a0 No entry has Admin permission, so nobody will be able to change this ACL.");
+
+    // An entry that grants no more than the world entry suggests that the user meant to restrict access.
+    const auto world = std::ranges::find(entries, "world", &tree::Acl::scheme);
+    const auto addsNothing = [&world](const tree::Acl& entry) {
+        return entry.scheme != "world" && (entry.perms & ~world->perms) == 0;
+    };
+    if (world != entries.end() && std::ranges::any_of(entries, addsNothing))
+        return tr(
+            "\u26a0 Anyone can still access this znode without a password. Remove the world entry or reduce its "
+            "permissions.");
+
+    if (locksOut(identities))
+        return tr("\u26a0 You may lose access, because you are not signed in as a user listed in the ACL.");
+    if (!grantsSession(entries, identities, tree::AclPermission::Admin))
+        return tr(
+            "\u26a0 You may be unable to change this ACL again, because you are not signed in as a user with Admin "
+            "permission.");
+    return {};
+}
+
+}  // namespace qs::views
