@@ -120,9 +120,8 @@ qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine
           gui/ui/* gui/views/znodes/editor gui/views/znodes/actions)
 qs_module(gui/views/sessions USES engine/base engine/analysis engine/analysis/history common/strings model/*
           gui/ui/widgets gui/views/common)
-qs_module(gui/views/messages USES engine/trace/command common/strings model/* gui/ui/*)
-qs_module(gui/views/faults USES engine/base common/strings model/* gui/ui/* gui/views/common gui/views/topology
-          gui/views/messages)
+qs_module(gui/views/messages USES common/strings model/* gui/ui/*)
+qs_module(gui/views/faults USES engine/base common/strings model/* gui/ui/* gui/views/common gui/views/topology)
 qs_module(gui/views/playback USES engine/base engine/trace/* engine/analysis common/strings common model/* gui/ui/*
           gui/views/common)
 qs_module(gui/views/charts USES engine/base engine/analysis/history common/strings common common/theme model/* gui/ui/*
@@ -167,8 +166,8 @@ qs_module(gui/tabs/clusters/data_directory USES engine/zookeeper/tree common/str
 
 qs_module(gui/window USES engine/base engine/base/platform engine/trace/command engine/trace/recording
           engine/server/control engine/simulation/simulator engine/simulation/scenario common/strings common common/net
-          common/process backend/* model/* cluster/directory cluster/daemon cluster/backend_factory cli gui/ui/*
-          gui/views/* gui/tabs/* LINKS PkgConfig::libdeflate)
+          common/process common/theme backend/* model/* cluster/directory cluster/daemon cluster/backend_factory cli
+          gui/ui/* gui/views/* gui/tabs/* LINKS PkgConfig::libdeflate)
 
 qs_module(gui/web USES common/strings common backend/simulator gui/ui/* gui/window)
 

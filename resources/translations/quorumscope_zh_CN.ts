@@ -9149,7 +9149,7 @@ is running</source>
     </message>
 </context>
 <context>
-    <name>Inbox</name>
+    <name>InboxAction</name>
     <message>
         <source>Outside the fault model: a connection never drops or duplicates individual messages. To do so anyway, select &quot;Allow drops and duplicates&quot;.</source>
         <translation>超出故障模型：同一连接上不会出现单条消息丢失或重复。如仍要执行，请先勾选“允许丢弃和重复消息”。</translation>
@@ -9202,6 +9202,21 @@ is running</source>
         <source>The message has already arrived.</source>
         <translation>消息已到达。</translation>
     </message>
+</context>
+<context>
+    <name>InboxModel</name>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>待处理</translation>
+    </message>
     <message>
         <source>timer: resend</source>
         <translation>定时器：重发</translation>
@@ -9249,21 +9264,6 @@ is running</source>
     <message>
         <source>node %1 already leads</source>
         <translation>节点 %1 已是 Leader</translation>
-    </message>
-</context>
-<context>
-    <name>InboxModel</name>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Pending</source>
-        <translation>待处理</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,6 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/views/faults/active_fault_list.h"
 #include "app/gui/views/faults/network_shapes.h"
-#include "app/gui/views/messages/inbox.h"
 #include "app/model/text/fault_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
@@ -143,6 +142,20 @@ void addTableFaults(const model::TraceIndex& index, const std::function<bool(con
                            *button == 0 ? ActiveFaultList::tr("Clear") : model::faultTableText(button), recovery});
         }
     }
+}
+
+/// Returns true if the fault is a hold that intercepts all messages on its link, rather than only one message kind,
+/// zxid or path.
+bool holdsAllMessages(const Fault& fault) {
+    return fault.kind == FaultKind::Hold && !fault.messageKind() && !fault.zxid() && fault.text.empty();
+}
+
+/// Returns true if all messages and timers are held.
+bool isManualDelivery(const model::TraceIndex& index) {
+    const trace::ActiveFaults& faults = index.shownState().faults();
+    const std::size_t nodes = index.nodes().size();
+    return std::cmp_equal(std::ranges::count_if(faults.all(), holdsAllMessages), nodes * (nodes - 1)) &&
+           faults.of(FaultKind::Timers).size() == nodes;
 }
 
 }  // namespace

@@ -1,17 +1,11 @@
-// The messages in flight and the running timers. Each action on an item yields either a
-// command or the reason why the action is unavailable. ZAB connections are FIFO, so only the first queued message of a
-// connection can be delivered. The fault model allows only votes to be dropped or duplicated individually.
+// The messages in flight and the running timers, as a list of items.
 #pragma once
 
-#include <QString>
-#include <optional>
 #include <tuple>
 #include <vector>
 
 #include "app/model/index/trace_index.h"
-#include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
-#include "engine/trace/command/command.h"
 
 namespace qs::views {
 
@@ -45,33 +39,5 @@ struct InboxItem {
 /// out are included only if they are held or queued on a cut link. The oldest heartbeat on a link stands for the later
 /// ones of its kind, unless they are selected.
 std::vector<InboxItem> inboxOf(const model::TraceIndex& index, const model::ViewState& view);
-
-/// An action on an inbox item: either a command or the reason why the action is unavailable.
-struct InboxAction {
-    std::optional<command::Command> command = {};
-    QString disabledReason = {};  ///< Empty if `command` is set.
-};
-InboxAction deliverAction(const InboxItem& item, const model::TraceIndex& index);
-InboxAction holdAction(const InboxItem& item);
-InboxAction releaseAction(const InboxItem& item, const model::TraceIndex& index);
-/// Returns the action that drops the message. `allowOutOfModel` permits the drop even if it is outside the fault model.
-InboxAction dropAction(const InboxItem& item, const model::TraceIndex& index, bool allowOutOfModel);
-InboxAction duplicateAction(const InboxItem& item, const model::TraceIndex& index, bool allowOutOfModel);
-bool isLossOutsideFaultModel(const InboxItem& item);
-/// Returns `action`, or a disabled action if `sink` rejects the command.
-InboxAction disableIfNotPermitted(const InboxAction& action, const model::CommandSink& sink);
-
-/// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
-QString inboxItemText(const InboxItem& item, const model::TraceIndex& index);
-/// Returns the sender and receiver of a message, such as "P2→A2", or the node of a timer.
-QString inboxRouteText(const InboxItem& item, const model::TraceIndex& index);
-/// Describes the item's state, such as "0.006 s left".
-QString inboxStateText(const InboxItem& item, VirtualTime now);
-
-/// Returns true if the fault is a hold that intercepts all messages on its link, rather than only one message kind,
-/// zxid or path.
-bool holdsAllMessages(const Fault& fault);
-/// Returns true if all messages and timers are held.
-bool isManualDelivery(const model::TraceIndex& index);
 
 }  // namespace qs::views

@@ -2,12 +2,74 @@
 
 #include <QApplication>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/value_mark.h"
 #include "app/model/run/manual_delivery.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/slot_text.h"
 
 namespace qs::views {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
+QString inboxItemText(const InboxItem& item, const model::TraceIndex& index) {
+    if (item.isTimer()) {
+        if (typeOf(item.timerKind).purpose == TimerPurpose::Retransmission) return InboxModel::tr("timer: resend");
+        return InboxModel::tr("timer %1").arg(toQString(item.timerKind));
+    }
+
+    const trace::MessageSent& message = item.message;
+    if (const auto* vote = message.vote()) {
+        if (vote->senderRole != trace::Role::Looking)
+            return InboxModel::tr("node %1 already leads").arg(vote->voteFor.value);
+        return vote->voteFor ? InboxModel::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
+                             : InboxModel::tr("leader query");
+    }
+    if (const auto* ballot = message.ballot()) return model::ballotMessageText(message.kind, *ballot, index.tables());
+
+    QString out = toQString(message.kind);
+    if (message.slot())
+        return (out + u' ' + model::slotMessageDetail(message.kind, *message.slot(), index.tables())).trimmed();
+    if (message.zxid() != Zxid{}) out += u' ' + toQString(formatPosition(index.settings().protocol, message.zxid()));
+    if (message.txn()) out += u' ' + model::TxnText::describe(index.tables().txn(message.txn())->body);
+    return out;
+}
+
+/// Returns the sender and receiver of a message, such as "P2→A2", or the node of a timer.
+QString inboxRouteText(const InboxItem& item, const model::TraceIndex& index) {
+    const QString node = model::nodeDisplayName(item.node, index.tables());
+    return item.isTimer() ? node : model::nodeDisplayName(item.sender, index.tables()) + u'→' + node;
+}
+
+/// Describes the item's state, such as "0.006 s left".
+QString inboxStateText(const InboxItem& item, VirtualTime now) {
+    using enum InboxItem::State;
+    const VirtualTime left{std::max<std::int64_t>(item.dueTime.us - now.us, 0)};
+    switch (item.state) {
+        case InFlight:
+        case QueuedInFlight:
+            return InboxModel::tr("%1 left").arg(toQString(left));
+        case ArrivedAtFrozenNode:
+            return InboxModel::tr("unread: frozen");
+        case Held:
+            return InboxModel::tr("held");
+        case QueuedBehindHeld:
+            return InboxModel::tr("queued");
+        case OnCutLink:
+            return InboxModel::tr("link is cut");
+        case TimerRunning:
+            return left.us > 0 ? InboxModel::tr("%1 left").arg(toQString(left)) : InboxModel::tr("reset");
+        case TimerHeld:
+            return left.us > 0 ? InboxModel::tr("held, %1 left").arg(toQString(left)) : InboxModel::tr("held");
+    }
+    return {};
+}
+
+}  // namespace
 
 InboxModel::InboxModel(const model::TraceIndex& index, const model::ViewState& view, QObject* parent)
     : RowModel({tr("Node"), tr("Pending"), tr("State")}, parent), m_index(index), m_view(view) {}

@@ -141,7 +141,7 @@ void InboxPanel::refreshControls() {
     m_buttons[Deliver]->setText(item && item->isTimer() ? tr("F&ire") : tr("&Deliver"));
     if (!item) {
         for (std::size_t action = 0; action < ActionCount; ++action)
-            setButtonAction(action, {{}, tr("Select a message or timer above.")});
+            setButtonAction(action, InboxAction::disabled(tr("Select a message or timer above.")));
         return;
     }
 

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "app/gui/ui/widgets/single_shot_timer.h"
+#include "app/gui/views/messages/inbox_actions.h"
 #include "app/gui/views/messages/inbox_model.h"
 #include "app/model/run/live_status.h"
 
