@@ -89,23 +89,28 @@ QString messageName(MessageKind kind) {
     return typeOf(kind).payload == MessagePayload::Vote ? QStringLiteral("VOTE") : toQString(kind);
 }
 
-QString messageLabel(const trace::MessageSent& message) {
-    const MessageType& type = typeOf(message.kind);
-    QString name = messageName(message.kind);
-
+QString messagePosition(const trace::MessageSent& message) {
     if (const trace::SentBallot* ballot = message.ballot())
-        return ballot->ballot ? name + u' ' + toQString(ballot->ballot) : name;
-    if (const trace::SentSlot* content = message.slot()) return slotMessageLabel(type, name, *content);
+        return ballot->ballot ? toQString(ballot->ballot) : QString();
+    if (message.vote() || message.zxid() == Zxid{}) return {};
 
-    if (const trace::SentVote* vote = message.vote()) {
-        if (!vote->voteFor) return name;
+    const MessageSubject subject = typeOf(message.kind).subject;
+    const bool namesZxid = subject == MessageSubject::Position || subject == MessageSubject::LastZxid;
+    return namesZxid ? toQString(message.zxid()) : QString();
+}
+
+QString messageLabel(const trace::MessageSent& message) {
+    const QString name = messageName(message.kind);
+    if (message.slot()) return slotMessageLabel(typeOf(message.kind), name, *message.slot());
+
+    if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor) {
         const QString pattern = candidateOf(message) ? QCoreApplication::translate("MessageLabel", "VOTE for %1")
                                                      : QCoreApplication::translate("MessageLabel", "REPLY: %1 leads");
         return pattern.arg(vote->voteFor.value);
     }
 
-    const bool namesZxid = type.subject == MessageSubject::Position || type.subject == MessageSubject::LastZxid;
-    return namesZxid && message.zxid() != Zxid{} ? name + u' ' + toQString(message.zxid()) : name;
+    const QString position = messagePosition(message);
+    return position.isEmpty() ? name : name + u' ' + position;
 }
 
 QString moreMessagesSuffix(int count) {

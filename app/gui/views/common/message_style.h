@@ -22,6 +22,9 @@ NodeId candidateOf(const trace::MessageSent& message);
 QString messageName(MessageKind kind);
 /// The NOTIFICATION with which a node that already has a leader answers a vote is called REPLY.
 QString messageName(const trace::MessageSent& message);
+/// Returns the ballot or zxid that follows the name in messageLabel(), or an empty string. Requires: the message has no
+/// slot.
+QString messagePosition(const trace::MessageSent& message);
 /// Returns a short label, such as "PROPOSAL 1:5" or "PREPARE 1.2". A vote names its candidate: "VOTE for 3".
 QString messageLabel(const trace::MessageSent& message);
 /// Returns what follows the label of a message that shares its pill with `count` others, such as " +2 messages". A bare

@@ -22,11 +22,11 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Client:
             return clientContent(record);
         case SequenceRow::Kind::Fold:
-            return {{}, {}, {}, foldText(row)};
+            return {.detail = foldText(row)};
         case SequenceRow::Kind::Network:
             if (const auto* command =
                     record.cause ? trace::as<trace::CommandIssued>(records.at(record.cause)) : nullptr)
-                return {{}, {}, {}, abbreviated(toQString(m_index.tables().text(command->text)), MaxNoteLength)};
+                return {.detail = abbreviated(toQString(m_index.tables().text(command->text)), MaxNoteLength)};
             break;
         case SequenceRow::Kind::Note:
             break;
@@ -34,7 +34,7 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
 
     const QString note = abbreviated(model::RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength);
     const bool isInferred = m_index.settings().coverage.evidenceFor(record.event) == trace::Evidence::Inferred;
-    return {record.node, {}, {}, isInferred ? tr("%1 (inferred)").arg(note) : note};
+    return {.from = record.node, .detail = isInferred ? tr("%1 (inferred)").arg(note) : note};
 }
 
 QString SequenceText::lifelineName(NodeId node) const {
@@ -82,19 +82,19 @@ QString SequenceText::messageDetail(const trace::MessageSent& message) const {
             .arg(toQString(vote->voteFor), toQString(vote->epoch), toQString(vote->zxid));
     }
 
-    QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
+    QString position = messagePosition(message);
     if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
-        return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(toQString(tables.text(ballot->value))));
-    if (message.txn()) return brief + u' ' + model::TxnText::summarize(tables.txn(message.txn())->body);
+        return QStringLiteral("%1 \"%2\"").arg(position, abbreviated(toQString(tables.text(ballot->value))));
+    if (message.txn()) return position + u' ' + model::TxnText::summarize(tables.txn(message.txn())->body);
 
     const trace::SentPacket* packet = message.packet();
-    if (!packet) return brief;
+    if (!packet) return position;
 
     const MessageSubject subject = typeOf(message.kind).subject;
     if (subject == MessageSubject::AcceptedEpoch) return tr("accepted epoch %1").arg(packet->zxid.epoch().value);
     if (subject == MessageSubject::NewEpoch) return tr("new epoch %1").arg(packet->zxid.epoch().value);
     if (subject == MessageSubject::LastZxid) return tr("last zxid %1").arg(toQString(packet->zxid));
-    return message.kind == MessageKind::End ? tr("(connection closed)") : brief;
+    return message.kind == MessageKind::End ? tr("(connection closed)") : position;
 }
 
 SequenceRowContent SequenceText::clientContent(const trace::Record& record) const {

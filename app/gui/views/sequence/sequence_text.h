@@ -13,10 +13,10 @@ namespace qs::views {
 struct SequenceRowContent {
     enum class Delivery { Delivered, InFlight, Blocked, Superseded, Lost, Unrecorded };
 
-    NodeId from;     ///< The sender, or the node of a note. Null for the lifeline of the clients.
-    NodeId to;       ///< The receiver. Null for the lifeline of the clients.
-    QString name;    ///< The message type or operation, such as "PROPOSAL". Empty unless the row is an arrow.
-    QString detail;  ///< The rest of the label, such as "1:4 /config=v2".
+    NodeId from = {};   ///< The sender, or the node of a note. Null for the lifeline of the clients.
+    NodeId to = {};     ///< The receiver. Null for the lifeline of the clients.
+    QString name = {};  ///< The message type or operation, such as "PROPOSAL". Empty unless the row is an arrow.
+    QString detail;     ///< The rest of the label, such as "1:4 /config=v2".
     MessagePurpose purpose = MessagePurpose::Request;
     Delivery delivery = Delivery::Delivered;
 };

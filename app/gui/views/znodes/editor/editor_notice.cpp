@@ -64,10 +64,6 @@ void EditorNotice::setActionsEnabled(bool canOverwrite, bool canTakeTheirs) {
     m_overwrite->setEnabled(canOverwrite);
 }
 
-QString EditorNotice::text() const {
-    return m_label->text();
-}
-
 }  // namespace qs::views
 
 #include "moc_editor_notice.cpp"

@@ -13,7 +13,7 @@ class EditorNotice : public QWidget {
     Q_OBJECT
 public:
     enum class OfferedAction { None, Resolve, Create, Discard };
-    enum class Kind { Other, Sent, Saved, SyntaxWarning };
+    enum class Kind { Other, Sent, Saved, SyntaxWarning, ReadOnly };
 
     explicit EditorNotice(QWidget* parent = nullptr);
 
@@ -27,7 +27,6 @@ public:
     void setSaveDelayReason(const QString& reason);
     void setActionsEnabled(bool canOverwrite, bool canTakeTheirs);
 
-    QString text() const;
     Kind kind() const { return m_kind; }
     /// Returns the time since the message appeared.
     qint64 ageMs() const { return m_age.elapsed(); }

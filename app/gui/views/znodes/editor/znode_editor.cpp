@@ -34,7 +34,7 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
             [this](const QString& consequence) { confirmDiscard(consequence, [this] { reload(); }); });
     connect(m_pane, &DataPane::formatRejected, this, [this](const QString& reason) { m_notice->showMessage(reason); });
     connect(m_pane, &DataPane::characterTyped, this, [this] {
-        if (!m_readOnly.isEmpty()) m_notice->showMessage(m_readOnly);
+        if (!m_readOnly.isEmpty()) m_notice->showMessage(m_readOnly, Offer::None, EditorNotice::Kind::ReadOnly);
     });
     reset({});
 }
@@ -246,7 +246,8 @@ void ZnodeEditor::refreshState() {
 
 void ZnodeEditor::setReadOnly(const QString& reason) {
     if (reason == m_readOnly) return;
-    if (!m_readOnly.isEmpty() && m_notice->text() == m_readOnly) m_notice->clear();
+
+    if (m_notice->kind() == EditorNotice::Kind::ReadOnly) m_notice->clear();
     m_readOnly = reason;
     refreshState();
 }
