@@ -45,7 +45,7 @@ public:
         const int stateWidth = painter->fontMetrics().horizontalAdvance(state) + ui::scaled(Padding);
 
         const bool isHeading = !(index.flags() & Qt::ItemIsSelectable);
-        painter->setFont(ui::uiFont(isHeading ? ui::FontSize::Small : ui::FontSize::Body, true));
+        painter->setFont(ui::boldFont(isHeading ? ui::FontSize::Small : ui::FontSize::Body));
         painter->setPen(isHeading ? theme.mutedText : theme.text);
         ui::drawTextLine(*painter, line.adjusted(0, 0, -stateWidth, 0), index.data().toString(), Qt::ElideRight);
 

@@ -71,8 +71,8 @@ ClusterPage::ClusterPage(QWidget* parent)
 }
 
 QLayout* ClusterPage::createHeader() {
-    m_title->setFont(ui::uiFont(ui::FontSize::Heading, true));
-    ui::onFontChange(this, [this] { m_title->setFont(ui::uiFont(ui::FontSize::Heading, true)); });
+    m_title->setFont(ui::boldFont(ui::FontSize::Heading));
+    ui::onFontChange(this, [this] { m_title->setFont(ui::boldFont(ui::FontSize::Heading)); });
     m_title->setMaximumWidth(ui::scaled(220));
     m_rolling->setToolTip(tr("Restart one server at a time, the leader last, without losing the quorum"));
     m_open->setPrimary(true);

@@ -117,7 +117,7 @@ QWidget* ClustersTab::createEmptyPage() {
 }
 
 QWidget* ClustersTab::createConnectionPage() {
-    m_connectionTitle->setFont(ui::uiFont(ui::FontSize::Heading, true));
+    m_connectionTitle->setFont(ui::boldFont(ui::FontSize::Heading));
 
     auto* open = ui::named(new QPushButton(tr("Connect")), u"openConnection"_s);
     open->setDefault(true);
@@ -133,7 +133,7 @@ QWidget* ClustersTab::createConnectionPage() {
     ui::vbox(out, {20, 12, 20, 8},
              {ui::hbox({{m_connectionTitle, 1}, forget, open}),
               ui::wrappingLabel(tr("Not connected. The connection is read-only until you allow changes."), out),
-              ui::Spacer{1}});
+              ui::Stretch{1}});
     return out;
 }
 

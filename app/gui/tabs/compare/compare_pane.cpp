@@ -44,7 +44,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
 }
 
 void ComparePane::setLayoutMode(bool isCompact, bool isBrief) {
-    m_name->setFont(ui::uiFont(ui::FontSize::Heading, true));
+    m_name->setFont(ui::boldFont(ui::FontSize::Heading));
     m_description->setFont(ui::uiFont(ui::FontSize::Body));
     m_name->setFixedHeight(ui::scaled(PaneHeaderHeight));
 

@@ -31,7 +31,7 @@ CompareTab::CompareTab(SharedComparison& shared, model::LiveStatus& live, QWidge
     ui::openMenuOnPress(*m_export);
     ui::keepSpaceWhenHidden(*m_export);
 
-    ui::hbox(m_bar, {16, 4, 16, 4}, {m_pageSwitch, ui::Spacer{1}, m_export});
+    ui::hbox(m_bar, {16, 4, 16, 4}, {m_pageSwitch, ui::Stretch{1}, m_export});
     ui::vbox(this, ui::NoMargins, {m_bar, {m_partitionPage, 1}, {m_deploymentsPage, 1}})->setSpacing(0);
 
     connect(m_pageSwitch, &ui::SegmentedControl::activated, this,

@@ -38,7 +38,7 @@ int CompareTimeline::rowHeight() const {
 }
 
 int CompareTimeline::nameColumnWidth() const {
-    const QFontMetrics metrics(ui::uiFont(ui::FontSize::Small, true));
+    const QFontMetrics metrics(ui::boldFont(ui::FontSize::Small));
     int out = ui::scaled(MinNameColumnWidth);
     for (const SystemState& system : m_state->systems)
         out = std::max(out, metrics.horizontalAdvance(systemName(system.plan)) + ui::scaled(NamesGap));

@@ -109,7 +109,7 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
 
     const qreal labelHeight = ui::scaled(ValueHeight);
     const QPointF middle = valueArea(side).center();
-    const QFont font = ui::uiFont(ui::FontSize::Body, true);
+    const QFont font = ui::boldFont(ui::FontSize::Body);
     ui::PaxosValueLabel line(theme);
     if (m_values[side]->isEmpty()) {
         line.add(valueText(side), font, theme.statusError).paintCentered(p, middle);

@@ -17,7 +17,7 @@ DeploymentConclusions::DeploymentConclusions(QWidget* parent)
     ui::vbox(this, ui::NoMargins, {m_headline, m_details})->setSpacing(2);
 
     const auto updateFonts = [this] {
-        m_headline->setFont(ui::uiFont(ui::FontSize::Caption, true));
+        m_headline->setFont(ui::boldFont(ui::FontSize::Caption));
         m_details->setFont(ui::uiFont(ui::FontSize::Body));
     };
     ui::onFontChange(this, updateFonts);

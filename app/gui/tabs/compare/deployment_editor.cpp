@@ -47,7 +47,7 @@ DeploymentEditor::DeploymentEditor(const QString& letter, QWidget* parent)
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 
     auto* title = new ui::Label(letter, this);
-    const auto updateFont = [title] { title->setFont(ui::uiFont(ui::FontSize::Caption, true)); };
+    const auto updateFont = [title] { title->setFont(ui::boldFont(ui::FontSize::Caption)); };
     ui::onFontChange(this, updateFont);
     updateFont();
 
@@ -59,7 +59,7 @@ DeploymentEditor::DeploymentEditor(const QString& letter, QWidget* parent)
     for (QWidget* button : std::initializer_list<QWidget*>{m_protocol, m_preset, m_addVoter, m_addObserver})
         button->setFocusPolicy(Qt::TabFocus);
 
-    QHBoxLayout* controls = ui::hbox({title, m_protocol, m_preset, ui::Spacer{1}, m_addVoter, m_addObserver});
+    QHBoxLayout* controls = ui::hbox({title, m_protocol, m_preset, ui::Stretch{1}, m_addVoter, m_addObserver});
     controls->setSpacing(4);
     ui::vbox(this, ui::NoMargins, {controls, {m_map, 1}})->setSpacing(8);
 

@@ -55,7 +55,7 @@ public:
 private:
     static QLayout* titled(const QString& title, QWidget* content) {
         auto* label = new ui::Label(title);
-        label->setFont(ui::uiFont(ui::FontSize::Button, true));
+        label->setFont(ui::boldFont(ui::FontSize::Button));
         QVBoxLayout* out = ui::vbox(nullptr, {label, {content, 1}});
         out->setSpacing(ui::scaled(6));
         return out;

@@ -124,7 +124,7 @@ void DeploymentsPage::fillExportMenu() {
 
 void DeploymentsPage::updateFonts() {
     for (QLabel* title : {m_tableTitle, m_chartTitle})
-        title->setFont(ui::uiFont(ui::FontSize::Button, true));
+        title->setFont(ui::boldFont(ui::FontSize::Button));
 }
 
 void DeploymentsPage::changeDeployment(std::size_t index, const compare::Deployment& deployment) {

@@ -94,7 +94,7 @@ QStringList MetricTable::elidedTexts() const {
     QStringList out;
     for (const MetricRow& metric : m_rows) {
         const int gauge = metric.gauge && !m_isBrief ? widthOf(*metric.gauge) + ui::scaled(GaugeGap) : 0;
-        const int value = gauge + QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(metric.value);
+        const int value = gauge + QFontMetrics(ui::boldFont(ui::FontSize::Body)).horizontalAdvance(metric.value);
         if (at.valueOffset + value > at.detailsOffset - ui::scaled(GaugeGap)) out << metric.value;
 
         const int detailsWidth = QFontMetrics(ui::uiFont(ui::FontSize::Table)).horizontalAdvance(metric.details);
@@ -126,8 +126,7 @@ void MetricTable::paintEvent(QPaintEvent*) {
             paintGauge(p, *metric.gauge, {value.left(), row.center().y()}, theme);
             value.setLeft(value.left() + widthOf(*metric.gauge) + ui::scaled(GaugeGap));
         }
-        draw(value, ui::uiFont(ui::FontSize::Body, true), metric.isError ? theme.statusError : theme.text,
-             metric.value);
+        draw(value, ui::boldFont(ui::FontSize::Body), metric.isError ? theme.statusError : theme.text, metric.value);
 
         if (!m_isBrief)
             draw(row.adjusted(at.detailsOffset, 0, 0, 0), ui::uiFont(ui::FontSize::Table), theme.mutedText,

@@ -59,7 +59,7 @@ ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context, QWidget* p
 }
 
 void ClientFaultPanel::updateButtonStyle(bool compact) {
-    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->setFont(ui::boldFont(ui::FontSize::Body));
     m_column->setSpacing(ui::scaled(compact ? 4 : 8));
     for (ui::PageButton* button : m_buttons)
         button->setCompact(compact);

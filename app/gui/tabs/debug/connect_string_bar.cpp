@@ -53,7 +53,7 @@ ConnectStringBar::ConnectStringBar(const model::ViewContext& context, const QStr
             [this, address] { fillCodeMenu(address->text()); });
     fillCodeMenu(address->text());
 
-    ui::hbox(this, ui::NoMargins, {ui::Spacer{}, owner, {address, 1}, m_code})->setSpacing(8);
+    ui::hbox(this, ui::NoMargins, {ui::Stretch{}, owner, {address, 1}, m_code})->setSpacing(8);
 }
 
 void ConnectStringBar::fillCodeMenu(const QString& address) {

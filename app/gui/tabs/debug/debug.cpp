@@ -96,7 +96,7 @@ QWidget* DebugTab::createToolbar() {
     connect(m_range, &QComboBox::currentIndexChanged, this, &DebugTab::applyFilter);
 
     auto* toolbar = new QWidget;
-    ui::hbox(toolbar, {16, 0, 16, 0}, {m_switch, {m_search, 3}, m_range, ui::Spacer{}, {m_address, 5}})->setSpacing(8);
+    ui::hbox(toolbar, {16, 0, 16, 0}, {m_switch, {m_search, 3}, m_range, ui::Stretch{}, {m_address, 5}})->setSpacing(8);
 
     const auto fit = [this, toolbar] {
         toolbar->setFixedHeight(ui::scaled(ConnectStringBar::Height));

@@ -136,7 +136,7 @@ void DebugPage::resizeEvent(QResizeEvent* event) {
 }
 
 void DebugPage::applyStyle() {
-    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->setFont(ui::boldFont(ui::FontSize::Body));
     m_title->setFixedHeight(ui::scaled(36));
 }
 

@@ -132,7 +132,7 @@ RequestView::RequestView(const model::ViewContext& context, QWidget* parent)
 }
 
 void RequestView::applyStyle() {
-    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->setFont(ui::boldFont(ui::FontSize::Body));
     m_title->parentWidget()->setFixedHeight(ui::scaled(RequestHeaderHeight));
     m_table->verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
 
@@ -141,7 +141,7 @@ void RequestView::applyStyle() {
     for (const auto& [column, letters] : {std::pair(RequestModel::Time, timeLetters), {RequestModel::Latency, 10}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
 
-    const QFontMetrics bold(ui::uiFont(ui::FontSize::Table, true));
+    const QFontMetrics bold(ui::boldFont(ui::FontSize::Table));
     m_table->setColumnWidth(RequestModel::Client, bold.horizontalAdvance(u"quorumscope-2"_s) + ui::scaled(12));
 }
 

@@ -36,7 +36,7 @@ VerdictBar::VerdictBar(model::Run& run, QWidget* parent)
     auto* texts = new QWidget(this);
     ui::vbox(texts, ui::NoMargins, {m_message, m_faults})->setSpacing(2);
     ui::hbox(this, {26, 6, 8, 6}, {{texts, 1}, goToFailure, exportPage});
-    ui::onFontChange(this, [this] { m_message->setFont(ui::uiFont(ui::FontSize::Body, true)); });
+    ui::onFontChange(this, [this] { m_message->setFont(ui::boldFont(ui::FontSize::Body)); });
 }
 
 void VerdictBar::refresh() {
@@ -46,7 +46,7 @@ void VerdictBar::refresh() {
     const auto& faults = extent.verdict->faults;
 
     const QString text = toQString(extent.verdict->message);
-    m_message->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_message->setFont(ui::boldFont(ui::FontSize::Body));
     m_message->setWrappedText(tr("Failed: %1").arg(abbreviated(text.simplified(), MaxMessageLength)));
     m_message->setToolTip(text);
 

@@ -76,7 +76,7 @@ QWidget* ExploreView::createToolBar() {
     if (m_extras.createSideBySideControl) controls->addWidget(m_extras.createSideBySideControl());
 
     auto* bar = new QWidget;
-    QHBoxLayout* row = ui::hbox(bar, {12, ToolBarMargin, 10, 0}, {m_modes, m_diagramControls, ui::Spacer{}});
+    QHBoxLayout* row = ui::hbox(bar, {12, ToolBarMargin, 10, 0}, {m_modes, m_diagramControls, ui::Stretch{}});
     if (m_extras.createConnectString) row->addWidget(m_extras.createConnectString(), 1);
     return bar;
 }

@@ -128,7 +128,7 @@ void ExerciseCard::setNextExercise(const QString& title) {
 
 void ExerciseCard::applyStyle() {
     const bool isHeader = m_placement == Placement::Header;
-    m_goal->setFont(ui::uiFont(isHeader ? ui::FontSize::Button : ui::FontSize::Body, true));
+    m_goal->setFont(ui::boldFont(isHeader ? ui::FontSize::Button : ui::FontSize::Body));
     for (QWidget* each : findChildren<QWidget*>())
         if (each != m_goal) each->setFont(ui::uiFont(ui::FontSize::Table, each == m_next || each == m_summary));
 

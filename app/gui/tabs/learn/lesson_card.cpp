@@ -51,7 +51,7 @@ QString LessonCard::statusText() const {
 }
 
 QSize LessonCard::sizeHint() const {
-    const int question = QuestionLines * QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).lineSpacing();
+    const int question = QuestionLines * QFontMetrics(ui::boldFont(ui::FontSize::Body)).lineSpacing();
     return {ui::scaled(MinWidth), question + 2 * QFontMetrics(ui::uiFont(ui::FontSize::Table)).height() +
                                       ui::scaled(2 * LessonCardPadding + 8)};
 }
@@ -65,7 +65,7 @@ void LessonCard::paintEvent(QPaintEvent*) {
     const int padding = ui::scaled(LessonCardPadding);
     QRect area = rect().adjusted(padding, padding, -padding, -padding);
     QRect question;
-    p.setFont(ui::uiFont(ui::FontSize::Body, true));
+    p.setFont(ui::boldFont(ui::FontSize::Body));
     p.setPen(theme.text);
     p.drawText(area, Qt::TextWordWrap, m_lesson.question, &question);
 

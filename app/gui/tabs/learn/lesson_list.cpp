@@ -143,10 +143,10 @@ LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* cur
         focusSearchField();
     });
 
-    QHBoxLayout* header = ui::hbox({listLabel(tr("Lessons"), ui::uiFont(ui::FontSize::Heading, true)),
+    QHBoxLayout* header = ui::hbox({listLabel(tr("Lessons"), ui::boldFont(ui::FontSize::Heading)),
                                     listLabel(tr("%1 of %2 completed").arg(completed).arg(total),
                                               ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText),
-                                    ui::Spacer{1}, workshops, m_search});
+                                    ui::Stretch{1}, workshops, m_search});
     header->setSpacing(ui::scaled(LessonGridGap));
     QVBoxLayout* top = ui::vbox(nullptr, {0, 0, ui::scaled(LessonListMargin), 0}, {header});
     if (QWidget* banner = createBanner(lessons, current)) top->addWidget(banner);
@@ -204,7 +204,7 @@ QWidget* LessonList::createBanner(const QList<LessonEntry>& lessons, const Lesso
     const QString title = found != lessons.end() ? found->question : translated(current->lesson().name);
     const QString step = isFinished ? LessonCard::tr("Done") : LessonCard::tr("Step %1 of %2").arg(page).arg(pages);
     ui::hbox(banner, {16, 8, 8, 8},
-             {{listLabel<ui::ElidedLabel>(title, ui::uiFont(ui::FontSize::Body, true)), 1},
+             {{listLabel<ui::ElidedLabel>(title, ui::boldFont(ui::FontSize::Body)), 1},
               listLabel(step, ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText),
               button})
         ->setSpacing(16);
@@ -223,9 +223,9 @@ QWidget* LessonList::createChapter(const QList<LessonEntry>& lessons) {
 
     const auto completed = static_cast<int>(std::ranges::count_if(chapter.cards, &LessonCard::isCompleted));
     const auto [titleText, summaryText, scenario, timeMs] = headingOf(lessons.first().chapter);
-    QLabel* title = listLabel(titleText, ui::uiFont(ui::FontSize::Button, true));
+    QLabel* title = listLabel(titleText, ui::boldFont(ui::FontSize::Button));
     QLabel* summary = listLabel(summaryText, ui::uiFont(ui::FontSize::Table), QPalette::PlaceholderText);
-    QHBoxLayout* heading = ui::hbox({title, summary, ui::Spacer{1}});
+    QHBoxLayout* heading = ui::hbox({title, summary, ui::Stretch{1}});
     heading->setSpacing(ui::scaled(LessonGridGap));
 
     if (lessons.first().isLesson()) {

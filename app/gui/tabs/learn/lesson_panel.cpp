@@ -101,7 +101,7 @@ void LessonPanel::createHeader(QVBoxLayout& column) {
     m_step->setFont(ui::uiFont(ui::FontSize::Table));
     m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
 
-    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, ui::Spacer{1}, rules, m_step});
+    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, ui::Stretch{1}, rules, m_step});
     auto* bar = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});
     column.addLayout(row);
     column.addSpacing(6);
@@ -120,12 +120,12 @@ void LessonPanel::createBody(QVBoxLayout& column) {
         return label;
     };
 
-    m_question = makeLabel(u"lessonQuestion"_s, ui::uiFont(ui::FontSize::Heading, true));
+    m_question = makeLabel(u"lessonQuestion"_s, ui::boldFont(ui::FontSize::Heading));
     m_answers = new QVBoxLayout;
     m_answers->setSpacing(6);
     m_task = ui::named(new TaskCard(inside), u"lessonTask"_s);
     m_attempt = new ExerciseCard(m_lesson, m_index, ExerciseCard::Placement::LessonPanel, inside);
-    m_verdict = makeLabel(u"lessonVerdict"_s, ui::uiFont(ui::FontSize::Body, true));
+    m_verdict = makeLabel(u"lessonVerdict"_s, ui::boldFont(ui::FontSize::Body));
     m_explanation = makeLabel(u"lessonWords"_s, ui::uiFont(ui::FontSize::Body));
     m_situation = makeLabel(u"lessonSituation"_s, ui::uiFont(ui::FontSize::Body));
     m_quorums = ui::named(new QuorumDiagram(inside), u"lessonQuorums"_s);
@@ -182,7 +182,7 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
     // Reserve space for this button while it is hidden, so that the other buttons do not move.
     ui::keepSpaceWhenHidden(*m_doIt);
 
-    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, ui::Spacer{1}, m_doIt, ui::Spacer{1}, m_next});
+    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, ui::Stretch{1}, m_doIt, ui::Stretch{1}, m_next});
     row->setSpacing(12);
     column.addSpacing(8);
     column.addLayout(row);

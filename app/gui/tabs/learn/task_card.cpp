@@ -21,7 +21,7 @@ constexpr int CheckBoxGap = 14;
 
 TaskCard::TaskCard(QWidget* parent)
     : QWidget(parent), m_title(new ui::WrappedLabel(this)), m_note(ui::muted(new ui::WrappedLabel(this))) {
-    m_title->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->setFont(ui::boldFont(ui::FontSize::Body));
     m_note->setFont(ui::uiFont(ui::FontSize::Table));
     auto* column = ui::vbox(this,
                             {ui::scaled(BoxMargin + CheckBoxSide + CheckBoxGap), ui::scaled(BoxMargin),

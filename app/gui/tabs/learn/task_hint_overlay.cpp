@@ -181,7 +181,7 @@ QString TaskHintOverlay::labelText() const {
 }
 
 QRect TaskHintOverlay::labelRect() const {
-    const int textWidth = QFontMetrics(ui::uiFont(ui::FontSize::Body, true)).horizontalAdvance(labelText());
+    const int textWidth = QFontMetrics(ui::boldFont(ui::FontSize::Body)).horizontalAdvance(labelText());
     const QSize size(textWidth + 2 * ui::scaled(HintPadding), ui::scaled(HintHeight));
     return {m_topologyView.freeBoxNear(labelAnchor(), size).topLeft().toPoint(), size};
 }
@@ -202,7 +202,7 @@ void TaskHintOverlay::paintEvent(QPaintEvent*) {
     p.drawRoundedRect(ring, radius, radius);
 
     ui::paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
-    ui::drawText(p, ui::uiFont(ui::FontSize::Body, true), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter,
+    ui::drawText(p, ui::boldFont(ui::FontSize::Body), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter,
                  labelText());
 }
 

@@ -39,7 +39,7 @@ WorkshopNotes::WorkshopNotes(const QList<Workshop>& workshops, std::shared_ptr<W
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     QPushButton* save = buttons->addButton(tr("Save all notes as PDF..."), QDialogButtonBox::ActionRole);
     save->setObjectName(u"workshopSavePdf"_s);
-    ui::vbox(this, {ui::hbox({m_parts, ui::Spacer{1}}), {m_text, 1}, buttons});
+    ui::vbox(this, {ui::hbox({m_parts, ui::Stretch{1}}), {m_text, 1}, buttons});
     resize(QSize(ui::scaled(820), ui::scaled(520)).boundedTo(ui::maxSizeOnScreen(*this)));
 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

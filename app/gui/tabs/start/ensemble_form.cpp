@@ -175,7 +175,7 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
 
     auto* basics = new QFormLayout;
     basics->addRow(tr("Protocol"), m_protocol);
-    basics->addRow(m_sizeLabel, ui::hbox({m_size, ui::Spacer{1}, m_more}));
+    basics->addRow(m_sizeLabel, ui::hbox({m_size, ui::Stretch{1}, m_more}));
 
     auto* inside = new QWidget;
     ui::vbox(inside, {0, 8, 4, 0}, {{m_page, 1}, footer});

@@ -24,7 +24,7 @@ void applySpec(QWidget& field, const FormPage::FieldSpec& spec) {
 FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout, new QFormLayout} {
     auto* columns = ui::hbox({{m_columns[Left], 1}, {m_columns[Right], 1}});
     columns->setSpacing(fontMetrics().height());
-    ui::vbox(this, ui::NoMargins, {columns, ui::Spacer{1}});
+    ui::vbox(this, ui::NoMargins, {columns, ui::Stretch{1}});
     for (QFormLayout* column : m_columns)
         column->setVerticalSpacing(4);
 }

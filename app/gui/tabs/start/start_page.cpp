@@ -62,8 +62,8 @@ private:
 QWidget* programCard(ui::Icon icon, const QString& title, const QString& summary, ui::PageButton* button) {
     auto* card = new StartCard(icon);
     button->setAccessibleDescription(title);
-    QLayout* text = ui::vbox(nullptr, {ui::Spacer{1}, sectionLabel(title),
-                                       withTextSize(ui::muted(ui::wrappingLabel(summary, card)), 13), ui::Spacer{1}});
+    QLayout* text = ui::vbox(nullptr, {ui::Stretch{1}, sectionLabel(title),
+                                       withTextSize(ui::muted(ui::wrappingLabel(summary, card)), 13), ui::Stretch{1}});
     text->setSpacing(1);
     ui::hbox(card, {56, 6, 14, 6}, {{text, 1}, button});
     return card;
@@ -75,13 +75,13 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent), m_simulation(new StartS
     setObjectName(u"startPage"_s);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     QLayout* column = ui::vbox(this, {{createIntroduction(), 340},
-                                      ui::Spacer{12},
+                                      ui::Stretch{12},
                                       sectionLabel(tr("Simulate")),
                                       {createProtocolRow(), 152},
-                                      ui::Spacer{12},
+                                      ui::Stretch{12},
                                       sectionLabel(tr("Use your own program")),
                                       {createProgramRow(), 70},
-                                      ui::Spacer{8},
+                                      ui::Stretch{8},
                                       createContinueRow()});
     column->setSpacing(8);
     column->setSizeConstraint(QLayout::SetNoConstraint);
@@ -113,12 +113,12 @@ QWidget* StartPage::createIntroduction() {
     auto* hint = ui::muted(new ui::Label(tr("This is a live simulation. Click a node to crash it.")));
     hint->setContentsMargins(0, 0, 0, StartGap);
 
-    QLayout* text = ui::vbox(nullptr, {ui::Spacer{1}, headline, withTextSize(hint, 15),
-                                       ui::hbox({m_lesson, all, ui::Spacer{1}}), ui::Spacer{1}});
+    QLayout* text = ui::vbox(nullptr, {ui::Stretch{1}, headline, withTextSize(hint, 15),
+                                       ui::hbox({m_lesson, all, ui::Stretch{1}}), ui::Stretch{1}});
     text->setSpacing(StartGap);
 
     auto* card = new StartCard;
-    ui::hbox(card, {12, 6, 12, 6}, {ui::Spacer{1}, text, ui::Spacer{2}, {m_simulation, 30}, ui::Spacer{1}});
+    ui::hbox(card, {12, 6, 12, 6}, {ui::Stretch{1}, text, ui::Stretch{2}, {m_simulation, 30}, ui::Stretch{1}});
     return card;
 }
 

@@ -173,14 +173,14 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     // A question takes a separate line. Three lines fit only in smaller fonts.
     const QRect box = textRect();
     const bool hasQuestion = !m_question.isEmpty();
-    const int unwrappedWidth = QFontMetrics(uiFont(FontSize::Caption, true)).horizontalAdvance(m_caption.title) +
+    const int unwrappedWidth = QFontMetrics(boldFont(FontSize::Caption)).horizontalAdvance(m_caption.title) +
                                scaled(TitleGap) +
                                QFontMetrics(uiFont(FontSize::Caption)).horizontalAdvance(m_caption.description);
     const FontSize size = hasQuestion && unwrappedWidth > box.width() ? FontSize::Body : FontSize::Caption;
-    const QFont bold = uiFont(size, true);
+    const QFont bold = boldFont(size);
     const QFont plain = uiFont(size);
     const QFont small = uiFont(hasQuestion ? FontSize::Small : FontSize::Body);
-    const QFont questionFont = uiFont(FontSize::Small, true);
+    const QFont questionFont = boldFont(FontSize::Small);
 
     const QString title = elideWords(m_caption.title, bold, box.width());
     const int indent = title.isEmpty() ? 0 : QFontMetrics(bold).horizontalAdvance(title) + scaled(TitleGap);

@@ -89,7 +89,7 @@ private:
         p.setRenderHint(QPainter::Antialiasing);
         drawCircle(p, Qt::NoPen, theme.statusError, center, radius);
         const QRectF box(center.x() - 2 * radius, center.y() - radius, 4 * radius, 2 * radius);
-        drawText(p, uiFont(FontSize::Small, true), theme.surface, box, Qt::AlignCenter,
+        drawText(p, boldFont(FontSize::Small), theme.surface, box, Qt::AlignCenter,
                  m_badge > 9 ? QStringLiteral("9+") : QString::number(m_badge));
     }
 

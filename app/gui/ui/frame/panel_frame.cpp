@@ -73,7 +73,7 @@ void PanelFrame::reclaimContent() {
 
 void PanelFrame::updateAppearance() {
     m_header->setFixedHeight(scaled(HeaderHeight));
-    m_title->setFont(uiFont(FontSize::Body, true));
+    m_title->setFont(boldFont(FontSize::Body));
     for (QAbstractButton* button : {m_floatButton, m_closeButton})
         button->setFixedSize(scaled(ButtonSize), scaled(ButtonSize));
 }

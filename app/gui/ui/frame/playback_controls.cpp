@@ -82,7 +82,7 @@ QPushButton* PlaybackControls::addButton(const QString& name, QAction* action, i
 
 void PlaybackControls::updateSizes() {
     m_pause->setFixedWidth(scaled(96));
-    m_clock->setFont(uiFont(FontSize::Table, true));
+    m_clock->setFont(boldFont(FontSize::Table));
     m_clock->setFixedWidth(scaled(80));
 }
 

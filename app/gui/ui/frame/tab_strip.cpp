@@ -33,7 +33,7 @@ public:
 protected:
     /// Reserves space for the bold title, so that tabs do not shift when selected.
     QSize tabSizeHint(int index) const override {
-        const int titleWidth = QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(tabText(index));
+        const int titleWidth = QFontMetrics(boldFont(FontSize::Body)).horizontalAdvance(tabText(index));
         return {titleWidth + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
     }
     /// Keeps a quarter of the padding in a narrow window.

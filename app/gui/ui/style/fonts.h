@@ -32,6 +32,9 @@ qreal fontScale();
 /// Returns `pixels` multiplied by fontScale(), rounded.
 int scaled(int pixels);
 QFont uiFont(FontSize size, bool bold = false);
+inline QFont boldFont(FontSize size) {
+    return uiFont(size, true);
+}
 /// Returns `font` scaled by `factor`, but no smaller than FontSize::Small.
 QFont scaledFont(const QFont& font, qreal factor);
 /// Calls `handler` whenever the font of `widget` changes, which is when sizes from scaled() become stale.

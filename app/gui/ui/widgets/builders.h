@@ -62,9 +62,9 @@ void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selecti
 /// Keeps the other widgets of the layout in place while `widget` is hidden.
 void keepSpaceWhenHidden(QWidget& widget);
 
-/// Empty space in a box layout, as added by QBoxLayout::addStretch().
-struct Spacer {
-    int stretch = 0;
+/// Empty space in a box layout, as added by QBoxLayout::addStretch(). It has no size of its own.
+struct Stretch {
+    int factor = 0;  ///< Its share of the spare room, relative to the other items.
 };
 
 /// A widget, nested layout or spacer in a box layout, with its stretch factor.
@@ -72,7 +72,7 @@ struct BoxItem {
     BoxItem(QWidget* item, int factor = 0, Qt::Alignment align = {})
         : widget(item), stretch(factor), alignment(align) {}
     BoxItem(QLayout* item, int factor = 0) : layout(item), stretch(factor) {}
-    BoxItem(Spacer spacer) : stretch(spacer.stretch), isSpacer(true) {}
+    BoxItem(Stretch space) : stretch(space.factor), isSpacer(true) {}
 
     QWidget* widget = nullptr;
     QLayout* layout = nullptr;

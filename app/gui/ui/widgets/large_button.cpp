@@ -51,7 +51,7 @@ int LargeButton::menuWidth() const {
 
 /// Reserves space for bold text, so that the width is the same in every state.
 QSize LargeButton::sizeHint() const {
-    const QFontMetrics metrics(uiFont(FontSize::Body, true));
+    const QFontMetrics metrics(boldFont(FontSize::Body));
     const int textWidth = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
                                    metrics.size(Qt::TextShowMnemonic, m_alternativeText).width());
     return {2 * scaled(Margin) + scaled(IconSize + IconGap) + textWidth + menuWidth(), scaled(Height)};

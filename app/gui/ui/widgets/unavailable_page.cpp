@@ -20,7 +20,7 @@ QWidget* makeUnavailablePage(const UnavailablePageContent& content, const std::f
     page->setAutoFillBackground(true);
 
     auto* title = new Label(content.title, page);
-    title->setFont(uiFont(FontSize::Heading, true));
+    title->setFont(boldFont(FontSize::Heading));
 
     auto* explanation = new WrappedLabel(page);
     explanation->setFont(uiFont(FontSize::Caption));
@@ -33,7 +33,7 @@ QWidget* makeUnavailablePage(const UnavailablePageContent& content, const std::f
     QObject::connect(button, &QAbstractButton::clicked, page, startEnsemble);
 
     constexpr Qt::Alignment Centered = Qt::AlignHCenter;
-    vbox(page, {Spacer{1}, {title, 0, Centered}, {explanation, 0, Centered}, {button, 0, Centered}, Spacer{2}})
+    vbox(page, {Stretch{1}, {title, 0, Centered}, {explanation, 0, Centered}, {button, 0, Centered}, Stretch{2}})
         ->setSpacing(scaled(16));
     page->setFocusProxy(button);
     return page;

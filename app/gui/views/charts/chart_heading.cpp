@@ -54,7 +54,7 @@ ChartHeading::ChartHeading(const ChartContent& content, QSize chartSize) {
 }
 
 void ChartHeading::listEntries(const ChartContent& content, Detail detail) {
-    m_entries = {{.symbol = {}, .text = content.title, .font = ui::uiFont(ui::FontSize::Body, true)}};
+    m_entries = {{.symbol = {}, .text = content.title, .font = ui::boldFont(ui::FontSize::Body)}};
     if (!content.unit.isEmpty()) m_entries.append({{}, content.unit});
 
     for (const Curve& curve : content.curves) {

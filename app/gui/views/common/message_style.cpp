@@ -124,7 +124,7 @@ void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, cons
 }
 
 void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme) {
-    QFont font = ui::uiFont(ui::FontSize::Small, true);
+    QFont font = ui::boldFont(ui::FontSize::Small);
     font.setPixelSize(std::max(font.pixelSize(), qRound(box.height() * 0.42)));
     ui::paintCached(p, box, qHashMulti(0, name, font, color.rgba(), theme.surface.rgba()),
                     [&](QPainter& cache, const QRectF& at) {

@@ -82,7 +82,7 @@ ActiveFaultList::ActiveFaultList(model::CommandSink& sink, QWidget* parent)
     connect(disarm, &QPushButton::clicked, this, &ActiveFaultList::disarmRequested);
 
     ui::vbox(this, ui::NoMargins,
-             {m_placeholder, m_triggerRow, m_rows, ui::hbox({m_healAll, m_restartAll, ui::Spacer{}})})
+             {m_placeholder, m_triggerRow, m_rows, ui::hbox({m_healAll, m_restartAll, ui::Stretch{}})})
         ->setSpacing(8);
     connect(m_healAll, &QPushButton::clicked, this, [this] { m_sink.submit(command::HealAll{}); });
     connect(m_restartAll, &QPushButton::clicked, this, [this, restartAll] { m_sink.submit(restartAll); });

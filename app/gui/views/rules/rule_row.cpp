@@ -75,7 +75,7 @@ QString RuleRow::sourceText() const {
 }
 
 void RuleRow::updateAppearance() {
-    m_number->setFont(ui::uiFont(ui::FontSize::Table, true));
+    m_number->setFont(ui::boldFont(ui::FontSize::Table));
     m_number->setFixedWidth(m_number->fontMetrics().horizontalAdvance(u"00"_s) + 2);
 
     QFont font = ui::uiFont(ui::FontSize::Table);

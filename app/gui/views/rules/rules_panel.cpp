@@ -134,8 +134,8 @@ QWidget* RulesPanel::makeViolationBar() {
 
 void RulesPanel::updateFonts() {
     for (ui::Label* heading : m_headings)
-        heading->setFont(ui::uiFont(ui::FontSize::Small, true));
-    m_violatedLabel->setFont(ui::uiFont(ui::FontSize::Table, true));
+        heading->setFont(ui::boldFont(ui::FontSize::Small));
+    m_violatedLabel->setFont(ui::boldFont(ui::FontSize::Table));
     m_stepLabel->setFont(ui::uiFont(ui::FontSize::Table));
 
     QWidget* stepBox = m_stepLabel->parentWidget();

@@ -42,7 +42,7 @@ void RuleBanner::refresh() {
     if (own.isUnsafe()) sentences << (rival ? tr("(Left) %1").arg(descriptionOf(own)) : descriptionOf(own));
     if (rival && rival->variant.isUnsafe()) sentences << tr("(Right) %1").arg(descriptionOf(rival->variant));
 
-    setFont(ui::uiFont(ui::FontSize::Small, true));
+    setFont(ui::boldFont(ui::FontSize::Small));
     setWrappedText(joinSentences(sentences));
     setVisible(!sentences.isEmpty() && m_detail != Detail::Hidden);
 }

@@ -94,7 +94,7 @@ SequencePainter::SequencePainter(QPainter& p, const model::TraceIndex& index, co
       m_rowCount(excerptEnd.value_or(sequence.rows().size())),
       m_reachedRowCount(excerptEnd ? SIZE_MAX : sequence.rowCountAt(index.shownState().seq())),
       m_font(ui::uiFont(ui::FontSize::Small)),
-      m_boldFont(ui::uiFont(ui::FontSize::Small, true)) {}
+      m_boldFont(ui::boldFont(ui::FontSize::Small)) {}
 
 qreal SequencePainter::widthOf(const QString& text, bool isBold) const {
     return QFontMetricsF(isBold ? m_boldFont : m_font).horizontalAdvance(text);

@@ -24,7 +24,7 @@ LogPane::LogPane(const model::TraceIndex& index, model::ViewState& state, QWidge
     if (index.settings().coverage.disk == trace::Evidence::Inferred) m_title->setText(tr("Transaction log (inferred)"));
     m_title->setAutoRaise(true);
     m_title->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    QHBoxLayout* titleRow = ui::hbox({m_title, ui::Spacer{1}});
+    QHBoxLayout* titleRow = ui::hbox({m_title, ui::Stretch{1}});
     titleRow->setContentsMargins(10, 0, 0, 0);
     ui::vbox(this, {0, 1, 0, 0}, {titleRow, {m_grid, 1}})->setSpacing(0);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);

@@ -67,7 +67,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_connect = ui::named(buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole), u"attachConnect"_s);
     m_connect->setDefault(true);
 
-    auto* right = ui::vbox(nullptr, {intro, form, files, m_errorLabel, ui::Spacer{1}});
+    auto* right = ui::vbox(nullptr, {intro, form, files, m_errorLabel, ui::Stretch{1}});
     auto* both = ui::hbox({createRecentList(), {right, 1}});
     ui::vbox(this, {{both, 1}, buttons});
 

@@ -26,7 +26,7 @@ ExamplePanel::ExamplePanel(FaultTestSession& session)
     m_source->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     ui::showAsCode(*m_source);
 
-    QLayout* buttons = ui::hbox({m_runWithBug, m_runCorrected, ui::Spacer{}});
+    QLayout* buttons = ui::hbox({m_runWithBug, m_runCorrected, ui::Stretch{}});
     ui::vbox(this, {0, 10, 0, 0}, {m_title, m_description, buttons, {m_source, 1}, m_commandLine})->setSpacing(8);
 
     connect(&session, &FaultTestSession::changed, this, &ExamplePanel::refresh);
@@ -55,7 +55,7 @@ QString ExamplePanel::description() const {
 }
 
 void ExamplePanel::applyFonts() {
-    m_title->setFont(ui::uiFont(ui::FontSize::Caption, true));
+    m_title->setFont(ui::boldFont(ui::FontSize::Caption));
 
     const QFont code = ui::monospaceFont(ui::uiFont(ui::FontSize::Small));
     m_source->setFont(code);

@@ -106,7 +106,7 @@ QWidget* FaultTestPage::createResults() {
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
     ui::vbox(out, {16, 12, 16, 10},
-             {m_headline, m_counts, m_progress, m_message, {m_grid, 1}, m_notes, {m_example, 1}, ui::Spacer{}});
+             {m_headline, m_counts, m_progress, m_message, {m_grid, 1}, m_notes, {m_example, 1}, ui::Stretch{}});
     return out;
 }
 
@@ -138,7 +138,7 @@ void FaultTestPage::refresh() {
     m_run->setLineIcon(isRunning ? ui::Icon::Close : ui::Icon::Resume);
     m_run->setPrimary(!isRunning);
     m_run->setEnabled(isRunning || hasCommand);
-    m_headline->setFont(ui::uiFont(ui::FontSize::Heading, true));
+    m_headline->setFont(ui::boldFont(ui::FontSize::Heading));
     m_progress->setVisible(isRunning);
     m_progress->setRange(0, m_session->progress()[u"total"].toInt(1));
     m_progress->setValue(m_session->progress()[u"done"].toInt());

@@ -90,12 +90,12 @@ RunDetails::RunDetails(FaultTestSession& session)
     m_accept->setToolTip(tr("Record this failure in a file, so that it no longer fails the test"));
 
     auto* content = new QWidget;
-    ui::vbox(content, {0, 2, 4, 0}, {m_summary, m_lanes, m_evidence, ui::Spacer{1}})->setSpacing(12);
+    ui::vbox(content, {0, 2, 4, 0}, {m_summary, m_lanes, m_evidence, ui::Stretch{1}})->setSpacing(12);
     auto* scrollArea = new ui::StableScrollArea;
     scrollArea->setAccessibleName(m_summary->accessibleName());
     scrollArea->setFocusPolicy(Qt::TabFocus);
     scrollArea->setWidget(content);
-    ui::vbox(this, {12, 10, 4, 10}, {{scrollArea, 1}, ui::hbox({m_open, m_save, m_accept, ui::Spacer{}})});
+    ui::vbox(this, {12, 10, 4, 10}, {{scrollArea, 1}, ui::hbox({m_open, m_save, m_accept, ui::Stretch{}})});
 
     connect(m_summary, &QTextBrowser::anchorClicked, this,
             [this](const QUrl& lesson) { emit openRequested(builtInScenarioFile(lesson.path())); });

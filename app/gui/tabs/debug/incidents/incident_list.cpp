@@ -82,7 +82,7 @@ private:
         QRect summary;
     };
 
-    static QFont titleFont() { return ui::uiFont(ui::FontSize::Body, true); }
+    static QFont titleFont() { return ui::boldFont(ui::FontSize::Body); }
     static QFont textFont() { return ui::uiFont(ui::FontSize::Table); }
     static QString textOf(const QModelIndex& index, int role) {
         constexpr qsizetype MaxLength = 400;

@@ -58,7 +58,7 @@ ReportView::ReportView(const model::ViewContext& context, QWidget* parent)
     m_chartGrid->setHorizontalSpacing(24);
     m_waterfallTitle->setContentsMargins(0, 8, 0, 0);
     ui::vbox(content, {24, 16, 24, 16},
-             {heading, m_text, m_waterfallTitle, m_waterfall, {m_chartGrid, 100}, ui::Spacer{1}})
+             {heading, m_text, m_waterfallTitle, m_waterfall, {m_chartGrid, 100}, ui::Stretch{1}})
         ->setSpacing(10);
     setWidget(content);
 
@@ -73,8 +73,8 @@ ReportView::ReportView(const model::ViewContext& context, QWidget* parent)
 }
 
 void ReportView::applyStyle() {
-    m_title->setFont(ui::uiFont(ui::FontSize::Heading, true));
-    m_waterfallTitle->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_title->setFont(ui::boldFont(ui::FontSize::Heading));
+    m_waterfallTitle->setFont(ui::boldFont(ui::FontSize::Body));
     for (ui::WrappedLabel* paragraph : std::as_const(m_paragraphs))
         paragraph->setFont(ui::uiFont(ui::FontSize::Body));
 }

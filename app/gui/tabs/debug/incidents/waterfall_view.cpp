@@ -81,7 +81,7 @@ QSize WaterfallView::sizeHint() const {
 void WaterfallView::paintEvent(QPaintEvent*) {
     const Theme theme = ui::themeOf(palette());
     const QFont font = ui::uiFont(ui::FontSize::Table);
-    const QFont bold = ui::uiFont(ui::FontSize::Table, true);
+    const QFont bold = ui::boldFont(ui::FontSize::Table);
     const QFont small = ui::uiFont(ui::FontSize::Small);
     const qreal rowHeight = ui::scaled(WaterfallRowHeight);
     const qreal gap = ui::scaled(WaterfallGap);

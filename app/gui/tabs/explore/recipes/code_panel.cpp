@@ -54,7 +54,7 @@ CodePanel::CodePanel(const model::LiveStatus& live, QWidget* parent)
     m_noPorts->setWrappedText(tr("This ensemble does not accept external clients. The addresses are only examples."));
 
     auto* copy = ui::named(new QPushButton(tr("Copy"), this), u"recipeCodeCopy"_s);
-    auto* head = ui::hbox({m_library, ui::Spacer{1}, copy});
+    auto* head = ui::hbox({m_library, ui::Stretch{1}, copy});
     auto* column = ui::vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});
     column->setSpacing(12);
     if (!platform::HasLocalClusters)

@@ -172,8 +172,8 @@ void HerdPanel::recordNotifications(const model::LockState& lock, bool isHerd) {
 }
 
 void HerdPanel::applyStyle() {
-    m_question->setFont(ui::uiFont(ui::FontSize::Caption, true));
-    m_chartTitle->setFont(ui::uiFont(ui::FontSize::Body, true));
+    m_question->setFont(ui::boldFont(ui::FontSize::Caption));
+    m_chartTitle->setFont(ui::boldFont(ui::FontSize::Body));
     setFixedWidth(ui::scaled(PanelWidth));
 }
 

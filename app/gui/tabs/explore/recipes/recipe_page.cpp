@@ -151,7 +151,7 @@ QWidget* RecipePage::createHeader() {
     m_codeButton->setCheckable(true);
     connect(m_codeButton, &QToolButton::toggled, this, &RecipePage::updateSidePanel);
 
-    ui::hbox(head, {12, 8, 12, 8}, {recipes, {ui::hbox({{m_pathBox, 1}, ui::Spacer{1}, m_codeButton}), 1}})
+    ui::hbox(head, {12, 8, 12, 8}, {recipes, {ui::hbox({{m_pathBox, 1}, ui::Stretch{1}, m_codeButton}), 1}})
         ->setSpacing(8);
     return head;
 }

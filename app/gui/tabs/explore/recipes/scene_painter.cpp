@@ -22,7 +22,7 @@ public:
         const QRectF& first = scene.frames.empty() ? scene.cards.front().box : scene.frames.front().box;
         QRectF line(first.left(), ui::scaled(20), bounds.width(), ui::scaled(24));
         line.setLeft(
-            drawTextLine(line, scene.path, ui::monospaceFont(ui::uiFont(ui::FontSize::Caption, true)), m_theme.text) +
+            drawTextLine(line, scene.path, ui::monospaceFont(ui::boldFont(ui::FontSize::Caption)), m_theme.text) +
             ui::scaled(16));
 
         constexpr int StartButtonSpace = 150;
@@ -36,7 +36,7 @@ public:
         ui::drawRoundedRect(m_p, QPen(m_theme.border, 1), m_theme.background, frame.box, FrameRadius);
         const QRectF line = frame.box.adjusted(ui::scaled(20), ui::scaled(8), -ui::scaled(20), 0);
         drawTextLine({line.topLeft(), QSizeF(line.width(), ui::scaled(32))}, frame.title,
-                     ui::uiFont(ui::FontSize::Body, true), m_theme.text);
+                     ui::boldFont(ui::FontSize::Body), m_theme.text);
     }
 
     void drawCard(const RecipeCard& card) {
@@ -98,12 +98,10 @@ public:
         const ui::Icon icon = resource.representsResource ? ui::Icon::Disk : ui::Icon::Key;
         ui::paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.followerNode);
         const QRectF besideIcon = line.adjusted(side + ui::scaled(10), 0, 0, 0);
-        const qreal end =
-            drawTextLine(besideIcon, resource.title, ui::uiFont(ui::FontSize::Caption, true), m_theme.text);
+        const qreal end = drawTextLine(besideIcon, resource.title, ui::boldFont(ui::FontSize::Caption), m_theme.text);
 
         if (resource.representsResource) {
-            drawTextLine(line.translated(0, step), resource.tokenText, ui::uiFont(ui::FontSize::Body, true),
-                         m_theme.text);
+            drawTextLine(line.translated(0, step), resource.tokenText, ui::boldFont(ui::FontSize::Body), m_theme.text);
             return;
         }
 
@@ -115,7 +113,7 @@ public:
     }
 
     void drawOverflow(const RecipeOverflowMarker& overflow) {
-        drawTextLine(overflow.box, u'+' + QString::number(overflow.count), ui::uiFont(ui::FontSize::Caption, true),
+        drawTextLine(overflow.box, u'+' + QString::number(overflow.count), ui::boldFont(ui::FontSize::Caption),
                      m_theme.mutedText, Qt::AlignCenter);
     }
 
@@ -155,7 +153,7 @@ private:
             ui::paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), color);
             name.adjust(side + ui::scaled(8), 0, 0, 0);
         }
-        drawTextLine(name, card.title, ui::uiFont(isHolder ? ui::FontSize::Heading : ui::FontSize::Caption, true),
+        drawTextLine(name, card.title, ui::boldFont(isHolder ? ui::FontSize::Heading : ui::FontSize::Caption),
                      m_theme.text);
         line.translate(0, step);
 
@@ -197,7 +195,7 @@ private:
     void drawTextCard(const RecipeCard& card) {
         QRectF inside = card.box.adjusted(ui::scaled(Inset), ui::scaled(10), -ui::scaled(Inset), -ui::scaled(8));
         QRectF line(inside.left(), inside.top(), inside.width(), ui::scaled(24));
-        line.setLeft(drawTextLine(line, card.title, ui::uiFont(ui::FontSize::Caption, true), m_theme.text) +
+        line.setLeft(drawTextLine(line, card.title, ui::boldFont(ui::FontSize::Caption), m_theme.text) +
                      ui::scaled(10));
         drawTextLine(line, card.badge, ui::uiFont(ui::FontSize::Table), m_theme.mutedText);
 
@@ -249,7 +247,7 @@ private:
     }
 
     void drawBoxedLabel(const RecipeArrow& arrow, const QPointF& middle, bool isVertical, const QColor& color) {
-        const QFont font = ui::uiFont(ui::FontSize::Table, true);
+        const QFont font = ui::boldFont(ui::FontSize::Table);
         const int side = ui::scaled(16);
         const qreal width = QFontMetricsF(font).horizontalAdvance(arrow.boxedLabel) + side + ui::scaled(30);
         const qreal height = ui::scaled(32);

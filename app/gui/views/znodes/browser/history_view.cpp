@@ -52,7 +52,7 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
     m_editButton->setToolTip(tr("Load this version's data into the editor to view or restore it"));
     m_goToButton->setToolTip(tr("Go to the proposal for this write (Enter)"));
     auto* head = ui::hbox({{m_summary, 1}, m_children});
-    auto* bar = ui::hbox({ui::Spacer{1}, m_compare, m_editButton, m_goToButton});
+    auto* bar = ui::hbox({ui::Stretch{1}, m_compare, m_editButton, m_goToButton});
     ui::vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
 
     connect(&index, &model::TraceIndex::restarted, this, [this] { m_model->setPathAndHead({}, {}); });

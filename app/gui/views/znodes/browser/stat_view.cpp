@@ -32,7 +32,7 @@ StatView::StatView(QWidget* parent, model::TxnNotation notation)
     m_form->setRowWrapPolicy(QFormLayout::DontWrapRows);
 
     auto* whole = new QWidget;
-    ui::vbox(whole, {4, 6, 4, 4}, {m_empty, m_form, m_epoch, ui::Spacer{1}});
+    ui::vbox(whole, {4, 6, 4, 4}, {m_empty, m_form, m_epoch, ui::Stretch{1}});
     setWidget(whole);
 
     connect(m_epoch, &QCheckBox::toggled, this, &StatView::updateRows);

@@ -60,7 +60,7 @@ private:
     void applyFont() {
         constexpr int RowHeight = 22;
         constexpr int MinVisibleRows = 2;
-        m_title->setFont(ui::uiFont(ui::FontSize::Table, true));
+        m_title->setFont(ui::boldFont(ui::FontSize::Table));
         verticalHeader()->setMinimumSectionSize(ui::scaled(RowHeight));
         verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
         setMinimumHeight(MinVisibleRows * ui::scaled(RowHeight) + 2 * frameWidth());

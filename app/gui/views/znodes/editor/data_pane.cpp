@@ -54,7 +54,7 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     m_problem->setTextInteractionFlags(Qt::TextBrowserInteraction);
 
     ui::vbox(this, ui::NoMargins,
-             {ui::hbox({m_formatBox, m_pretty, ui::Spacer{1}, button}), notice, {m_text, 1}, m_problem});
+             {ui::hbox({m_formatBox, m_pretty, ui::Stretch{1}, button}), notice, {m_text, 1}, m_problem});
     setTabOrder(m_pretty, button);
     QWidget* previous = button;
     for (QPushButton* next : notice->findChildren<QPushButton*>())

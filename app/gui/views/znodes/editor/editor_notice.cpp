@@ -29,7 +29,7 @@ EditorNotice::EditorNotice(QWidget* parent)
                           [this] { emit discardRequested(tr("The znode will not be changed.")); });
 
     ui::vbox(this, ui::NoMargins,
-             {m_label, ui::hbox({m_compare, m_overwrite, m_theirs, m_create, m_discard, ui::Spacer{1}})});
+             {m_label, ui::hbox({m_compare, m_overwrite, m_theirs, m_create, m_discard, ui::Stretch{1}})});
 }
 
 void EditorNotice::showMessage(const QString& text, OfferedAction offer, Kind kind) {
