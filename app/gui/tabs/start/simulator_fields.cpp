@@ -4,7 +4,7 @@
 #include <QLineEdit>
 #include <QRandomGenerator>
 #include <QToolButton>
-#include <limits>
+#include <cstdint>
 
 #include "app/gui/ui/widgets/builders.h"
 
@@ -15,6 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr quint32 MaxRandomSeed = 1'000'000;  ///< Keeps random seeds short enough to read aloud.
+constexpr simulator::Bounds<std::uint64_t> SeedRange{0, UINT64_MAX};
 
 }  // namespace
 
@@ -26,23 +27,30 @@ SimulatorFields::SimulatorFields(FormPage& page) {
 
     m_seed = page.addLineEdit(
         Left,
-        {tr("S&eed"), u"newSeed"_s,
-         tr("Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=")},
-        {}, dice);
+        {.label = tr("S&eed"),
+         .objectName = u"newSeed"_s,
+         .toolTip =
+             tr("Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=")},
+        /*hint=*/{}, dice);
     QObject::connect(dice, &QToolButton::clicked, m_seed, [seed = m_seed] {
         seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, MaxRandomSeed)));
     });
 
     m_paused = page.addCheckBox(Left, {tr("Start &paused"), u"newPaused"_s});
+
     m_latency = page.addDurationField(
         Right,
-        {tr("&Link delay"), u"newLatency"_s,
-         tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
+        {.label = tr("&Link delay"),
+         .objectName = u"newLatency"_s,
+         .toolTip =
+             tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
         simulator::bounds::DurationRange);
     m_fsync = page.addDurationField(
         Right,
-        {tr("&fsync"), u"newFsync"_s,
-         tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
+        {.label = tr("&fsync"),
+         .objectName = u"newFsync"_s,
+         .toolTip =
+             tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
         simulator::bounds::DurationRange);
 }
 
@@ -54,7 +62,7 @@ void SimulatorFields::setOptions(const EnsembleOptions& value) {
 }
 
 void SimulatorFields::readOptionsInto(EnsembleFormResult& out) const {
-    out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.options.simulatorConfig.seed);
+    out.readNumber(*m_seed, SeedRange, out.options.simulatorConfig.seed);
     out.options.startsPaused = m_paused->isChecked();
     out.readDuration(*m_latency, out.options.simulatorConfig.latency);
     out.readDuration(*m_fsync, out.options.simulatorConfig.fsyncTime);

@@ -25,19 +25,29 @@ constexpr QSize MaxContentSize(1220, 716);
 constexpr QSizeF RoomyPageSize(1440, 780);  ///< A larger page is magnified.
 constexpr QSizeF TightPageSize(1100, 600);  ///< Limits the zoom that a large application font asks for.
 constexpr int StartGap = 12;
+constexpr QMargins IconCardMargins(56, 6, 14, 6);  ///< The left margin holds the icon.
+
 constexpr int MaxContinueEntries = 5;
 constexpr char TextSizeProperty[] = "textSize";
 
-/// Sets the font size that StartPage::updateZoom() magnifies. Returns `widget`.
+struct TextStyle {
+    int pixels;
+    bool isBold = false;
+};
+constexpr TextStyle HeadlineText{.pixels = 32, .isBold = true};
+constexpr TextStyle ProminentText{.pixels = 16, .isBold = true};
+constexpr TextStyle SectionText{.pixels = 15, .isBold = true};
+
+/// Sets the font that StartPage::updateZoom() magnifies. Returns `widget`.
 template <class T>
-T* withTextSize(T* widget, int pixels, bool bold = false) {
-    widget->setProperty(TextSizeProperty, pixels);
-    widget->setFont(ui::uiFont(ui::FontSize::Body, bold));
+T* styled(T* widget, TextStyle style = {.pixels = 14}) {
+    widget->setProperty(TextSizeProperty, style.pixels);
+    widget->setFont(ui::uiFont(ui::FontSize::Body, style.isBold));
     return widget;
 }
 
 ui::Label* sectionLabel(const QString& text) {
-    return withTextSize(new ui::Label(text), 15, true);
+    return styled(new ui::Label(text), SectionText);
 }
 
 /// A framed area, with an optional icon in its left margin.
@@ -62,10 +72,11 @@ private:
 QWidget* programCard(ui::Icon icon, const QString& title, const QString& summary, ui::PageButton* button) {
     auto* card = new StartCard(icon);
     button->setAccessibleDescription(title);
-    QLayout* text = ui::vbox(nullptr, {ui::Stretch{1}, sectionLabel(title),
-                                       withTextSize(ui::muted(ui::wrappingLabel(summary, card)), 13), ui::Stretch{1}});
+    QLayout* text =
+        ui::vbox(nullptr, {ui::Stretch{1}, sectionLabel(title),
+                           styled(ui::muted(ui::wrappingLabel(summary, card)), {.pixels = 13}), ui::Stretch{1}});
     text->setSpacing(1);
-    ui::hbox(card, {56, 6, 14, 6}, {{text, 1}, button});
+    ui::hbox(card, IconCardMargins, {{text, 1}, button});
     return card;
 }
 
@@ -74,6 +85,8 @@ QWidget* programCard(ui::Icon icon, const QString& title, const QString& summary
 StartPage::StartPage(QWidget* parent) : QWidget(parent), m_simulation(new StartSimulation) {
     setObjectName(u"startPage"_s);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+
+    // The numbers are stretch factors, which divide the height of the page among the sections and the gaps.
     QLayout* column = ui::vbox(this, {{createIntroduction(), 340},
                                       ui::Stretch{12},
                                       sectionLabel(tr("Simulate")),
@@ -92,31 +105,32 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent), m_simulation(new StartS
 }
 
 ui::PageButton* StartPage::createButton(const QString& name, const QString& text, void (StartPage::*request)()) {
-    auto* button = withTextSize(ui::named(new ui::PageButton(text), name), 14);
+    auto* button = styled(ui::named(new ui::PageButton(text), name));
     button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(button, &QPushButton::clicked, this, request);
     return button;
 }
 
 QWidget* StartPage::createIntroduction() {
-    m_lesson = withTextSize(createButton(u"startLesson"_s, {}, &StartPage::lessonRequested), 16, true);
+    m_lesson = styled(createButton(u"startLesson"_s, {}, &StartPage::lessonRequested), ProminentText);
     m_lesson->setPrimary(true);
     m_lesson->setLineIcon(ui::Icon::Resume);
 
     auto* all =
-        withTextSize(createButton(u"startLessons"_s, tr("Browse lessons"), &StartPage::lessonListRequested), 16);
+        styled(createButton(u"startLessons"_s, tr("Browse lessons"), &StartPage::lessonListRequested), {.pixels = 16});
     all->setLineIcon(ui::Icon::Book);
 
-    QLayout* headline = ui::vbox(nullptr, {withTextSize(new ui::Label(tr("See how servers agree,")), 32, true),
-                                           withTextSize(new ui::Label(tr("then try to break them.")), 32, true)});
+    QLayout* headline = ui::vbox(nullptr, {styled(new ui::Label(tr("See how servers agree,")), HeadlineText),
+                                           styled(new ui::Label(tr("then try to break them.")), HeadlineText)});
     headline->setSpacing(0);
     auto* hint = ui::muted(new ui::Label(tr("This is a live simulation. Click a node to crash it.")));
     hint->setContentsMargins(0, 0, 0, StartGap);
 
-    QLayout* text = ui::vbox(nullptr, {ui::Stretch{1}, headline, withTextSize(hint, 15),
+    QLayout* text = ui::vbox(nullptr, {ui::Stretch{1}, headline, styled(hint, {.pixels = 15}),
                                        ui::hbox({m_lesson, all, ui::Stretch{1}}), ui::Stretch{1}});
     text->setSpacing(StartGap);
 
+    // The simulation gets most of the spare width.
     auto* card = new StartCard;
     ui::hbox(card, {12, 6, 12, 6}, {ui::Stretch{1}, text, ui::Stretch{2}, {m_simulation, 30}, ui::Stretch{1}});
     return card;
@@ -129,7 +143,7 @@ QLayout* StartPage::createProtocolRow() {
         auto* tile = ui::named(new ProtocolTile(each), u"start-"_s + toQString(each.protocol));
         connect(tile, &ProtocolTile::clicked, this,
                 [this, protocol = each.protocol] { emit ensembleRequested(protocol); });
-        row->addWidget(withTextSize(tile, 16, true), 1);
+        row->addWidget(styled(tile, ProminentText), 1);
     }
     return row;
 }
@@ -140,7 +154,7 @@ QLayout* StartPage::createProgramRow() {
         const QString text =
             tr("The desktop application for Linux also runs real servers, accepts any ZooKeeper client, and tests how "
                "your program handles faults.");
-        ui::hbox(card, {56, 6, 14, 6}, {withTextSize(ui::wrappingLabel(text, card), 14)});
+        ui::hbox(card, IconCardMargins, {styled(ui::wrappingLabel(text, card))});
         return ui::hbox({card});
     }
 
@@ -160,8 +174,7 @@ QLayout* StartPage::createContinueRow() {
     m_continueLabel = sectionLabel(tr("Continue"));
     m_continueButtons = new QWidget;
     for (int i = 0; i < MaxContinueEntries; ++i) {
-        auto* button =
-            withTextSize(ui::named(new ui::PageButton({}, m_continueButtons), u"startContinue%1"_s.arg(i + 1)), 14);
+        auto* button = styled(ui::named(new ui::PageButton({}, m_continueButtons), u"startContinue%1"_s.arg(i + 1)));
         // Copy the entry, because opening it can change the list.
         connect(button, &QPushButton::clicked, this, [this, i] { m_entries.value(i).open(); });
     }
@@ -191,6 +204,7 @@ void StartPage::updateContinueRow() {
     int index = 0;
     int left = 0;
     for (ui::PageButton* button : m_continueButtons->findChildren<ui::PageButton*>()) {
+        // A button without an entry gets an empty one, and is hidden. A name may take a third of the row.
         const ContinueEntry entry = m_entries.value(index++);
         button->setLineIcon(entry.icon);
         button->setPlainText(
@@ -207,19 +221,22 @@ void StartPage::resizeEvent(QResizeEvent*) {
 }
 
 void StartPage::updateZoom() {
+    // The page zooms in to fill a large window, or to follow a large application font as far as that fits.
     const auto ratioTo = [this](QSizeF base) { return std::min(width() / base.width(), height() / base.height()); };
     const qreal zoom = std::max({1.0, ratioTo(RoomyPageSize), std::min(ui::fontScale(), ratioTo(TightPageSize))});
 
     for (QWidget* each : findChildren<QWidget*>()) {
         const int pixels = qRound(each->property(TextSizeProperty).toInt() * zoom);
-        if (pixels == 0) continue;
+        if (pixels == 0) continue;  // The widget has no TextStyle.
 
         QFont font = each->font();
         font.setPixelSize(pixels);
         each->setFont(font);
+        // A button is two and a half times as high as its text.
         if (qobject_cast<ui::PageButton*>(each)) each->setFixedHeight(pixels * 5 / 2);
     }
 
+    // Center the content, and keep a gap at the edges.
     const QSize margin = ((size() - MaxContentSize * zoom) / 2).expandedTo({StartGap, StartGap});
     layout()->setContentsMargins(margin.width(), margin.height(), margin.width(), margin.height());
     updateContinueRow();
