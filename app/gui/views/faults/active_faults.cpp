@@ -60,11 +60,6 @@ ActiveFault cutFault(const CutSets& sets, bool bothWays, const model::TraceIndex
         command::clear(FaultKind::Cut, toNodeSelection(sets.from.nodes()), toNodeSelection(sets.to.nodes()), bothWays)};
 }
 
-command::SetFault healEveryCut() {
-    const command::NodeSelection all{command::NodeSelector::all()};
-    return command::clear(FaultKind::Cut, all, all, true);
-}
-
 ActiveFault shapeFault(const DetectedNetworkShape& found) {
     QString label = found.shape == NetworkShape::Ring
                         ? ActiveFaultList::tr("Ring: each node can reach only its two neighbors")
@@ -87,7 +82,7 @@ ActiveFault partitionFault(const std::vector<model::PartitionSide>& sides, const
 
     const QString brief = ActiveFaultList::tr("Partition %1").arg(sizes.join(QStringLiteral(" | ")));
     if (sides.size() == 2) {
-        ActiveFault out = cutFault({sides[1].nodes, sides[0].nodes}, true, index);
+        ActiveFault out = cutFault({sides[1].nodes, sides[0].nodes}, BothWays, index);
         out.shortLabel = brief;
         return out;
     }
@@ -116,14 +111,14 @@ void addCuts(const model::TraceIndex& index, QList<ActiveFault>& faults) {
         links.insert({from, to});
     }
 
-    const std::vector<CutSets> twoWayCuts = groupCuts(twoWayLinks, true);
+    const std::vector<CutSets> twoWayCuts = groupCuts(twoWayLinks, BothWays);
     const auto shape = twoWayCuts.size() > 1 ? detectRingOrChain(index) : std::nullopt;
     if (shape && shape->additionalCutLinkCount <= MaxExtraCuts) return faults.append(shapeFault(*shape));
 
     for (const CutSets& sets : twoWayCuts)
-        faults.append(cutFault(sets, true, index));
-    for (const CutSets& sets : groupCuts(oneWayLinks, false))
-        faults.append(cutFault(sets, false, index));
+        faults.append(cutFault(sets, BothWays, index));
+    for (const CutSets& sets : groupCuts(oneWayLinks, OneWay))
+        faults.append(cutFault(sets, OneWay, index));
 }
 
 /// Adds the faults of the table that `isListed` accepts. Faults with the same recovery command share an entry.

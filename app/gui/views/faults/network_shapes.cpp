@@ -13,7 +13,7 @@ class Shapes {
 using command::NodeSelector;
 
 command::SetFault cutBetween(const command::NodeSelection& a, const command::NodeSelection& b) {
-    return command::inject(FaultKind::Cut, a, b, true);
+    return command::inject(FaultKind::Cut, a, b, BothWays);
 }
 
 std::vector<NodeId> nodesOf(const model::ClusterState& state) {
@@ -52,6 +52,43 @@ std::size_t minNodeCountOf(NetworkShape shape) {
     return 2;
 }
 
+/// Returns why the ensemble cannot take the shape now, or an empty string.
+QString unmetRequirement(NetworkShape shape, const model::ClusterState& state) {
+    const std::size_t minNodes = minNodeCountOf(shape);
+    if (state.nodes().size() < minNodes)
+        return Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes));
+
+    const int runningCount = state.runningVoters().size();
+    if (shape == NetworkShape::IsolatedLeader && !state.leader()) return Shapes::tr("There is no leader.");
+    if (shape == NetworkShape::Bridge && runningCount < 3) return Shapes::tr("Requires at least three running voters.");
+    if (shape == NetworkShape::Partition) {
+        if (state.membership().voters.size() < 3) return Shapes::tr("Requires at least three voters.");
+        if (runningCount < 2) return Shapes::tr("Requires at least two running voters.");
+    }
+    return {};
+}
+
+/// Requires: unmetRequirement() is empty.
+std::vector<command::Command> cutsFor(NetworkShape shape, const model::ClusterState& state) {
+    using Kind = NodeSelector::Kind;
+    switch (shape) {
+        case NetworkShape::IsolatedLeader:
+            return {cutBetween({NodeSelector::leader()}, {NodeSelector::all()})};
+        case NetworkShape::Partition:
+            return {cutBetween({NodeSelector{Kind::Minority, {}}}, {NodeSelector{Kind::Majority, {}}})};
+        case NetworkShape::Bridge:
+            return bridge(nodesOf(state), state.runningVoters().nodes());
+        case NetworkShape::Ring:
+        case NetworkShape::Chain:
+            return ringOrChain(shape, nodesOf(state));
+    }
+    return {};
+}
+
+NetworkShapePlan disabledPlan(const QString& reason) {
+    return {.commands = {}, .disabledReason = reason};
+}
+
 }  // namespace
 
 command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes) {
@@ -59,6 +96,11 @@ command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes) {
     for (const NodeId node : nodes)
         out.set.push_back(NodeSelector::of(node));
     return out;
+}
+
+command::SetFault healEveryCut() {
+    const command::NodeSelection all{NodeSelector::all()};
+    return command::clear(FaultKind::Cut, all, all, BothWays);
 }
 
 NetworkShapeText networkShapeText(NetworkShape shape) {
@@ -83,42 +125,15 @@ NetworkShapeText networkShapeText(NetworkShape shape) {
 
 NetworkShapePlan planNetworkShape(NetworkShape shape, const model::ClusterState& state,
                                   const model::CommandSink& sink) {
-    const std::vector<NodeId> nodes = nodesOf(state);
-    const std::size_t minNodes = minNodeCountOf(shape);
-    if (nodes.size() < minNodes)
-        return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
-    if (shape == NetworkShape::IsolatedLeader && !state.leader()) return {{}, Shapes::tr("There is no leader.")};
+    if (const QString reason = unmetRequirement(shape, state); !reason.isEmpty()) return disabledPlan(reason);
 
-    const std::vector<NodeId> running = state.runningVoters().nodes();
     NetworkShapePlan out;
-    const command::NodeSelection all{NodeSelector::all()};
-    if (!state.cutLinks().empty()) out.commands.emplace_back(command::clear(FaultKind::Cut, all, all, true));
+    out.commands = cutsFor(shape, state);
+    if (!state.cutLinks().empty()) out.commands.insert(out.commands.begin(), healEveryCut());
 
-    const auto add = [&](std::vector<command::Command> cuts) {
-        out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
-    };
-    switch (shape) {
-        case NetworkShape::IsolatedLeader:
-            add({cutBetween({NodeSelector::leader()}, all)});
-            break;
-        case NetworkShape::Partition:
-            if (state.membership().voters.size() < 3) return {{}, Shapes::tr("Requires at least three voters.")};
-            if (running.size() < 2) return {{}, Shapes::tr("Requires at least two running voters.")};
-            add({cutBetween({NodeSelector{NodeSelector::Kind::Minority, {}}},
-                            {NodeSelector{NodeSelector::Kind::Majority, {}}})});
-            break;
-        case NetworkShape::Bridge:
-            if (running.size() < 3) return {{}, Shapes::tr("Requires at least three running voters.")};
-            add(bridge(nodes, running));
-            break;
-        case NetworkShape::Ring:
-        case NetworkShape::Chain:
-            add(ringOrChain(shape, nodes));
-            break;
-    }
-
+    // All the commands are about cuts, so the first one stands for the others.
     const QString refusal = sink.disabledReason(out.commands.front());
-    return refusal.isEmpty() ? out : NetworkShapePlan{{}, refusal};
+    return refusal.isEmpty() ? out : disabledPlan(refusal);
 }
 
 std::optional<DetectedNetworkShape> detectRingOrChain(const model::TraceIndex& index) {
@@ -128,12 +143,10 @@ std::optional<DetectedNetworkShape> detectRingOrChain(const model::TraceIndex& i
         DetectedNetworkShape out{shape, 0};
         for (std::size_t i = 0; i < n; ++i)
             for (std::size_t j = i + 1; j < n; ++j) {
-                const int cuts = index.isLinkCut(nodes[i], nodes[j]) + index.isLinkCut(nodes[j], nodes[i]);
-                if (areNeighbors(shape, i, j, n)) {
-                    if (cuts > 0) ++out.additionalCutLinkCount;
-                } else if (cuts < 2) {
-                    return {};
-                }
+                const int cutDirections = index.isLinkCut(nodes[i], nodes[j]) + index.isLinkCut(nodes[j], nodes[i]);
+                const bool isPartOfShape = areNeighbors(shape, i, j, n);
+                if (isPartOfShape && cutDirections > 0) ++out.additionalCutLinkCount;
+                if (!isPartOfShape && cutDirections < 2) return {};
             }
         return out;
     };

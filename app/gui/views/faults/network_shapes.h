@@ -16,7 +16,12 @@ enum class NetworkShape { IsolatedLeader, Partition, Bridge, Ring, Chain };
 inline constexpr std::array NetworkShapes{NetworkShape::IsolatedLeader, NetworkShape::Partition, NetworkShape::Bridge,
                                           NetworkShape::Ring, NetworkShape::Chain};
 
+/// The values of the `bidirectional` parameter of command::inject() and command::clear().
+inline constexpr bool BothWays = true;
+inline constexpr bool OneWay = false;
+
 command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes);
+command::SetFault healEveryCut();
 
 struct NetworkShapeText {
     QString name;
@@ -31,6 +36,7 @@ struct NetworkShapePlan {
 };
 /// Returns the commands for `shape`. `sink` decides whether the backend can currently run them.
 NetworkShapePlan planNetworkShape(NetworkShape shape, const model::ClusterState& state, const model::CommandSink& sink);
+
 struct DetectedNetworkShape {
     NetworkShape shape = NetworkShape::Ring;
     int additionalCutLinkCount = 0;  ///< Number of additional links that are cut in one or both directions.
