@@ -30,21 +30,24 @@ public:
     TreeDiff(const tree::Tree& left, const tree::Tree& right);
 
     /// Returns all differences, sorted with pathLessInTreeOrder().
-    const std::vector<ZnodeDifference>& differences() const { return m_all; }
+    const std::vector<ZnodeDifference>& differences() const { return m_differences; }
     DifferenceKind kindOf(std::string_view path) const;
     /// Number of differences below `path`, at any depth.
     int differenceCountBelow(std::string_view path) const;
     /// Returns the index in differences() of the first difference after `path` in row order, wrapping around at the
     /// end. Returns -1 if there are no differences.
-    int nextDifferenceIndex(std::string_view path) const { return step(path, true); }
-    int previousDifferenceIndex(std::string_view path) const { return step(path, false); }
+    int nextDifferenceIndex(std::string_view path) const;
+    int previousDifferenceIndex(std::string_view path) const;
 
 private:
-    /// Returns the first difference at or after `path`.
-    std::vector<ZnodeDifference>::const_iterator lowerBound(std::string_view path) const;
-    int step(std::string_view path, bool forward) const;
+    using Iterator = std::vector<ZnodeDifference>::const_iterator;
 
-    std::vector<ZnodeDifference> m_all;
+    /// Returns the first difference at or after `path`.
+    Iterator lowerBound(std::string_view path) const;
+    /// Returns the first difference after `path`.
+    Iterator upperBound(std::string_view path) const;
+
+    std::vector<ZnodeDifference> m_differences;
 };
 
 /// Returns true if the trees have the same last zxid, digest and size. Does not traverse them.
