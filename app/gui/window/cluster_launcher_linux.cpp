@@ -19,7 +19,7 @@ ClusterLauncher::ClusterLauncher(RunFiles& files, const model::Run& run, QWidget
     connect(&files, &RunFiles::newClusterRequested, this, [this] { promptForLocalCluster(); });
     connect(&files, &RunFiles::defaultClusterRequested, this, &ClusterLauncher::startDefaultCluster);
     connect(&files, &RunFiles::clusterRequested, this,
-            [this](const QString& name, const QString& tab) { openCluster(name, tab, false); });
+            [this](const QString& name, const QString& tab) { openCluster(name, tab, IfStopped::LeaveStopped); });
     connect(&files, &RunFiles::configExportRequested, this, &ClusterLauncher::exportConfigs);
 }
 
@@ -28,15 +28,15 @@ void ClusterLauncher::promptForLocalCluster(const QString& tab) {
 
     auto* dialog = new tabs::NewClusterDialog(m_files.defaultPort(), m_files.simulatorPorts(), &m_window);
     m_dialog = dialog;
-    ui::openDialog(dialog, [this, dialog, tab] { openCluster(dialog->clusterName(), tab, true); });
+    ui::openDialog(dialog, [this, dialog, tab] { openCluster(dialog->clusterName(), tab, IfStopped::Start); });
 }
 
 void ClusterLauncher::startDefaultCluster() {
     const QString name = DefaultClusterName;
-    if (cluster::Cluster::names().contains(name)) return openCluster(name, {}, true);
+    if (cluster::Cluster::names().contains(name)) return openCluster(name, {}, IfStopped::Start);
 
     createCluster(name, {}, {}, [this, name](bool ok) {
-        if (ok) openCluster(name, {}, true);
+        if (ok) openCluster(name, {}, IfStopped::Start);
     });
 }
 
@@ -57,12 +57,13 @@ void ClusterLauncher::createCluster(const QString& name, const EnsembleChoice& c
     });
 }
 
-void ClusterLauncher::openCluster(const QString& name, const QString& tab, bool starts) {
+void ClusterLauncher::openCluster(const QString& name, const QString& tab, IfStopped ifStopped) {
     const auto cluster = cluster::Cluster::open(name);
     const auto servers = cluster ? cluster->servers() : cluster.error();
     if (!servers) return emit m_files.noticePosted(translated(servers.error()));
 
-    const QStringList command = starts ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
+    const QStringList command =
+        ifStopped == IfStopped::Start ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
     m_files.confirmEndRun([this, request = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
                                                           tab}] { emit m_files.openRequested(request); });
 }

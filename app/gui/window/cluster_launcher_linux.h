@@ -8,6 +8,9 @@ namespace qs::window {
 
 inline constexpr QLatin1String DefaultClusterName("default");
 
+/// What opening a cluster does if its servers are not running.
+enum class IfStopped { Start, LeaveStopped };
+
 class ClusterLauncher : public QObject {
     Q_DECLARE_TR_FUNCTIONS(ClusterLauncher)
 public:
@@ -20,8 +23,8 @@ public:
     /// servers.
     void createCluster(const QString& name, const EnsembleChoice& choice, const QString& apacheHome,
                        const std::function<void(bool ok)>& done);
-    /// Shows a named cluster in `tab`. With `starts`, starts the cluster if it is stopped.
-    void openCluster(const QString& name, const QString& tab, bool starts);
+    /// Shows a named cluster in `tab`, or in the default tab if that is empty.
+    void openCluster(const QString& name, const QString& tab, IfStopped ifStopped);
     /// Like RunFiles::confirmEndRun(), but also asks before the clusters that this window owns stop. `shownCluster` may
     /// be empty.
     void confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed);

@@ -70,7 +70,7 @@ void ClusterSwitcher::switchTo(const EnsembleChoice& choice) {
     const QString name = clusterNameFor(choice);
     if (m_isCreating || m_state->stoppingClusters.contains(name))
         return QTimer::singleShot(RetryMs, this, [this, choice] { switchTo(choice); });
-    if (cluster::Cluster::names().contains(name)) return m_launcher.openCluster(name, {}, true);
+    if (cluster::Cluster::names().contains(name)) return m_launcher.openCluster(name, {}, IfStopped::Start);
 
     m_isCreating = true;
     m_launcher.createCluster(name, choice, apacheHome(), [this, choice, name](bool ok) {

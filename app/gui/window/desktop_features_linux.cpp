@@ -40,7 +40,8 @@ tabs::ClusterHooks clusterHooksOf(MainWindow& window, ClusterLauncher& launcher)
     };
 
     return {.runningCluster = runningCluster,
-            .openCluster = [&launcher](const QString& name) { launcher.openCluster(name, u"debug"_s, false); },
+            .openCluster =
+                [&launcher](const QString& name) { launcher.openCluster(name, u"debug"_s, IfStopped::LeaveStopped); },
             .startCluster = [&window] { emit window.runFiles().defaultClusterRequested(); },
             .remoteAddress = remoteAddress};
 }
@@ -83,7 +84,7 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
                            .clusterWithEarlierRuns = std::bind_front(nameIfRestarted, window.info().clusterName),
                            .history = window.info().history,
                            .faultTest = window.info().desktop->faultTest,
-                           .openFile = [&files](const QString& file) { files.openScenarioFile(file, false); },
+                           .openFile = [&files](const QString& file) { files.openScenarioFile(file); },
                            .replayFrom = replayFrom,
                            .startZab = [&files] { files.startSimulator({}); },
                            .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame),
@@ -111,12 +112,12 @@ QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
     // A recording in the directory of a cluster belongs to that cluster.
     const QFileInfo owner(QFileInfo(QFileInfo(info.recordingFile).path()).path());
     const QString current = owner.path() == cluster::Cluster::rootDirectory() ? owner.fileName() : info.clusterName;
-    return new tabs::ClustersTab({current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
-                                  [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, true); },
-                                  std::bind_front(&MainWindow::exploreCluster, window),
-                                  [&files](const QString& file) { files.openScenarioFile(file, false); },
-                                  [&files] { return files.simulatorPorts(); }},
-                                 info.desktop->remotes);
+    return new tabs::ClustersTab(
+        {current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
+         [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, IfStopped::Start); },
+         std::bind_front(&MainWindow::exploreCluster, window),
+         [&files](const QString& file) { files.openScenarioFile(file); }, [&files] { return files.simulatorPorts(); }},
+        info.desktop->remotes);
 }
 
 }  // namespace
@@ -136,7 +137,12 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
 
     constexpr int ClustersTabNumber = 6;
     const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
-    window.frame().addTab({u"clusters"_s, MainWindow::tr("Clusters"), ClustersTabNumber, createTab, {}, false, false});
+    window.frame().addTab({.name = u"clusters"_s,
+                           .title = MainWindow::tr("Clusters"),
+                           .shortcutDigit = ClustersTabNumber,
+                           .createView = createTab,
+                           .hasRail = false,
+                           .hasTimeBar = false});
 
     QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
                      [&window, remotes] { remotes->showConnectDialog(&window); });

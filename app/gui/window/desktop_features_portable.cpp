@@ -19,7 +19,12 @@ void addDesktopFeatures(MainWindow& window, WindowPanels&) {
                                             MainWindow::tr("Get the desktop application"), u"getDesktop"_s},
                                            [] { QDesktopServices::openUrl(aboutPageUrl()); });
         };
-        frame.addTab({name, title, static_cast<int>(frame.tabs().size()) + 1, createPage, {}, false, false});
+        frame.addTab({.name = name,
+                      .title = title,
+                      .shortcutDigit = static_cast<int>(frame.tabs().size()) + 1,
+                      .createView = createPage,
+                      .hasRail = false,
+                      .hasTimeBar = false});
     };
 
     addTab(u"debug"_s, MainWindow::tr("Debug"),

@@ -29,7 +29,7 @@ backend::HistoryPagerOptions pagerOptionsOf(const cluster::AnyBackendOptions& ba
     const Capabilities capabilities = cluster::capabilitiesOf(backendOptions);
     const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
     QDir().mkpath(cache);
-    return {{cluster::settingsOf(backendOptions), 0, capabilities.tracesAllReads},
+    return {{.settings = cluster::settingsOf(backendOptions), .tracesAllReads = capabilities.tracesAllReads},
             capabilities.hasTimeControl,
             findScratchDirectory(cache),
             Preferences().historyLimits()};
@@ -38,7 +38,7 @@ backend::HistoryPagerOptions pagerOptionsOf(const cluster::AnyBackendOptions& ba
 std::optional<tabs::EnsembleOptions> initialOptionsOf(const cluster::AnyBackendOptions& backendOptions) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     if (!simulator) return std::nullopt;
-    return tabs::EnsembleOptions{backend::configOf(*simulator), simulator->clientPort, false};
+    return tabs::EnsembleOptions{backend::configOf(*simulator), simulator->clientPort};
 }
 
 backend::BranchTree branchesOf(const cluster::AnyBackendOptions& backendOptions) {
@@ -113,7 +113,7 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, HostW
     connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
 
     if (simulator) startSimulator(*simulator);
-    if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile, false);
+    if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile);
     if (!m_info.exposureWarning.isEmpty()) emit m_live.noticePosted(m_info.exposureWarning);
 }
 

@@ -22,6 +22,6 @@ int main(int argc, char** argv) {
     sessions.start(simulator, LiveSession::StartMode::OnDemand);
 
     if (const QString file = QApplication::arguments().value(1); !file.isEmpty())
-        sessions.session().window().runFiles().openScenarioFile(file, false);
+        sessions.session().window().runFiles().openScenarioFile(file);
     return QApplication::exec();
 }

@@ -171,7 +171,7 @@ void MainWindow::connectRequests() {
             [this](NodeId leader) { m_writer->writeNextValueToNode(leader); });
     });
     connect(&m_live, &model::LiveStatus::exerciseRequested, this,
-            [this](const QString& name) { m_files->openScenarioFile(builtInScenarioFile(name), false); });
+            [this](const QString& name) { m_files->openScenarioFile(builtInScenarioFile(name)); });
     connect(&m_live, &model::LiveStatus::ruleSwitchRequested, this,
             [this](Rule rule, bool isOn) { switchRule(*this, rule, isOn); });
 }
@@ -245,7 +245,12 @@ ui::WindowFrame* MainWindow::makeFrame() {
 void MainWindow::addTabs() {
     m_ensembleControls = new EnsembleControls(m_info, m_context, *m_files);
     m_frame->setCornerWidget(m_ensembleControls);
-    m_frame->addTab({u"start"_s, tr("Start"), 1, [this] { return makeStartTab(); }, {}, false, false});
+    m_frame->addTab({.name = u"start"_s,
+                     .title = tr("Start"),
+                     .shortcutDigit = 1,
+                     .createView = [this] { return makeStartTab(); },
+                     .hasRail = false,
+                     .hasTimeBar = false});
 
     const tabs::RecipeHooks recipeHooks{
         .resume = [this] { m_playback->setPaused(false); },

@@ -217,7 +217,7 @@ void RunFiles::promptForFile() {
     const QString filter =
         tr("Scenarios, recordings and server data (*.scenario *.qsrec snapshot.* log.*);;All files (*)");
     ui::chooseFile(&m_window, {ui::FileRequest::Open, tr("Open"), filter},
-                   [this](const QString& file) { openScenarioFile(file, false); });
+                   [this](const QString& file) { openScenarioFile(file); });
 }
 
 void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t page) {
@@ -263,7 +263,7 @@ void RunFiles::openRecording(const QString& file) {
 }
 
 void RunFiles::continueRun(const scenario::Scenario& run) {
-    openScenario({run, true});
+    openScenario({.scenario = run, .shouldReplay = true});
 }
 
 void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
@@ -286,7 +286,7 @@ void RunFiles::keepRun(const QString& text) {
     }
 
     m_run.markSaved();
-    addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
+    addRecentFile(file, /*replay=*/true, m_run.index.liveState().now().ms() / 1000);
     m_recentFiles.pruneKeptRuns();
     onKept();
 }
@@ -318,7 +318,7 @@ void RunFiles::save(const QString& text) {
             return ui::showWarning(&m_window, tr("Not saved"), toQString(problem->message()));
 
         m_run.markSaved();
-        addRecentFile(file, true, seconds);
+        addRecentFile(file, /*replay=*/true, seconds);
         emit noticePosted(tr("Saved: %1").arg(file));
     });
 }

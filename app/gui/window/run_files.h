@@ -69,7 +69,7 @@ public:
     void keepRun(const QString& text);
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
-    void addRecentFile(const QString& file, bool replay, qint64 seconds = 0);
+    void addRecentFile(const QString& file, bool replay = false, qint64 seconds = 0);
     const QList<RecentFile>& recentFiles() const { return m_recentFiles.files(); }
 
     /// The following functions replace the current run. Those whose names start with "promptFor" show a dialog first.
@@ -78,7 +78,7 @@ public:
     /// Opens a scenario file, or a recording. The file is read before the current run ends, so an invalid file leaves
     /// the run intact. Large files are read in the background, and a later call cancels the read. `page` is the page on
     /// which a lesson starts.
-    void openScenarioFile(const QString& file, bool replay, std::size_t page = 1);
+    void openScenarioFile(const QString& file, bool replay = false, std::size_t page = 1);
     void openRecentFile(const RecentFile& file);
     void startSimulator(const simulator::SimulatorConfig& config);
     void openScenario(const ScenarioFile& file);

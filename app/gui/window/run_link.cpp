@@ -116,7 +116,7 @@ Result<ScenarioFile> decodeLink(const QString& fragment, const QString& lessonFo
     if (page < 1 || page > pageCount + 1)
         return plainError(RunLink::tr("This lesson has no step \"%1\".").arg(abbreviated(step)));
 
-    return ScenarioFile{*file, false, static_cast<std::size_t>(page)};
+    return ScenarioFile{.scenario = *file, .startPage = static_cast<std::size_t>(page)};
 }
 
 }  // namespace qs::window

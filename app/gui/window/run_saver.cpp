@@ -98,7 +98,7 @@ void RunSaver::saveRecordingAs(const QString& file) {
         const auto error = contents ? backend::saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
             if (error) return ui::showWarning(m_window, RunFiles::tr("Not saved"), translated(*error));
-            m_window->runFiles().addRecentFile(file, false);
+            m_window->runFiles().addRecentFile(file);
             emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
         });
     };

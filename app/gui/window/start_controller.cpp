@@ -57,7 +57,7 @@ private:
 
     void openLesson(const backend::BuiltInScenario& lesson) {
         const int page = tabs::pageToResume(lesson.file, static_cast<int>(lesson.pageCount));
-        m_files.openScenarioFile(lesson.file, false, static_cast<std::size_t>(page));
+        m_files.openScenarioFile(lesson.file, /*replay=*/false, static_cast<std::size_t>(page));
     }
 
     void refresh() {
@@ -124,7 +124,7 @@ tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>
     };
 
     const auto open = [&files](const QString& file, int page) {
-        files.openScenarioFile(file, false, static_cast<std::size_t>(page));
+        files.openScenarioFile(file, /*replay=*/false, static_cast<std::size_t>(page));
     };
 
     const auto openGuide = [&files](const QString& link, const QString& search) {

@@ -204,7 +204,7 @@ void WindowMenus::addPanelsTo(QMenu& menu) {
         if (!panel.isAvailable) continue;
 
         QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this,
-                                         [this, name = panel.name] { m_frame.panelColumn().toggle(name, false); });
+                                         [this, name = panel.name] { m_frame.panelColumn().toggle(name); });
         action->setCheckable(true);
 
         const auto refresh = [this, action, name = panel.name] {
@@ -233,14 +233,14 @@ void WindowMenus::addComparisonKeys() {
         const bool showsPartition = tab()->currentPage() == ComparisonPage::Partition;
         tab()->showPage(showsPartition ? ComparisonPage::Deployments : ComparisonPage::Partition);
     };
-    m_presenter.addShortcut(
-        {Qt::Key_D, tr("switch between data centers and partitions"), switchPage, false, u"compare"_s});
+    m_presenter.addShortcut({Qt::Key_D, tr("switch between data centers and partitions"), switchPage,
+                             /*requiresRunTab=*/false, u"compare"_s});
 
     for (const tabs::ComparePage::PresenterShortcut& key : tabs::ComparePage::presenterShortcuts()) {
         const auto handle = [tab, key] {
             if (tab()->currentPage() == ComparisonPage::Partition) key.handler(tab()->partitionPage());
         };
-        m_presenter.addShortcut({key.key, key.description, handle, false, u"compare"_s});
+        m_presenter.addShortcut({key.key, key.description, handle, /*requiresRunTab=*/false, u"compare"_s});
     }
 
     const auto updateTab = [this, tab] {
@@ -261,8 +261,9 @@ void WindowMenus::addPresenterKeys() {
          [this] {
              if (canvas()) canvas()->setSpotlightEnabled(!canvas()->isSpotlightEnabled());
          }},
-        {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showShortcuts(); }, false},
-        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_presenter.setPresenting(false); }, false}};
+        {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showShortcuts(); }, /*requiresRunTab=*/false},
+        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_presenter.setPresenting(false); },
+         /*requiresRunTab=*/false}};
     for (const PresenterMode::Shortcut& key : keys)
         m_presenter.addShortcut(key);
 

@@ -50,7 +50,7 @@ views::EventsPanel& WindowPanels::openEventLog() {
 }
 
 void WindowPanels::toggleRules() {
-    m_column.toggle(u"rules"_s, false);
+    m_column.toggle(u"rules"_s);
 }
 
 void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {

@@ -45,7 +45,7 @@ void openWorkshopTarget(MainWindow& window, const QString& target) {
     if (target == u"cluster") return openLabCluster(window, u"explore"_s);
     if (target == u"incidents") return openLabCluster(window, u"debug"_s);
 
-    window.runFiles().openScenarioFile(builtInScenarioFile(target), false);
+    window.runFiles().openScenarioFile(builtInScenarioFile(target));
 }
 
 }  // namespace

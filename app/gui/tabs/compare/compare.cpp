@@ -14,7 +14,12 @@ ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> co
         QObject::connect(tab, &CompareTab::exploreRequested, tab, explore);
         return tab;
     };
-    return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, createTab, {}, false, false};
+    return {.name = QStringLiteral("compare"),
+            .title = ComparePage::tr("Compare"),
+            .shortcutDigit = 4,
+            .createView = createTab,
+            .hasRail = false,
+            .hasTimeBar = false};
 }
 
 }  // namespace qs::tabs

@@ -253,7 +253,6 @@ ui::Tab DebugTab::describe(const model::ViewContext& context, const DebugTabHook
             .title = tr("Debug"),
             .shortcutDigit = DebugTabNumber,
             .createView = [=] { return new DebugTab(context, hooks); },
-            .createButtonRow = {},
             .hasRail = false,
             .hasTimeBar = false,
             .showsEnsemble = hasSessions(context)};

@@ -46,7 +46,7 @@ QWidget* createSwitchingRow(const model::ViewState* state, const std::function<Q
 
 ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteController& writer,
                    views::ProposalController& proposing, const ExploreExtras& extras) {
-    ui::Tab out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
+    ui::Tab out{.name = u"explore"_s, .title = Explore::tr("Explore"), .shortcutDigit = 3};
     if (traitsOf(context.run.index.settings().protocol).hasRoles) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);

@@ -22,7 +22,11 @@ LessonEntry exerciseAfter(const QString& file, const QList<LessonEntry>& lessons
 }  // namespace
 
 ui::Tab learnTab(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks) {
-    ui::Tab out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
+    ui::Tab out{.name = QStringLiteral("learn"),
+                .title = LessonList::tr("Learn"),
+                .shortcutDigit = 2,
+                .hasRail = false,
+                .hasTimeBar = lesson != nullptr};
     if (lesson) {
         out.createView = [context, lesson, hooks] { return new LessonView(context, *lesson, hooks); };
     } else {

@@ -35,7 +35,7 @@ public:
     void open(const QString& name, bool focus = false);
     /// Handles a click on a panel's sidebar button. Normally, the panel replaces all open panels, or closes if it is
     /// the only one open. If `stacked` is true, the panel opens below the top panel, or closes if it is already open.
-    void toggle(const QString& name, bool stacked);
+    void toggle(const QString& name, bool stacked = false);
     void closeAll();
     /// Shows exactly these panels in the column. Floating panels stay floating unless they are listed. If the focused
     /// panel is closed, focus moves to a newly opened panel. If no panel remains open, emits focusReleased().

@@ -17,11 +17,11 @@ struct ViewFactory {
 struct Tab {
     QString name;  ///< Identifier used in settings and in code, such as "explore".
     QString title;
-    int shortcutDigit = 0;                      ///< Ctrl plus this digit opens the tab.
-    std::function<QWidget*()> createView;       ///< Creates the main view on first use.
-    std::function<QWidget*()> createButtonRow;  ///< Creates the row of large buttons on first use. Optional.
-    bool hasRail = true;                        ///< Whether the sidebar and the panels are shown next to the view.
-    bool hasTimeBar = true;                     ///< Whether the caption and the time bar are shown below the view.
+    int shortcutDigit = 0;                           ///< Ctrl plus this digit opens the tab.
+    std::function<QWidget*()> createView = {};       ///< Creates the main view on first use.
+    std::function<QWidget*()> createButtonRow = {};  ///< Creates the row of large buttons on first use. Optional.
+    bool hasRail = true;                             ///< Whether the sidebar and the panels are shown next to the view.
+    bool hasTimeBar = true;                          ///< Whether the caption and the time bar are shown below the view.
     /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's controls, and menu
     /// commands apply to the ensemble.
     bool showsEnsemble = hasRail;
