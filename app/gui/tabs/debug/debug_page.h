@@ -36,7 +36,7 @@ class DebugPage : public QWidget {
 public:
     DebugPage(const model::ViewContext& context, DebugHooks hooks);
 
-    /// See RequestModel::setFilter().
+    /// Shows only the requests that match `text`. RequestModel::setFilter() has the syntax.
     void setFilter(const QString& text);
 
 signals:

@@ -32,7 +32,7 @@ public:
     void addBarAboveControls(QWidget* bar);
     /// Adds a bar below all others. It is visible on every tab and in presenter mode, unless it hides itself.
     void setFooter(QWidget* footer);
-    /// See TabStrip::showNoticesIn().
+    /// Moves the notice from the tab strip to the free end of the menu bar, which has more space.
     void showNoticesIn(QMenuBar& menuBar);
 
     const QList<Tab>& tabs() const { return m_tabs; }

@@ -14,7 +14,7 @@ public:
     explicit BranchPanes(const model::ViewContext& context, QWidget* parent = nullptr);
 
     RunPane& currentPane() const { return *m_currentPane; }
-    /// See RunPane::isCatchingUp().
+    /// Returns true while a view is still reading a long trace.
     bool isCatchingUp() const;
 
 private:

@@ -56,7 +56,9 @@ private:
     ReportView* m_details;
     QSplitter* m_columns;
     HistoryFilter m_filter;
-    bool m_selectsFirstMatch = false;                     ///< Set until the list shows the result of a new search.
+    bool m_selectsFirstMatch = false;  ///< Set until the list shows the result of a new search.
+
+    // explain() asks about either a time or a request, never both. A new selection or filter forgets the question.
     std::optional<VirtualTime> m_askedTime;               ///< The time to explain, until its incident is known.
     std::optional<model::CaptionSubject> m_askedRequest;  ///< The request to explain, until the user moves on.
     bool m_isRequestExplained = false;                    ///< False while the request's steps must be read again.
