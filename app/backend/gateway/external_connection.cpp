@@ -11,9 +11,12 @@ namespace qs::backend {
 
 namespace {
 
-constexpr std::size_t RequestHeaderBytes = 8;
+constexpr std::size_t XidBytes = 4;
+constexpr std::size_t OpcodeBytes = 4;
+constexpr std::size_t RequestHeaderBytes = XidBytes + OpcodeBytes;
 
-std::uint32_t lengthField(const std::string& bytes) {
+/// Returns the integer in the first four bytes.
+std::uint32_t leadingInt(const std::string& bytes) {
     return qFromBigEndian<quint32>(bytes.data());
 }
 
@@ -55,8 +58,7 @@ codec::AuthRequest withoutPassword(codec::AuthRequest auth) {
 
 /// Returns the request's frame with any password removed, because the bytes of external clients are saved with the run.
 std::string withoutPassword(const std::string& payload) {
-    const auto opcode =
-        static_cast<codec::Opcode>(lengthField(payload.substr(codec::LengthPrefixBytes, codec::LengthPrefixBytes)));
+    const auto opcode = static_cast<codec::Opcode>(leadingInt(payload.substr(XidBytes, OpcodeBytes)));
     if (opcode != codec::Opcode::Auth && opcode != codec::Opcode::Sasl) return frameOf(payload);
 
     if (const auto frame = codec::decodeRequest(payload); frame.ok()) {
@@ -73,61 +75,62 @@ std::string withoutPassword(const std::string& payload) {
 }  // namespace
 
 void ExternalConnection::onClientBytes(std::string_view bytes, WallMs now) {
-    if (m_finished || m_phase == Phase::FourLetterWord) return;  // A four-letter word takes no further input.
+    if (isFinished() || m_phase == Phase::FourLetterWord) return;  // A four-letter word takes no further input.
 
     m_lastReceived = now;
     if (!isAwaitingResponse()) m_waitingSince = now;
-    m_input.feed(bytes);
+    m_fromClient.feed(bytes);
     readFrames();
 }
 
 void ExternalConnection::onReplicaBytes(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow) {
-    if (m_finished) return;
+    if (isFinished()) return;
 
     if (m_phase == Phase::FourLetterWord) {
         m_toClient += bytes;
     } else {
-        m_output.feed(bytes);
-        while (const auto payload = m_output.next())
+        m_fromReplica.feed(bytes);
+        while (const auto payload = m_fromReplica.next())
             handleReply(*payload, now, virtualNow);
-        QS_CHECK(!m_output.isBroken());
+        QS_CHECK(!m_fromReplica.isBroken());
     }
 
     if (closed) {
-        m_replicaClosed = true;
-        end({}, false);
+        end(Phase::Closed, {});
     } else {
         readFrames();
     }
 }
 
 void ExternalConnection::onSocketClosed() {
-    if (m_finished) return;
+    if (isFinished()) return;
     const bool isMidFrame =
-        m_phase != Phase::FourLetterWord && m_phase != Phase::Connecting && !m_input.bufferedBytes().empty();
-    end(isMidFrame ? makeText<Phrase::DisconnectedMidFrame>() : Text(), true);
+        m_phase != Phase::FourLetterWord && m_phase != Phase::Connecting && !m_fromClient.bufferedBytes().empty();
+    end(Phase::Dropped, isMidFrame ? makeText<Phrase::DisconnectedMidFrame>() : Text());
 }
 
 void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
-    if (m_finished) return;
+    if (isFinished()) return;
 
     const bool isHandshakeOverdue = m_phase == Phase::Handshake && now - m_opened > HandshakeTimeoutMs;
-    if (isHandshakeOverdue) return end(makeText<Phrase::NoConnectRequest>(HandshakeTimeoutMs / 1000), true);
+    if (isHandshakeOverdue) return end(Phase::Dropped, makeText<Phrase::NoConnectRequest>(HandshakeTimeoutMs / 1000));
     if (m_phase != Phase::Established) return;
 
     // Do not time out the client while the gateway is deferring its input.
     if (!canForward() || !wantsInput()) m_lastReceived = now;
-    if (now - m_lastReceived > m_timeoutMs) return end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
+    if (now - m_lastReceived > m_timeoutMs) return end(Phase::Dropped, makeText<Phrase::IdleTimeout>(m_timeoutMs));
 
     if (virtualNow < m_nextPingAt) return;
     // Like ZooKeeper's own clients, ping after a third of the timeout, unless a request has kept the session alive.
-    if (!std::exchange(m_sentRequest, false)) forward(pingFrame(), true);
+    if (!std::exchange(m_sentRequest, false)) {
+        forward(pingFrame());
+        m_commands.back().keepAlive = true;
+    }
     m_nextPingAt = virtualNow + VirtualTime::ofMs(m_timeoutMs / 3);
 }
 
 void ExternalConnection::abort(const Text& reason) {
-    m_replicaClosed = true;
-    end(reason, true);
+    end(Phase::Aborted, reason);
 }
 
 void ExternalConnection::extendTimeout(WallMs span) {
@@ -165,8 +168,8 @@ bool ExternalConnection::canForward() const {
 
 void ExternalConnection::readFrames() {
     if (m_phase == Phase::Handshake) detectProtocol();
-    while (!m_finished && canForward() && (m_phase == Phase::Handshake || m_phase == Phase::Established)) {
-        const auto payload = m_input.next();
+    while (canForward() && (m_phase == Phase::Handshake || m_phase == Phase::Established)) {
+        const auto payload = m_fromClient.next();
         if (!payload) break;
         if (m_phase == Phase::Handshake) {
             handleConnectRequest(*payload);
@@ -175,44 +178,45 @@ void ExternalConnection::readFrames() {
         }
     }
 
-    if (!m_finished && m_input.isBroken()) end(makeText<Phrase::InvalidFrameLength>(), true);
+    if (m_fromClient.isBroken()) end(Phase::Dropped, makeText<Phrase::InvalidFrameLength>());
 }
 
 void ExternalConnection::detectProtocol() {
-    const std::string& bytes = m_input.bufferedBytes();
+    const std::string& bytes = m_fromClient.bufferedBytes();
     if (bytes.size() < codec::LengthPrefixBytes) return;
 
     if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthPrefixBytes))) {
         m_phase = Phase::FourLetterWord;
-        forward(bytes.substr(0, codec::LengthPrefixBytes), false);
-        m_input = {};
+        forward(bytes.substr(0, codec::LengthPrefixBytes));
+        m_fromClient = {};
         return;
     }
 
     // Validate the length before the rest arrives, so that a client without a session cannot make this process buffer a
     // large frame.
-    const std::uint32_t length = lengthField(bytes);
+    const std::uint32_t length = leadingInt(bytes);
     if (length < RequestHeaderBytes || length > MaxConnectRequestBytes)
-        end(makeText<Phrase::NotAConnectRequest>(static_cast<std::int32_t>(length)), true);
+        end(Phase::Dropped, makeText<Phrase::NotAConnectRequest>(static_cast<std::int32_t>(length)));
 }
 
-void ExternalConnection::forward(std::string bytes, bool keepAlive) {
+void ExternalConnection::forward(std::string bytes) {
     // The simulator is notified of a connection only when its four-letter word or connect request arrives.
     if (!m_openTaken && m_commands.empty()) m_commands.push_back({command::OpenClientConnection{m_id, m_node}});
     m_commandBytes += bytes.size();
-    m_commands.push_back({command::SendClientBytes{m_id, std::move(bytes)}, keepAlive});
+    m_commands.push_back({command::SendClientBytes{m_id, std::move(bytes)}});
 }
 
 void ExternalConnection::handleConnectRequest(const std::string& payload) {
     m_phase = Phase::Connecting;
     const auto request = codec::decodeConnectRequest(payload);
 
-    if (!request || !request->session) return forward(frameOf(payload), false);
-    forward(codec::encodeConnectRequest(withMaskToggled(*request, m_passwordMask)), false);
+    if (!request || !request->session) return forward(frameOf(payload));
+    forward(codec::encodeConnectRequest(withMaskToggled(*request, m_passwordMask)));
 }
 
 void ExternalConnection::handleRequest(const std::string& payload) {
-    if (payload.size() < RequestHeaderBytes) return end(makeText<Phrase::FrameTooShort>(payload.size()), true);
+    if (payload.size() < RequestHeaderBytes)
+        return end(Phase::Dropped, makeText<Phrase::FrameTooShort>(payload.size()));
 
     std::string frame = withoutPassword(payload);
     if (frame == pingFrame()) {
@@ -223,7 +227,7 @@ void ExternalConnection::handleRequest(const std::string& payload) {
 
     ++m_outstanding;
     m_sentRequest = true;
-    forward(std::move(frame), false);
+    forward(std::move(frame));
 }
 
 void ExternalConnection::handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow) {
@@ -244,6 +248,7 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
 
     if (header->xid != codec::XidNotification) {
         if (m_outstanding > 0) --m_outstanding;
+        // The estimate follows a larger response at once, and otherwise shrinks by an eighth.
         m_responseBytes = std::max(payload.size(), m_responseBytes - m_responseBytes / 8);
     }
     m_toClient += frameOf(payload);
@@ -261,25 +266,25 @@ void ExternalConnection::establish(const codec::ConnectResponse& response, WallM
 }
 
 void ExternalConnection::respondToPings() {
-    if (m_frozen || m_phase != Phase::Established || m_finished) return;
+    if (m_frozen || m_phase != Phase::Established) return;
     for (; m_pendingPings > 0; --m_pendingPings)
         m_toClient += pingReply(m_lastZxid);
 }
 
-void ExternalConnection::end(const Text& closeReason, bool isAbortiveClose) {
-    if (m_finished) return;
+void ExternalConnection::end(Phase finalPhase, const Text& closeReason) {
+    if (isFinished()) return;
 
-    m_finished = true;
-    m_isAbortiveClose = isAbortiveClose;
+    m_phase = finalPhase;
     m_closeReason = closeReason;
     m_nextPingAt = VirtualTime::never();
 
-    if (!m_openTaken || m_replicaClosed) {
-        m_commands.clear();
-    } else {
+    const bool isOpenInSimulator = m_openTaken && finalPhase == Phase::Dropped;
+    if (isOpenInSimulator) {
         m_commands.push_back({command::CloseClientConnection{m_id}});
+    } else {
+        m_commands.clear();
     }
-    m_input = {};
+    m_fromClient = {};
 }
 
 }  // namespace qs::backend

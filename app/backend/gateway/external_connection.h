@@ -56,7 +56,7 @@ public:
     std::int32_t timeoutMs() const { return m_timeoutMs; }
     /// Returns true if the client is waiting for a response. waitingSince() returns the time of the request or of the
     /// previous response, whichever is later.
-    bool isAwaitingResponse() const { return !m_finished && (m_phase == Phase::Connecting || m_outstanding > 0); }
+    bool isAwaitingResponse() const { return !isFinished() && (m_phase == Phase::Connecting || m_outstanding > 0); }
     WallMs waitingSince() const { return m_waitingSince; }
 
     // --- inputs
@@ -85,36 +85,41 @@ public:
     std::string takeOutput();
     /// Returns true if the socket should be closed. Pending output must be written first, unless isAbortiveClose() is
     /// true.
-    bool isFinished() const { return m_finished; }
-    bool isAbortiveClose() const { return m_isAbortiveClose; }
+    bool isFinished() const { return m_phase == Phase::Closed || isAbortiveClose(); }
+    bool isAbortiveClose() const { return m_phase == Phase::Dropped || m_phase == Phase::Aborted; }
     /// Returns why the connection was closed, for the log, or an empty text after a normal close.
     const Text& closeReason() const { return m_closeReason; }
     /// Returns false if too much input is queued. Further bytes stay in the socket, so TCP flow control slows the
     /// client.
     bool wantsInput() const { return waitingBytes() < MaxQueuedBytes; }
     /// Returns the virtual time of the next ping to the replica, or never() if there is no session.
-    VirtualTime nextPingAt() const { return m_finished ? VirtualTime::never() : m_nextPingAt; }
+    VirtualTime nextPingAt() const { return m_nextPingAt; }
 
 private:
+    /// Handshake leads to FourLetterWord, or through Connecting to Established. From any of these four, end() leads to
+    /// one of the last three phases, which are final.
     enum class Phase : std::uint8_t {
         Handshake,       ///< waiting for a four-letter word or the first complete frame
         FourLetterWord,  ///< a four-letter word was forwarded; its response is relayed unchanged
         Connecting,      ///< the connect request was forwarded; further frames are deferred
         Established,     ///< the session exists
+        Closed,          ///< the replica closed the connection; the client still receives the pending output
+        Dropped,         ///< the client left, timed out or broke the protocol; the simulator must be notified
+        Aborted,         ///< abort() was called; the simulator is not notified
     };
 
-    std::size_t waitingBytes() const { return m_input.bufferedBytes().size() + m_commandBytes; }
+    std::size_t waitingBytes() const { return m_fromClient.bufferedBytes().size() + m_commandBytes; }
     void readFrames();
     bool canForward() const;
     /// Uses the first four bytes to distinguish a four-letter word, a possible connect request and invalid data.
     void detectProtocol();
-    void forward(std::string bytes, bool keepAlive);
+    void forward(std::string bytes);
     void handleConnectRequest(const std::string& payload);
     void handleRequest(const std::string& payload);
     void handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow);
     void establish(const codec::ConnectResponse& response, WallMs now, VirtualTime virtualNow);
     void respondToPings();
-    void end(const Text& closeReason, bool isAbortiveClose);
+    void end(Phase finalPhase, const Text& closeReason);
 
     const ConnectionId m_id;
     const NodeId m_node;
@@ -122,18 +127,14 @@ private:
     const std::uint64_t m_passwordMask;
     Phase m_phase = Phase::Handshake;
     WallMs m_lastReceived;
-    codec::FrameReader m_input;                              ///< unprocessed bytes from the client
-    codec::FrameReader m_output{codec::MaxReplyFrameBytes};  ///< incomplete frame from the replica
-    std::string m_toClient;                                  ///< bytes for the socket
+    codec::FrameReader m_fromClient;                              ///< unprocessed bytes
+    codec::FrameReader m_fromReplica{codec::MaxReplyFrameBytes};  ///< an incomplete frame
+    std::string m_toClient;                                       ///< bytes for the socket
     std::vector<ExternalCommand> m_commands;
     std::size_t m_commandBytes = 0;  ///< total payload size of m_commands
     bool m_openTaken = false;        ///< the command that opens this connection has been passed to the simulator
-    /// No close command is needed, because the simulator has already dropped this connection.
-    bool m_replicaClosed = false;
-    bool m_frozen = false;
-    bool m_outputFull = false;
-    bool m_finished = false;
-    bool m_isAbortiveClose = false;
+    bool m_frozen = false;           ///< the client's pings go unanswered
+    bool m_outputFull = false;       ///< the client's requests are deferred
     Text m_closeReason;
     SessionId m_session;
     std::int32_t m_timeoutMs = 0;

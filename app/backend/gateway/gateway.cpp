@@ -23,7 +23,7 @@ constexpr WallMs StallMs = 500;  ///< a longer gap between ticks means that this
 
 /// Makes the socket send a reset when it closes, as the kernel does when a process dies with unread input.
 void resetOnClose(const QTcpSocket& socket) {
-    const linger noLinger{1, 0};
+    const linger noLinger{.l_onoff = 1, .l_linger = 0};
     ::setsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_LINGER, &noLinger, sizeof noLinger);
 }
 
@@ -94,7 +94,7 @@ void Gateway::addReplica() {
 
 void Gateway::removeReplica(NodeId node) {
     if (std::exchange(portOf(node).isRemoved, true)) return;
-    setNodeState(node, false, false);
+    setNodeState(node, NodeState::Crashed);
     emit endpointsChanged(endpoints());
 }
 
@@ -105,7 +105,7 @@ void Gateway::reopenPorts() {
 
     bool hasReopened = false;
     for (Port& port : m_ports) {
-        if (!port.server || !port.alive) continue;
+        if (!port.server || !port.isAlive()) continue;
         if (port.server->isListening()) {
             // QTcpServer stops accepting connections when the process runs out of file descriptors.
             port.server->resumeAccepting();
@@ -173,23 +173,23 @@ int Gateway::countAt(NodeId node) const {
         m_clients, [node](const auto& each) { return each.second.socket && each.second.logic.node() == node; }));
 }
 
-void Gateway::setNodeState(NodeId node, bool alive, bool silent) {
+void Gateway::setNodeState(NodeId node, NodeState state) {
     Port& port = portOf(node);
-    if (port.alive == alive && port.silent == silent) return;
+    if (port.state == state) return;
 
-    const bool hasRestarted = alive && !port.alive;
-    const bool hasDied = !alive && port.alive;
-    const bool wasPoweredOff = !port.alive && port.silent;
-    port.alive = alive;
-    port.silent = silent;
+    const bool wasAlive = port.isAlive();
+    const bool wasPoweredOff = port.state == NodeState::PoweredOff;
+    port.state = state;
+    const bool hasRestarted = !wasAlive && port.isAlive();
+    const bool hasDied = wasAlive && !port.isAlive();
     if (!port.server) return;
 
     if (hasDied) port.server->close();
     for (auto& [id, client] : m_clients) {
         if (client.logic.node() != node) continue;
-        if (hasDied && !silent) client.logic.abort({});
+        if (hasDied && state == NodeState::Crashed) client.logic.abort({});
         if (wasPoweredOff) client.logic.onSocketClosed();
-        client.logic.setFrozen(silent || client.isIsolated);
+        client.logic.setFrozen(port.isSilent() || client.isIsolated);
         flushClient(client);
     }
 
@@ -218,23 +218,24 @@ void Gateway::accept(NodeId node) {
         socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
         ExternalConnection logic(id, node, m_clock.elapsed(), m_passwordMask);
         Client& client = m_clients.emplace(id, Client{std::move(logic), socket, address}).first->second;
-        client.logic.setFrozen(port.silent);
+        client.logic.setFrozen(port.isSilent());
 
-        connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
+        connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, ReadCause::NewInput); });
         // Use a queued connection, because a failed write emits this signal from inside flushClient().
         connect(
-            socket, &QTcpSocket::disconnected, this, [this, id] { read(id, true); }, Qt::QueuedConnection);
+            socket, &QTcpSocket::disconnected, this, [this, id] { read(id, ReadCause::Disconnect); },
+            Qt::QueuedConnection);
         m_clientsChanged = true;
     }
 }
 
-void Gateway::read(ConnectionId id, bool disconnected) {
+void Gateway::read(ConnectionId id, ReadCause cause) {
     const auto it = m_clients.find(id);
     if (it == m_clients.end() || !it->second.socket) return;
 
     Client& client = it->second;
     readFrom(client);
-    if (disconnected) client.logic.onSocketClosed();
+    if (cause == ReadCause::Disconnect) client.logic.onSocketClosed();
     flushClient(client);
     emitPendingSignals();
 }
@@ -284,7 +285,7 @@ void Gateway::applyIsolation(const std::function<bool(ConnectionId)>& isIsolated
         const bool wasIsolated = std::exchange(client.isIsolated, isIsolated(id));
         if (client.isIsolated == wasIsolated) continue;
 
-        client.logic.setFrozen(portOf(client.logic.node()).silent || client.isIsolated);
+        client.logic.setFrozen(portOf(client.logic.node()).isSilent() || client.isIsolated);
         flushClient(client);
         changed = true;
     }
@@ -292,7 +293,7 @@ void Gateway::applyIsolation(const std::function<bool(ConnectionId)>& isIsolated
 }
 
 void Gateway::reserveConnectionIds(ConnectionId upTo) {
-    m_nextConnection = std::max(m_nextConnection, (upTo.value + 1) | 1U);
+    m_nextConnection = std::max(m_nextConnection, (upTo.value + 1) | 1U);  // the first odd ID after `upTo`
 }
 
 void Gateway::deliver(const std::vector<simulator::ExternalClientOutput>& outputs, VirtualTime virtualNow) {

@@ -29,6 +29,14 @@ class Gateway : public QObject {
 public:
     static constexpr int MaxClientsPerReplica = 60;  ///< like ZooKeeper's maxClientCnxns
 
+    /// What the clients of a replica observe.
+    enum class NodeState {
+        Running,     ///< The port is open, and pings are answered.
+        Frozen,      ///< The port is open, but pings go unanswered.
+        Crashed,     ///< The port is closed, and the connections are reset.
+        PoweredOff,  ///< The port is closed, and pings go unanswered. The connections are reset at the next state.
+    };
+
     /// `address` is the listen address.
     explicit Gateway(int replicas, const QHostAddress& address = QHostAddress(QHostAddress::LocalHost),
                      QObject* parent = nullptr);
@@ -58,10 +66,8 @@ public:
     /// Closes the replica's port permanently, and omits it from endpoints().
     void removeReplica(NodeId node);
     int replicaCount() const { return static_cast<int>(m_ports.size()); }
-    /// Opens the port of a live replica, or closes the port of a crashed replica and resets its connections. `silent`
-    /// means that the replica is frozen or powered off, so its clients' pings go unanswered. The connections of a
-    /// powered-off replica are reset only when it is powered on again.
-    void setNodeState(NodeId node, bool alive, bool silent);
+    /// Applies the state to the replica's port and connections.
+    void setNodeState(NodeId node, NodeState state);
     /// Stops responding to pings on each connection for which `isIsolated` returns true.
     void applyIsolation(const std::function<bool(ConnectionId)>& isIsolated);
     void deliver(const std::vector<simulator::ExternalClientOutput>& outputs, VirtualTime virtualNow);
@@ -78,6 +84,8 @@ public:
     VirtualTime nextPingAt() const;
 
 signals:
+    /// Also emitted from within setNodeState(), removeReplica(), applyIsolation() and tick(). The receiver may advance
+    /// the simulation before these return.
     void commandsAvailable();
     void endpointsChanged(const QList<qs::ReplicaEndpoint>& endpoints);
     void clientsChanged(const QList<qs::ExternalClient>& clients);
@@ -87,9 +95,11 @@ private:
     struct Port {
         std::unique_ptr<QTcpServer> server;
         quint16 number = 0;
-        bool alive = true;
-        bool silent = false;
+        NodeState state = NodeState::Running;
         bool isRemoved = false;
+
+        bool isAlive() const { return state == NodeState::Running || state == NodeState::Frozen; }
+        bool isSilent() const { return state == NodeState::Frozen || state == NodeState::PoweredOff; }
     };
     struct Client {
         ExternalConnection logic;
@@ -97,6 +107,7 @@ private:
         QString address;
         bool isIsolated = false;  ///< the client is partitioned from its replica, so its pings go unanswered
     };
+    enum class ReadCause { NewInput, Disconnect };
 
     NodeId nodeAt(std::size_t index) const { return NodeId{static_cast<std::uint8_t>(index + 1)}; }
     Port& portOf(NodeId node) { return m_ports.at(static_cast<std::size_t>(node.value) - 1); }
@@ -107,8 +118,8 @@ private:
     void reopenPorts();
     void accept(NodeId node);
     int countAt(NodeId node) const;
-    /// Reads the available input. If `disconnected` is set, this is the connection's final input.
-    void read(ConnectionId id, bool disconnected);
+    /// Reads the available input, and ends the connection after a disconnect.
+    void read(ConnectionId id, ReadCause cause);
     void readFrom(Client& client);
     /// Writes the connection's pending output to its socket, and closes the socket if the connection has finished.
     void flushClient(Client& client);

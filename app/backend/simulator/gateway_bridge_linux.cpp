@@ -14,6 +14,13 @@ ConnectionId connectionOf(const command::Command& command) {
     return {};
 }
 
+Gateway::NodeState gatewayStateOf(const simulator::Simulator& simulator, NodeId node) {
+    using enum Gateway::NodeState;
+    const bool isSilent = simulator.isFrozen(node) || simulator.isPoweredOff(node);
+    if (simulator.isAlive(node)) return isSilent ? Frozen : Running;
+    return isSilent ? PoweredOff : Crashed;
+}
+
 }  // namespace
 
 GatewayBridge::GatewayBridge(SimulatorRun& run, const SimulatorBackendOptions& options, Backend& backend)
@@ -103,8 +110,7 @@ void GatewayBridge::propagate() {
     for (int id = 1; id <= m_gateway.replicaCount(); ++id) {
         const NodeId node{static_cast<std::uint16_t>(id)};
         if (nodes.contains(node)) {
-            m_gateway.setNodeState(node, simulator.isAlive(node),
-                                   simulator.isFrozen(node) || simulator.isPoweredOff(node));
+            m_gateway.setNodeState(node, gatewayStateOf(simulator, node));
         } else {
             m_gateway.removeReplica(node);
         }

@@ -146,7 +146,7 @@ private slots:
         connectTo(socket, port);
         EVENTUALLY_COMPARE(gateway.clients().size(), 1);
 
-        gateway.setNodeState(NodeId{1}, false, false);
+        gateway.setNodeState(NodeId{1}, Gateway::NodeState::Crashed);
         EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(gateway.endpoints().first().port, quint16{0});
 
@@ -155,7 +155,7 @@ private slots:
         QVERIFY(!late.waitForConnected());
         QCOMPARE(late.error(), QAbstractSocket::ConnectionRefusedError);
 
-        gateway.setNodeState(NodeId{1}, true, false);
+        gateway.setNodeState(NodeId{1}, Gateway::NodeState::Running);
         QCOMPARE(gateway.endpoints().first().port, port);
         connectTo(late, port);
     }
@@ -165,10 +165,10 @@ private slots:
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
         EVENTUALLY_COMPARE(gateway.clients().size(), 1);
-        gateway.setNodeState(NodeId{1}, false, true);
+        gateway.setNodeState(NodeId{1}, Gateway::NodeState::PoweredOff);
         QCOMPARE(gateway.clients().size(), 1);
 
-        gateway.setNodeState(NodeId{1}, true, false);
+        gateway.setNodeState(NodeId{1}, Gateway::NodeState::Running);
         EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
     }
 
