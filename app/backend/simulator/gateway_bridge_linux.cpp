@@ -103,14 +103,15 @@ void GatewayBridge::propagate() {
     }
 
     // Each node has a port, which is open while the node is alive.
-    const simulator::Simulator& simulator = m_run.simulator();
-    const NodeSet nodes = simulator.membership().allMembers();
-    while (m_gateway.replicaCount() < nodes.nodes().back().value)
+    // The gateway can advance the run through commandsAvailable(). That can change the members, and it moves the
+    // simulator if the scenario ends, so neither may be kept across a call of the gateway.
+    const auto members = [this] { return m_run.simulator().membership().allMembers(); };
+    while (m_gateway.replicaCount() < members().nodes().back().value)
         m_gateway.addReplica();
     for (int id = 1; id <= m_gateway.replicaCount(); ++id) {
         const NodeId node{static_cast<std::uint16_t>(id)};
-        if (nodes.contains(node)) {
-            m_gateway.setNodeState(node, gatewayStateOf(simulator, node));
+        if (members().contains(node)) {
+            m_gateway.setNodeState(node, gatewayStateOf(m_run.simulator(), node));
         } else {
             m_gateway.removeReplica(node);
         }

@@ -5,6 +5,7 @@
 #include <QTest>
 
 #include "app/backend/gateway/gateway.h"
+#include "app/backend/simulator/gateway_bridge_linux.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/common/net/listen_address.h"
 #include "tests/support/ports.h"
@@ -170,6 +171,30 @@ private slots:
 
         gateway.setNodeState(NodeId{1}, Gateway::NodeState::Running);
         EVENTUALLY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
+    }
+
+    /// The end of a scenario moves its simulator, and the backend can reach that end from within setNodeState().
+    void scenarioCanEndWhileNodeStatesPropagate() {
+        SimulatorRun run(scenario::parse("ensemble zab replicas=3 seed=1\nkill 1\nwait 1s\n", {}).value());
+        const SimulatorBackendOptions options{};
+        SimulatorBackend backend(options);
+        GatewayBridge bridge(run, options, backend);
+        Gateway& gateway = bridge.gateway();
+
+        // A request waits at node 2 while the scenario kills node 1.
+        QTcpSocket socket;
+        connectTo(socket, static_cast<quint16>(listening(gateway) + 1));
+        socket.write("ruok");
+        EVENTUALLY_COMPARE(gateway.pendingConnectionCount(), 1);
+        run.runUntil(VirtualTime::ofMs(500));
+        QVERIFY(run.isPlayingScenario());
+
+        connect(&gateway, &Gateway::commandsAvailable, this, [&run] { run.runUntil(VirtualTime::ofMs(2000)); });
+        bridge.propagate();
+
+        QVERIFY(!run.isPlayingScenario());
+        QCOMPARE(gateway.endpoints().first().port, quint16{0});
+        QVERIFY(gateway.endpoints().last().port != 0);
     }
 
     void garbageClosesOnlySendersConnection() {
