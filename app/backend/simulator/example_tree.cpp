@@ -32,7 +32,7 @@ void createExampleTree(SimulatorRun& run) {
     runExampleUntil(run, [&] { return simulator.leader() && !simulator.activity().isActive(); });
 
     const auto execute = [&run](const char* text) {
-        (void)run.execute(command::parse(text).value(), trace::CommandSource::Scenario, false);
+        (void)run.execute(command::parse(text).value(), trace::CommandSource::Scenario);
     };
     // The clients start on different nodes, and can fail over. A client starts on the lowest of its nodes, so only a
     // large ensemble can leave node 1, and its one client card, to the client of the Write button.

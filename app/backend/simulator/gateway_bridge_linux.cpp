@@ -87,8 +87,7 @@ void GatewayBridge::nameClient(const command::SendClientBytes& handshake) {
     const net::PeerProgram program = m_gateway.programOf(handshake.connection);
     const std::string name = m_programs.chooseName(
         program, [this](const std::string& each) { return m_run.simulator().clientNameStatus(each); });
-    (void)m_run.execute(net::namingCommand(handshake.connection, name, program), trace::CommandSource::ExternalClient,
-                        false);
+    (void)m_run.execute(net::namingCommand(handshake.connection, name, program), trace::CommandSource::ExternalClient);
 }
 
 void GatewayBridge::propagate() {
@@ -96,7 +95,8 @@ void GatewayBridge::propagate() {
         // Find the name that the process had before the rename. The lookup ignores faults, because they have already
         // been transferred to the new name.
         const auto statusOf = [this](const std::string& each) {
-            return command::ClientNameStatus{false, m_run.simulator().clientNameStatus(each).isExternal, {}};
+            return command::ClientNameStatus{.isExternal = m_run.simulator().clientNameStatus(each).isExternal,
+                                             .fault = {}};
         };
         const qint64 process = m_gateway.programOf(named.connection).processKey;
         m_programs.rename(m_programs.reusableName(process, statusOf), named.name);

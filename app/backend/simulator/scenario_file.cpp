@@ -167,7 +167,7 @@ trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables
         const command::Command* command = tables.command(*issued);
         if (command && isUnsupportedExampleRequest(*command, issued->source, config)) continue;
         if (!command ||
-            !other.execute(pattern.equivalentIn(other.simulator(), *command, issued->source), issued->source, false))
+            !other.execute(pattern.equivalentIn(other.simulator(), *command, issued->source), issued->source))
             onRefusal(record.at, toQString(tables.text(issued->text)));
     }
     other.runUntil(run.endTime);

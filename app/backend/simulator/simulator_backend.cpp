@@ -73,6 +73,7 @@ void SimulatorBackend::start() {
 void SimulatorBackend::createRun(const std::optional<Cursor>& end, const SimulatorRun::Checkpoint* start) {
     if (m_options.scenario) {
         if (start) {
+            // emplace() destroys the current run first, so its log moves through a temporary.
             m_parts.run.emplace(*m_options.scenario, *end, *start, CommandLog(std::move(m_parts.run->commandLog())));
         } else {
             m_parts.run.emplace(*m_options.scenario, end);
@@ -105,7 +106,7 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
         m_options.busyPortPolicy = BusyPortPolicy::NextBlock;
 
         m_pacer.restart(m_options.scenario->config);
-        m_parts.ports.reset();
+        m_parts.ports.reset();  // They refer to the current run, and the next run needs their port numbers.
         emit clientsChanged({});
         emit runSignals.runReplaced(*previous);
 
@@ -172,7 +173,7 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
     } else {
         intervene([&] {
             m_parts.run->markCaptionRead();
-            result = m_parts.run->execute(command, source, false);
+            result = m_parts.run->execute(command, source);
         });
     }
     emit commandFinished(redacted(command), result.ok(), result.ok() ? result.value() : result.error().text);
@@ -225,7 +226,8 @@ void SimulatorBackend::requestRunScenario(const SavedRunExtras& extras) {
                                ? scenario::format(*m_options.scenario)
                                : m_parts.run->commandLog().toScenarioText(extras.name, m_parts.run->currentPosition());
 
-        if (extras.branches.headers().size() == 1) {
+        const bool isOnlyBranch = extras.branches.headers().size() == 1;
+        if (isOnlyBranch) {
             if (extras.view) text += scenario::formatView(*extras.view, {}) + '\n';
         } else if (const auto current = scenario::parse(text, {})) {  // Saving reports a run that is too long.
             scenario::Scenario all = extras.branches.toScenario(*current);

@@ -66,7 +66,7 @@ void SimulatorPacer::announceSpeed() {
 
 void SimulatorPacer::restart(const simulator::SimulatorConfig& config) {
     m_clock = SimulatorClock(config);
-    m_unread = 0;
+    m_awaitedRecord.reset();
     m_timer.start(TickMs);
 }
 
@@ -83,11 +83,11 @@ void SimulatorPacer::startReplay(const SpeedSettings& speedAfterReplay) {
 
 void SimulatorPacer::setSpeed(const SpeedSettings& speed) {
     if (!isReplaying()) m_goal.reset();
-    pump();
+    pump();  // The real time so far still passes at the previous speed.
 
     m_parts.run->setPauseAtCaptions(false);  // A user who changes the speed does not want to wait for a caption.
     if (!m_goal) m_clock.setSpeed(speed);
-    m_unread = 0;
+    m_awaitedRecord.reset();
     m_loggedWaiting = 0;
 
     settle();
@@ -96,8 +96,8 @@ void SimulatorPacer::setSpeed(const SpeedSettings& speed) {
 }
 
 void SimulatorPacer::resumeAfter(quint64 record) {
-    if (m_unread == 0 || record < m_unread) return;
-    m_unread = 0;
+    if (!m_awaitedRecord || record < *m_awaitedRecord) return;
+    m_awaitedRecord.reset();
     pump();
 }
 
@@ -162,7 +162,7 @@ void SimulatorPacer::runUntil(const StopCondition& goal) {
     const auto* timed = std::get_if<UntilTime>(&goal.until);
     if (timed && timed->time <= simulator().now()) {
         emit m_backend.messageLogged(makeText<Phrase::TimeAlreadyPassed>());
-        return stopAtGoal(0);
+        return stopAtGoal();
     }
 
     collect();
@@ -221,8 +221,8 @@ void SimulatorPacer::onRequestsPending() {
 void SimulatorPacer::pump() {
     const qint64 now = elapsedUs(m_wall);
     const qint64 passed = now - std::exchange(m_lastPumpUs, now);
-    const SpeedSettings& speed = m_clock.speed();
-    if (speed.paused || m_unread != 0 || m_isConsumerBehind()) return m_clock.discardBudget();
+    const SpeedSettings& speed = m_clock.speed();  // Not a copy, because reaching the goal pauses the clock.
+    if (speed.paused || m_awaitedRecord || m_isConsumerBehind()) return m_clock.discardBudget();
 
     m_pumping = true;
     m_parts.run->setPauseAtCaptions((speed.autoSlowMotion || speed.pausesAtCaptions) && !m_goal);
@@ -239,7 +239,7 @@ void SimulatorPacer::pump() {
     // requests wait for the next call.
     constexpr int MaxRounds = 8;
     for (int round = 0; round < MaxRounds; ++round) {
-        if (speed.paused || m_unread != 0 || isReplaying() || m_parts.ports->pendingConnectionCount() == 0) break;
+        if (speed.paused || m_awaitedRecord || isReplaying() || m_parts.ports->pendingConnectionCount() == 0) break;
         serveRequests(deadline);
         propagate();
     }
@@ -253,7 +253,7 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
         return false;
     }
 
-    const SpeedSettings& speed = m_clock.speed();
+    const SpeedSettings& speed = m_clock.speed();  // Not a copy, because propagate() can pause the clock.
     if (isReplaying()) {
         constexpr int ReplayStride = 256;  // events between two checks of the deadline
         for (int i = 0; i < ReplayStride && m_parts.run->isPlayingScenario(); ++i)
@@ -269,6 +269,7 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
     VirtualTime until = isAtFullSpeed || isBetweenMoves() ? now + Stride : m_clock.budgetEndTime(now);
     if (until == now) return false;
 
+    // Stop early for the next ping, and for the time of the goal.
     until = std::min({until, now + Stride, m_parts.ports->nextPingAt()});
     if (const auto* timed = m_goal ? std::get_if<UntilTime>(&m_goal->until) : nullptr)
         until = std::min(until, timed->time);
@@ -294,7 +295,7 @@ bool SimulatorPacer::advanceOnce(const QDeadlineTimer& deadline) {
         serveRequests(deadline);
         propagate();
     }
-    return !speed.paused && m_unread == 0;
+    return !speed.paused && !m_awaitedRecord;
 }
 
 void SimulatorPacer::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
@@ -312,12 +313,12 @@ void SimulatorPacer::serveRequests(const QDeadlineTimer& deadline) {
 bool SimulatorPacer::waitsForReader() {
     const BilingualText* caption = m_parts.run->unreadCaption();
     if (!caption) {
-        m_captionReadUs = 0;
-    } else if (m_captionReadUs == 0) {
-        m_captionReadUs = m_lastPumpUs + SimulatorClock::readingTimeUs(*caption);
-    } else if (m_lastPumpUs >= m_captionReadUs) {
+        m_captionDueUs.reset();
+    } else if (!m_captionDueUs) {
+        m_captionDueUs = m_lastPumpUs + SimulatorClock::readingTimeUs(*caption);
+    } else if (m_lastPumpUs >= *m_captionDueUs) {
         m_parts.run->markCaptionRead();
-        m_captionReadUs = 0;
+        m_captionDueUs.reset();
     }
 
     m_clock.setWaitingForReader(m_parts.run->isPausedAtCaption());
@@ -327,17 +328,17 @@ bool SimulatorPacer::waitsForReader() {
 bool SimulatorPacer::waitsBeforeMove() {
     constexpr double MovePauseUs = 1'500'000;  // long enough to read the name of the previous move
     if (!m_parts.run->isHoldingMove()) {
-        m_moveDueUs = 0;
+        m_moveDueUs.reset();
         return false;
     }
 
-    if (m_moveDueUs == 0) {
+    if (!m_moveDueUs) {
         const SpeedSettings& speed = m_clock.speed();
         const double speedup = speed.autoSlowMotion ? 1 : std::max(1.0, speed.factor);
         m_moveDueUs = m_lastPumpUs + static_cast<qint64>(MovePauseUs / speedup);
         m_clock.setWaitingForReader(true);
-    } else if (m_lastPumpUs >= m_moveDueUs) {
-        m_moveDueUs = 0;
+    } else if (m_lastPumpUs >= *m_moveDueUs) {
+        m_moveDueUs.reset();
         m_parts.run->releaseMove();
         propagate();
         flush();
@@ -370,16 +371,16 @@ void SimulatorPacer::propagate() {
     // at the caption.
     const auto records = collect().records;
     if (std::ranges::all_of(records, slow_motion::isHeartbeatOrTimerRecord)) return;
-    m_unread = records.back().seq;
+    m_awaitedRecord = records.back().seq;
     m_parts.reporter->publish();
 }
 
 void SimulatorPacer::checkGoal() {
     const auto [records, violations] = collect();
     if (const auto* timed = std::get_if<UntilTime>(&m_goal->until)) {
-        if (simulator().now() >= timed->time) stopAtGoal(0);
+        if (simulator().now() >= timed->time) stopAtGoal();
     } else if (isOneOf<UntilScenarioEnd>(m_goal->until)) {
-        if (!m_parts.run->isPlayingScenario()) stopAtGoal(0);
+        if (!m_parts.run->isPlayingScenario()) stopAtGoal();
     } else if (isOneOf<UntilViolation>(m_goal->until)) {
         if (!violations.empty()) stopAtGoal(violations.front().recordSeq);
     } else {

@@ -1,5 +1,10 @@
 // Decides when a simulation advances: in real time at the speed of a SimulatorClock, by single steps, or up to a stop
 // condition. It serves external clients in between, and publishes the trace no faster than the UI can process it.
+//
+// Unless the clock is paused, each tick advances the simulation. It stands still while it waits for any of these:
+// - the consumer of the trace, which has too many unacknowledged batches,
+// - the UI, which must decide whether a record has a caption (m_awaitedRecord),
+// - the user, who is reading the scenario's caption (m_captionDueUs) or following a move (m_moveDueUs).
 #pragma once
 
 #include <QDeadlineTimer>
@@ -87,7 +92,8 @@ private:
     /// Whether a replayed attempt is in a long interval in which nothing happens, because the student was thinking.
     bool isBetweenMoves();
     void checkGoal();
-    void stopAtGoal(quint64 record);
+    /// Pauses the simulation. `record` is the record that has met the stop condition, or 0 if it concerns no record.
+    void stopAtGoal(quint64 record = 0);
     simulator::Simulator& simulator() { return m_parts.run->simulator(); }
 
     Backend& m_backend;
@@ -100,13 +106,13 @@ private:
     QElapsedTimer m_wall;
     qint64 m_lastPumpUs = 0;
     qint64 m_lastPublishUs = 0;
-    qint64 m_captionReadUs = 0;  ///< real time by which the user should have read the scenario's last caption, or 0
-    qint64 m_moveDueUs = 0;      ///< real time at which the held move is made, or 0
-    /// Sequence number of the record that the UI must process before the simulation continues, or 0.
-    std::uint64_t m_unread = 0;
+    std::optional<qint64> m_captionDueUs;  ///< real time by which the user should have read the unread caption
+    std::optional<qint64> m_moveDueUs;     ///< real time at which the held move is made
+    /// Sequence number of the record that the UI must process before the simulation continues.
+    std::optional<std::uint64_t> m_awaitedRecord;
     /// Last logged count of the external connections that are waiting for the pause to end.
     int m_loggedWaiting = 0;
-    bool m_pumping = false;
+    bool m_pumping = false;  ///< keeps onRequestsPending() from reentering pump()
 };
 
 }  // namespace qs::backend

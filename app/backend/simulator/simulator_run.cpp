@@ -76,7 +76,7 @@ Result<scenario::Scenario> SimulatorRun::toScenario() {
     return scenario::parse(commandLog().toScenarioText({}, currentPosition()), {});
 }
 
-void SimulatorRun::takeCommands() {
+void SimulatorRun::logScenarioCommands() {
     if (!m_runner) return;
     for (const scenario::ExecutedCommand& each : m_runner->takeCommands()) {
         m_log.add(each);
@@ -90,12 +90,12 @@ void SimulatorRun::recordRename(const command::Command& command, trace::CommandS
 }
 
 std::vector<command::NameClient> SimulatorRun::takeRenames() {
-    takeCommands();
+    logScenarioCommands();
     return std::exchange(m_renames, {});
 }
 
 CommandLog& SimulatorRun::commandLog() {
-    takeCommands();
+    logScenarioCommands();
     return m_log;
 }
 
@@ -104,14 +104,15 @@ CommandLog& SimulatorRun::commandLog() {
 void SimulatorRun::checkScenarioEnd() {
     if (!m_runner) return;
 
-    takeCommands();
+    logScenarioCommands();
     auto responses = m_runner->takeResponses();
     m_responses.insert(m_responses.end(), responses.begin(), responses.end());
 
     if (!m_runner->finished()) return;
-    if (!m_isOpenEnded) return releaseRunner();
-    if (m_runner->scenario().steps.empty()) return;
+    if (m_mode != Mode::OpenEnded) return releaseRunner();
 
+    // An open-ended run reports each set of steps once, and then has none until playSteps().
+    if (m_runner->scenario().steps.empty()) return;
     m_report = m_runner->report();
     m_runner->replaceSteps({});
 }
@@ -125,7 +126,7 @@ void SimulatorRun::releaseRunner() {
     append(m_batch, m_runner->takeBatch());
     m_failure = m_runner->failure();
     m_report = m_runner->report();
-    m_isInterrupted = m_hasUserCommand && !m_isLesson && (m_failure || !m_runner->finished());
+    m_isInterrupted = m_hasUserCommand && m_mode != Mode::Lesson && (m_failure || !m_runner->finished());
     m_lessonPosition = m_runner->lessonPosition();
 
     m_simulator.emplace(std::move(m_runner->simulator()));
@@ -155,7 +156,7 @@ void SimulatorRun::skipFirstElection() {
 }
 
 void SimulatorRun::startLesson(std::size_t page, const AttemptStart& attempt) {
-    m_isLesson = true;
+    m_mode = Mode::Lesson;
     m_runner->startLesson(page);
     if (attempt.isRetry()) retryTask(attempt);
     checkScenarioEnd();
@@ -228,7 +229,7 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     if (m_runner && source == trace::CommandSource::User && m_runner->isOffTask(resolved))
         return Error{{}, makeText<Phrase::CommandIsOffTask>()};
 
-    takeCommands();
+    logScenarioCommands();
     const CommandLog::Mark before = m_log.mark();
     // Log the command before executing it, so that a failure report ends with the command that caused it.
     m_log.add(scenario::makeExecutedCommand(simulator(), command, source), keepAlive);
@@ -244,7 +245,7 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
 
     if (source != trace::CommandSource::User) return response;
     m_hasUserCommand = true;
-    if (isClientCommand(command) || m_isLesson || m_isOpenEnded) return response;
+    if (isClientCommand(command) || m_mode != Mode::Plain) return response;
 
     // A user who changes nodes, links or timers takes the run over from the scenario.
     checkScenarioEnd();
@@ -253,14 +254,14 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
 }
 
 void SimulatorRun::logCaption(const std::string& caption) {
-    takeCommands();
+    logScenarioCommands();
     scenario::ExecutedCommand step = currentPosition();
     step.narration = {caption};
     m_log.add(step);
 }
 
 bool SimulatorRun::settle() {
-    takeCommands();
+    logScenarioCommands();
     scenario::ExecutedCommand settling = currentPosition();
 
     if (!simulator().settle()) return false;

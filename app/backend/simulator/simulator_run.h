@@ -28,6 +28,7 @@ public:
     SimulatorRun(const scenario::Scenario& scenario, const Cursor& end, const Checkpoint& start, CommandLog log);
     SimulatorRun(SimulatorRun&&) = default;
 
+    /// The end of the scenario moves the simulator, so do not keep the reference while the run advances.
     simulator::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
     const simulator::Simulator& simulator() const {
         return m_runner ? std::as_const(*m_runner).simulator() : *m_simulator;
@@ -56,7 +57,7 @@ public:
     bool isInterrupted() const { return m_isInterrupted; }
 
     /// Keeps the scenario's state after its last step, so that playSteps() can continue it.
-    void setOpenEnded() { m_isOpenEnded = true; }
+    void setOpenEnded() { m_mode = Mode::OpenEnded; }
     /// Requires: setOpenEnded() was called before the run started.
     void playSteps(const scenario::Scenario& steps);
 
@@ -82,8 +83,8 @@ public:
     /// Returns true if a replica will receive a non-routine message (see simulator::SimulatorActivity) by `latest`.
     /// Runs ahead on a copy of the simulation, which is more expensive while a scenario is playing.
     bool willDeliverMessageBy(VirtualTime latest) const;
-    /// Executes and logs a command that does not come from the scenario.
-    Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive);
+    /// Executes and logs a command that does not come from the scenario. `keepAlive` marks a ping of the gateway.
+    Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive = false);
 
     /// Logs a caption, like the scenario step `say`.
     void logCaption(const std::string& caption);
@@ -99,7 +100,8 @@ public:
 
     /// All commands executed so far, including those of the scenario.
     CommandLog& commandLog();
-    /// Returns the current position in the run, for use as `end` in CommandLog::toScenarioText().
+    /// Returns the current position in the run, for use as `end` in CommandLog::toScenarioText(). Its command is a
+    /// placeholder.
     scenario::ExecutedCommand currentPosition() const {
         return scenario::makeExecutedCommand(simulator(), command::HealAll{}, {});
     }
@@ -111,8 +113,17 @@ public:
     std::uint64_t lastSeq() const { return m_lastSeq; }
 
 private:
+    /// Decides when m_runner hands the simulation over to m_simulator and m_suite. The handover is final.
+    enum class Mode {
+        Plain,      ///< at the end of the scenario, or when the user changes nodes, links or timers
+        Lesson,     ///< only at the end of the scenario
+        OpenEnded,  ///< never
+    };
+
     void retryTask(const AttemptStart& attempt);
-    void takeCommands();
+    /// Logs the commands that the scenario has executed. Call this before using m_log or m_renames, to keep their
+    /// order.
+    void logScenarioCommands();
     void recordRename(const command::Command& command, trace::CommandSource source);
     void checkScenarioEnd();
     void releaseRunner();
@@ -131,10 +142,9 @@ private:
     std::vector<command::NameClient> m_renames;
     std::optional<Error> m_failure;
     std::optional<scenario::ScenarioReport> m_report;
-    bool m_isLesson = false;        ///< startLesson() was called
+    Mode m_mode = Mode::Plain;
     bool m_hasUserCommand = false;  ///< the user issued a command while the scenario was playing
     bool m_isInterrupted = false;
-    bool m_isOpenEnded = false;
 };
 
 /// Returns the highest external connection ID in the scenario's commands, or a null ID if there is none.

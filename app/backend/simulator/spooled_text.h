@@ -16,7 +16,7 @@ public:
     /// memory.
     static constexpr std::size_t MaxInMemoryBytes = std::size_t{256} << 10U;
 
-    std::size_t size() const { return m_spooled + m_tail.size(); }
+    std::size_t size() const { return m_spooledBytes + m_tail.size(); }
     void append(std::string_view text);
     /// Requires: `size` is at most size().
     void truncate(std::size_t size);
@@ -24,12 +24,13 @@ public:
     std::string read() const;
 
 private:
-    void spool();
+    /// Moves the tail to the file. Returns false, and keeps the tail, if the file cannot be created or written.
+    bool spool();
 
     std::unique_ptr<QTemporaryFile> m_file;  ///< created on first use
-    std::size_t m_spooled = 0;               ///< number of bytes in the file
+    std::size_t m_spooledBytes = 0;          ///< the valid part of the file, which truncate() does not shorten
     std::string m_tail;
-    bool m_failed = false;  ///< the file could not be written
+    bool m_canSpool = true;  ///< false from the first failure of spool() on
 };
 
 }  // namespace qs::backend
