@@ -16,32 +16,44 @@ void ClientAdmission::update(const trace::Batch& batch) {
     }
 
     for (WaitingClient& client : std::exchange(m_waiting, {})) {
-        const bool isAdmitted = batch.endTime >= client.since && tryToAdmit(client);
-        if (!isAdmitted && !client.deadline.hasExpired()) m_waiting.push_back(std::move(client));
+        // The name depends on the sessions that are open, so the trace must have reached the client's request.
+        const bool hasTraceCaughtUp = batch.endTime >= client.since;
+        if (hasTraceCaughtUp && advance(client) == Outcome::Done) continue;
+        if (!client.deadline.hasExpired()) m_waiting.push_back(std::move(client));
     }
 }
 
-/// The name depends on the sessions that are open, so the trace must have reached the client's request.
-bool ClientAdmission::tryToAdmit(WaitingClient& client) {
-    const ConnectionId connection = m_trace.collector().mergedConnection(client.server, client.connection);
-    if (!client.lost) client.lost = askInjector(client, connection);
-    if (!client.lost) return true;  // The injector admits this request.
-    if (!connection) return false;
+ClientAdmission::Outcome ClientAdmission::advance(WaitingClient& client) {
+    const ConnectionId traced = m_trace.collector().mergedConnection(client.server, client.connection);
 
-    if (m_names.isOpening(connection) && !client.isNamed) {
-        if (!client.program) client.program = findProgram(connection);
+    // The injector counts requests, so it must see each one only once.
+    if (client.stage == Stage::Arrived) {
+        const std::optional<LostMessage> messageToLose = askInjector(client, traced);
+        if (!messageToLose) return Outcome::Done;  // The injector has taken over the request.
+
+        client.messageToLose = *messageToLose;
+        client.stage = Stage::Screened;
+    }
+    if (!traced) return Outcome::KeepsWaiting;
+
+    if (client.stage == Stage::Screened && m_names.isOpening(traced)) {
+        if (!client.program) client.program = findProgram(traced);
         const std::string name = m_names.programs().chooseName(*client.program, m_statusOf);
-        if (m_statusOf(name).fault.unreachableNodes.contains(client.server)) return false;
+        if (m_statusOf(name).fault.unreachableNodes.contains(client.server)) return Outcome::KeepsWaiting;
 
         const executor::Admission admission = m_target.injector().onSessionRequested(m_target, name, client.server);
-        if (admission == executor::Admission::Wait) return false;
-        if (admission == executor::Admission::Refuse)
-            return m_servers.admit(client.server, {client.connection, LostMessage::Request});
+        if (admission == executor::Admission::Wait) return Outcome::KeepsWaiting;
+        if (admission == executor::Admission::Refuse) return release(client, LostMessage::Request);
 
-        assignName(connection, name, *client.program);
-        client.isNamed = true;
+        assignName(traced, name, *client.program);
+        client.stage = Stage::Named;
     }
-    return m_servers.admit(client.server, {client.connection, *client.lost});
+
+    return release(client, client.messageToLose);
+}
+
+ClientAdmission::Outcome ClientAdmission::release(const WaitingClient& client, LostMessage messageToLose) {
+    return m_servers.admit(client.server, {client.connection, messageToLose}) ? Outcome::Done : Outcome::KeepsWaiting;
 }
 
 std::optional<LostMessage> ClientAdmission::askInjector(const WaitingClient& client, ConnectionId traced) {

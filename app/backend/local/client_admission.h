@@ -26,19 +26,30 @@ public:
     void update(const trace::Batch& batch);
 
 private:
+    /// A client passes these stages in order. It can wait in any of them, and can be released before the last one.
+    enum class Stage {
+        Arrived,   ///< The FaultInjector has not seen the request yet.
+        Screened,  ///< The FaultInjector has decided which message the connection loses.
+        Named,     ///< The client opens a new session, and has been given its name.
+    };
+    enum class Outcome { KeepsWaiting, Done };
     struct WaitingClient {
         NodeId server;
         ConnectionId connection;
-        VirtualTime since;                             ///< In the clock of the trace.
-        std::optional<LostMessage> lost = {};          ///< Unset until the FaultInjector has decided.
-        std::optional<net::PeerProgram> program = {};  ///< Unset until the process has been looked up.
-        bool isNamed = false;
+        VirtualTime since;  ///< In the clock of the trace.
+        Stage stage = Stage::Arrived;
+        LostMessage messageToLose = LostMessage::None;
+        std::optional<net::PeerProgram> program = {};  ///< Caches the lookup of the process, which is slow.
         /// By then, the server has closed the connection or has died.
         QDeadlineTimer deadline{std::chrono::minutes(1)};
     };
 
-    bool tryToAdmit(WaitingClient& client);
-    /// `traced` is the ID of the client's connection in the trace.
+    /// Takes the client through as many stages as possible.
+    Outcome advance(WaitingClient& client);
+    /// Tells the server to stop holding the request. The client keeps waiting if the server is too busy to be told.
+    Outcome release(const WaitingClient& client, LostMessage messageToLose);
+    /// Returns the message that the connection is to lose, or nullopt if the FaultInjector will release the request
+    /// itself. `traced` is the ID of the client's connection in the trace.
     std::optional<LostMessage> askInjector(const WaitingClient& client, ConnectionId traced);
     net::PeerProgram findProgram(ConnectionId connection);
     void assignName(ConnectionId connection, const std::string& name, const net::PeerProgram& program);

@@ -15,8 +15,10 @@ Result<ServerSet> EnsembleFiles::inspect() const {
 
 EnsembleFiles::Settings EnsembleFiles::readSettings(NodeId server) const {
     const auto text = readConfigFile(entryOf(server).configPath);
+    constexpr bool WithoutClientPort = true;
     Settings out;
-    for (const config::Property& each : config::readProperties(config::withoutServerList(text ? *text : "", true)))
+    for (const config::Property& each :
+         config::readProperties(config::withoutServerList(text ? *text : "", WithoutClientPort)))
         if (each.key != "peerType") out[each.key] = each.value;
     return out;
 }

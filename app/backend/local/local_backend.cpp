@@ -137,6 +137,7 @@ void LocalBackend::stop() {
     m_membershipTimer.stop();
 
     if (m_clients) m_clients->closeAll(QDeadlineTimer(CloseSessionsTimeoutMs));
+    // Each of these three refers to the following ones.
     m_runs.reset();
     m_target.reset();
     m_clients.reset();
@@ -197,7 +198,8 @@ void LocalBackend::execute(const command::Command& command, trace::CommandSource
 
 void LocalBackend::beginRun(const RunScope& scope) {
     const Result<Text> result = m_runs ? m_runs->begin(scope) : notRunningError();
-    if (result && result->empty()) updateReadTracing();
+    const bool hasBegun = result && result->empty();  // A text says what the run must wait for.
+    if (hasBegun) updateReadTracing();
     respond({}, result);
 }
 
@@ -210,6 +212,7 @@ void LocalBackend::awaitServers() {
 
     m_servers.sendBarrier();
     const auto onComplete = [this] { emit commandFinished({}, true, {}); };
+    // A late server is not an error. The text makes the caller repeat the call, as RunControl describes.
     const auto onTimeout = [this](NodeId late) { emit commandFinished({}, true, Text("server " + toString(late))); };
     m_responses.enqueue(onComplete, onTimeout);
 }

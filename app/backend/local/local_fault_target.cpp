@@ -13,8 +13,8 @@ namespace {
 std::vector<std::pair<NodeId, control::ControlCommand>> controlCommandsFor(const Fault& fault) {
     // While a direction is cut, neither server connects to the other, and the receiver does not read from the sender.
     if (fault.kind == FaultKind::Cut)
-        return {{fault.to, control::CutLink{fault.from, true, fault.on}},
-                {fault.from, control::CutLink{fault.to, false, fault.on}}};
+        return {{fault.to, control::CutLink{.peer = fault.from, .isIncoming = true, .isCut = fault.on}},
+                {fault.from, control::CutLink{.peer = fault.to, .isIncoming = false, .isCut = fault.on}}};
     if (fault.type().group() == FaultKind::Disk)
         return {{fault.from, control::SetDiskFault{fault.kind, fault.asTime()}}};
     return {};
@@ -81,7 +81,7 @@ trace::ActiveFaults LocalFaultTarget::allFaults() const {
 }
 
 std::vector<command::Command> LocalFaultTarget::recoveryCommands() {
-    faults(FaultScope::Node);  // Updates the frozen servers.
+    updateFrozenServers();
     const trace::ActiveFaults active = allFaults();
     std::vector<command::Command> out;
 
@@ -121,10 +121,14 @@ QStringList LocalFaultTarget::activeFaults() const {
 }
 
 const trace::ActiveFaults& LocalFaultTarget::faults(FaultScope) {
+    updateFrozenServers();
+    return m_faults;
+}
+
+void LocalFaultTarget::updateFrozenServers() {
     // A server can also be stopped by another program, and a crash ends its freeze.
     for (const NodeId id : m_servers.serverIds())
         m_faults.apply({FaultKind::Frozen, node(id).frozen, id});
-    return m_faults;
 }
 
 void LocalFaultTarget::setFault(const Fault& fault) {
@@ -161,8 +165,8 @@ void LocalFaultTarget::advanceMembership() {
 }
 
 command::NodeRoles LocalFaultTarget::nodeRoles() const {
-    command::NodeRoles out{m_servers.membership(), m_servers.leader(), {}, {}};
-    out.sites = m_sites;
+    command::NodeRoles out{
+        .membership = m_servers.membership(), .leader = m_servers.leader(), .followers = {}, .sites = m_sites};
     for (const NodeId id : out.membership.allMembers().nodes()) {
         const ServerProcess& process = m_servers.process(id);
         if (process.status().role == trace::Role::Following) out.followers.insert(id);
@@ -193,7 +197,7 @@ Result<void> LocalFaultTarget::start(NodeId id) {
 /// Wipes the disk. localUnsupportedReason() rejects all other kinds of disk damage.
 Result<void> LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
     QS_TRY(m_servers.wipe(id));
-    m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, makeText<Phrase::DiskWiped>()});
+    m_trace.write(id, {trace::DiskDamaged{.what = {}, .readable = true}, nullptr, makeText<Phrase::DiskWiped>()});
     return {};
 }
 
@@ -219,9 +223,11 @@ void LocalFaultTarget::setSites(const Sites& sites) {
 
 bool LocalFaultTarget::healOtherFaults() {
     bool hadLinkFaults = false;
-    for (const Fault& fault : std::vector(m_faults.all())) {
-        if (!fault.to) continue;
-        setFault({fault.kind, false, fault.from, fault.to});
+    for (const Fault& fault : std::vector(m_faults.all())) {  // A copy, because setFault() changes the list.
+        const bool isLinkFault = static_cast<bool>(fault.to);
+        if (!isLinkFault) continue;
+
+        setFault({.kind = fault.kind, .on = false, .from = fault.from, .to = fault.to});
         hadLinkFaults = true;
     }
 

@@ -17,7 +17,7 @@ public:
     LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& traceSource, LocalClients& clients);
 
     Result<Text> execute(const command::Command& command, trace::CommandSource source) override;
-    /// See executor::FaultInjector::cancel().
+    /// Disarms the `inject` command, or ends its fault soon. Returns false if there was nothing to do.
     bool cancelInjection() { return m_injector.cancel(*this); }
     /// Returns the sites with the servers that exist.
     Sites sites() const { return m_sites.forMembers(m_servers.membership().allMembers()); }
@@ -44,6 +44,7 @@ private:
     /// Returns why this cluster refuses a command that the executor would accept, or an empty text.
     Text refusalOf(const command::Command& command) const;
     trace::ActiveFaults allFaults() const;
+    void updateFrozenServers();
     /// Returns the delay of a link, which is the time between its sites plus that of its fault.
     control::DelayLink delayOf(NodeId from, NodeId to) const;
     /// Tells the other servers the delay of their link from `from`.

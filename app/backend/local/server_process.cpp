@@ -109,7 +109,7 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
     m_reader = {};
     m_commandsSent = 0;
     m_channelBroken = false;
-    m_killing = false;
+    m_isExitExpected = false;
 
     control::Status initial;
     initial.role = trace::Role::Looking;
@@ -153,10 +153,10 @@ void ServerProcess::sendSignal(int number) const {
 void ServerProcess::kill() {
     if (!isAlive()) return;
 
-    m_killing = true;
+    m_isExitExpected = true;
     sendSignal(SIGKILL);
     m_process.waitForFinished(ExitTimeoutMs);
-    m_killing = false;
+    m_isExitExpected = false;
 }
 
 void ServerProcess::freeze() {
@@ -171,7 +171,7 @@ void ServerProcess::thaw() {
 
 void ServerProcess::terminate() {
     if (!isAlive() || m_frozen) return;
-    m_killing = true;
+    m_isExitExpected = true;
     m_process.terminate();
 }
 
@@ -237,7 +237,7 @@ void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus exitStatus) {
     m_channel.reset();
 
     setStatus({});
-    if (m_killing) return;
+    if (m_isExitExpected) return;
     emit exitedUnexpectedly(exitStatus == QProcess::CrashExit ? makeText<Phrase::ProcessWasKilled>()
                                                               : makeText<Phrase::ExitStatus>(exitCode));
 }

@@ -59,7 +59,7 @@ signals:
     void statusChanged();
     /// A trigger has paused the child.
     void paused();
-    /// See control::RequireAdmission.
+    /// The child holds a client's request until it receives control::AdmitClient.
     void admissionRequested(qs::ConnectionId connection);
     /// The child has executed its first `count` control commands.
     void commandsAcknowledged(std::uint64_t count);
@@ -91,7 +91,7 @@ private:
     std::uint64_t m_commandsSent = 0;  ///< number of control commands sent since the child started
     bool m_channelBroken = false;      ///< the channel is closed or contained undecodable data
     bool m_frozen = false;
-    bool m_killing = false;
+    bool m_isExitExpected = false;  ///< kill() or terminate() has signaled the child
     bool m_hasShutDown = false;
 };
 

@@ -25,6 +25,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+// --- Recognizing configuration files ---------------------------------------------------------------------------------
+
 constexpr int MaxDepth = 3;
 /// Maximum number of directories to search for configuration files. The user may choose a very large directory tree.
 constexpr int MaxDirectories = 300;
@@ -56,14 +58,7 @@ bool isZooConfig(const QFileInfo& file) {
     return hasDataDir && hasPort;
 }
 
-/// Returns the IPv4 address of this machine on which a server listens, or a null address if there is none.
-QHostAddress localAddress(const std::string& host) {
-    const QHostAddress address =
-        host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(toQString(host));
-    if (address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6) return QHostAddress::AnyIPv4;
-    const bool isLocal = address.isLoopback() || QNetworkInterface::allAddresses().contains(address);
-    return isLocal && address.protocol() == QAbstractSocket::IPv4Protocol ? address : QHostAddress();
-}
+// --- Reading the files of one server ---------------------------------------------------------------------------------
 
 struct ParsedServer {
     NodeId id;
@@ -91,7 +86,8 @@ Result<ParsedServer> parseServer(const QDir& directory, const QString& path, con
     auto config = config::parseZooConfig(*text, path.toStdString(), read, isApache);
     QS_TRY(config);
 
-    ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
+    constexpr NodeId StandaloneId{1};
+    ParsedServer out{StandaloneId, std::move(config).value(), {.configPath = path}};
     out.entry.dataDir = resolvedPath(directory, out.config.dataDir);
     out.entry.adminUrl = httpUrl(out.config.adminAddress, u"/commands"_s);
     out.entry.metricsUrl = httpUrl(out.config.metricsAddress, u"/metrics"_s);
@@ -113,11 +109,15 @@ Result<ParsedServer> parseServer(const QDir& directory, const QString& path, con
 
     out.id = myId->id;
     out.entry.listVersion = out.config.ensemble.version;
-    if (out.entry.listVersion == 0 && !out.config.ensemble.servers.contains(out.id))
+    const bool wasNeverReconfigured = out.entry.listVersion == 0;
+    if (wasNeverReconfigured && !out.config.ensemble.servers.contains(out.id))
         return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
     return out;
 }
 
+// --- Checking that the servers can run together ----------------------------------------------------------------------
+
+/// Returns all ports of the server, with 0 for those that it does not use.
 std::array<quint16, 5> portsOf(const ServerEntry& server) {
     return {server.ports.clientPort, server.ports.quorumPort, server.ports.electionPort,
             static_cast<quint16>(server.adminUrl.port(0)), static_cast<quint16>(server.metricsUrl.port(0))};
@@ -178,6 +178,15 @@ const config::ZooConfig& findCommonConfig(std::vector<ParsedServer>& all) {
     return *newest;
 }
 
+/// Returns the IPv4 address of this machine on which a server listens, or a null address if there is none.
+QHostAddress localAddress(const std::string& host) {
+    const QHostAddress address =
+        host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(toQString(host));
+    if (address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6) return QHostAddress::AnyIPv4;
+    const bool isLocal = address.isLoopback() || QNetworkInterface::allAddresses().contains(address);
+    return isLocal && address.protocol() == QAbstractSocket::IPv4Protocol ? address : QHostAddress();
+}
+
 /// Whether clientPort and clientPortAddress, which make up `own`, agree with the server's line in the server list.
 bool matchesListedAddress(const config::HostPort& own, const config::HostPort& listed) {
     if (own.port != listed.port) return false;
@@ -196,7 +205,7 @@ Result<QHostAddress> locate(ParsedServer& server, const config::ZooConfig& commo
             return fileError(entry.configPath, u"server %1 is not in the server list"_s.arg(server.id.value));
 
         entry.line = lines.at(server.id);
-        entry.ports = {0, entry.line.quorumAddress.port, entry.line.electionAddress.port};
+        entry.ports = {.quorumPort = entry.line.quorumAddress.port, .electionPort = entry.line.electionAddress.port};
 
         const std::optional<config::HostPort>& listed = entry.line.clientAddress;
         if (listed && client && !matchesListedAddress(*client, *listed))
@@ -283,6 +292,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const QString& apache
             return fileError(directory, u"no configuration file found for server %1"_s.arg(id.value));
     }
 
+    // Of two servers that conflict, the later one gets the problem.
     for (const ParsedServer& each : all)
         addServer(out, each, common);
     if (out.startableServers().empty()) return *out.servers.begin()->second.problem;
@@ -423,10 +433,11 @@ Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& 
         const QDir own = QFileInfo(path).dir();
         const NodeId id{own.dirName().toUShort()};
         if (id.value == 0 || own != QDir(directory + u'/' + own.dirName())) return parsed.error();
-        all.push_back({id, {}, {path, own.filePath(u"data"_s), {}, {}}});
+        all.push_back({.id = id, .config = {}, .entry = {.configPath = path, .dataDir = own.filePath(u"data"_s)}});
         all.back().entry.problem = errors.emplace_back(parsed.error());
     }
 
+    // If the set is unusable, a file that could not be parsed is the most likely cause.
     if (errors.size() == all.size()) return errors.front();
     auto out = buildServerSet(QDir(directory).absolutePath(), apacheHome, std::move(all));
     if (!out && !errors.empty()) return errors.front();

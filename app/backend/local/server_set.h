@@ -30,10 +30,10 @@ struct ServerPorts {
 };
 
 struct ServerEntry {
-    QString configPath;  ///< path of the server's zoo.cfg
-    QString dataDir;     ///< path of the server's dataDir
-    QString logPath;     ///< path of the file that receives the server's standard error
-    ServerPorts ports;
+    QString configPath;    ///< path of the server's zoo.cfg
+    QString dataDir = {};  ///< path of the server's dataDir
+    QString logPath = {};  ///< path of the file that receives the server's standard error
+    ServerPorts ports = {};
     QString dataLogDir = {};        ///< the same as `dataDir` unless the configuration sets it
     QUrl adminUrl = {};             ///< empty if the admin server is disabled
     QUrl metricsUrl = {};           ///< empty if the Prometheus endpoint is disabled

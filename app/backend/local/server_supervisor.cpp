@@ -138,8 +138,7 @@ void ServerSupervisor::shutDown() {
     m_logTimer.stop();
     m_usageTimer.stop();
 
-    m_killedAt = monotonicNow();
-    m_exitKind = trace::ExitKind::Shutdown;
+    m_requestedExit = Exit{trace::ExitKind::Shutdown, monotonicNow()};
     for (const auto& [server, state] : m_servers)
         state.process->terminate();
     const QDeadlineTimer deadline(GracePeriodMs);
@@ -147,7 +146,7 @@ void ServerSupervisor::shutDown() {
         state.process->waitForExit(deadline);
         state.process->kill();
     }
-    m_killedAt.reset();
+    m_requestedExit.reset();
 
     m_trace.publish(VirtualTime::never());
     m_servers.clear();
@@ -169,7 +168,7 @@ bool ServerSupervisor::hasFailedToStart() const {
     NodeSet voters;
     for (const auto& [server, state] : m_servers)
         if (state.process->isAlive() && membership().voters.contains(server)) voters.insert(server);
-    return !m_hasServed && !membership().isQuorum(voters);
+    return !m_hasHadLeader && !membership().isQuorum(voters);
 }
 
 std::string ServerSupervisor::statusText() const {
@@ -202,7 +201,7 @@ ServersReport ServerSupervisor::report() const {
         status.isServing = state.process->status().serving;
         const bool isPausedTooLong = state.pausedFor.isValid() && state.pausedFor.hasExpired(MaxNormalPauseMs);
         status.isFrozen = state.process->isFrozen() || isPausedTooLong;
-        status.needsRestart = m_files.readSettings(server) != state.config;
+        status.needsRestart = m_files.readSettings(server) != state.startSettings;
         status.lastZxid = m_trace.lastZxid(server).value;
         status.connectionCount = m_trace.connectionCount(server);
         status.residentBytes = ProcessMonitor().sample(status.pid).value_or(ProcessUsage{}).residentBytes;
@@ -223,7 +222,7 @@ Result<void> ServerSupervisor::start(NodeId server, std::vector<control::Control
     return Error{{}, makeText<Phrase::ServerFailedToStart>(server, launched.error().message())};
 }
 
-Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::ControlCommand> faults) {
+Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::ControlCommand> commands) {
     Server& state = m_servers.at(server);
     const bool isRestart = state.uptime.isValid();
     if (isRestart || m_files.entryOf(server).problem) QS_TRY(m_files.recheck(server));
@@ -241,19 +240,19 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
             tr("the data files of server %1 were changed outside Quorumscope").arg(server.value).toStdString());
     }
 
-    state.config = m_files.readSettings(server);
+    state.startSettings = m_files.readSettings(server);
     state.uptime.start();
     state.pausedFor.invalidate();
     state.isStoppedExternally = false;
 
-    if (!m_trigger.events.empty()) faults.emplace_back(m_trigger);
+    if (!m_trigger.events.empty()) commands.emplace_back(m_trigger);
     for (const auto& [type, setting] : m_settings)
-        faults.push_back(setting);
-    faults.emplace_back(control::RequireAdmission{});
+        commands.push_back(setting);
+    commands.emplace_back(control::RequireAdmission{});
 
     state.ports.release();
     m_trace.onServerStarting(server);
-    const Result<void> started = state.process->start(faults);
+    const Result<void> started = state.process->start(commands);
     if (!started.ok()) onExited(server);
     return started;
 }
@@ -263,24 +262,22 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
 void ServerSupervisor::kill(NodeId server) {
     Server& state = m_servers.at(server);
     state.dataFiles.onStopping(state.process->pid());
-    m_killedAt = monotonicNow();
+    m_requestedExit = Exit{trace::ExitKind::Crash, monotonicNow()};
     state.process->kill();
-    m_killedAt.reset();
+    m_requestedExit.reset();
 }
 
 void ServerSupervisor::stop(NodeId server) {
     ServerProcess& child = *m_servers.at(server).process;
     m_servers.at(server).dataFiles.onStopping(child.pid());
 
-    m_killedAt = monotonicNow();
-    m_exitKind = trace::ExitKind::Shutdown;
-    child.sendCommand(control::SetTrigger{});
+    m_requestedExit = Exit{trace::ExitKind::Shutdown, monotonicNow()};
+    child.sendCommand(control::SetTrigger{});  // A trigger must not pause the server during its shutdown.
     child.terminate();
     child.waitForExit(QDeadlineTimer(GracePeriodMs));
     child.kill();
 
-    m_killedAt.reset();
-    m_exitKind = trace::ExitKind::Crash;
+    m_requestedExit.reset();
 }
 
 Result<void> ServerSupervisor::wipe(NodeId server) {
@@ -354,6 +351,8 @@ void ServerSupervisor::resume(NodeId server) {
 
 bool ServerSupervisor::admit(NodeId server, const control::AdmitClient& admission) {
     if (!m_servers.contains(server) || !process(server).isAlive()) return true;
+
+    // The count stays the same if the control channel is full.
     const std::uint64_t before = process(server).sentCommandCount();
     return m_servers.at(server).process->sendCommand(admission) > before;
 }
@@ -397,7 +396,7 @@ void ServerSupervisor::onStatus(NodeId server) {
     }
 
     if (const NodeId current = leader(); std::exchange(m_leader, current) != current) {
-        m_hasServed = m_hasServed || current;
+        m_hasHadLeader = m_hasHadLeader || current;
         emit leaderChanged(current);
     }
     if (std::exchange(state.announcedAlive, alive) != alive) announceEndpoints();
@@ -405,8 +404,9 @@ void ServerSupervisor::onStatus(NodeId server) {
 
 /// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
 void ServerSupervisor::onExited(NodeId server) {
-    const trace::ExitKind how = process(server).hasShutDown() ? trace::ExitKind::Shutdown : m_exitKind;
-    m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()), how);
+    Exit ending = m_requestedExit.value_or(Exit{trace::ExitKind::Crash, monotonicNow()});
+    if (process(server).hasShutDown()) ending.kind = trace::ExitKind::Shutdown;
+    m_trace.onServerEnded(server, ending.at, ending.kind);
 
     m_servers.at(server).dataFiles.onExited();
     const ServerPorts& ports = m_files.entryOf(server).ports;

@@ -98,17 +98,23 @@ private:
     struct Server {
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;
-        net::PortReservation ports;      ///< Reserves the server's ports while it is down.
-        net::PortReservation claims;     ///< Keeps other clusters off the ports for as long as the server exists.
-        bool announcedAlive = false;     ///< Whether the last endpointsChanged signal reported the server as running.
-        EnsembleFiles::Settings config;  ///< The settings with which the server started.
-        QElapsedTimer pausedFor;         ///< valid while a trigger has paused the server
-        QElapsedTimer uptime;
-        bool isStoppedExternally = false;
+        net::PortReservation ports;   ///< Reserves the server's ports while it is down.
+        net::PortReservation claims;  ///< Keeps other clusters off the ports for as long as the server exists.
+        bool announcedAlive = false;  ///< Whether the last endpointsChanged signal reported the server as running.
+        EnsembleFiles::Settings startSettings;  ///< The settings with which the server started.
+        QElapsedTimer pausedFor;                ///< valid while a trigger has paused the server
+        QElapsedTimer uptime;                   ///< invalid until the first start
+        bool isStoppedExternally = false;       ///< Another program has frozen the server with a signal.
         DataFileMonitor dataFiles;
     };
 
-    Result<void> launch(NodeId server, std::vector<control::ControlCommand> faults);
+    /// How the trace records the end of a process.
+    struct Exit {
+        trace::ExitKind kind;
+        VirtualTime at;  ///< Monotonic time.
+    };
+
+    Result<void> launch(NodeId server, std::vector<control::ControlCommand> commands);
     void createServer(NodeId server);
     /// Asks the leader for the next configuration that the pending changes need. Does nothing unless the leader is
     /// running.
@@ -127,10 +133,9 @@ private:
     control::SetTrigger m_trigger;
     std::map<std::size_t, control::ControlCommand> m_settings;  ///< By the index of their type.
     NodeId m_leader;
-    bool m_hasServed = false;
-    VirtualTime m_publishedUpTo;            ///< Monotonic time.
-    std::optional<VirtualTime> m_killedAt;  ///< Monotonic time of the signal. Set only while servers are being ended.
-    trace::ExitKind m_exitKind = trace::ExitKind::Crash;  ///< Shutdown only during stop() and shutDown().
+    bool m_hasHadLeader = false;
+    VirtualTime m_publishedUpTo;          ///< Monotonic time.
+    std::optional<Exit> m_requestedExit;  ///< Set only while kill(), stop() or shutDown() waits for servers to exit.
     QTimer m_logTimer{this};
     QTimer m_usageTimer{this};
     std::map<NodeId, Server> m_servers;
