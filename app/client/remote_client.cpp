@@ -29,13 +29,13 @@ QString failureReason(const Response& response) {
 }
 
 RemoteClient::RemoteClient(const ConnectString& ensemble, const std::optional<net::TlsOptions>& tls, QObject* parent)
-    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_connection(new RemoteSession(ensemble, tls)) {
-    connect(m_connection, &RemoteSession::stepCompleted, this,
+    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_session(new RemoteSession(ensemble, tls)) {
+    connect(m_session, &RemoteSession::stepCompleted, this,
             [this](int generation, const std::shared_ptr<RemoteSession::StepResult>& step) {
                 handoff::acquireFence();
                 if (generation != m_generation) return;
 
-                m_session = step->session;
+                m_sessionId = step->session;
                 m_isConnected = step->isConnected;
                 for (Effect& effect : step->effects)
                     handleEffect(effect);
@@ -46,7 +46,7 @@ RemoteClient::RemoteClient(const ConnectString& ensemble, const std::optional<ne
                 emit stateChanged();
             });
 
-    connect(m_connection, &RemoteSession::connectionLost, this,
+    connect(m_session, &RemoteSession::connectionLost, this,
             [this](int generation, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
                 handoff::acquireFence();
                 if (generation == m_generation) onConnectionLost(server, error, why);
@@ -55,14 +55,14 @@ RemoteClient::RemoteClient(const ConnectString& ensemble, const std::optional<ne
 }
 
 RemoteClient::~RemoteClient() {
-    m_connection->closeAndDelete();
+    m_session->closeAndDelete();
 }
 
 void RemoteClient::open() {
-    m_session = {};
+    m_sessionId = {};
     m_isConnected = false;
     m_refusal = tree::ErrorCode::Ok;
-    m_connection->open(++m_generation, m_sasl);
+    m_session->open(++m_generation, m_sasl);
 }
 
 void RemoteClient::onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
@@ -78,7 +78,7 @@ void RemoteClient::onConnectionLost(NodeId server, QAbstractSocket::SocketError 
 
 void RemoteClient::sendRequest(const Request& request, QObject* context, Callback done) {
     m_pending[++m_lastRequestId] = {context, std::move(done)};
-    m_connection->submit(request);
+    m_session->submit(request);
 }
 
 // --- Authentication ---
@@ -104,9 +104,9 @@ void RemoteClient::signInWithSasl(const QString& user, const QString& password) 
 void RemoteClient::restart(const std::optional<SaslCredentials>& sasl) {
     m_sasl = sasl;
     m_lastError.clear();
-    m_hasFailedRequest = true;
+    m_needsResync = true;
     m_server = {};
-    m_lastRequestId = 0;
+    m_lastRequestId = 0;  // The new session numbers its requests from 1, and the IDs must match.
     open();
 
     // The outcome of the old session's requests is unknown.
@@ -128,7 +128,7 @@ void RemoteClient::handleEffect(Effect& effect) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
                    [this](Response& response) {
-                       m_hasFailedRequest = m_hasFailedRequest || response.withdrawn || response.connectionLoss;
+                       m_needsResync = m_needsResync || response.withdrawn || response.connectionLoss;
                        const auto waiting = m_pending.extract(response.requestNumber);
                        if (waiting && waiting.mapped().context) waiting.mapped().callback(response);
                    },
@@ -141,7 +141,7 @@ void RemoteClient::handleEffect(Effect& effect) {
                        emit stateChanged();
 
                        const bool isNewSession = std::exchange(m_hadSession, true) && !session.isResumed;
-                       if (std::exchange(m_hasFailedRequest, false) || isNewSession) emit resyncNeeded();
+                       if (std::exchange(m_needsResync, false) || isNewSession) emit resyncNeeded();
                    },
                    // ClientSocket handles the other effects.
                    [](const auto&) {},

@@ -52,7 +52,7 @@ public:
     const QStringList& identities() const { return m_identities; }
 
     bool hasChroot() const { return !m_ensemble.chroot.empty(); }
-    SessionId sessionId() const { return m_session; }
+    SessionId sessionId() const { return m_sessionId; }
     bool isConnected() const { return m_isConnected; }
     /// Returns a sentence that names the connected server or explains why the client is not connected.
     QString statusText() const;
@@ -80,9 +80,9 @@ private:
 
     const ConnectString m_ensemble;
     const std::optional<net::TlsOptions> m_tls;
-    RemoteSession* const m_connection;
-    int m_generation = 0;  ///< Connection generation, incremented by each call to open().
-    SessionId m_session;
+    RemoteSession* const m_session;
+    int m_generation = 0;  ///< Counts the calls of open(). Signals of an earlier generation are ignored.
+    SessionId m_sessionId;
     bool m_isConnected = false;
     QStringList m_identities;
     std::optional<SaslCredentials> m_sasl;
@@ -93,8 +93,9 @@ private:
     bool m_isReadOnly = false;  ///< The connected server has no quorum and is in read-only mode.
     QString m_lastError;        ///< Why the last connection attempt failed, or empty if none has.
     bool m_hadSession = false;
-    /// True if a request has failed without a response since resyncNeeded() was last emitted.
-    bool m_hasFailedRequest = false;
+    /// The next connection emits resyncNeeded(), because a request has failed without a response or restart() was
+    /// called.
+    bool m_needsResync = false;
 };
 
 }  // namespace qs::client

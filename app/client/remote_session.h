@@ -23,7 +23,7 @@ public:
         Effects effects;  ///< The children in each response are validated, sorted and deduplicated.
         SessionId session;
         bool isConnected = false;
-        tree::ErrorCode refusal = tree::ErrorCode::Ok;  ///< See client::Client::refusal().
+        tree::ErrorCode refusal = tree::ErrorCode::Ok;  ///< Why the ensemble has permanently refused the client.
     };
 
     /// The object deletes itself after closeAndDelete().
@@ -38,7 +38,7 @@ public:
 
 signals:
     void stepCompleted(int generation, const std::shared_ptr<qs::client::RemoteSession::StepResult>& step);
-    /// See ClientSocket::connectionLost().
+    /// A connection attempt failed or the connection was closed. `reason` is the system's error message.
     void connectionLost(int generation, qs::NodeId server, QAbstractSocket::SocketError error, const QString& reason);
 
 private:

@@ -65,7 +65,7 @@ private:
         if (!readsEverything() || m_client.hasChroot() || model::isReservedPath(m_query.root)) return build();
 
         const std::string root = std::string(tree::QuotaRoot) + (m_query.root == "/" ? "" : m_query.root);
-        addAncestors(root, "/");
+        addAncestors(root, "/");  // walkSubtree() has already added the root znode.
         walk(root, {.fetchesData = true, .skipsProtectedZnodes = true}, &TreeCollector::build);
     }
 

@@ -22,7 +22,8 @@ void FileBackend::start() {
     if (settings.membership != expected.membership || settings.protocol != expected.protocol)
         return emit startFailed(m_options.path.toStdString() + ": the file has changed since it was opened");
 
-    emit recordingOpened(recording, false);
+    constexpr bool IsGrowing = false;
+    emit recordingOpened(recording, IsGrowing);
 }
 
 Text FileBackend::unsupportedReason(const command::Command&) const {

@@ -10,7 +10,7 @@ struct FileBackendOptions {
     trace::RecordingHeader header;
 };
 
-/// See readTraceHeader().
+/// Reads only the header of the file, with readTraceHeader().
 Result<FileBackendOptions> readFileBackendOptions(const QString& path);
 
 inline Capabilities capabilitiesOf(const FileBackendOptions& options) {

@@ -90,7 +90,7 @@ void HistoryPager::finishAppend(const trace::Batch& batch, bool wasRecording) {
     if (wasRecording && m_recording->problem())
         reportProblem(makeText<Phrase::RecordingStopped>(m_recording->problem()->message()));
 
-    if (!m_unsent) m_unsent.emplace();
+    if (!m_unsent) m_unsent.emplace();  // Even if it stays empty, the GUI needs an update with the new extent.
     for (const trace::Violation& violation : batch.violations)
         if (m_unsent->violations.size() < trace::Recording::MaxViolations) m_unsent->violations.push_back(violation);
     if (!batch.checkerStatuses.empty()) m_unsent->checkerStatuses = batch.checkerStatuses;
@@ -229,14 +229,18 @@ void HistoryPager::sendUpdates() {
         trace::WindowPart& part = *update;
         if (wanted) {
             part = restartAt(*wanted);
-            if (!part.checkpoint && !m_window && m_damagedSegments.contains(m_recording->lastSegment())) break;
-            if (!part.checkpoint) continue;
+            if (!part.checkpoint) {
+                // The next wantedSegment() avoids the damaged segment, unless there is nothing else to show.
+                if (!m_window && m_damagedSegments.contains(m_recording->lastSegment())) break;
+                continue;
+            }
         } else if (canRead()) {
             const std::uint64_t backlog = endSeq() - m_window->lastSeq();
             const bool isLarge = isUrgent() || (!m_cursor && backlog > NoticeableBacklogRecords);
             part = m_window->read(isLarge ? RecordsPerLargeUpdate : RecordsPerUpdate);
         }
 
+        // A window with an error has stopped before the segment that it could not read.
         const bool isNewlyDamaged =
             m_window->error() && m_damagedSegments.insert(m_window->currentSegment() + 1).second;
         if (isNewlyDamaged) reportProblem(makeText<Phrase::RecordingUnreadable>(m_window->error()->message()));
@@ -257,6 +261,7 @@ void HistoryPager::sendUpdates() {
         emit updateReady(update);
     }
 
+    // A throttled backend waits for the GUI, because its batches stay unacknowledged.
     if (m_options.throttlesBackend && m_unackedUpdates > MaxUnackedUpdates) return;
     for (; m_unackedBatches > 0; --m_unackedBatches)
         m_backend.acknowledge();

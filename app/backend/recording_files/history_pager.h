@@ -65,7 +65,8 @@ private:
     std::optional<std::size_t> segmentForCursor(const Cursor& cursor) const;
     std::optional<std::size_t> segmentForLiveView() const;
     std::uint64_t endSeq() const { return m_recording->summary(m_recording->lastSegment()).lastSeq; }
-    /// Starts a new window, and returns its records up to the end of `segment`.
+    /// Starts a new window, and returns its records up to the end of `segment`. If its first segment is damaged, marks
+    /// that segment, keeps the current window, and returns a part without a checkpoint.
     trace::WindowPart restartAt(std::size_t segment);
     bool isWindowFull() const;
     bool canRead() const;
@@ -75,7 +76,7 @@ private:
     HistoryPagerOptions m_options;
     std::shared_ptr<trace::Recording> m_recording;
     std::optional<trace::Recorder> m_recorder;  ///< Unset if the backend provides the recording.
-    bool m_isGrowing = true;
+    bool m_isGrowing = true;                    ///< False for a saved recording.
     std::optional<trace::TraceWindow> m_window;
     std::optional<Cursor> m_cursor;
     std::uint64_t m_newestSentSeq = 0;
@@ -84,7 +85,7 @@ private:
     /// The violations and checker statuses that have not been sent. Unset if nothing at all has changed.
     std::optional<trace::Batch> m_unsent;
     std::shared_ptr<const std::vector<trace::SegmentSummary>> m_summaries;
-    bool m_isIncomplete = false;
+    bool m_isIncomplete = false;  ///< reportProblem() has been called for this recording.
     int m_runNumber = 0;
     bool m_isNewRun = false;        ///< Set for the next update if the backend has replaced its run.
     std::uint64_t m_sharedSeq = 0;  ///< The last record that the run shares with the previous one, or 0.

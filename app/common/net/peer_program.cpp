@@ -185,11 +185,16 @@ bool hasVariable(qint64 process, const QByteArray& assignment) {
     return readProcFile(pidOf(process), "environ").split('\0').contains(assignment);
 }
 
+qint64 startTimeOf(qint64 processKey) {
+    return processKey >> PidBits;
+}
+
 /// Returns the process and its ancestors, except those that are too old to descend from the program or its run.
 std::vector<qint64> ancestryOf(qint64 process, const ProgramUnderTest& program) {
-    const qint64 earliestStart = (program.root == 0 ? program.run : std::min(program.root, program.run)) >> PidBits;
+    // The start time is in the high bits of a process key, so the smaller key belongs to the older process.
+    const qint64 oldest = program.root == 0 ? program.run : std::min(program.root, program.run);
     std::vector<qint64> out;
-    while (process != 0 && process >> PidBits >= earliestStart) {
+    while (process != 0 && startTimeOf(process) >= startTimeOf(oldest)) {
         out.push_back(process);
         process = processKeyOf(statFieldsOf(pidOf(process)).value(ParentField).toLongLong());
     }
@@ -250,7 +255,8 @@ bool isUnderTest(qint64 process, const ProgramUnderTest& program) {
     return program.hasPrivateCluster || belongsTo(process, program);
 }
 
-/// A program can overwrite its own environment, for example with a status text.
+/// Reads the environment of the root's child, not that of the process. A program can overwrite its own environment, for
+/// example with a status text.
 std::size_t instanceNumberOf(qint64 process, const ProgramUnderTest& program) {
     const std::vector<qint64> ancestry = ancestryOf(process, program);
     const auto root = std::ranges::find(ancestry, program.root);

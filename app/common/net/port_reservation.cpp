@@ -12,9 +12,11 @@ namespace qs::net {
 
 namespace {
 
-/// Binds a socket that does not listen. Returns its descriptor, or -1 if the port is in use. Unless `isShared` is true,
-/// no other socket can bind to the port.
-int bindTo(in_addr_t host, quint16 port, bool isShared) {
+/// Whether another socket with SO_REUSEADDR can bind to the same port.
+enum class PortSharing { Exclusive, Shared };
+
+/// Binds a socket that does not listen. Returns its descriptor, or -1 if the port is in use.
+int bindTo(in_addr_t host, quint16 port, PortSharing sharing) {
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (fd < 0) return -1;
 
@@ -27,7 +29,7 @@ int bindTo(in_addr_t host, quint16 port, bool isShared) {
     const auto setReuse = [fd](int on) { ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on); };
     setReuse(port != 0);
     const bool isBound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-    setReuse(isShared);
+    setReuse(sharing == PortSharing::Shared);
     if (isBound) return fd;
 
     ::close(fd);
@@ -46,7 +48,7 @@ sockaddr_un addressOf(quint16 port, PortReservation::Claim kind) {
 }  // namespace
 
 quint16 PortReservation::reserveFreePort() {
-    const int fd = bindTo(INADDR_ANY, 0, true);
+    const int fd = bindTo(INADDR_ANY, 0, PortSharing::Shared);
     if (fd < 0) return 0;
     m_sockets.push_back(fd);
 
@@ -60,7 +62,7 @@ void PortReservation::blockPorts(std::initializer_list<quint16> ports) {
     release();
     for (const quint16 port : ports) {
         if (port == 0) continue;
-        if (const int fd = bindTo(INADDR_LOOPBACK, port, false); fd >= 0) m_sockets.push_back(fd);
+        if (const int fd = bindTo(INADDR_LOOPBACK, port, PortSharing::Exclusive); fd >= 0) m_sockets.push_back(fd);
     }
 }
 

@@ -133,7 +133,7 @@ Result<void> ProgramProcess::start(const Options& options) {
     if (!m_reaper.waitForStarted()) return failure(m_reaper.errorString().toStdString());
 
     // The first report says whether the program has started. The later ones arrive through the event loop.
-    ReaperReport started{0, ECHILD};
+    ReaperReport started{.pid = 0, .status = ECHILD};  // This remains if the reaper exits without a report.
     while (::read(readEnd, &started, sizeof started) < 0 && errno == EINTR) {
     }
     ::fcntl(readEnd, F_SETFL, O_NONBLOCK);
@@ -167,7 +167,8 @@ void ProgramProcess::readReports() {
     while (m_reports.isEnabled()) {
         ReaperReport report;
         const auto count = ::read(static_cast<int>(m_reports.socket()), &report, sizeof report);
-        if (count <= 0) return m_reports.setEnabled(count < 0);  // 0 means that the reaper has closed the pipe.
+        if (count < 0) return;
+        if (count == 0) return m_reports.setEnabled(false);  // The reaper has closed the pipe.
 
         onExit(report.pid, report.status);
     }

@@ -30,7 +30,7 @@ public:
     static constexpr qsizetype MaxCapturedBytes = qsizetype{256} << 10U;
     struct Options {
         QStringList arguments;                          ///< The program and its arguments.
-        std::map<std::string, QString> variables = {};  ///< See environmentWith().
+        std::map<std::string, QString> variables = {};  ///< Changes to our environment. A null value removes one.
         bool readsInput = false;                        ///< The program gets this process's standard input.
         Output output = Output::StandardError;
         bool hasOwnSession = true;  ///< Signals to its process group do not reach this process, and vice versa.
@@ -94,6 +94,7 @@ private:
     int m_firstPid = 0;                   ///< 0 unless the first process is running.
     std::vector<OutputStream*> m_relays;  ///< The streams through which the output passes.
     bool m_isFrozen = false;
+    /// Set by beginTermination() or kill(). From then on, exits are expected, and exited() is not emitted.
     bool m_isTerminating = false;
     QSocketNotifier m_reports{QSocketNotifier::Read};
     QProcess m_reaper;
