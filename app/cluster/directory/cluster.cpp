@@ -13,8 +13,8 @@
 #include <QStandardPaths>
 #include <cerrno>
 
+#include "app/cluster/directory/cluster_ports.h"
 #include "app/cluster/directory/server_files.h"
-#include "app/common/net/port_block.h"
 #include "app/common/save_file.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
@@ -64,53 +64,6 @@ QStringList configPathsOf(const QJsonObject& marker) {
     return marker.value(u"configs").toVariant().toStringList();
 }
 
-/// Maps a port to the name of the cluster that uses it.
-using PortClaims = std::map<quint16, QString>;
-
-/// Returns the ports of all clusters, including the stopped ones.
-PortClaims claimedPorts() {
-    PortClaims out;
-    for (const QString& name : Cluster::names()) {
-        const auto set = Cluster(Cluster::rootDirectory() + u'/' + name).servers();
-        if (!set) continue;
-
-        for (const auto& [id, server] : set->servers)
-            for (const quint16 port : server.usedPorts())
-                out.emplace(port, name);
-    }
-    return out;
-}
-
-/// Returns the first of `count` consecutive free ports, or 0 if there are none. If `reservation` is not null, it claims
-/// the block, so that a cluster in another home cannot choose the same one.
-quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, net::PortReservation* reservation,
-                           const std::set<quint16>& closing = {}) {
-    constexpr int Step = 10;
-    for (int first = from; first + count - 1 <= MaxPort; first += Step) {
-        const auto next = claimed.lower_bound(static_cast<quint16>(first));
-        if (next != claimed.end() && next->first < first + count) continue;
-
-        bool isReserved = true;
-        if (reservation) {
-            for (int port = first; isReserved && port < first + count; ++port)
-                isReserved = reservation->claim(static_cast<quint16>(port), net::PortReservation::Claim::Chosen);
-        }
-
-        if (isReserved && net::probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
-            return static_cast<quint16>(first);
-    }
-    return 0;
-}
-
-/// Returns the first free and unclaimed port above `after` and claims it, or returns 0 if there is none.
-quint16 claimNextPort(int after, PortClaims& claimed) {
-    for (int next = after + 1; next <= MaxPort; ++next) {
-        const auto port = static_cast<quint16>(next);
-        if (claimed.emplace(port, QString()).second && net::probePortBlock(port, 1).busyPort == 0) return port;
-    }
-    return 0;
-}
-
 /// Deletes the entries of `directory` that match, and stores the first error in `failure`. Symbolic links are never
 /// followed, so nothing outside the directory is deleted.
 void removeMatching(const QString& directory, const QStringList& patterns, std::optional<Error>& failure) {
@@ -137,59 +90,6 @@ void removeServerFiles(const QString& directory, std::optional<Error>& failure) 
     removeMatching(directory, files + QStringList{TemporaryFiles}, failure);
 }
 
-Result<std::vector<backend::ServerPorts>> reserveTemporaryPorts(const ClusterPlan& plan,
-                                                                net::PortReservation& reservation) {
-    std::vector<backend::ServerPorts> out;
-    for (int i = 0; i < plan.voters + plan.observers; ++i) {
-        const auto client =
-            plan.clientPort != 0 ? static_cast<quint16>(plan.clientPort + i) : reservation.reserveFreePort();
-        out.push_back({client, reservation.reserveFreePort(), reservation.reserveFreePort()});
-        if (client == 0 || out.back().quorumPort == 0 || out.back().electionPort == 0)
-            return plainError(QCoreApplication::translate("Cluster", "there are no free ports"));
-    }
-    return out;
-}
-
-Result<std::vector<backend::ServerPorts>> choosePorts(const ClusterPlan& plan, net::PortReservation& reservation) {
-    constexpr int PeerPortOffset = 100;  // leaves room for the client ports of further clusters
-    constexpr int FallbackPeerPort = 2888;
-    const int count = plan.voters + plan.observers;
-    if (plan.isTemporary && plan.clientPort == 0) return reserveTemporaryPorts(plan, reservation);
-
-    PortClaims claimed = claimedPorts();
-    const quint16 client = plan.clientPort != 0
-                               ? plan.clientPort
-                               : findUnclaimedBlock(count, Cluster::DefaultClientPort, claimed, &reservation);
-    if (const Text error = net::portRangeError(client, count); !error.empty()) return Error{{}, error};
-
-    const net::PortBlockResult block = net::probePortBlock(client, count);
-    if (plan.checksPorts && block.busyPort != 0) {
-        const auto owner = claimed.find(block.busyPort);
-        if (owner == claimed.end()) return Error{{}, net::portInUseText(block, count)};
-        return plainError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
-                              .arg(block.busyPort)
-                              .arg(owner->second));
-    }
-
-    if (plan.isTemporary) return reserveTemporaryPorts(plan, reservation);
-    for (int i = 0; i < count; ++i)
-        claimed.emplace(static_cast<quint16>(client + i), QString());
-
-    // Each server has a quorum port and an election port.
-    quint16 peers = findUnclaimedBlock(2 * count, client + PeerPortOffset, claimed, &reservation);
-    if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed, &reservation);
-    if (client == 0 || peers == 0)
-        return Error{{}, makeText<Phrase::NoPortsForServers>(2 * count, FallbackPeerPort, MaxPort)};
-
-    std::vector<backend::ServerPorts> out;
-    out.reserve(static_cast<std::size_t>(count));
-    for (int i = 0; i < count; ++i) {
-        out.push_back({static_cast<quint16>(client + i), static_cast<quint16>(peers + 2 * i),
-                       static_cast<quint16>(peers + 2 * i + 1)});
-    }
-    return out;
-}
-
 /// Without HOME, Qt would use the root directory, so a service would not find the clusters of its user's shell.
 QString userDataDirectory() {
     const bool isDefined = !qEnvironmentVariableIsEmpty("HOME") || !qEnvironmentVariableIsEmpty("XDG_DATA_HOME");
@@ -213,6 +113,11 @@ Result<void> prepareRoot(const QString& root) {
     QS_TRY(io::checkTrustedPath(nativePath(root)));
     if (::access(nativePath(root).c_str(), W_OK) != 0) return backend::fileError(root, qt_error_string(errno));
     return {};
+}
+
+/// Waits until no other process is choosing ports for a cluster in `root`, because both could choose the same ones.
+Result<std::unique_ptr<FileLock>> lockPortChoice(const QString& root) {
+    return FileLock::acquire(root + u"/.lock"_s, FileLock::IfHeld::Wait);
 }
 
 /// Returns true for the directory that an interrupted Cluster::create() or Cluster::remove() leaves. It has no marker.
@@ -278,7 +183,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     if (const QString problem = nameError(name); !problem.isEmpty()) return plainError(problem);
     if (const auto error = prepareRoot(root).failure()) return withHomeAdvice(*error);
 
-    const auto lock = FileLock::acquire(root + u"/.lock"_s, true);  // Concurrent calls must choose different ports.
+    const auto lock = lockPortChoice(root);
     if (!lock) return lock.error();
 
     const QString directory = root + u'/' + name;
@@ -331,6 +236,24 @@ Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
     return {};
 }
 
+Result<void> Cluster::checkApachePlan(const ClusterPlan& plan, const Membership& members) const {
+    if (plan.voters < 2) return Error{{}, makeText<Phrase::ApacheNeedsTwoVoters>()};
+    for (const NodeId voter : members.voters.nodes())
+        if (members.isQuorum(NodeSet::of(voter)))
+            return plainError(
+                tr("server %1 is a quorum by itself, but every quorum of an Apache cluster needs at least 2 voters")
+                    .arg(voter.value));
+
+    // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
+    static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
+    if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
+        return backend::fileError(m_directory,
+                                  tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
+                                     "backslashes; set %1 to such a directory")
+                                      .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
+    return {};
+}
+
 Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     Membership members = Membership::ofSize(plan.voters, plan.observers);
     members.weights = plan.weights;
@@ -339,21 +262,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     const bool isApache = !plan.apacheHome.isEmpty();
     const QString apacheHome = isApache ? QDir::cleanPath(QFileInfo(plan.apacheHome).absoluteFilePath()) : QString();
     if (isApache) {
-        if (plan.voters < 2) return Error{{}, makeText<Phrase::ApacheNeedsTwoVoters>()};
-        for (const NodeId voter : members.voters.nodes())
-            if (members.isQuorum(NodeSet::of(voter)))
-                return plainError(
-                    tr("server %1 is a quorum by itself, but every quorum of an Apache cluster needs at least 2 voters")
-                        .arg(voter.value));
-
-        // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
-        static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
-        if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
-            return backend::fileError(m_directory,
-                                      tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
-                                         "backslashes; set %1 to such a directory")
-                                          .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
-
+        QS_TRY(checkApachePlan(plan, members));
         QS_TRY(control::findApacheInstallation(apacheHome.toStdString()));
     }
 
@@ -363,10 +272,13 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
         paths << serverConfigPath(m_directory, server);
+
+    // The marker comes first, so that isAbandoned() recognizes the directory if this call is interrupted.
     QJsonObject marker = markerFor(m_directory, m_directory, paths, plan);
     if (isApache) marker.insert(u"apache"_s, apacheHome);
     QS_TRY(saveJson(m_directory + NewMarkerName, marker));
 
+    // A later setting overrides an earlier one, so the plan's own Java options must repeat the inherited ones.
     QStringList settings = plan.settings;
     if (const QString inherited = inheritedJvmFlags(); isApache && !inherited.isEmpty()) {
         const QString prefix = QLatin1String(control::JvmFlagsKey) + u'=';
@@ -376,8 +288,12 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     }
     if (traitsOf(plan.protocol).hasReconfiguration && paths.size() > 1) settings.prepend(u"reconfigEnabled=true"_s);
 
-    QS_TRY(writeServerFiles(m_directory,
-                            {members, {}, *ports, plan.protocol, settings, plan.listenAddress.toString(), isApache}));
+    QS_TRY(writeServerFiles(m_directory, {.membership = members,
+                                          .ports = *ports,
+                                          .protocol = plan.protocol,
+                                          .settings = settings,
+                                          .clientAddress = plan.listenAddress.toString(),
+                                          .isApache = isApache}));
 
     const auto written = backend::readServerSet(m_directory, paths, apacheHome);
     if (!written) return written.error();
@@ -386,10 +302,9 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     return {};
 }
 
-/// The new server gets the settings of the first one, and the ports that follow those of the others. Its server list
-/// has it as an observer, so that it cannot help to form a quorum by mistake.
+/// The new server gets the settings of the first one that can start.
 Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::ServerList& members) const {
-    const auto lock = FileLock::acquire(QFileInfo(m_directory).path() + u"/.lock"_s, true);
+    const auto lock = lockPortChoice(QFileInfo(m_directory).path());
     QS_TRY(lock);
     const auto before = discardIncompleteServer();
     QS_TRY(before);
@@ -402,41 +317,11 @@ Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::
         return backend::fileError(directory,
                                   tr("this directory contains the files of an earlier server; move it away"));
 
-    // Choose the new server's ports.
-    PortClaims claimed = claimedPorts();
-    for (const auto& [id, each] : set->servers)
-        for (const quint16 port : each.usedPorts())
-            claimed.emplace(port, name());
-
-    const std::vector<NodeId> usable = set->startableServers().nodes();
-    const NodeId firstId = usable.front();
-    const backend::ServerEntry& first = set->servers.at(firstId);
-    const backend::ServerEntry& last = set->servers.at(usable.back());
-    const auto httpPort = [&](const QUrl& url) { return url.isEmpty() ? 0 : claimNextPort(url.port(), claimed); };
-    NewServerConfig plan{directory + u"/data"_s, members, httpPort(last.adminUrl), httpPort(last.metricsUrl)};
-
-    const auto nextPort = [&](int after) {
-        return m_isTemporary ? m_ports->reserveFreePort() : claimNextPort(after, claimed);
-    };
-    const int previous = first.ports.clientPort + server.value - firstId.value - 1;
-    const bool areConsecutive = last.ports.clientPort - first.ports.clientPort == usable.back().value - firstId.value;
-    plan.clientPort = areConsecutive ? claimNextPort(previous, claimed) : nextPort(previous);
-
-    config::ServerLine& line = plan.members.servers[server] = first.line;
-    line.id = server;
-    line.isObserver = true;
-    if (set->isApache())
-        line.quorumAddress.host = line.electionAddress.host = control::ApacheHostPrefix + toString(server);
-    line.quorumAddress.port = nextPort(last.ports.electionPort);
-    line.electionAddress.port = nextPort(line.quorumAddress.port);
-    if (line.clientAddress) {
-        line.clientAddress->port = plan.clientPort;
-        plan.clientHost = toQString(line.clientAddress->host);
-    }
-    if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)
-        return plainError(tr("there are no free ports"));
-
-    const auto text = configForNewServer(first.configPath, plan);
+    const auto plan =
+        planNewServer(*set, server, directory + u"/data"_s, members, m_isTemporary ? m_ports.get() : nullptr);
+    QS_TRY(plan);
+    const backend::ServerEntry& first = set->servers.at(set->startableServers().nodes().front());
+    const auto text = configForNewServer(first.configPath, *plan);
     if (!text) return text.error();
 
     // The marker lists the server as incomplete until all its files are written.
@@ -549,8 +434,9 @@ QByteArray Cluster::daemonLockNote(const Membership& members) {
 
 std::optional<Membership> Cluster::initialMembers() const {
     const QByteArrayList sets = FileLock::holderOf(daemonLockPath()).value_or(FileLock::Holder{}).note.split(' ');
-    if (sets.size() != 2 || sets[0].toULongLong() == 0) return std::nullopt;
-    return Membership{NodeSet{sets[0].toULongLong()}, NodeSet{sets[1].toULongLong()}, {}, {}};
+    const NodeSet voters{sets.value(0).toULongLong()};
+    if (sets.size() != 2 || voters.empty()) return std::nullopt;
+    return Membership{.voters = voters, .observers = NodeSet{sets[1].toULongLong()}, .weights = {}, .groups = {}};
 }
 
 Cluster::State Cluster::state() const {

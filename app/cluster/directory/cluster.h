@@ -45,7 +45,7 @@ struct ClusterPlan {
     QStringList settings = {};  ///< KEY=VALUE lines for every zoo.cfg
     /// A configuration file, or a directory with existing ones. If it is set, only `historyMiB` applies too.
     QString existingConfigs = {};
-    QString apacheHome = {};  ///< See ServerSet::apacheHome.
+    QString apacheHome = {};  ///< The installation of Apache ZooKeeper, or empty for quorumscope-replica.
     decltype(Membership::weights) weights = {};
     decltype(Membership::groups) groups = {};
     std::optional<tree::Tree> restoredTree = {};  ///< The data with which every server starts. Requires ZAB.
@@ -92,7 +92,8 @@ public:
 
     /// Reads the configuration files. See inspectServerSet().
     Result<backend::ServerSet> servers() const;
-    /// Calls changeConfig(), so that finishInterruptedChange() can complete it. Both require the command lock.
+    /// Calls changeConfig(), so that finishInterruptedChange() can complete it. Both require the command lock. Returns
+    /// whether any file has changed.
     Result<bool> configure(const ConfigChange& change) const;
     void finishInterruptedChange() const;
 
@@ -117,6 +118,8 @@ public:
     Result<void> remove() const;
 
 private:
+    /// Returns an error if Apache ZooKeeper cannot run with these members or in this directory.
+    Result<void> checkApachePlan(const ClusterPlan& plan, const Membership& members) const;
     Result<void> writeFiles(const ClusterPlan& plan) const;
     Result<void> adoptFiles(const ClusterPlan& plan) const;
     Result<backend::ServerEntry> createServer(NodeId server, const config::ServerList& members) const;
@@ -127,7 +130,7 @@ private:
     QString m_directory;
     /// The ports that create() has chosen. They stay reserved for as long as a copy of its result exists.
     std::shared_ptr<net::PortReservation> m_ports;
-    bool m_isTemporary = false;  ///< See ClusterPlan::isTemporary.
+    bool m_isTemporary = false;  ///< create() has made a temporary cluster, so the kernel chooses further ports.
 };
 
 }  // namespace qs::cluster

@@ -20,14 +20,14 @@ struct flock exclusiveLock() {
 
 }  // namespace
 
-Result<std::unique_ptr<FileLock>> FileLock::acquire(const QString& path, bool waits) {
+Result<std::unique_ptr<FileLock>> FileLock::acquire(const QString& path, IfHeld ifHeld) {
     auto out = std::make_unique<FileLock>();
     const int fd = ::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd < 0 || !out->m_file.open(fd, QIODevice::ReadWrite | QIODevice::Unbuffered, QFile::AutoCloseHandle))
         return backend::fileError(path, qt_error_string(errno));
 
     struct flock lock = exclusiveLock();
-    if (::fcntl(fd, waits ? F_SETLKW : F_SETLK, &lock) != 0) {
+    if (::fcntl(fd, ifHeld == IfHeld::Wait ? F_SETLKW : F_SETLK, &lock) != 0) {
         if (errno != EACCES && errno != EAGAIN) return backend::fileError(path, qt_error_string(errno));
         return std::unique_ptr<FileLock>();
     }

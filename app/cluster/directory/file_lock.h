@@ -13,8 +13,9 @@ namespace qs::cluster {
 
 class FileLock {
 public:
-    /// Returns null if another process holds the lock. With `waits`, blocks until the lock is free instead.
-    static Result<std::unique_ptr<FileLock>> acquire(const QString& path, bool waits = false);
+    /// What acquire() does if another process holds the lock.
+    enum class IfHeld { ReturnNull, Wait };
+    static Result<std::unique_ptr<FileLock>> acquire(const QString& path, IfHeld ifHeld = IfHeld::ReturnNull);
 
     struct Holder {
         qint64 pid = 0;  ///< 0 if the process is in another PID namespace
