@@ -29,7 +29,8 @@ Result<Backup> readBackup(const QStringList& paths, std::optional<Zxid> zxid) {
 
     storage::HistoryReadOptions options;
     options.around = zxid.value_or(options.around);
-    const auto contents = DirectoryContents::read(paths, options, false);
+    constexpr bool ReadsSiblings = false;  // A backup that names one snapshot consists of only that file.
+    const auto contents = DirectoryContents::read(paths, options, ReadsSiblings);
     if (!contents) return contents.error();
 
     const storage::DirectoryHistory& history = (*contents)->history;

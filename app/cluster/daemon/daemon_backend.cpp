@@ -254,12 +254,14 @@ void DaemonBackend::openRecording(const daemon_protocol::TraceStart& start) {
 }
 
 void DaemonBackend::handleBlock(const QByteArray& block) {
+    // Only the first block is appended here. The consumer then owns the recording, and appends the others.
     if (!m_recording) return emitBlock(block);
 
     const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
     if (!progress) return failWithReason(progress.error().message());
 
-    emit recordingOpened(std::exchange(m_recording, nullptr), true);
+    constexpr bool IsGrowing = true;
+    emit recordingOpened(std::exchange(m_recording, nullptr), IsGrowing);
 }
 
 trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {

@@ -59,6 +59,8 @@ public:
     std::optional<VirtualTime> clockOrigin() const override { return m_clockOrigin; }
 
 private:
+    /// The states follow in this order, and any of them can lead to Stopped. Connected returns to Connecting if the
+    /// daemon exits before its Hello.
     enum class State : quint8 {
         Connecting,  ///< No daemon has accepted the connection yet.
         Connected,   ///< Waiting for the daemon's Hello.
@@ -67,7 +69,7 @@ private:
     };
     struct PendingRequest {
         daemon_protocol::Message message;
-        trace::CommandPtr command = nullptr;  ///< See commandFinished().
+        trace::CommandPtr command = nullptr;  ///< What commandFinished() will report, without a password.
         bool asksForStatus = false;
     };
 

@@ -81,6 +81,7 @@ public:
 
         const int status = QCoreApplication::exec();
 
+        // The backend's last signals are still queued. They must reach the history and the clients before the reason.
         m_isStopping = true;
         m_server.close();
         m_backend.stop();
@@ -91,6 +92,9 @@ public:
     }
 
 private:
+    /// The process that has started the daemon waits until the daemon listens or exits.
+    bool isCallerWaiting() const { return m_readyPipe >= 0; }
+
     void log(LogEntry::Level level, const std::string& message) const {
         logToCluster(m_cluster, level, toQString(message));
     }
@@ -108,7 +112,7 @@ private:
     }
 
     void listen() {
-        const bool isStarting = m_readyPipe >= 0 && !m_isStopping && m_failure.empty();
+        const bool isStarting = isCallerWaiting() && !m_isStopping && m_failure.empty();
         if (!isStarting) return;
         if (const auto error = m_server.listen().failure()) return fail(error->text);
 
@@ -121,7 +125,7 @@ private:
     void fail(const Text& reason) {
         m_failure = reason;
         log(LogEntry::Level::Error, reason.english);
-        if (m_readyPipe >= 0) process::printError(reason.english);
+        if (isCallerWaiting()) process::printError(reason.english);
         QCoreApplication::exit(process::ExitRefused);
     }
 
@@ -149,10 +153,11 @@ private:
 
     void checkOwner() const {
         const qint64 owner = m_cluster.owner();
+        if (owner == 0) return;
 
         // A process that has exited has no executable, even before its parent has reaped it.
         std::error_code error;
-        if (owner != 0) (void)std::filesystem::read_symlink("/proc/" + std::to_string(owner) + "/exe", error);
+        (void)std::filesystem::read_symlink("/proc/" + std::to_string(owner) + "/exe", error);
         if (error != std::errc::no_such_file_or_directory) return;
 
         log(LogEntry::Level::Info, "the process that owns the cluster has exited");

@@ -13,6 +13,13 @@
 
 namespace qs::cluster::daemon_protocol {
 
+/// A daemon can outlive an upgrade, so a client refuses a daemon with another version. Increase it whenever the same
+/// bytes would be read differently. That happens if:
+/// - Message gains, loses or reorders an alternative,
+/// - the members of a message change, including those of types from other headers, such as ServersReport,
+/// - an enum in a message is renumbered, or a phrase is renamed or gets another number of arguments, or
+/// - the format of a recording changes.
+/// Hello must stay the first alternative and keep its layout, so that all versions can read it.
 inline constexpr quint32 Version = 16;
 
 // --- Daemon to client
@@ -73,7 +80,7 @@ struct ClientResponse {
     Text summary;
     bool operator==(const ClientResponse&) const = default;
 };
-/// See ServerSignals::serverPaused(). Only the client that set the trigger receives this message.
+/// A trigger has paused a server. Only the client that set the trigger receives this message.
 struct ServerPaused {
     NodeId server;
     VirtualTime time;
@@ -82,7 +89,7 @@ struct ServerPaused {
 
 /// The first response to Subscribe.
 struct TraceStart {
-    VirtualTime origin;  ///< See Backend::clockOrigin().
+    VirtualTime origin;  ///< The monotonic time that is time 0 of the trace.
     QByteArray header;   ///< The header of the recording.
     bool operator==(const TraceStart&) const = default;
 };
@@ -116,7 +123,7 @@ struct ResumeServer {
     NodeId server;
     bool operator==(const ResumeServer&) const = default;
 };
-/// See RunControl::awaitServers().
+/// Requests a Response once every running server has executed the earlier commands and has sent its records.
 struct AwaitServers {
     bool operator==(const AwaitServers&) const = default;
 };
@@ -125,6 +132,7 @@ struct EndRun {
     bool operator==(const EndRun&) const = default;
 };
 
+/// The order of the alternatives is part of the protocol. See Version.
 using Message = std::variant<Hello, TraceBlock, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport,
                              LogLine, ClusterFailed, Request, Subscribe, TraceStart, ReadTracing, ClientResponse,
                              ServerPaused, ReportRequest, ServersReport, control::SetTrigger, ResumeServer,

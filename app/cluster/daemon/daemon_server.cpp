@@ -208,6 +208,8 @@ void DaemonServer::execute(QLocalSocket* socket, const QString& command, const R
 
     // A subscriber receives all client responses anyway. Any other requester is remembered until its response arrives.
     const QPointer<QLocalSocket> requester(m_clients.at(socket).trace ? nullptr : socket);
+
+    // Counting the accepted requests of a built-in client yields the number that the response will have.
     m_dispatcher.execute(
         *parsed, trace::CommandSource::User,
         [self = QPointer(this), requester, respond, client = request->client](bool ok, const Text& text) {
@@ -217,6 +219,7 @@ void DaemonServer::execute(QLocalSocket* socket, const QString& command, const R
 }
 
 void DaemonServer::refuse(const Text& reason, const ResponseCallback& respond) {
+    // The dispatcher responds in order, so a status request holds the place of the error.
     m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
 }
 
@@ -229,7 +232,7 @@ void DaemonServer::publishTrace() {
 void DaemonServer::announceStop(const Text& reason) {
     for (const auto& [socket, client] : m_clients)
         sendTrace(socket, FinalSendBytes);
-    broadcast(daemon_protocol::ClusterFailed{reason}, false);
+    broadcast(daemon_protocol::ClusterFailed{reason}, Audience::AllClients);
 }
 
 void DaemonServer::sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes) {
@@ -249,10 +252,10 @@ void DaemonServer::sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes) {
     }
 }
 
-void DaemonServer::broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly) {
+void DaemonServer::broadcast(const daemon_protocol::Message& message, Audience audience) {
     const QByteArray bytes = daemon_protocol::encode(message);
     for (const auto& [socket, client] : m_clients)
-        if (client.trace || !toSubscribersOnly) socket->write(bytes);
+        if (client.trace || audience == Audience::AllClients) socket->write(bytes);
 }
 
 }  // namespace qs::cluster

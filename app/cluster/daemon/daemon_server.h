@@ -30,11 +30,12 @@ public:
     void announceStop(const Text& reason);
     /// Sends the subscribers what is new in the recording.
     void publishTrace();
-    /// See ServersReport::historyProblem.
+    /// Sets why the history is not being stored, for the following reports. An empty string clears it.
     void setHistoryProblem(const QString& problem) { m_historyProblem = problem; }
 
 private:
     using ResponseCallback = backend::CommandDispatcher::ResponseCallback;
+    enum class Audience { Subscribers, AllClients };
     struct Client {
         daemon_protocol::Decoder decoder;
         std::optional<trace::BlockReader> trace;  ///< Set if the client has subscribed.
@@ -52,7 +53,7 @@ private:
     void refuse(const Text& reason, const ResponseCallback& respond);
     /// Sends blocks until the socket has `maxQueuedBytes` to write.
     void sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes);
-    void broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly = true);
+    void broadcast(const daemon_protocol::Message& message, Audience audience = Audience::Subscribers);
 
     const QString m_directory;
     const SocketAddress m_address;

@@ -51,7 +51,8 @@ QString withLine(const QString& text, const QString& key, QString line) {
     QString out;
     int number = 0;
     bool isContinued = false;
-    const auto appendNewLine = [&] {
+    // The line is written only once, in place of the first old one or else at the end.
+    const auto placeLine = [&] {
         if (!line.isEmpty()) out += std::exchange(line, {}) + u'\n';
     };
     for (const QString& old : text.chopped(text.endsWith(u'\n') ? 1 : 0).split(u'\n')) {
@@ -62,9 +63,9 @@ QString withLine(const QString& text, const QString& key, QString line) {
             continue;
         }
         isContinued = config::continuesOnNextLine(old.trimmed().toStdString());
-        appendNewLine();
+        placeLine();
     }
-    appendNewLine();
+    placeLine();
     return out;
 }
 
@@ -191,11 +192,14 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
         const auto value = isApache ? checkedApacheValue(key, match.captured(2)) : match.captured(2);
         if (!value) return value.error();
 
-        const bool isHttpPort = key == AdminPortKey || key == MetricsPortKey;
-        const int port = isHttpPort ? match.captured(2).toUShort() : 0;
         // Apache ZooKeeper adds the prefix "zookeeper." itself.
-        const QString line = isApache ? key + u'=' + *value : setting;
-        out = withLine(out, key, port == 0 ? line : key + u'=' + QString::number(port + serverIndex));
+        QString line = isApache ? key + u'=' + *value : setting;
+
+        // Each server needs its own HTTP port. Port 0 and invalid values are passed on unchanged.
+        const bool isHttpPort = key == AdminPortKey || key == MetricsPortKey;
+        const int port = match.captured(2).toUShort();
+        if (isHttpPort && port != 0) line = key + u'=' + QString::number(port + serverIndex);
+        out = withLine(out, key, line);
     }
 
     QS_TRY(checkEdit(text, out, isApache, read));

@@ -85,18 +85,19 @@ Result<HistoryPart> takeLastPart(QStringList& paths) {
     // The contents of a saved recording are its header, one range for each segment, and its trailer.
     const trace::Recording& saved = *out.recording;
     const std::vector<trace::FileRange> ranges = saved.contents().value();
-    const auto indexOf = [&](std::size_t segment) {
+    const qsizetype unopenedCount = paths.size() - std::ssize(files);  // `files` belong to the paths after these.
+    const auto pathIndexOf = [&](std::size_t segment) {
         const trace::RecordingFilePtr& file = ranges[segment - saved.firstSegment() + 1].file;
-        return paths.size() - (files.end() - std::ranges::find(files, file));
+        return unopenedCount + (std::ranges::find(files, file) - files.begin());
     };
     for (std::size_t segment = saved.firstSegment(); segment <= saved.lastSegment(); ++segment) {
-        const bool beginsFile = segment == saved.firstSegment() || indexOf(segment) != indexOf(segment - 1);
-        if (beginsFile) out.paths[saved.summary(segment).startTime] = paths[indexOf(segment)];
+        const bool beginsFile = segment == saved.firstSegment() || pathIndexOf(segment) != pathIndexOf(segment - 1);
+        if (beginsFile) out.paths[saved.summary(segment).startTime] = paths[pathIndexOf(segment)];
     }
     // A problem can be in a file that has no readable segment.
-    if (indexOf(saved.lastSegment()) != paths.size() - 1) out.paths[VirtualTime::never()] = paths.last();
+    if (pathIndexOf(saved.lastSegment()) != paths.size() - 1) out.paths[VirtualTime::never()] = paths.last();
 
-    paths.resize(indexOf(saved.firstSegment()));
+    paths.resize(pathIndexOf(saved.firstSegment()));
     return out;
 }
 
@@ -147,7 +148,8 @@ Result<trace::RecordingFilePtr> HistoryWriter::createFile() {
 
 std::uint64_t HistoryWriter::allowedBytes() const {
     const std::uint64_t room = backend::freeBytesIn(QFileInfo(m_directory).path()) + m_recording.diskBytes();
-    return std::min(m_maxBytes, (room - std::min(room, backend::ReservedDiskBytes)) / 4);
+    const std::uint64_t unreserved = room - std::min(room, backend::ReservedDiskBytes);
+    return std::min(m_maxBytes, unreserved / 4);
 }
 
 HistoryWriter::~HistoryWriter() {
@@ -192,8 +194,9 @@ void HistoryWriter::storeBacklog() {
     }
     bytes += trace::RecordingEndMarker;
 
-    m_backlogBytes = bytes.size() > m_recording.maxDiskBytes() ? bytes.size() : 0;
-    if (m_backlogBytes != 0) return;
+    const bool isTooLarge = bytes.size() > m_recording.maxDiskBytes();
+    m_backlogBytes = isTooLarge ? bytes.size() : 0;  // The next calls need not encode it until the limit has grown.
+    if (isTooLarge) return;
 
     const auto file = createFile();
     if (!file) return;

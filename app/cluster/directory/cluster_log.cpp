@@ -44,7 +44,8 @@ void logToCluster(const Cluster& cluster, LogEntry::Level level, const QString& 
 
     if (!file.open(QIODevice::Append | QIODevice::Unbuffered)) return;
     const QString prefix =
-        logTime(QDateTime::currentDateTime()) + u' ' + LogEntry{{}, {}, level, {}}.levelName().leftJustified(6);
+        logTime(QDateTime::currentDateTime()) + u' ' +
+        LogEntry{.time = {}, .server = {}, .level = level, .message = {}}.levelName().leftJustified(6);
     file.write(prefix.toUtf8() + toPrintable(message.left(MaxMessageLength).toStdString()).c_str() + '\n');
 }
 

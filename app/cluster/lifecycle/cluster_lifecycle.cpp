@@ -197,6 +197,7 @@ Result<void> ClusterLifecycle::restartRolling() {
     const NodeSet all = serversWhere(*now, isRunningMember);
     QS_TRY(checkConfig(all));
 
+    // Each call uses the latest report, because the loop below replaces `now`.
     const auto checkQuorum = [&](NodeId without) -> Result<void> {
         NodeSet serving = serversWhere(*now, &ServerStatus::isHealthy);
         serving.erase(without);
@@ -281,6 +282,8 @@ Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
     QS_TRY(execute(command::AddServer{isObserver}));
     const auto now = report();
     if (!now) return now.error();
+
+    // A report is ordered by ID, and a new server has the highest one.
     const NodeId server = now->servers.last().id;
     if (server <= before->servers.last().id) return plainError(tr("another command has removed the new server"));
 
@@ -330,6 +333,7 @@ Result<void> ClusterLifecycle::launchServers(NodeSet servers) {
         if (!failure) failure = error;
     }
 
+    // Wait for the servers that did start, but report a failure to start in preference to a failure to serve.
     if (m_membership.isQuorum(servers.unite(serversWhere(*now, isUp)))) {
         const Result<void> serving = waitUntilServing(servers);
         return failure ? failure : serving;

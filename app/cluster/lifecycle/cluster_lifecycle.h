@@ -6,7 +6,7 @@
 
 namespace qs::cluster {
 
-/// Every function returns why it was refused or has failed, or nullopt on success.
+/// Every function returns why it was refused or has failed, or its result on success.
 class ClusterLifecycle {
     Q_DECLARE_TR_FUNCTIONS(ClusterLifecycle)
 public:
@@ -45,6 +45,7 @@ private:
     /// Returns an error if the configuration files do not allow a server to rejoin the others, or do not allow one of
     /// these servers to start.
     Result<void> checkConfig(NodeSet starting = {});
+    /// Requires: checkConfig() has been called, because the quorum is judged by m_membership.
     Result<void> launchServers(NodeSet servers);
     /// `isReady`, if set, is a further condition for each server.
     Result<void> waitUntilServing(NodeSet servers, const std::function<bool(const ServerStatus&)>& isReady = {});
