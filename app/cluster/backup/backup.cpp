@@ -31,7 +31,7 @@ Result<Backup> readBackup(const QStringList& paths, std::optional<Zxid> zxid) {
     options.around = zxid.value_or(options.around);
     constexpr bool ReadsSiblings = false;  // A backup that names one snapshot consists of only that file.
     const auto contents = DirectoryContents::read(paths, options, ReadsSiblings);
-    if (!contents) return contents.error();
+    QS_TRY(contents);
 
     const storage::DirectoryHistory& history = (*contents)->history;
     const std::size_t index = history.indexOf(options.around);

@@ -54,7 +54,7 @@ Result<server::UnlockedReader> dataFilesOf(const DirectoryContents& contents,
     const bool isSingleSnapshot = QFileInfo(contents.snapshotDirectory).isFile();
     if (isSingleSnapshot) {
         const auto name = snapshotNameOf(contents.snapshotDirectory, options);
-        if (!name) return name.error();
+        QS_TRY(name);
         files.addFile(*name, nativePath(contents.snapshotDirectory));
     }
     return files;
@@ -125,10 +125,10 @@ Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
     }
 
     const auto files = dataFilesOf(*out, options);
-    if (!files) return files.error();
+    QS_TRY(files);
 
     auto history = storage::readHistory(*files, options);
-    if (!history) return history.error();
+    QS_TRY(history);
     out->history = std::move(history).value();
 
     trace::Batch batch;

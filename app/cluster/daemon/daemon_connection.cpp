@@ -40,7 +40,7 @@ Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& 
     }
 
     const auto hello = out->receive<daemon_protocol::Hello>();
-    if (!hello) return hello.error();
+    QS_TRY(hello);
     if (hello->version != daemon_protocol::Version) return Error{{}, makeText<Phrase::DaemonVersionMismatch>()};
     return out;
 }
@@ -49,7 +49,7 @@ Result<Text> DaemonConnection::execute(const daemon_protocol::Message& request) 
     send(request);
     const auto response = receive<daemon_protocol::Response>();
 
-    if (!response) return response.error();
+    QS_TRY(response);
     if (!response->ok) return Error{{}, response->text};
     return response->text;
 }
@@ -71,7 +71,7 @@ Result<void> DaemonConnection::setReadTracing(bool on) {
 Result<daemon_protocol::Message> DaemonConnection::next(const QDeadlineTimer& deadline) {
     for (;;) {
         const auto message = m_decoder.next();
-        if (!message) return message.error();
+        QS_TRY(message);
 
         if (*message) {
             if (const auto* failed = std::get_if<daemon_protocol::ClusterFailed>(&**message))

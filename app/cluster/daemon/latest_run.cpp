@@ -6,7 +6,7 @@ namespace qs::cluster {
 
 Result<std::shared_ptr<LatestRun>> LatestRun::open(const Cluster& cluster, int timeoutMs) {
     auto daemon = DaemonConnection::open(cluster, timeoutMs);
-    if (!daemon) return daemon.error();
+    QS_TRY(daemon);
 
     auto out = std::make_shared<LatestRun>();
     out->m_daemon = std::move(daemon).value();
@@ -19,12 +19,12 @@ Result<void> LatestRun::catchUp(const Cluster& cluster) {
     m_daemon->send(daemon_protocol::Subscribe{.wantsHistory = true});
     const auto start = m_daemon->receive<daemon_protocol::TraceStart>();
     const auto tracing = start ? m_daemon->receive<daemon_protocol::ReadTracing>() : start.error();
-    if (!tracing) return tracing.error();
+    QS_TRY(tracing);
     m_tracesReads = tracing->isOn;
 
     std::size_t headerBytes = 0;
     const auto header = trace::decodeRecordingHeader(start->header.toStdString(), headerBytes);
-    if (!header) return header.error();
+    QS_TRY(header);
 
     // The files are opened after the subscription, so that they reach up to its first block.
     const QStringList paths = filesOfRun(cluster.historyDirectory(), *header);
@@ -49,7 +49,7 @@ Result<void> LatestRun::catchUp(const Cluster& cluster) {
 
 Result<void> LatestRun::receiveBlock() {
     const auto block = m_daemon->receive<daemon_protocol::TraceBlock>();
-    if (!block) return block.error();
+    QS_TRY(block);
 
     QS_TRY(m_part.recording->appendBlock({block->bytes.constData(), static_cast<std::size_t>(block->bytes.size())}));
     return {};
@@ -63,12 +63,12 @@ Result<void> LatestRun::follow() {
 Result<std::shared_ptr<trace::Recording>> readLatestRun(const Cluster& cluster) {
     if (cluster.state() == Cluster::State::Running) {
         const auto run = LatestRun::open(cluster, DaemonConnection::DefaultTimeoutMs);
-        if (!run) return run.error();
+        QS_TRY(run);
         return (*run)->part().recording;
     }
 
     const auto part = openHistory(cluster.historyDirectory());
-    if (!part) return part.error();
+    QS_TRY(part);
     return part->recording;
 }
 

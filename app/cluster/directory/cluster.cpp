@@ -41,7 +41,7 @@ const QString TemporaryFiles = u".quorumscope-*"_s;
 
 Result<QJsonObject> readMarker(const QString& directory) {
     const auto text = backend::readConfigFile(directory + MarkerName);
-    if (!text) return text.error();
+    QS_TRY(text);
 
     const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
@@ -184,7 +184,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     if (const auto error = prepareRoot(root).failure()) return withHomeAdvice(*error);
 
     const auto lock = lockPortChoice(root);
-    if (!lock) return lock.error();
+    QS_TRY(lock);
 
     const QString directory = root + u'/' + name;
     const auto discard = [&directory] {
@@ -223,7 +223,7 @@ Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
     const auto set = given.isDir()
                          ? backend::readServerSet(given.filePath(), backend::findConfigFiles(given.filePath()))
                          : backend::readServerSet(given.path(), {given.filePath()});
-    if (!set) return set.error();
+    QS_TRY(set);
 
     const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
     for (const auto& [id, server] : set->servers)
@@ -267,7 +267,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
     }
 
     const auto ports = choosePorts(plan, *m_ports);
-    if (!ports) return ports.error();
+    QS_TRY(ports);
 
     QStringList paths;
     for (const NodeId server : members.allMembers().nodes())
@@ -296,7 +296,7 @@ Result<void> Cluster::writeFiles(const ClusterPlan& plan) const {
                                           .isApache = isApache}));
 
     const auto written = backend::readServerSet(m_directory, paths, apacheHome);
-    if (!written) return written.error();
+    QS_TRY(written);
     for (const auto& [id, server] : written->servers)
         if (plan.restoredTree) QS_TRY(writeInitialSnapshot(server.dataDir, *plan.restoredTree));
     return {};
@@ -322,7 +322,7 @@ Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::
     QS_TRY(plan);
     const backend::ServerEntry& first = set->servers.at(set->startableServers().nodes().front());
     const auto text = configForNewServer(first.configPath, *plan);
-    if (!text) return text.error();
+    QS_TRY(text);
 
     // The marker lists the server as incomplete until all its files are written.
     QJsonObject marker = *before;
@@ -344,7 +344,7 @@ Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::
 
 Result<void> Cluster::removeServer(NodeId server) const {
     const auto before = discardIncompleteServer();
-    if (!before) return before.error();
+    QS_TRY(before);
 
     QJsonObject marker = *before;
     QStringList paths = configPathsOf(marker);
@@ -371,7 +371,7 @@ Result<QJsonObject> Cluster::discardIncompleteServer() const {
 
 Result<bool> Cluster::configure(const ConfigChange& change) const {
     const auto set = servers();
-    if (!set) return set.error();
+    QS_TRY(set);
 
     const QJsonObject pending{{u"set"_s, QJsonArray::fromStringList(change.settings)},
                               {u"unset"_s, QJsonArray::fromStringList(change.removedKeys)}};
@@ -396,7 +396,7 @@ QString Cluster::serverLogPath(NodeId server) const {
 
 Result<backend::ServerSet> Cluster::servers() const {
     const auto marker = readMarker(m_directory);
-    if (!marker) return marker.error();
+    QS_TRY(marker);
 
     // A copy would use the data of the original.
     if (const QString original = marker->value(u"directory").toString(); QFileInfo(original) != QFileInfo(m_directory))
@@ -407,7 +407,7 @@ Result<backend::ServerSet> Cluster::servers() const {
 
     auto read = backend::inspectServerSet(marker->value(u"workingDirectory").toString(), configPathsOf(*marker),
                                           marker->value(u"apache").toString());
-    if (!read) return read.error();
+    QS_TRY(read);
 
     backend::ServerSet out = std::move(read).value();
     out.logPathOf = [cluster = *this](NodeId server) { return cluster.serverLogPath(server); };

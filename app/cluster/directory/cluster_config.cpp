@@ -88,7 +88,7 @@ Result<void> checkEdit(const QString& before, const QString& after, bool isApach
 Result<void> checkRestart(const backend::ServerSet& set, const backend::ServerEntry& server, const QString& text,
                           const config::ConfigFileReader& read) {
     const auto edited = config::parseZooConfig(text.toStdString(), {}, read, set.isApache());
-    if (!edited) return edited.error();
+    QS_TRY(edited);
 
     if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
         return backend::fileError(server.configPath,
@@ -190,7 +190,7 @@ Result<QString> editedConfig(const QString& text, const ConfigChange& change, in
         const QString key = bareKey(match.captured(1).toStdString());
         if (!isEditableKey(key)) return fixedKeyError(key);
         const auto value = isApache ? checkedApacheValue(key, match.captured(2)) : match.captured(2);
-        if (!value) return value.error();
+        QS_TRY(value);
 
         // Apache ZooKeeper adds the prefix "zookeeper." itself.
         QString line = isApache ? key + u'=' + *value : setting;
@@ -215,7 +215,7 @@ Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& cha
     int index = 0;
     for (const auto& [id, server] : set.servers) {
         const auto before = backend::readConfigFile(server.configPath);
-        if (!before) return before.error();
+        QS_TRY(before);
 
         // Latin-1 preserves the bytes of a file in any encoding.
         const QString text = QString::fromLatin1(QByteArrayView(*before));
@@ -238,7 +238,7 @@ Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& cha
     std::list<io::OutputFile> files;
     for (const auto& [path, text] : texts) {
         auto file = io::OutputFile::create(nativePath(path));
-        if (!file) return file.error();
+        QS_TRY(file);
         QS_TRY(files.emplace_back(std::move(file).value()).write(text));
     }
     for (io::OutputFile& file : files)
@@ -248,7 +248,7 @@ Result<bool> changeConfig(const backend::ServerSet& set, const ConfigChange& cha
 
 Result<std::string> configForNewServer(const QString& templatePath, const NewServerConfig& server) {
     const auto bytes = backend::readConfigFile(templatePath);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
 
     // Latin-1 preserves the bytes of a file in any encoding.
     QString out = QString::fromLatin1(QByteArrayView(config::withoutServerList(*bytes)));
@@ -270,7 +270,7 @@ Result<void> updateServerList(const backend::ServerSet& set, NodeId server) {
 
     const QString path = set.servers.at(server).configPath;
     const auto bytes = backend::readConfigFile(path);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
 
     const QString listPath = path + u".dynamic."_s + QString::number(list.version, 16);
     QS_TRY(saveFile(listPath, list.lines()));
@@ -282,7 +282,7 @@ Result<QList<ConfigEntry>> readConfigEntries(const backend::ServerSet& set) {
     std::map<QString, QList<ConfigEntry>> byKey;
     for (const auto& [id, server] : set.servers) {
         const auto text = backend::readConfigFile(server.configPath);
-        if (!text) return text.error();
+        QS_TRY(text);
         for (const config::Property& each : config::readProperties(*text))
             byKey[bareKey(each.key)].append({bareKey(each.key), toQString(each.value), id});
     }

@@ -113,7 +113,7 @@ Result<void> writeInitialSnapshot(const QString& dataDir, const tree::Tree& tree
 
     const std::string name = storage::makeFileName(storage::SnapshotPrefix, tree.lastZxid());
     auto created = io::OutputFile::create(nativePath(directory) / name, io::FileAccess::OwnerOnly);
-    if (!created) return created.error();
+    QS_TRY(created);
     io::OutputFile file = std::move(created).value();
 
     Result<void> written;

@@ -65,7 +65,7 @@ ClusterLifecycle::ClusterLifecycle(const Cluster& cluster, FileLock& lock)
 Result<ServersReport> ClusterLifecycle::report() {
     if (!m_daemon) {
         auto opened = DaemonConnection::open(m_cluster);
-        if (!opened) return opened.error();
+        QS_TRY(opened);
         m_daemon = std::move(opened).value();
     }
     return m_daemon->report();
@@ -79,7 +79,7 @@ Result<void> ClusterLifecycle::execute(const command::Command& command) {
 
 Result<NodeId> ClusterLifecycle::findLeader() {
     const auto now = report();
-    if (!now) return now.error();
+    QS_TRY(now);
     return now->leader;
 }
 
@@ -141,7 +141,7 @@ Result<void> ClusterLifecycle::launchDaemon() {
     m_daemon.reset();
     QS_TRY(m_cluster.checkEntries());
     const auto set = m_cluster.servers();
-    if (!set) return set.error();
+    QS_TRY(set);
     if (const Text busy = backend::findBusyPort(*set); !busy.empty()) return Error{{}, busy};
 
     // Servers that cannot start are tolerated if the others form a quorum.
@@ -182,7 +182,7 @@ Result<void> ClusterLifecycle::stop() {
 
 Result<void> ClusterLifecycle::restart() {
     const auto set = m_cluster.servers();
-    if (!set) return set.error();
+    QS_TRY(set);
     const auto now = report();
     QS_TRY(set->checkServers(now ? serversWhere(*now, isRunningMember) : set->membership.allMembers()));
 
@@ -193,7 +193,7 @@ Result<void> ClusterLifecycle::restart() {
 Result<void> ClusterLifecycle::restartRolling() {
     const process::QuitSignals interruption;
     auto now = report();
-    if (!now) return now.error();
+    QS_TRY(now);
     const NodeSet all = serversWhere(*now, isRunningMember);
     QS_TRY(checkConfig(all));
 
@@ -232,7 +232,7 @@ Result<void> ClusterLifecycle::restartRolling() {
 
         remaining.erase(server);
         now = report();
-        if (!now) return now.error();
+        QS_TRY(now);
     }
 
     logToCluster(m_cluster, LogEntry::Level::Info, u"rolling restart finished"_s);
@@ -243,9 +243,9 @@ Result<void> ClusterLifecycle::restartRolling() {
 
 Result<void> ClusterLifecycle::checkConfig(NodeSet starting) {
     const auto now = report();
-    if (!now) return now.error();
+    QS_TRY(now);
     const auto set = m_cluster.servers();
-    if (!set) return set.error();
+    QS_TRY(set);
 
     m_membership = set->membership;
     if (!now->needsClusterRestart) return set->checkServers(starting);
@@ -261,7 +261,7 @@ Result<void> ClusterLifecycle::startServer(NodeId server) {
 
 Result<bool> ClusterLifecycle::stopServer(NodeId server) {
     const auto now = report();
-    if (!now) return now.error();
+    QS_TRY(now);
     if (!serversWhere(*now, isUp).contains(server)) return false;
 
     QS_TRY(execute(command::Stop{command::selectNode(server)}));
@@ -277,11 +277,11 @@ Result<void> ClusterLifecycle::restartServer(NodeId server) {
 Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
     QS_TRY(checkConfig());
     const auto before = report();
-    if (!before) return before.error();
+    QS_TRY(before);
 
     QS_TRY(execute(command::AddServer{isObserver}));
     const auto now = report();
-    if (!now) return now.error();
+    QS_TRY(now);
 
     // A report is ordered by ID, and a new server has the highest one.
     const NodeId server = now->servers.last().id;
@@ -301,7 +301,7 @@ Result<NodeId> ClusterLifecycle::addServer(bool isObserver) {
 /// link can prevent the latter, which is not an error.
 Result<void> ClusterLifecycle::removeServer(NodeId server) {
     const auto before = report();
-    if (!before) return before.error();
+    QS_TRY(before);
     const auto isRejoining = [serving = serversWhere(*before, &ServerStatus::isHealthy)](const ServerStatus& s) {
         return serving.contains(s.id) && isUp(s) && !s.isServing;
     };
@@ -324,7 +324,7 @@ Result<void> ClusterLifecycle::removeServer(NodeId server) {
 
 Result<void> ClusterLifecycle::launchServers(NodeSet servers) {
     auto now = report();
-    if (!now) return now.error();
+    QS_TRY(now);
 
     std::optional<Error> failure;
     for (const NodeId server : servers.intersect(serversWhere(*now, std::not_fn(isUp))).nodes()) {
