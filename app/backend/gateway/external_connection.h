@@ -91,7 +91,7 @@ public:
     const Text& closeReason() const { return m_closeReason; }
     /// Returns false if too much input is queued. Further bytes stay in the socket, so TCP flow control slows the
     /// client.
-    bool wantsInput() const { return waitingBytes() < MaxQueuedBytes; }
+    bool wantsInput() const { return m_fromClient.bufferedBytes().size() + m_commandBytes < MaxQueuedBytes; }
     /// Returns the virtual time of the next ping to the replica, or never() if there is no session.
     VirtualTime nextPingAt() const { return m_nextPingAt; }
 
@@ -108,7 +108,6 @@ private:
         Aborted,         ///< abort() was called; the simulator is not notified
     };
 
-    std::size_t waitingBytes() const { return m_fromClient.bufferedBytes().size() + m_commandBytes; }
     void readFrames();
     bool canForward() const;
     /// Uses the first four bytes to distinguish a four-letter word, a possible connect request and invalid data.

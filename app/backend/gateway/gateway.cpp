@@ -258,7 +258,9 @@ void Gateway::flushClient(Client& client) {
     client.logic.setOutputFull(client.socket->bytesToWrite() > MaxUnsentBytes);
 
     if (!client.logic.isFinished()) return;
-    if (!client.logic.closeReason().empty()) log(client, client.logic.closeReason());
+    if (const Text& reason = client.logic.closeReason(); !reason.empty())
+        emit messageLogged(
+            makeText<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), reason));
     closeSocket(client);
 }
 
@@ -357,10 +359,6 @@ VirtualTime Gateway::nextPingAt() const {
     for (const auto& [id, client] : m_clients)
         next = std::min(next, client.logic.nextPingAt());
     return next;
-}
-
-void Gateway::log(const Client& client, const Text& what) {
-    emit messageLogged(makeText<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), what));
 }
 
 void Gateway::removeClosedClients() {

@@ -124,7 +124,6 @@ private:
     /// Writes the connection's pending output to its socket, and closes the socket if the connection has finished.
     void flushClient(Client& client);
     void closeSocket(Client& client);
-    void log(const Client& client, const Text& what);
     void removeClosedClients();
     void emitPendingSignals();
 

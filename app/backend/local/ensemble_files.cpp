@@ -15,10 +15,9 @@ Result<ServerSet> EnsembleFiles::inspect() const {
 
 EnsembleFiles::Settings EnsembleFiles::readSettings(NodeId server) const {
     const auto text = readConfigFile(entryOf(server).configPath);
-    constexpr bool WithoutClientPort = true;
     Settings out;
     for (const config::Property& each :
-         config::readProperties(config::withoutServerList(text ? *text : "", WithoutClientPort)))
+         config::readProperties(config::withoutServerList(text ? *text : "", /*withoutClientPort=*/true)))
         if (each.key != "peerType") out[each.key] = each.value;
     return out;
 }

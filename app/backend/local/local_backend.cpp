@@ -233,7 +233,7 @@ void LocalBackend::respond(const trace::CommandPtr& command, const Result<Text>&
     };
     m_responses.enqueue([finish, result] { finish(result); },
                         [finish](NodeId late) {
-                            finish(Error{{}, qs::makeText<Phrase::NotExecutedYet>(late)});
+                            finish(Error{{}, makeText<Phrase::NotExecutedYet>(late)});
                         });
 }
 

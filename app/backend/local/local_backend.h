@@ -38,8 +38,8 @@ public:
 
     void start() override;
     void stop() override;
-    void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
-    Text unsupportedReason(const qs::command::Command& command) const override {
+    void execute(const command::Command& command, trace::CommandSource source) override;
+    Text unsupportedReason(const command::Command& command) const override {
         return localUnsupportedReason(command, m_options.servers.coverage());
     }
     void reportStatus() override;

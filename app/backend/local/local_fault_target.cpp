@@ -224,9 +224,7 @@ void LocalFaultTarget::setSites(const Sites& sites) {
 bool LocalFaultTarget::healOtherFaults() {
     bool hadLinkFaults = false;
     for (const Fault& fault : std::vector(m_faults.all())) {  // A copy, because setFault() changes the list.
-        const bool isLinkFault = static_cast<bool>(fault.to);
-        if (!isLinkFault) continue;
-
+        if (!fault.to) continue;                              // Only the fault of a link has a receiver.
         setFault({.kind = fault.kind, .on = false, .from = fault.from, .to = fault.to});
         hadLinkFaults = true;
     }
@@ -282,9 +280,7 @@ void LocalFaultTarget::submit(const command::ClientRequest& request) {
 }
 
 void LocalFaultTarget::recordAbandonedRequest(const client::ResponseWithClientName& response) {
-    NodeSet running;
-    for (const NodeId id : m_servers.serverIds())
-        if (node(id).alive && !node(id).frozen) running.insert(id);
+    const NodeSet running = m_servers.membership().allMembers().without(nodeRoles().stopped);
     const trace::AbandonReason outcome =
         client::abandonReasonOf(response, m_servers.membership(), running, m_faults.cutLinks());
     m_trace.write(response.server,

@@ -97,7 +97,7 @@ std::vector<NodeId> ServerSupervisor::advanceMembership() {
 
     std::vector<NodeId> removed = m_membership.takeRemovedServers();
     for (const NodeId server : removed) {
-        if (process(server).isAlive()) stop(server);
+        if (isAlive(server)) stop(server);
         m_servers.erase(server);
         m_trace.write(server, {trace::ServerRemoved{}});
         if (const auto error = m_files.remove(server).failure())
@@ -316,7 +316,7 @@ void ServerSupervisor::detectStopSignals() {
 }
 
 void ServerSupervisor::send(NodeId server, const control::ControlCommand& controlCommand) {
-    if (!m_servers.contains(server) || !process(server).isAlive()) return;
+    if (!isAlive(server)) return;
 
     ServerProcess& child = *m_servers.at(server).process;
     const std::uint64_t sequence = child.sendCommand(controlCommand);
@@ -343,14 +343,13 @@ void ServerSupervisor::setTrigger(const control::SetTrigger& trigger) {
 }
 
 void ServerSupervisor::resume(NodeId server) {
-    const auto found = m_servers.find(server);
-    if (found == m_servers.end() || !found->second.process->isAlive()) return;
-    found->second.pausedFor.invalidate();
-    found->second.process->sendCommand(control::Resume{});
+    if (!isAlive(server)) return;
+    m_servers.at(server).pausedFor.invalidate();
+    m_servers.at(server).process->sendCommand(control::Resume{});
 }
 
 bool ServerSupervisor::admit(NodeId server, const control::AdmitClient& admission) {
-    if (!m_servers.contains(server) || !process(server).isAlive()) return true;
+    if (!isAlive(server)) return true;
 
     // The count stays the same if the control channel is full.
     const std::uint64_t before = process(server).sentCommandCount();

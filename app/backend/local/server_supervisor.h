@@ -114,6 +114,8 @@ private:
         VirtualTime at;  ///< Monotonic time.
     };
 
+    /// Returns false for a server that has been removed.
+    bool isAlive(NodeId server) const { return m_servers.contains(server) && process(server).isAlive(); }
     Result<void> launch(NodeId server, std::vector<control::ControlCommand> commands);
     void createServer(NodeId server);
     /// Asks the leader for the next configuration that the pending changes need. Does nothing unless the leader is

@@ -22,8 +22,7 @@ void FileBackend::start() {
     if (settings.membership != expected.membership || settings.protocol != expected.protocol)
         return emit startFailed(m_options.path.toStdString() + ": the file has changed since it was opened");
 
-    constexpr bool IsGrowing = false;
-    emit recordingOpened(recording, IsGrowing);
+    emit recordingOpened(recording, /*isGrowing=*/false);
 }
 
 Text FileBackend::unsupportedReason(const command::Command&) const {

@@ -29,8 +29,8 @@ Result<Backup> readBackup(const QStringList& paths, std::optional<Zxid> zxid) {
 
     storage::HistoryReadOptions options;
     options.around = zxid.value_or(options.around);
-    constexpr bool ReadsSiblings = false;  // A backup that names one snapshot consists of only that file.
-    const auto contents = DirectoryContents::read(paths, options, ReadsSiblings);
+    // A backup that names one snapshot consists of only that file.
+    const auto contents = DirectoryContents::read(paths, options, /*readsSiblings=*/false);
     QS_TRY(contents);
 
     const storage::DirectoryHistory& history = (*contents)->history;

@@ -260,8 +260,7 @@ void DaemonBackend::handleBlock(const QByteArray& block) {
     const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
     if (!progress) return failWithReason(progress.error().message());
 
-    constexpr bool IsGrowing = true;
-    emit recordingOpened(std::exchange(m_recording, nullptr), IsGrowing);
+    emit recordingOpened(std::exchange(m_recording, nullptr), /*isGrowing=*/true);
 }
 
 trace::EnsembleSettings settingsOf(const DaemonBackendOptions& options) {

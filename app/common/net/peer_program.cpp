@@ -185,16 +185,12 @@ bool hasVariable(qint64 process, const QByteArray& assignment) {
     return readProcFile(pidOf(process), "environ").split('\0').contains(assignment);
 }
 
-qint64 startTimeOf(qint64 processKey) {
-    return processKey >> PidBits;
-}
-
 /// Returns the process and its ancestors, except those that are too old to descend from the program or its run.
 std::vector<qint64> ancestryOf(qint64 process, const ProgramUnderTest& program) {
     // The start time is in the high bits of a process key, so the smaller key belongs to the older process.
     const qint64 oldest = program.root == 0 ? program.run : std::min(program.root, program.run);
     std::vector<qint64> out;
-    while (process != 0 && startTimeOf(process) >= startTimeOf(oldest)) {
+    while (process != 0 && (process >> PidBits) >= (oldest >> PidBits)) {
         out.push_back(process);
         process = processKeyOf(statFieldsOf(pidOf(process)).value(ParentField).toLongLong());
     }
