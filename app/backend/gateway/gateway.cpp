@@ -220,22 +220,22 @@ void Gateway::accept(NodeId node) {
         Client& client = m_clients.emplace(id, Client{std::move(logic), socket, address}).first->second;
         client.logic.setFrozen(port.isSilent());
 
-        connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, ReadCause::NewInput); });
+        connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, /*isDisconnected=*/false); });
         // Use a queued connection, because a failed write emits this signal from inside flushClient().
         connect(
-            socket, &QTcpSocket::disconnected, this, [this, id] { read(id, ReadCause::Disconnect); },
+            socket, &QTcpSocket::disconnected, this, [this, id] { read(id, /*isDisconnected=*/true); },
             Qt::QueuedConnection);
         m_clientsChanged = true;
     }
 }
 
-void Gateway::read(ConnectionId id, ReadCause cause) {
+void Gateway::read(ConnectionId id, bool isDisconnected) {
     const auto it = m_clients.find(id);
     if (it == m_clients.end() || !it->second.socket) return;
 
     Client& client = it->second;
     readFrom(client);
-    if (cause == ReadCause::Disconnect) client.logic.onSocketClosed();
+    if (isDisconnected) client.logic.onSocketClosed();
     flushClient(client);
     emitPendingSignals();
 }

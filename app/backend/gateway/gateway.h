@@ -107,7 +107,6 @@ private:
         QString address;
         bool isIsolated = false;  ///< the client is partitioned from its replica, so its pings go unanswered
     };
-    enum class ReadCause { NewInput, Disconnect };
 
     NodeId nodeAt(std::size_t index) const { return NodeId{static_cast<std::uint8_t>(index + 1)}; }
     Port& portOf(NodeId node) { return m_ports.at(static_cast<std::size_t>(node.value) - 1); }
@@ -119,7 +118,7 @@ private:
     void accept(NodeId node);
     int countAt(NodeId node) const;
     /// Reads the available input, and ends the connection after a disconnect.
-    void read(ConnectionId id, ReadCause cause);
+    void read(ConnectionId id, bool isDisconnected);
     void readFrom(Client& client);
     /// Writes the connection's pending output to its socket, and closes the socket if the connection has finished.
     void flushClient(Client& client);

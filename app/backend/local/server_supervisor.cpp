@@ -42,7 +42,7 @@ void ServerSupervisor::createServers(const QString& program) {
         createServer(server);
         if (members.allMembers().contains(server)) continue;
         m_membership.addNonMember(server);
-        recordAdded(server, false);
+        recordAdded(server, /*isObserver=*/false);
     }
 
     m_logTimer.start(std::chrono::seconds(5));

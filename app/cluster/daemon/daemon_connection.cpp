@@ -48,8 +48,8 @@ Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& 
 Result<Text> DaemonConnection::execute(const daemon_protocol::Message& request) {
     send(request);
     const auto response = receive<daemon_protocol::Response>();
-
     QS_TRY(response);
+
     if (!response->ok) return Error{{}, response->text};
     return response->text;
 }
@@ -111,14 +111,21 @@ ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
     if (out.state == Cluster::State::Running) {
         const auto daemon = DaemonConnection::open(cluster, timeoutMs);
         const auto report = daemon ? (*daemon)->report() : daemon.error();
-        if (report) return {out.name, out.state, *report, {}, out.isApache};
+        if (report) {
+            out.report = *report;
+            return out;
+        }
 
         // The daemon may have exited in the meantime.
         out.state = cluster.state();
         if (out.state == Cluster::State::Running) out.error = report.error();
     }
 
-    if (!set) return {out.name, out.state, {}, set.error()};
+    if (!set) {
+        out.error = set.error();
+        return out;
+    }
+
     out.report = {set->protocol, net::advertisedHost(set->listenAddress), {}};
     for (const auto& [id, server] : set->servers)
         out.report.servers.append({id, server.ports.clientPort, set->membership.allMembers().contains(id),

@@ -232,7 +232,7 @@ void DaemonServer::publishTrace() {
 void DaemonServer::announceStop(const Text& reason) {
     for (const auto& [socket, client] : m_clients)
         sendTrace(socket, FinalSendBytes);
-    broadcast(daemon_protocol::ClusterFailed{reason}, Audience::AllClients);
+    broadcast(daemon_protocol::ClusterFailed{reason}, /*toSubscribersOnly=*/false);
 }
 
 void DaemonServer::sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes) {
@@ -252,10 +252,10 @@ void DaemonServer::sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes) {
     }
 }
 
-void DaemonServer::broadcast(const daemon_protocol::Message& message, Audience audience) {
+void DaemonServer::broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly) {
     const QByteArray bytes = daemon_protocol::encode(message);
     for (const auto& [socket, client] : m_clients)
-        if (client.trace || audience == Audience::AllClients) socket->write(bytes);
+        if (client.trace || !toSubscribersOnly) socket->write(bytes);
 }
 
 }  // namespace qs::cluster

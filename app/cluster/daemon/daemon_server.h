@@ -35,7 +35,6 @@ public:
 
 private:
     using ResponseCallback = backend::CommandDispatcher::ResponseCallback;
-    enum class Audience { Subscribers, AllClients };
     struct Client {
         daemon_protocol::Decoder decoder;
         std::optional<trace::BlockReader> trace;  ///< Set if the client has subscribed.
@@ -53,7 +52,7 @@ private:
     void refuse(const Text& reason, const ResponseCallback& respond);
     /// Sends blocks until the socket has `maxQueuedBytes` to write.
     void sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes);
-    void broadcast(const daemon_protocol::Message& message, Audience audience = Audience::Subscribers);
+    void broadcast(const daemon_protocol::Message& message, bool toSubscribersOnly = true);
 
     const QString m_directory;
     const SocketAddress m_address;
