@@ -39,7 +39,8 @@ private slots:
         QCOMPARE(options.ensemble.observerCount, 0);
         QVERIFY(!options.ensemble.clientPort);
         QCOMPARE(options.ensemble.seed, quint64(1));
-        QVERIFY(!options.ensemble.speed && options.path.isEmpty());
+        QVERIFY(!options.ensemble.speed);
+        QVERIFY(options.path.isEmpty());
     }
 
     void parsesHeadlessEnsemble() {

@@ -38,12 +38,14 @@ private slots:
             R"({"connections": [{"remote_socket_address": "127.0.0.1:37604", "packets_received": 22,
                 "session_id": 144116965016469504, "last_operation": "SETD", "avg_latency": 8}],
                 "secure_connections": [], "command": "connections", "error": null})");
-        QVERIFY(clients && clients->size() == 1);
+        QVERIFY(clients);
+        QVERIFY(clients->size() == 1);
         QVERIFY(clients->first().session == SessionId{144116965016469504});
         const auto owners = parseAdminEphemerals(
             R"({"session_id_to_ephemeral_paths": {"144116965016469504": ["/a", "/b"]}, "command": "dump",
                 "error": null})");
-        QVERIFY(owners && owners->at(SessionId{144116965016469504}).size() == 2);
+        QVERIFY(owners);
+        QVERIFY(owners->at(SessionId{144116965016469504}).size() == 2);
     }
 
     /// A different service may be listening on the AdminServer port.

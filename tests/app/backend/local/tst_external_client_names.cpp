@@ -117,8 +117,9 @@ private slots:
         cluster.closeSession(SessionId{1});
         cluster.closeSession(SessionId{2});
 
-        QVERIFY(cluster.names.isReserved("python3") && cluster.names.isReserved("bob") &&
-                !cluster.names.isReserved("python3-2"));
+        QVERIFY(cluster.names.isReserved("python3"));
+        QVERIFY(cluster.names.isReserved("bob"));
+        QVERIFY(!cluster.names.isReserved("python3-2"));
         QCOMPARE(cluster.connectProgram(SessionId{3}, 300, "c"), "python3-3");
         QCOMPARE(cluster.connectProgram(SessionId{4}, 400, "b"), "bob");
         QCOMPARE(cluster.connectProgram(SessionId{5}, 500, "b"), "python3-4");

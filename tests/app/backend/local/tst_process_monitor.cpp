@@ -49,7 +49,8 @@ private slots:
         QVERIFY(first->residentBytes > (qint64{1} << 20));
         burn(std::chrono::milliseconds(60));
         const auto second = monitor.sample(self);
-        QVERIFY(second && second->cpuCores > 0);
+        QVERIFY(second);
+        QVERIFY(second->cpuCores > 0);
         const QString coresText = QString::number(second->cpuCores);
         // This thread used at most one core between the two calls. Other threads of the process may add some.
         QVERIFY2(second->cpuCores < 2, qPrintable(coresText));

@@ -37,7 +37,9 @@ private slots:
 
         QVERIFY(file.close(run.recording));
         const trace::Recording saved = openTrace(path).value();
-        QVERIFY(!saved.problem() && saved.summary(0).firstSeq > 1 && saved.lastSegment() > 5);
+        QVERIFY(!saved.problem());
+        QVERIFY(saved.summary(0).firstSeq > 1);
+        QVERIFY(saved.lastSegment() > 5);
     }
 };
 

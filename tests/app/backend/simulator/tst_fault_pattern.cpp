@@ -55,7 +55,8 @@ private slots:
         PairedEnsembles both;
         both.execute("kill leader");
         both.zab.pass(5s);
-        QVERIFY(both.zab.leader() && !both.raft.leader());
+        QVERIFY(both.zab.leader());
+        QVERIFY(!both.raft.leader());
         both.execute("kill leader");
 
         const auto isAlive = [&both](NodeId node) { return both.raft.simulator.isAlive(node); };
@@ -80,7 +81,8 @@ private slots:
         QFETCH(QString, recovery);
         PairedEnsembles both;
         const NodeId leader = both.raft.leader();
-        QVERIFY(both.zab.leader() == NodeId{9} && leader != NodeId{9});
+        QVERIFY(both.zab.leader() == NodeId{9});
+        QVERIFY(leader != NodeId{9});
 
         both.execute("disk 9 slow 4ms");
         both.execute(fault.toStdString());

@@ -238,7 +238,8 @@ private slots:
         QFile saved(m_directory.filePath(u"run.scenario"_s));
         QVERIFY(saved.open(QIODevice::ReadOnly));
         const QByteArray text = saved.readAll();
-        QVERIFY(text.contains("auth hashed") && !text.contains("secret"));
+        QVERIFY(text.contains("auth hashed"));
+        QVERIFY(!text.contains("secret"));
     }
 
     void branchesAreIndependentAndReopenUnchanged() {

@@ -151,7 +151,8 @@ private slots:
         double before = clock.speedFactor();
         for (int ms = 1; ms < 500; ++ms) {
             clock.updateSpeed(Write, VirtualTime::ofMs(ms));
-            QVERIFY(clock.speedFactor() >= before && clock.speedFactor() < before * 1.1);
+            QVERIFY(clock.speedFactor() >= before);
+            QVERIFY(clock.speedFactor() < before * 1.1);
             before = clock.speedFactor();
         }
     }
@@ -235,7 +236,8 @@ private slots:
             clock.spendBudget(VirtualTime{until.us - now});
             now = until.us;
         }
-        QVERIFY(now >= 86 && now <= 87);
+        QVERIFY(now >= 86);
+        QVERIFY(now <= 87);
     }
 
     void debtIsBounded() {

@@ -291,7 +291,8 @@ private slots:
         QSignalSpy responses(&other.backend, &Backend::commandFinished);
         other.backend.setTrigger({});
         EVENTUALLY_COMPARE(responses.size(), 1);
-        QVERIFY(!responses.first().at(1).toBool() && isArmed);
+        QVERIFY(!responses.first().at(1).toBool());
+        QVERIFY(isArmed);
 
         owner.backend.stop();
         EVENTUALLY_VERIFY(!isArmed);
@@ -330,7 +331,8 @@ private slots:
 
         DaemonClient late(m_options);
         EVENTUALLY_VERIFY(!late.records.empty() && late.records.back() == 12 * Segment);
-        QVERIFY(late.records.front() > 1 && late.records.size() > Segment);
+        QVERIFY(late.records.front() > 1);
+        QVERIFY(late.records.size() > Segment);
     }
 
     /// Without any history, a GUI that has not read for a long time continues at the latest checkpoint.

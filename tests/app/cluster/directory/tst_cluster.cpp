@@ -41,7 +41,9 @@ private slots:
     void writesPrivateFilesForEachServer() {
         const Cluster cluster = *Cluster::create(u"a"_s, {3, 1, Protocol::MultiPaxos});
         const ServerSet set = *Cluster::open(u"a"_s)->servers();
-        QVERIFY(set.membership == Membership::ofSize(3, 1) && set.protocol == Protocol::MultiPaxos && set.ownsData);
+        QVERIFY(set.membership == Membership::ofSize(3, 1));
+        QVERIFY(set.protocol == Protocol::MultiPaxos);
+        QVERIFY(set.ownsData);
         QCOMPARE(contentOf(cluster.directory() + u"/4/data/myid"_s), "4\n");
         for (const QString& path : {cluster.directory(), set.configPaths().first()})
             QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
@@ -135,7 +137,8 @@ private slots:
                               std::filesystem::copy_options::recursive);
         QVERIFY(!copy.servers().ok());
         QVERIFY(copy.remove().ok());
-        QVERIFY(original.servers().ok() && !QFileInfo::exists(copy.directory()));
+        QVERIFY(original.servers().ok());
+        QVERIFY(!QFileInfo::exists(copy.directory()));
     }
 
     void removeDeletesOnlyWhatItCreated() {
@@ -145,15 +148,19 @@ private slots:
         const QDir here(cluster.directory());
         append(here.filePath(u"notes.txt"_s), "x");
         append(here.filePath(u"1/zoo.cfg.mine"_s), "x");
-        QVERIFY(here.mkpath(u"10/data"_s) && here.mkpath(u"1/data/backup"_s));
+        QVERIFY(here.mkpath(u"10/data"_s));
+        QVERIFY(here.mkpath(u"1/data/backup"_s));
         QVERIFY(QFile::copy(here.filePath(u"1/zoo.cfg"_s), here.filePath(u"10/zoo.cfg"_s)));
         QVERIFY(QFile::link(outside.path(), here.filePath(u"2/data/version-2"_s)));
 
         QVERIFY(cluster.remove().ok());
         QCOMPARE(here.entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  (QStringList{u"1"_s, u"10"_s, u"notes.txt"_s}));
-        QVERIFY(here.exists(u"10/zoo.cfg"_s) && here.exists(u"1/data/backup"_s) && !here.exists(u"1/data/myid"_s));
-        QVERIFY(here.exists(u"1/zoo.cfg.mine"_s) && QFileInfo::exists(outside.filePath(u"precious"_s)));
+        QVERIFY(here.exists(u"10/zoo.cfg"_s));
+        QVERIFY(here.exists(u"1/data/backup"_s));
+        QVERIFY(!here.exists(u"1/data/myid"_s));
+        QVERIFY(here.exists(u"1/zoo.cfg.mine"_s));
+        QVERIFY(QFileInfo::exists(outside.filePath(u"precious"_s)));
 
         QVERIFY(Cluster::names().isEmpty());
         QVERIFY(!Cluster::create(u"a"_s, {}).ok());

@@ -42,7 +42,8 @@ private slots:
         EVENTUALLY_VERIFY(app.isReady());
 
         const trace::Narration* shown = app.index().captions().narrationAt(app.index().shownState().seq());
-        QVERIFY(shown && shown->message.text == "Watch node 1");
+        QVERIFY(shown);
+        QVERIFY(shown->message.text == "Watch node 1");
         QCOMPARE(shown->at.ms(), 1500);
         QCOMPARE(app.index().now().ms(), 1500);
         QCOMPARE(app.index().records().lastSeq(), recordCount);

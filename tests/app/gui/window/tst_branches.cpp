@@ -94,7 +94,9 @@ private slots:
         EVENTUALLY_VERIFY2(app.branches().labelOf(1).endsWith(u"at 1.500 s"), qPrintable(app.branches().labelOf(1)));
         EVENTUALLY_VERIFY2(app.commands().size() == 1 && app.commands().first().startsWith(u"1500 kill"),
                            qPrintable(app.commands().join(u'\n')));
-        QVERIFY(app.index().isLive() && app.index().node(NodeId{1}).isAlive && !app.index().node(NodeId{2}).isAlive);
+        QVERIFY(app.index().isLive());
+        QVERIFY(app.index().node(NodeId{1}).isAlive);
+        QVERIFY(!app.index().node(NodeId{2}).isAlive);
         QCOMPARE(app.live().displayTime().ms(), 1500);
 
         app.choose(u"A: original"_s);
@@ -109,7 +111,8 @@ private slots:
         const auto file = readScenario(builtInScenarioFile(u"wiped_disk_loses_a_write"_s));
         BranchingWindow app(scenario::format(file.value()) + "at 400s kill 1\nat 401s\n");
         const std::size_t violationCount = app.index().violations().size();
-        QVERIFY(violationCount > 0 && app.index().records().lastSeq() > 10'000);
+        QVERIFY(violationCount > 0);
+        QVERIFY(app.index().records().lastSeq() > 10'000);
 
         QStringList expected = app.commands();
         expected.last() = u"399000 kill 2"_s;
@@ -209,7 +212,8 @@ private slots:
 
         app.choose(u"&Go to the first difference"_s, "sideBySideChooser");
         QCOMPARE(other.now().ms(), 1500);
-        QVERIFY(!app.index().node(NodeId{2}).isAlive && other.node(NodeId{2}).isAlive);
+        QVERIFY(!app.index().node(NodeId{2}).isAlive);
+        QVERIFY(other.node(NodeId{2}).isAlive);
     }
 
     void savingDuringReplayWaitsForNewBranch() {
@@ -248,7 +252,8 @@ private slots:
 
         app.seek(1s);
         app.submit("heal all");
-        QVERIFY(app.isReady() && !app.index().isLive());
+        QVERIFY(app.isReady());
+        QVERIFY(!app.index().isLive());
 
         app.trigger("forkBranch");
         QVERIFY(app.isReady());
@@ -297,7 +302,8 @@ private slots:
         QVERIFY(close.isHidden());
 
         app.choose(u"Raft"_s, "sideBySideChooser");
-        QVERIFY(close.isVisible() && panels.openPanels().isEmpty());
+        QVERIFY(close.isVisible());
+        QVERIFY(panels.openPanels().isEmpty());
 
         close.click();
         QVERIFY(!app.branches().comparison());
@@ -376,7 +382,8 @@ private slots:
         BranchingWindow app("at 1s client zoe at all\nat 5s\nby user\nkill 1\nat 9s\nview\n");
 
         app.press(Qt::Key_F5);
-        QVERIFY(app.index().now().ms() > 4000 && app.index().node(NodeId{1}).isAlive);
+        QVERIFY(app.index().now().ms() > 4000);
+        QVERIFY(app.index().node(NodeId{1}).isAlive);
         app.press(Qt::Key_Escape);
     }
 

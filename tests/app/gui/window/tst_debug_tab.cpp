@@ -97,7 +97,8 @@ private slots:
         QVERIFY(file.open(QIODevice::ReadOnly));
 
         const QByteArray page = file.readAll();
-        QVERIFY(page.contains("/slow&lt;b&gt;") && !page.contains("<b>"));
+        QVERIFY(page.contains("/slow&lt;b&gt;"));
+        QVERIFY(!page.contains("<b>"));
         QVERIFY(page.contains("syncLimit"));
         QVERIFY(page.count("src=\"data:image/png") >= 2);
         QCOMPARE(page.count("src="), page.count("src=\"data:"));
@@ -197,7 +198,8 @@ private slots:
         app.incidents().setCurrentRow(1);
         app.clickInDetails("reportReplay");
         QVERIFY(app.child<views::HistoryPlayer>().isPlaying());
-        QVERIFY(app.index().now() > VirtualTime::ofMs(3000) && app.index().now() < VirtualTime::ofMs(5000));
+        QVERIFY(app.index().now() > VirtualTime::ofMs(3000));
+        QVERIFY(app.index().now() < VirtualTime::ofMs(5000));
     }
 
     void hidesSimulatorAddressBesideRemoteEnsemble() {

@@ -53,7 +53,8 @@ private slots:
         app.click("moreNodes");
         EVENTUALLY_COMPARE(app.replaced.size(), 1);
         QCOMPARE(app.config().membership().voters.size(), 5);
-        QVERIFY(app.config().protocol == before.protocol && app.config().variant == before.variant);
+        QVERIFY(app.config().protocol == before.protocol);
+        QVERIFY(app.config().variant == before.variant);
     }
 
     void everyChoiceCanFollowUnusualSettings() {
@@ -78,7 +79,9 @@ private slots:
         app.child("protocolChooser").setFocus();
         app.protocolItem(u"raft"_s)->trigger();
         EVENTUALLY_COMPARE(app.replaced.size(), 1);
-        QVERIFY(app.config().protocol == Protocol::Raft && app.config().voterCount == 5 && app.config().seed == 7);
+        QVERIFY(app.config().protocol == Protocol::Raft);
+        QVERIFY(app.config().voterCount == 5);
+        QVERIFY(app.config().seed == 7);
         QCOMPARE(app.window().focusWidget(), app.find<QAbstractButton>("protocolChooser"));
         QCOMPARE(app.window().runFiles().recentFiles().size(), 1);
         QVERIFY(app.child<NoticeBar>().notice().contains(u"Open recent"));
@@ -106,7 +109,8 @@ private slots:
         ControlledEnsemble app("paxos acceptors=9");
         QVERIFY(!app.child("realProcesses").isEnabled());
         QCOMPARE(app.child("realProcesses").toolTip(), u"Paxos runs only in the simulator."_s);
-        QVERIFY(!app.child("moreNodes").isEnabled() && app.child("fewerNodes").isEnabled());
+        QVERIFY(!app.child("moreNodes").isEnabled());
+        QVERIFY(app.child("fewerNodes").isEnabled());
         QVERIFY(!app.protocolItem(u"apache"_s)->isEnabled());
     }
 };

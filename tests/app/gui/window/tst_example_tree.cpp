@@ -69,7 +69,8 @@ private slots:
             TraceIndex index(copy.simulator().ensembleSettings());
             index.append(copy.takeBatch());
             const tree::Tree& tree = index.node(index.leader()).tree;
-            QVERIFY(tree.find("/hello") && tree.find("/workers/w-0000000000"));
+            QVERIFY(tree.find("/hello"));
+            QVERIFY(tree.find("/workers/w-0000000000"));
         }
     }
 

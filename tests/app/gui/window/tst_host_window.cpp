@@ -64,10 +64,12 @@ private slots:
         HostWindow host;
         Unsaved inside;
         host.setContent(inside);
-        QVERIFY(!host.close() && host.isVisible());
+        QVERIFY(!host.close());
+        QVERIFY(host.isVisible());
 
         inside.saved = true;
-        QVERIFY(host.close() && !host.isVisible());
+        QVERIFY(host.close());
+        QVERIFY(!host.isVisible());
     }
 };
 

@@ -281,7 +281,8 @@ private slots:
         test::onFullDisk([&paged] { paged.write(50); });
         QCOMPARE(paged.problems.size(), 1);
         QVERIFY(paged.problems.front().startsWith(u"Recording has stopped"));
-        QVERIFY(paged.run.index.extent().isIncomplete && paged.run.index.extent().firstSeq > 1);
+        QVERIFY(paged.run.index.extent().isIncomplete);
+        QVERIFY(paged.run.index.extent().firstSeq > 1);
         QCOMPARE(paged.shownValue(), "100");
         QVERIFY(QDir(paged.directory.path()).isEmpty());
     }
@@ -360,7 +361,8 @@ private slots:
         app.open(readFileBackendOptions(path).value());
         const TraceIndex& index = app.index();
         EVENTUALLY_VERIFY(index.records().lastSeq() > 0 && !index.hasLaterHistory());
-        QVERIFY(index.violations().at(0).text == violation && !index.checkerStatuses().empty());
+        QVERIFY(index.violations().at(0).text == violation);
+        QVERIFY(!index.checkerStatuses().empty());
         QVERIFY(!index.extent().isIncomplete);
 
         for (const QString& tab : {u"recipes"_s, u"debug"_s, u"explore"_s}) {

@@ -114,14 +114,16 @@ private slots:
         test::OfflineWindow app;
         app.click("showRecipes");
         EVENTUALLY_VERIFY(app.child("recipeBegin").isVisible());
-        QVERIFY(app.child("lockAdd").isVisible() && !app.child("largeWrite").isVisible());
+        QVERIFY(app.child("lockAdd").isVisible());
+        QVERIFY(!app.child("largeWrite").isVisible());
         QVERIFY(app.submitted.empty());
 
         app.click("recipeBegin");
         QCOMPARE(app.submitted, QStringList{u"recipe lock /lock"_s});
 
         app.click("showTopology");
-        QVERIFY(!app.child("lockAdd").isVisible() && app.child("largeWrite").isVisible());
+        QVERIFY(!app.child("lockAdd").isVisible());
+        QVERIFY(app.child("largeWrite").isVisible());
     }
 
     /// Every menu item is reachable from the keyboard, through a shortcut or through mnemonics.
@@ -293,7 +295,8 @@ private slots:
         QVERIFY(app.window().rect().contains(QRect(leave.mapTo(&app.window(), QPoint()), leave.size())));
 
         test::click(leave);
-        QVERIFY(!app.isPresenting() && !leave.isVisible());
+        QVERIFY(!app.isPresenting());
+        QVERIFY(!leave.isVisible());
     }
 
     void savedRunIsNamedAfterItsFile() {
@@ -454,7 +457,8 @@ private slots:
         const auto& log = app.child<LogGrid>();
         auto& band = app.child<TimeBand>();
         EVENTUALLY_VERIFY2(topology.height() >= 300, qPrintable(QString::number(topology.height())));
-        QVERIFY(log.isVisible() && !sequence.isVisible());
+        QVERIFY(log.isVisible());
+        QVERIFY(!sequence.isVisible());
         QCOMPARE(log.gridGeometry().maxScrollY(), 0);
         EVENTUALLY_COMPARE(app.frame().height() - app.frame().body().geometry().bottom() - 1, 152);
 
@@ -471,7 +475,8 @@ private slots:
     void initialSizeFitsScreen() {
         test::OfflineWindow app;
         const QSize screen = app.window().screen()->availableSize();
-        QVERIFY(app.window().width() <= screen.width() && app.window().height() <= screen.height());
+        QVERIFY(app.window().width() <= screen.width());
+        QVERIFY(app.window().height() <= screen.height());
     }
 
     /// Activity of the ensemble or its clients never moves or resizes a widget.
@@ -720,7 +725,8 @@ private slots:
         test::click(test::child(app.child("panel_faults"), "panelWindow"));
         QVERIFY(panels.openPanels().isEmpty());
         const QPointer<QWidget> detached = panels.panel(u"faults"_s)->window();
-        QVERIFY(detached != &app.window() && detached->isVisible());
+        QVERIFY(detached != &app.window());
+        QVERIFY(detached->isVisible());
 
         test::showWindow(*detached);
         QTest::keyClick(detached, Qt::Key_Space);
@@ -844,7 +850,8 @@ private slots:
 
         QTest::mouseMove(app.window().windowHandle(), QPoint(100, app.window().height() - 1));
         const auto& timeline = app.child("timeBand");
-        QVERIFY(timeline.isVisible() && !tabs.isVisible());
+        QVERIFY(timeline.isVisible());
+        QVERIFY(!tabs.isVisible());
 
         auto& caption = app.child<CaptionBar>("sentenceBar");
         const QPoint at = caption.textRect().center();
@@ -853,7 +860,8 @@ private slots:
         QVERIFY(!QToolTip::isVisible());
 
         QTest::mouseMove(app.window().windowHandle(), QPoint(100, 1));
-        QVERIFY(tabs.isVisible() && !timeline.isVisible());
+        QVERIFY(tabs.isVisible());
+        QVERIFY(!timeline.isVisible());
     }
 
     void valuesOfRuleFitInSmallWindow() {
@@ -888,7 +896,8 @@ private slots:
         info.lesson->setPosition({1, LessonPosition::Stage::Question});
         QCOMPARE(banner.text(), u"Rule 9 is off."_s);
         info.lesson->setPosition({1, LessonPosition::Stage::Explanation});
-        QVERIFY(banner.isVisible() && banner.text().startsWith(u"Rule 9 is off: The leader commits"));
+        QVERIFY(banner.isVisible());
+        QVERIFY(banner.text().startsWith(u"Rule 9 is off: The leader commits"));
 
         info.lesson->setPosition({2, LessonPosition::Stage::Task});
         QVERIFY(banner.isHidden());
@@ -932,7 +941,8 @@ private slots:
     void simulatorEnablesVirtualTimeActions() {
         test::OfflineWindow app;
         QVERIFY(app.child<QAbstractButton>("simulated").isChecked());
-        QVERIFY(menuItem(app, "Space")->isEnabled() && menuItem(app, "Ctrl+Shift+S")->isEnabled());
+        QVERIFY(menuItem(app, "Space")->isEnabled());
+        QVERIFY(menuItem(app, "Ctrl+Shift+S")->isEnabled());
     }
 
     /// A locale without a translation gets English texts with correct plurals.

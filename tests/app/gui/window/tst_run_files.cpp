@@ -336,7 +336,8 @@ private slots:
         menu.files->confirmEndRun([&] { ended = true; });
         menu.files->save(u"kill leader\n"_s);
         auto* box = menu.window->findChild<QMessageBox*>(u"loseRun"_s);
-        QVERIFY(box && box->text().contains(u"not-a-folder"_s));
+        QVERIFY(box);
+        QVERIFY(box->text().contains(u"not-a-folder"_s));
 
         QTest::keyClick(box, Qt::Key_Escape);
         QVERIFY(!ended);

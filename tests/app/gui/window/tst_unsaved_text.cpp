@@ -152,7 +152,9 @@ private slots:
         app.window().close();
         app.discard();
         QCOMPARE(app.closed.count(), 0);
-        QVERIFY(other->isVisible() && dialog->isVisible() && dialog->findChild<QMessageBox*>());
+        QVERIFY(other->isVisible());
+        QVERIFY(dialog->isVisible());
+        QVERIFY(dialog->findChild<QMessageBox*>());
         delete other;
     }
 

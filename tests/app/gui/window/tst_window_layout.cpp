@@ -244,8 +244,10 @@ private slots:
         for (auto stop = captions.nextCaptionCursor(0); stop; stop = captions.nextCaptionCursor(stop->recordSeq)) {
             scene->run().viewState.setCursor(stop);
             inspect(*scene);
-            if (captions.captionAt(stop->recordSeq)->is<caption::Committed>())
-                QVERIFY(log.isVisible() && log.subjectColumn());
+            if (captions.captionAt(stop->recordSeq)->is<caption::Committed>()) {
+                QVERIFY(log.isVisible());
+                QVERIFY(log.subjectColumn());
+            }
         }
 
         scene->run().viewState.setSequenceDiagramShown(true);

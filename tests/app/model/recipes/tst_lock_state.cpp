@@ -127,7 +127,8 @@ private slots:
         ensemble.join("d", "_c_4-__READ__0000000003", "dan");
         const LockState lock = ensemble.lockState();
         QCOMPARE(holdersOf(lock), (QStringList{u"ada"_s, u"bob"_s}));
-        QVERIFY(lock.queue[0].isReader && !lock.queue[2].isReader);
+        QVERIFY(lock.queue[0].isReader);
+        QVERIFY(!lock.queue[2].isReader);
     }
 
     /// All readers behind a writer watch that writer, and all of them can proceed when it releases the lock.
@@ -214,7 +215,8 @@ private slots:
         const LockState lock = ensemble.lockState();
         QCOMPARE(lock.queue[0].clientLabel, u"java"_s);
         QCOMPARE(lock.queue[0].data, u"data \"10.0.0.7\""_s);
-        QVERIFY(lock.queue[1].data.isEmpty() && lock.queue[2].data.isEmpty());
+        QVERIFY(lock.queue[1].data.isEmpty());
+        QVERIFY(lock.queue[2].data.isEmpty());
     }
 
     void countsFullLengthOfLongQueue() {
@@ -363,7 +365,8 @@ private slots:
             const LockState lock = ensemble.lockState();
             return std::pair(lock.recentLosses.at(1).expiryNotice.kind, lock.recentLosses.at(0).expiryNotice.kind);
         };
-        QVERIFY(ensemble.lockState().isLockQueue && ensemble.lockState().queue.empty());
+        QVERIFY(ensemble.lockState().isLockQueue);
+        QVERIFY(ensemble.lockState().queue.empty());
         QVERIFY(notices() == std::pair(None, None));
 
         ensemble.notifyExpired(first);

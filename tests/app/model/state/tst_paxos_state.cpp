@@ -149,11 +149,14 @@ private slots:
         const std::string steps = "propose P1 tea\nexpect chosen tea\nkill P1\n";
         PlayedScenario run(steps + "propose P2 coffee\nexpect learned tea on P2");
         const auto* promised = trace::as<trace::BallotPromised>(run.causeOfForcedValue());
-        QVERIFY(promised && promised->ballot == Ballot::of(1, NodeId{2}));
+        QVERIFY(promised);
+        QVERIFY(promised->ballot == Ballot::of(1, NodeId{2}));
         // The caption for the promises also covers a later promise, so the cause is the message itself.
         PlayedScenario late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
         const auto* sent = trace::as<trace::MessageSent>(late.causeOfForcedValue());
-        QVERIFY(sent && sent->kind == MessageKind::Promise && sent->ballot()->value.index != 0);
+        QVERIFY(sent);
+        QVERIFY(sent->kind == MessageKind::Promise);
+        QVERIFY(sent->ballot()->value.index != 0);
     }
 
     /// Follows the captions from the end of a ballot back to the command that started it.
@@ -315,7 +318,8 @@ private slots:
                 add(acceptor, trace::BallotPromised{ballot});
         }
         QCOMPARE(state.ballots().size(), PaxosState::MaxBallots);
-        QVERIFY(state.choosableValues(tables).isKnown && state.choosableValues(tables).allowsAnyValue);
+        QVERIFY(state.choosableValues(tables).isKnown);
+        QVERIFY(state.choosableValues(tables).allowsAnyValue);
     }
 };
 

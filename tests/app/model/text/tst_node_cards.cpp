@@ -20,7 +20,8 @@ private slots:
             ensemble.pass(800ms);
         }
         const NodeState& node = ensemble.index.node(NodeId{2});
-        QVERIFY(node.tree.find("/x") && *node.tree.find("/x")->data == "b");
+        QVERIFY(node.tree.find("/x"));
+        QVERIFY(*node.tree.find("/x")->data == "b");
 
         NodeCardData card;
         addZnodeValue(card, node, "/x", ensemble.index);

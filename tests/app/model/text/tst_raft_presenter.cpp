@@ -127,7 +127,9 @@ private slots:
         const PlayedScenario answered(write + "wait 500ms\n");
         const auto outcome =
             answered.run.clients.requests.history().lastRequest("cleo", answered.run.index.shownState().seq());
-        QVERIFY(outcome && !outcome->respondedAt.isNever() && outcome->node == NodeId{1});
+        QVERIFY(outcome);
+        QVERIFY(!outcome->respondedAt.isNever());
+        QVERIFY(outcome->node == NodeId{1});
     }
 };
 

@@ -61,7 +61,9 @@ private slots:
         program.ask(1, Answer::Unknown);
         program.ask(1, Answer::Yes);
         const auto proof = program.answers.findTwoLeaders(program.tracker(), program.now());
-        QVERIFY(proof && proof->first == 1 && proof->second == 2);
+        QVERIFY(proof);
+        QVERIFY(proof->first == 1);
+        QVERIFY(proof->second == 2);
     }
 
     void waitsForTrace() {
@@ -119,7 +121,8 @@ private slots:
         TwoInstances isolated;
         isolated.cutClient("program@1", Servers);
         isolated.askAround();
-        QVERIFY(isolated.provesTwoLeaders() && isolated.tracker().isIsolated(1));
+        QVERIFY(isolated.provesTwoLeaders());
+        QVERIFY(isolated.tracker().isIsolated(1));
     }
 
     void timeToStepDownAfterRestartBeginsWithSession() {
@@ -142,7 +145,8 @@ private slots:
         program.cutClient("program@2", Servers);
         program.issue("freeze client program@2");
         program.issue("thaw client program@2");
-        QVERIFY(program.tracker().isInjecting() && !program.tracker().awaitsRestart(2));
+        QVERIFY(program.tracker().isInjecting());
+        QVERIFY(!program.tracker().awaitsRestart(2));
 
         program.cutClient("program@2", {});
         QVERIFY(!program.tracker().isInjecting());

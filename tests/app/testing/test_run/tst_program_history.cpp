@@ -56,7 +56,8 @@ private slots:
 
         const ProgramHistory history = program.history();
         const ProgramEvent* request = history.committedFaultedRequest();
-        QVERIFY(request && !request->response);
+        QVERIFY(request);
+        QVERIFY(!request->response);
         QCOMPARE(request->request.path, "/lock-b");
     }
 
@@ -93,7 +94,8 @@ private slots:
         program.createEphemeral(2, "/lock-b");
 
         const FinalData data = program.history().data;
-        QVERIFY(data.at("/lock-a").isOptional && !data.at("/lock-b").isOptional);
+        QVERIFY(data.at("/lock-a").isOptional);
+        QVERIFY(!data.at("/lock-b").isOptional);
     }
 
     void resumedSessionKeepsItsOrphan() {

@@ -383,7 +383,8 @@ private slots:
                                  .programExitCode = 7,
                                  .failedStep = step};
         const auto copy = RunOutcome::fromJson(outcome.toJson());
-        QVERIFY(copy && copy->failedStep == outcome.failedStep);
+        QVERIFY(copy);
+        QVERIFY(copy->failedStep == outcome.failedStep);
         QCOMPARE(copy->toJson(), outcome.toJson());
         QVERIFY(!RunOutcome::fromJson({}));
     }

@@ -212,8 +212,10 @@ private slots:
         QVERIFY(store.metrics.atRiskWriteCount > 0);
         QCOMPARE(availabilityText(zab.availabilityHistory.back(), 5), u"3 of 5 nodes available"_s);
         QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all nodes respond"_s);
-        QVERIFY(!zab.lastReadValues.at(0)->isEmpty() && zab.lastReadValues.at(1)->isEmpty());
-        QVERIFY(!store.lastReadValues.at(0)->isEmpty() && !store.lastReadValues.at(1)->isEmpty());
+        QVERIFY(!zab.lastReadValues.at(0)->isEmpty());
+        QVERIFY(zab.lastReadValues.at(1)->isEmpty());
+        QVERIFY(!store.lastReadValues.at(0)->isEmpty());
+        QVERIFY(!store.lastReadValues.at(1)->isEmpty());
     }
 
     /// Each menu item creates the partition that it describes in both systems, even if another partition is active.
@@ -258,7 +260,8 @@ private slots:
 
         comparison.openInExplore();
         const auto& last = std::get<scenario::DelayStep>(comparison.explored->steps.back().action);
-        QVERIFY(last.isAbsolute && last.time == comparison.state()->now);
+        QVERIFY(last.isAbsolute);
+        QVERIFY(last.time == comparison.state()->now);
 
         const VirtualTime newest = comparison.state()->liveTime;
         QVERIFY(comparison.state()->now < newest);
@@ -431,7 +434,8 @@ private slots:
             const compare::Operation& read = latest->systems[i].counterexample.back();
             const ComparisonStatePtr past = run.buildState(HistoryCursor{read.completedAt, read.key});
             const SystemState& then = past->systems[i];
-            QVERIFY(past->isViewingHistory() && past->now == read.completedAt);
+            QVERIFY(past->isViewingHistory());
+            QVERIFY(past->now == read.completedAt);
             QVERIFY(then.metrics.consistency != compare::ConsistencyLevel::Linearizable);
             QVERIFY(std::ranges::any_of(then.lastReadValues, [&read](const std::optional<QStringList>& values) {
                 return values && values->contains(QString::fromStdString(read.value));
@@ -454,7 +458,8 @@ private slots:
 
         comparison.press("comparePause");
         const compare::LostWrite* example = exampleLostWrite(comparison.state()->systems[Store], *comparison.state());
-        QVERIFY(example && comparison.state()->systems[Store].lostWrites.size() > 5);
+        QVERIFY(example);
+        QVERIFY(comparison.state()->systems[Store].lostWrites.size() > 5);
 
         test::child<QAction>(comparison.page, "compareWhy").trigger();
         QStringList lines;
@@ -473,8 +478,8 @@ private slots:
         QVERIFY(test::eventually([&] { return !comparison.state()->faults.isEmpty(); }));
         QVERIFY(test::eventually([&] { return comparison.state()->faults.isEmpty(); }));
         QCOMPARE(comparisonCaption(*comparison.state()).title, u"No faults for now."_s);
-        QVERIFY(!comparison.state()->faultHistory.empty() &&
-                !comparison.state()->faultHistory.back().endTime.isNever());
+        QVERIFY(!comparison.state()->faultHistory.empty());
+        QVERIFY(!comparison.state()->faultHistory.back().endTime.isNever());
 
         comparison.press("compareHeal");
         EVENTUALLY_VERIFY(comparison.state()->nextCommandTime().isNever());
@@ -491,7 +496,8 @@ private slots:
         const std::size_t concurrent = state->systems[Store].metrics.lostWriteCounts.lostToConcurrentWrite;
         QVERIFY(concurrent > 1);
         const MetricRow line = metricRowsOf(state->systems[Store], *state)[3];
-        QVERIFY(line.value == u"0"_s && !line.isError);
+        QVERIFY(line.value == u"0"_s);
+        QVERIFY(!line.isError);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
 
         const CaptionContent caption = comparisonCaption(*state);
@@ -692,7 +698,8 @@ private slots:
             for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
                 if (zab.scene.sides[side].status != SideStatus::NoQuorum) continue;
                 ++withoutQuorum;
-                QVERIFY(zab.lastReadValues[side] && zab.lastReadValues[side]->isEmpty());
+                QVERIFY(zab.lastReadValues[side]);
+                QVERIFY(zab.lastReadValues[side]->isEmpty());
             }
         }
 
@@ -744,7 +751,8 @@ private slots:
         }
 
         const ComparisonStatePtr state = run.buildState();
-        QVERIFY(state->systems[Zab].lastReadValues[0] && !state->systems[Store].lastReadValues[0]->isEmpty());
+        QVERIFY(state->systems[Zab].lastReadValues[0]);
+        QVERIFY(!state->systems[Store].lastReadValues[0]->isEmpty());
         QCOMPARE(state->systems[Store].scene.nodes.front().roleText, u"Serves with peers"_s);
     }
 
@@ -780,7 +788,8 @@ private slots:
         QMenu* menu = name.menu();
         emit menu->aboutToShow();
         const QList<QAction*> entries = menu->actions();
-        QVERIFY(entries.first()->isChecked() && !entries.at(7)->isEnabled());  // the other pane has the AP store
+        QVERIFY(entries.first()->isChecked());
+        QVERIFY(!entries.at(7)->isEnabled());  // the other pane has the AP store
 
         entries.at(1)->trigger();
         QCOMPARE(name.text(), u"ZAB"_s);  // unchanged until the pane shows the new system
@@ -788,8 +797,9 @@ private slots:
         QCOMPARE(name.text(), u"ZAB with sync"_s);
 
         const ComparisonState& after = *comparison.state();
-        QVERIFY(after.now == before->now && after.activePartition() &&
-                after.activePartition()->startTime == before->activePartition()->startTime);
+        QVERIFY(after.now == before->now);
+        QVERIFY(after.activePartition());
+        QVERIFY(after.activePartition()->startTime == before->activePartition()->startTime);
         QVERIFY(after.systems[Zab].metrics.readLatency.median > before->systems[Zab].metrics.readLatency.median);
         QVERIFY(metricRowsOf(after.systems[Store], after) == metricRowsOf(before->systems[Store], *before));
 
@@ -804,7 +814,8 @@ private slots:
         comparison.openInExplore();
         QVERIFY(comparison.explored);
         QVERIFY(comparison.explored->config.protocol == Protocol::Zab);
-        QVERIFY(comparison.explored->file.empty() && !comparison.explored->name.text.empty());
+        QVERIFY(comparison.explored->file.empty());
+        QVERIFY(!comparison.explored->name.text.empty());
     }
 
     void pausesWhilePageIsHidden() {

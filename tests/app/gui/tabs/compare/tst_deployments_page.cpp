@@ -200,7 +200,8 @@ private slots:
         finishCurrentRun();
         QVERIFY(deployments.comparison.results()[0].outages.empty());
         QCOMPARE(deployments.headline(), u"Canceled after 7 of 12 runs."_s);
-        QVERIFY(progress.isVisible() && progress.value() == 7);
+        QVERIFY(progress.isVisible());
+        QVERIFY(progress.value() == 7);
 
         const QSignalSpy steps(&deployments.comparison, &DeploymentComparison::changed);
         deployments.click("deploymentsCancel");
@@ -219,7 +220,8 @@ private slots:
         deployments.clickCell(EastFails, ColumnB);
         const compare::OutageResult* measured =
             deployments.comparison.results()[1].find(compare::AllOutages[EastFails]);
-        QVERIFY(deployments.explored && deployments.explored->steps == measured->run.steps);
+        QVERIFY(deployments.explored);
+        QVERIFY(deployments.explored->steps == measured->run.steps);
         QVERIFY(deployments.explored->view->time == measured->startTime - VirtualTime::ofMs(100));
         QCOMPARE(deployments.explored->view->tab, "explore");
 
@@ -236,7 +238,8 @@ private slots:
 
         QVERIFY(deployments.cell(LostWrites, ColumnA).toInt() > 0);
         deployments.clickCell(LostWrites, ColumnA);
-        QVERIFY(deployments.explored && deployments.explored->name.text.ends_with("is cut off"));
+        QVERIFY(deployments.explored);
+        QVERIFY(deployments.explored->name.text.ends_with("is cut off"));
     }
 
     void showsWhoCanRead() {

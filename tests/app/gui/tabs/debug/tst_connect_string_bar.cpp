@@ -40,7 +40,8 @@ private slots:
     void disablesCopyBeforeListening() {
         ShownConnectString ensemble;
         QVERIFY(ensemble.connectString().isEmpty());
-        QVERIFY(!ensemble.copyButton.isEnabled() && !ensemble.codeButton.isEnabled());
+        QVERIFY(!ensemble.copyButton.isEnabled());
+        QVERIFY(!ensemble.codeButton.isEnabled());
     }
 
     void copiesConnectStringInNodeOrder() {

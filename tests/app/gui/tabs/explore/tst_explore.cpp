@@ -159,7 +159,8 @@ private slots:
             QCOMPARE(tally.ackCountText, u"%1 of 5 ACKs, 3 required"_s.arg(acks));
             if (counters.isEmpty() || counters.last() != tally.ackCountText) counters << tally.ackCountText;
         }
-        QVERIFY(counters.size() > 3 && std::ranges::is_sorted(counters));
+        QVERIFY(counters.size() > 3);
+        QVERIFY(std::ranges::is_sorted(counters));
         QCOMPARE(counters.last(), u"5 of 5 ACKs, 3 required"_s);
     }
 

@@ -347,7 +347,9 @@ private slots:
         const auto diagram = [&document](int number) {
             return document.resource(QTextDocument::ImageResource, u"diagram:%1"_s.arg(number)).value<QImage>();
         };
-        QVERIFY(!diagram(1).isNull() && !diagram(2).isNull() && diagram(1) != diagram(2));
+        QVERIFY(!diagram(1).isNull());
+        QVERIFY(!diagram(2).isNull());
+        QVERIFY(diagram(1) != diagram(2));
 
         QVERIFY(build(page + "restart 1\n" + page).starts_with("f:6"));
     }

@@ -135,7 +135,8 @@ private slots:
         QVERIFY(chosen.paxosSettings.rules == PaxosRules::withSeparateRoles(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
         const auto read = scenario::parseEnsembleLine(scenarioLine().toStdString());
-        QVERIFY(read.ok() && read->paxosSettings == chosen.paxosSettings);
+        QVERIFY(read.ok());
+        QVERIFY(read->paxosSettings == chosen.paxosSettings);
 
         restoreDefaults();
         QVERIFY(scenarioLine().startsWith(u"ensemble paxos proposers=2 "_s));
@@ -156,9 +157,11 @@ private slots:
         const simulator::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QCOMPARE(m_dialog->options().clientPort, quint16(2181));
         const auto read = scenario::parseEnsembleLine(scenarioLine().toStdString());
-        QVERIFY(read.ok() && read->eventualSettings == chosen.eventualSettings && read->voterCount == 5);
-        QVERIFY(chosen.eventualSettings.antiEntropyInterval == VirtualTime::ofMs(300) &&
-                !chosen.eventualSettings.hintedHandoff);
+        QVERIFY(read.ok());
+        QVERIFY(read->eventualSettings == chosen.eventualSettings);
+        QVERIFY(read->voterCount == 5);
+        QVERIFY(chosen.eventualSettings.antiEntropyInterval == VirtualTime::ofMs(300));
+        QVERIFY(!chosen.eventualSettings.hintedHandoff);
         QVERIFY((chosen.eventualSettings.rules == StoreRules{2, 3, true}));
 
         type("newWrites", u"6"_s);

@@ -22,7 +22,8 @@ private slots:
         QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both), QFont()), both);
         QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both) - 1, QFont()), first);
         const QString cut = fitSentences(both, metrics.horizontalAdvance(first) - 1, QFont());
-        QVERIFY(cut.startsWith(u"It leads"_s) && cut.endsWith(u'…'));
+        QVERIFY(cut.startsWith(u"It leads"_s));
+        QVERIFY(cut.endsWith(u'…'));
         QCOMPARE(fitSentences(u"它领导。其他节点跟随。"_s, metrics.horizontalAdvance(u"它领导。其他节点"_s), QFont()),
                  u"它领导。"_s);
     }

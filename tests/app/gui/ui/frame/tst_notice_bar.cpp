@@ -26,17 +26,20 @@ private slots:
         const QSize hint = bar.sizeHint();
         const QSize minHint = bar.minimumSizeHint();
         auto& close = test::child<QToolButton>(bar, "noticeClose");
-        QVERIFY(!close.isVisible() && bar.noticeRect().isEmpty());
+        QVERIFY(!close.isVisible());
+        QVERIFY(bar.noticeRect().isEmpty());
 
         bar.setNotice(u"Port 2181 is in use."_s);
         const int narrow = bar.noticeRect().width();
-        QVERIFY(narrow > 100 && narrow < 300);
+        QVERIFY(narrow > 100);
+        QVERIFY(narrow < 300);
 
         bar.setNotice(u"This is a very long notice. "_s.repeated(20));
         QCOMPARE(bar.noticeRect(), QRect(0, 2, 500, 36));
         QCOMPARE(bar.sizeHint(), hint);
         QCOMPARE(bar.minimumSizeHint(), minHint);
-        QVERIFY(close.isVisible() && bar.noticeRect().contains(close.geometry()));
+        QVERIFY(close.isVisible());
+        QVERIFY(bar.noticeRect().contains(close.geometry()));
 
         const QSignalSpy closed(&bar, &NoticeBar::closeRequested);
         test::click(close);

@@ -26,8 +26,10 @@ private slots:
 
         const QStringList blocks = chunks.split(u'\n');
         QVERIFY(blocks.size() < 110);
-        for (const QString& block : blocks)
-            QVERIFY(block.size() <= 1001 && block.isValidUtf16());
+        for (const QString& block : blocks) {
+            QVERIFY(block.size() <= 1001);
+            QVERIFY(block.isValidUtf16());
+        }
         QVERIFY(chunks.remove(ChunkBreak.toString()).replace(QChar::LineSeparator, u'\n') == text);
     }
 };

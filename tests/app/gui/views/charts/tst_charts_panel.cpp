@@ -299,7 +299,8 @@ private slots:
         chart.addCurve({}, level);
         chart.cursor = Time(10s);
         chart.addCurve({}, level);
-        QVERIFY(chart.curves[0].currentValue == 9 && chart.curves[1].currentValue == 7);
+        QVERIFY(chart.curves[0].currentValue == 9);
+        QVERIFY(chart.curves[1].currentValue == 7);
     }
 
     void fewSamplesAreDots() {
@@ -319,7 +320,8 @@ private slots:
         QVERIFY(legendOf(latencyChart(3, 5)).contains(u"Median"_s));  // The last write was a minute ago.
 
         const QStringList states = legendOf(ShownCharts().wholeRun(ChartKind::Availability));
-        QVERIFY(states.contains(u"not running"_s) && !states.contains(u"frozen"_s));
+        QVERIFY(states.contains(u"not running"_s));
+        QVERIFY(!states.contains(u"frozen"_s));
     }
 
     /// Checked for a range of chart widths.

@@ -71,13 +71,15 @@ private slots:
         console.enter(u"say \"Who leads now?\""_s);
         QCOMPARE(narrations.size(), 1);
         QCOMPARE(narrations.first().first().toString(), u"Who leads now?"_s);
-        QVERIFY(console.submitted.isEmpty() && console.line.text().isEmpty());
+        QVERIFY(console.submitted.isEmpty());
+        QVERIFY(console.line.text().isEmpty());
     }
 
     void handlesHelpAndStatusLocally() {
         ShownConsole console;
         console.enter(u"help"_s);
-        QVERIFY(console.response.isVisible() && console.line.text().isEmpty());
+        QVERIFY(console.response.isVisible());
+        QVERIFY(console.line.text().isEmpty());
         QVERIFY2(console.response.text().contains(u"kill, stop, restart"_s), qPrintable(console.response.text()));
         console.enter(u"status"_s);
         QCOMPARE(console.response.text(), u"1 down\n2 down\n3 down"_s);

@@ -112,7 +112,9 @@ private slots:
     void offersPaxosNodesByRoleAndName() {
         ShownPalette faults({.protocol = Protocol::Paxos});
         const QComboBox& to = faults.box("faultTo");
-        QVERIFY(to.findText(u"leader"_s) < 0 && to.findText(u"acceptors"_s) >= 0 && to.findText(u"A2"_s) >= 0);
+        QVERIFY(to.findText(u"leader"_s) < 0);
+        QVERIFY(to.findText(u"acceptors"_s) >= 0);
+        QVERIFY(to.findText(u"A2"_s) >= 0);
         QCOMPARE(faults.text.text(), u"cut P1<->all"_s);
 
         faults.apply.setFocus();  // A field that has the focus ignores the selection.

@@ -162,11 +162,13 @@ private slots:
         const QSignalSpy disarmed(&list.panel, &ActiveFaultList::disarmRequested);
         list.panel.setArmedTriggerText(u"The leader will crash on its next ACK."_s);
         auto& row = test::child(list.panel, "trap");
-        QVERIFY(row.isVisible() && !list.none.isVisible());
+        QVERIFY(row.isVisible());
+        QVERIFY(!list.none.isVisible());
         test::click(test::child<QPushButton>(row));
         QCOMPARE(disarmed.size(), 1);
         list.panel.setArmedTriggerText({});
-        QVERIFY(!row.isVisible() && list.none.isVisible());
+        QVERIFY(!row.isVisible());
+        QVERIFY(list.none.isVisible());
     }
 
     void manualDeliveryIsOneRow() {
@@ -182,7 +184,8 @@ private slots:
     void showsHintWhenNoFaultIsActive() {
         ShownFaultList list;
         QVERIFY(list.none.isVisible());
-        QVERIFY(!list.healAll.isVisible() && !list.restartAll.isVisible());
+        QVERIFY(!list.healAll.isVisible());
+        QVERIFY(!list.restartAll.isVisible());
     }
 
     void eachRowSubmitsItsRecoveryCommand() {

@@ -83,7 +83,8 @@ private slots:
         const quint64 sent = inbox.index.inFlightMessages().begin()->first;
         inbox.viewState.selectRecord(sent);
         const InboxItem* item = inbox.model().rowAt(inbox.list.currentIndex());
-        QVERIFY(item && item->sentSeq == sent);
+        QVERIFY(item);
+        QVERIFY(item->sentSeq == sent);
         QVERIFY(!inbox.viewState.selectedNode());
     }
 

@@ -100,7 +100,8 @@ private slots:
             return ensemble.index.node(NodeId{node}).lastLoggedZxid;
         };
 
-        QVERIFY(lastZxid(3) > lastZxid(1) && lastZxid(3) > lastZxid(2));
+        QVERIFY(lastZxid(3) > lastZxid(1));
+        QVERIFY(lastZxid(3) > lastZxid(2));
         QVERIFY(!ensemble.hasHolds());
 
         ensemble.playFor(20s);
@@ -162,7 +163,8 @@ private slots:
         QVERIFY(!ensemble.live.armedTriggerText().isEmpty());
 
         emit ensemble.live.disarmTriggerRequested();
-        QVERIFY(ensemble.live.armedTriggerText().isEmpty() && !ensemble.trigger.isArmed());
+        QVERIFY(ensemble.live.armedTriggerText().isEmpty());
+        QVERIFY(!ensemble.trigger.isArmed());
         QVERIFY(!ensemble.goal);
 
         ensemble.execute("client ada at all");

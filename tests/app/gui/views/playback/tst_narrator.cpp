@@ -343,7 +343,8 @@ private slots:
         NarratedRun story;
         emit story.live.noticePosted(u"Saved: some file"_s);
         QCOMPARE(story.narrator->notice(), u"Saved: some file."_s);
-        QVERIFY(story.captionText().contains(u"restarted"_s) && !story.captionText().contains(u"Saved"_s));
+        QVERIFY(story.captionText().contains(u"restarted"_s));
+        QVERIFY(!story.captionText().contains(u"Saved"_s));
         story.freezeNode2(30s);
         story.narrator->refreshNow();
         QVERIFY(story.captionText().contains(u"frozen"_s));

@@ -63,8 +63,10 @@ private slots:
         const QRect place = controls.pause.geometry();
         controls.live.setCapabilities({});
         controls.live.setSpeed({1.0, {}, 120});
-        QVERIFY(!controls.speed.isVisible() && test::child<QPushButton>(controls.row, "replayActions").isVisible());
-        QVERIFY(!controls.pause.isEnabled() && !controls.step.isEnabled());
+        QVERIFY(!controls.speed.isVisible());
+        QVERIFY(test::child<QPushButton>(controls.row, "replayActions").isVisible());
+        QVERIFY(!controls.pause.isEnabled());
+        QVERIFY(!controls.step.isEnabled());
         QCOMPARE(controls.pause.geometry(), place);
 
         controls.playback.setPaused(true);
@@ -72,7 +74,8 @@ private slots:
         controls.playback.step();
         controls.playback.runUntil(StopCondition{UntilRoleChange{}});
         QVERIFY(!controls.playback.speedSetting().paused);
-        QVERIFY(controls.speeds.isEmpty() && controls.goals.isEmpty());
+        QVERIFY(controls.speeds.isEmpty());
+        QVERIFY(controls.goals.isEmpty());
     }
 
     void pauseAndResumeHaveSameWidth() {
@@ -155,7 +158,8 @@ private slots:
             controls.selectSpeed(text);
             QStringList checked;
             for (const QAction* action : controls.playback.speedMenu()->actions().first(4)) {
-                QVERIFY(action->actionGroup() && action->actionGroup()->isExclusive());
+                QVERIFY(action->actionGroup());
+                QVERIFY(action->actionGroup()->isExclusive());
                 if (action->isChecked()) checked << action->text();
             }
             QCOMPARE(checked, QStringList{text});
@@ -168,15 +172,18 @@ private slots:
         ShownControls controls;
         for (const QString& other : {u"Slow &motion while messages are in flight"_s, u"&Real time"_s}) {
             controls.selectSpeed(u"Manual delivery: &hold every message"_s);
-            QVERIFY(controls.playback.speedSetting().manualDelivery && controls.playback.speedSetting().paused);
+            QVERIFY(controls.playback.speedSetting().manualDelivery);
+            QVERIFY(controls.playback.speedSetting().paused);
             QCOMPARE(controls.speed.text(), u"manual"_s);
             QCOMPARE(controls.pause.text(), u"Resume"_s);
             controls.selectSpeed(other);
-            QVERIFY(!controls.playback.speedSetting().manualDelivery && !controls.playback.speedSetting().paused);
+            QVERIFY(!controls.playback.speedSetting().manualDelivery);
+            QVERIFY(!controls.playback.speedSetting().paused);
         }
         controls.playback.setManualDelivery(true);
         test::click(controls.pause);
-        QVERIFY(!controls.playback.speedSetting().manualDelivery && !controls.playback.speedSetting().paused);
+        QVERIFY(!controls.playback.speedSetting().manualDelivery);
+        QVERIFY(!controls.playback.speedSetting().paused);
         QCOMPARE(controls.speed.text(), u"real time"_s);
     }
 
@@ -208,10 +215,12 @@ private slots:
         test::RunWithPlayback ensemble;
         ensemble.playback.setPaused(true);
         emit ensemble.live.nextCaptionRequested();
-        QVERIFY(!ensemble.playback.speedSetting().paused && ensemble.playback.speedSetting().pausesAtCaptions);
+        QVERIFY(!ensemble.playback.speedSetting().paused);
+        QVERIFY(ensemble.playback.speedSetting().pausesAtCaptions);
 
         ensemble.execute("kill 1");
-        QVERIFY(ensemble.playback.speedSetting().paused && !ensemble.playback.speedSetting().pausesAtCaptions);
+        QVERIFY(ensemble.playback.speedSetting().paused);
+        QVERIFY(!ensemble.playback.speedSetting().pausesAtCaptions);
 
         ensemble.playback.setPaused(false);
         ensemble.execute("freeze 2");
@@ -236,7 +245,8 @@ private slots:
 
         controls.viewState.setCursor(past);
         controls.playback.setPaused(false);
-        QVERIFY(!controls.playback.speedSetting().paused && controls.index.isLive());
+        QVERIFY(!controls.playback.speedSetting().paused);
+        QVERIFY(controls.index.isLive());
 
         controls.playback.setPaused(true);
         controls.viewState.setCursor(past);
@@ -245,7 +255,8 @@ private slots:
 
         controls.viewState.setCursor(past);
         test::click(controls.step);
-        QVERIFY(controls.playback.speedSetting().paused && controls.index.isLive());
+        QVERIFY(controls.playback.speedSetting().paused);
+        QVERIFY(controls.index.isLive());
 
         QSignalSpy steps(&controls.playback, &PlaybackController::stepEventRequested);
         controls.viewState.setCursor(past);
@@ -290,7 +301,8 @@ private slots:
         past.play();
         for (int i = 0; i < 1000 && past.isPlaying(); ++i)
             past.advance(20'000);
-        QVERIFY(!past.isPlaying() && !ensemble.index.isLive());
+        QVERIFY(!past.isPlaying());
+        QVERIFY(!ensemble.index.isLive());
         const Caption* caption = ensemble.index.captions().captionAt(ensemble.index.shownState().seq());
         QVERIFY(caption);
         QCOMPARE(ensemble.index.shownState().seq(), ensemble.index.captions().cursorFor(*caption).recordSeq);
@@ -308,7 +320,8 @@ private slots:
         test::click(controls.pause);
         QCOMPARE(controls.pause.text(), u"Pause"_s);
         EVENTUALLY_VERIFY(controls.index.now() > Time(1020ms));
-        QVERIFY(!controls.index.isLive() && controls.playback.speedSetting().paused);
+        QVERIFY(!controls.index.isLive());
+        QVERIFY(controls.playback.speedSetting().paused);
 
         test::click(controls.pause);
         QCOMPARE(controls.pause.text(), u"Resume"_s);

@@ -188,7 +188,8 @@ private slots:
         cluster.execute("kill leader");
 
         QVERIFY(cluster.countLegible(cluster.watch(30s), MessagePurpose::Vote) >= 2);
-        QVERIFY(cluster.index.isLive() && cluster.index.leader());
+        QVERIFY(cluster.index.isLive());
+        QVERIFY(cluster.index.leader());
     }
 
     void nodeWithoutLeaderDoesNotKeepViewInPast_data() { addProtocols(); }
@@ -210,7 +211,8 @@ private slots:
         QCOMPARE(cluster.viewState.cursor(), paused);
 
         cluster.playback.stepAction()->trigger();
-        QVERIFY(cluster.viewState.replay() && cluster.viewState.cursor()->recordSeq > paused.recordSeq);
+        QVERIFY(cluster.viewState.replay());
+        QVERIFY(cluster.viewState.cursor()->recordSeq > paused.recordSeq);
         cluster.playback.replayActionsAction()->trigger();
         QVERIFY(cluster.index.isLive());
     }

@@ -262,7 +262,10 @@ private slots:
         QVERIFY(ensemble.run.clients.requests.clients().at("ben").isClosing);
 
         const auto last = ensemble.run.clients.requests.history().lastRequest("ben", ensemble.index.shownState().seq());
-        QVERIFY(last && !last->cancelReason && last->isOutcomeKnown && last->error == tree::ErrorCode::Ok);
+        QVERIFY(last);
+        QVERIFY(!last->cancelReason);
+        QVERIFY(last->isOutcomeKnown);
+        QVERIFY(last->error == tree::ErrorCode::Ok);
     }
 
     /// After the session of the GUI's client is closed, the GUI writes through a new client.
@@ -276,7 +279,9 @@ private slots:
         ensemble.pass(1s);
         QCOMPARE(helloOf(ensemble), "b");
         QCOMPARE(ensemble.submitted.last(), u"client you-2: set /hello \"b\""_s);
-        QVERIFY(isGuiClient("you-2") && !isGuiClient("you-cleaner") && !isGuiClient("yours"));
+        QVERIFY(isGuiClient("you-2"));
+        QVERIFY(!isGuiClient("you-cleaner"));
+        QVERIFY(!isGuiClient("yours"));
     }
 
     /// A client that lost its session while its node was frozen opens a new one on another node, and appears only
@@ -297,7 +302,8 @@ private slots:
         const auto clients = clientsAt(ensemble.index.liveState(), ensemble.run.clients.requests);
         QCOMPARE(clients.size(), std::size_t{1});
         QCOMPARE(clients.front().name, std::string("ada"));
-        QVERIFY(clients.front().node == NodeId{2} && clients.front().lastRequest->getResult);
+        QVERIFY(clients.front().node == NodeId{2});
+        QVERIFY(clients.front().lastRequest->getResult);
     }
 
     /// An isolated node keeps serving reads until it detects the partition.

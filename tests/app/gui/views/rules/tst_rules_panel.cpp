@@ -249,9 +249,11 @@ private slots:
         QVERIFY(box.isEnabled());
 
         ensemble.live.setCapabilities({.runsInBackground = true});
-        QVERIFY(!box.isEnabled() && box.toolTip().contains(u"simulator"));
+        QVERIFY(!box.isEnabled());
+        QVERIFY(box.toolTip().contains(u"simulator"));
         ensemble.live.setCapabilities({.isReadOnly = true});
-        QVERIFY(!box.isEnabled() && box.toolTip().contains(u"recording"));
+        QVERIFY(!box.isEnabled());
+        QVERIFY(box.toolTip().contains(u"recording"));
     }
 
     void leaderCommitsAloneWithoutItsRule() {

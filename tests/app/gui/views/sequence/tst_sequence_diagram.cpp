@@ -107,8 +107,8 @@ private slots:
         const auto isNewVote = [](const SequenceRow& row) { return row.kind == SequenceRow::Kind::Message; };
         QVERIFY(std::none_of(sequence.rows().begin() + static_cast<std::ptrdiff_t>(settled), sequence.rows().end(),
                              isNewVote));
-        QVERIFY(sequence.rows().back().foldedPings > before.foldedPings &&
-                sequence.rows().back().foldedVotes > before.foldedVotes);
+        QVERIFY(sequence.rows().back().foldedPings > before.foldedPings);
+        QVERIFY(sequence.rows().back().foldedVotes > before.foldedVotes);
 
         sequence.viewState.setPingsShown(true);
         EVENTUALLY_VERIFY(sequence.rows().size() > settled + 100);

@@ -32,15 +32,19 @@ private slots:
         const std::vector<LockHolderBar> whileIsolated = bars("/");
         QCOMPARE(whileIsolated.size(), std::size_t{3});
         QCOMPARE(whileIsolated[1].label, u"zoe may be unaware of loss"_s);
-        QVERIFY(!whileIsolated[0].isStale && whileIsolated[1].isStale && !whileIsolated[2].isStale);
-        QVERIFY(whileIsolated[1].lane == whileIsolated[0].lane && whileIsolated[2].lane != whileIsolated[1].lane);
+        QVERIFY(!whileIsolated[0].isStale);
+        QVERIFY(whileIsolated[1].isStale);
+        QVERIFY(!whileIsolated[2].isStale);
+        QVERIFY(whileIsolated[1].lane == whileIsolated[0].lane);
+        QVERIFY(whileIsolated[2].lane != whileIsolated[1].lane);
         QCOMPARE(whileIsolated[1].right, whileIsolated[2].right);
 
         ensemble.execute("heal all");
         ensemble.pass(30s);
         const std::vector<LockHolderBar> afterHeal = bars("/");
         QCOMPARE(afterHeal.size(), std::size_t{3});
-        QVERIFY(afterHeal[1].isStale && afterHeal[1].right < afterHeal[2].right);
+        QVERIFY(afterHeal[1].isStale);
+        QVERIFY(afterHeal[1].right < afterHeal[2].right);
         QVERIFY(bars("/other").empty());
     }
 
@@ -63,7 +67,8 @@ private slots:
         TimeBandIndex band(ensemble.index.records(), ensemble.index.intervals(), ensemble.index.membership());
         band.readNewRecords();
         const std::vector<LockHolderBar> bars = lockHolderBarsOf("/lock", band, ensemble.index, ensemble.run.clients);
-        QVERIFY(bars.size() >= 2 && bars.front().holderName != bars.back().holderName);
+        QVERIFY(bars.size() >= 2);
+        QVERIFY(bars.front().holderName != bars.back().holderName);
         QCOMPARE(std::ranges::count(bars, true, &LockHolderBar::isStale), isUnaware ? 1 : 0);
         QCOMPARE(bars[1].isStale && bars[1].right == band.totalWidth(), isUnaware);
     }

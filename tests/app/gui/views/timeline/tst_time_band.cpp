@@ -154,7 +154,8 @@ private slots:
         const auto& spans = timeline.band.bandIndex().leaderSpans();
         QCOMPARE(spans.size(), std::size_t{3});
         QVERIFY(spans[1].lane != spans[2].lane);
-        QVERIFY(spans[1].endTime.isNever() && spans[2].endTime.isNever());
+        QVERIFY(spans[1].endTime.isNever());
+        QVERIFY(spans[2].endTime.isNever());
         QVERIFY(timeline.stops()[spans[1].startEventIndex].startTime ==
                 timeline.stops()[spans[2].startEventIndex].startTime);
         QVERIFY(timeline.stops()[spans[2].startEventIndex].x - timeline.stops()[spans[1].startEventIndex].x > 20);
@@ -171,11 +172,13 @@ private slots:
 
         timeline.execute("cut leader<->all");
         timeline.pass(30s);
-        QVERIFY(spans.back().leader != first && spans.back().otherLeaders == NodeSet::of(first));
+        QVERIFY(spans.back().leader != first);
+        QVERIFY(spans.back().otherLeaders == NodeSet::of(first));
 
         timeline.execute("heal all");
         timeline.pass(10s);
-        QVERIFY(spans.back().leader && spans.back().otherLeaders.empty());
+        QVERIFY(spans.back().leader);
+        QVERIFY(spans.back().otherLeaders.empty());
     }
 
     void showsLeadersAndCommits() {
@@ -199,7 +202,9 @@ private slots:
         QVERIFY(spans[spans.size() - 3].leader == first);
 
         const auto fault = std::ranges::find(timeline.stops(), Kind::Fault, &TimeBandEvent::kind);
-        QVERIFY(fault != timeline.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
+        QVERIFY(fault != timeline.stops().end());
+        QVERIFY(fault->fault == FaultKind::Dead);
+        QVERIFY(fault->nodes.contains(first));
     }
 
     /// A partition is one mark, regardless of how many links it cuts.
@@ -228,7 +233,8 @@ private slots:
         QCOMPARE(timeline.count(Kind::Fault), 2);
         const TimeBandEvent& cut = timeline.stops().back();
         const TimeBandEvent& crash = timeline.stops()[timeline.stops().size() - 2];
-        QVERIFY(crash.fault == FaultKind::Dead && cut.fault == FaultKind::Cut);
+        QVERIFY(crash.fault == FaultKind::Dead);
+        QVERIFY(cut.fault == FaultKind::Cut);
         QCOMPARE(crash.nodes.size(), 1);
         QVERIFY(cut.x - crash.x > 60);
     }
@@ -305,7 +311,8 @@ private slots:
         const double place = timeline.band.pixelOf(crash);
         timeline.executeEach(std::vector<std::string>(100, "client x: create -s /item"), 300ms);
         QCOMPARE(timeline.band.pixelOf(crash), place);
-        QVERIFY(place > 0 && timeline.band.pixelOf(timeline.simulator.now()) < timeline.band.width());
+        QVERIFY(place > 0);
+        QVERIFY(timeline.band.pixelOf(timeline.simulator.now()) < timeline.band.width());
 
         timeline.viewState.setCursor(Cursor{crash, 0});
         QTest::keyClick(&timeline.band, Qt::Key_Plus);
@@ -339,7 +346,8 @@ private slots:
         double before = -1;
         for (std::int64_t us = 0; us <= end.us; us += 100'000) {
             const double place = band.positionOf(VirtualTime{us}, end);
-            QVERIFY(place >= before && place <= band.totalWidth());
+            QVERIFY(place >= before);
+            QVERIFY(place <= band.totalWidth());
             before = place;
             const VirtualTime back = band.timeAt(place, end);
             QVERIFY2(std::abs(back.us - us) <= 50, qPrintable(QString::number(back.us - us)));

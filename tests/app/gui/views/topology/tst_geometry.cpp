@@ -68,14 +68,20 @@ private slots:
             const TopologyLayout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
             return layout.nodeCenters.at(test::nodeId(node));
         };
-        QVERIFY(at(3, 1).x() < at(3, 2).x() && at(3, 2).x() < at(3, 3).x());
-        QVERIFY(at(3, 2).y() < at(3, 1).y() && at(3, 1).y() == at(3, 3).y());
-        QVERIFY(at(4, 1).x() < at(4, 2).x() && at(4, 2).x() < at(4, 3).x());
-        QVERIFY(at(4, 2).y() < at(4, 1).y() && at(4, 1).y() == at(4, 3).y() && at(4, 3).y() < at(4, 4).y());
+        QVERIFY(at(3, 1).x() < at(3, 2).x());
+        QVERIFY(at(3, 2).x() < at(3, 3).x());
+        QVERIFY(at(3, 2).y() < at(3, 1).y());
+        QVERIFY(at(3, 1).y() == at(3, 3).y());
+        QVERIFY(at(4, 1).x() < at(4, 2).x());
+        QVERIFY(at(4, 2).x() < at(4, 3).x());
+        QVERIFY(at(4, 2).y() < at(4, 1).y());
+        QVERIFY(at(4, 1).y() == at(4, 3).y());
+        QVERIFY(at(4, 3).y() < at(4, 4).y());
 
         for (int node = 2; node <= 5; ++node)
             QVERIFY(at(5, 1).y() < at(5, node).y());
-        QVERIFY(at(5, 2).x() > at(5, 1).x() && at(5, 5).x() < at(5, 1).x());
+        QVERIFY(at(5, 2).x() > at(5, 1).x());
+        QVERIFY(at(5, 5).x() < at(5, 1).x());
         QVERIFY(at(5, 3).x() > at(5, 4).x());
     }
 

@@ -96,7 +96,9 @@ private slots:
             const QRectF card(node.left() - distance - 130, node.top(), 130, ClientCardHeight);
             for (const qreal progress : {0.0, 0.5, 1.0}) {
                 const QRectF pill = clientMessageBox(message, progress, NodeId{2}, {{NodeId{2}, card}}, layout);
-                QVERIFY(!pill.isNull() && !pill.intersects(card) && !pill.intersects(node));
+                QVERIFY(!pill.isNull());
+                QVERIFY(!pill.intersects(card));
+                QVERIFY(!pill.intersects(node));
             }
         }
     }

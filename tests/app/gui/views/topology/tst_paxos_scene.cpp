@@ -131,7 +131,8 @@ private slots:
         QVERIFY(ensemble.layer.omittedMessageCount() <= (acceptors > 5 ? 2 : 0));
 
         for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
-            QVERIFY(card.box.top() > layout.headlineArea.bottom() && card.box.bottom() < layout.tallyArea.top());
+            QVERIFY(card.box.top() > layout.headlineArea.bottom());
+            QVERIFY(card.box.bottom() < layout.tallyArea.top());
             for (const QRectF& box : taken)
                 QVERIFY2(!card.box.intersects(box), qPrintable(card.text));
         }
@@ -326,7 +327,8 @@ private slots:
             --command;
         ensemble.index.seekToRecord(command);
         const Caption* before = ensemble.index.captions().captionAt(command);
-        QVERIFY(before && !paxosMessageSeqsOf(*before, ensemble.index.records(), command).empty());
+        QVERIFY(before);
+        QVERIFY(!paxosMessageSeqsOf(*before, ensemble.index.records(), command).empty());
 
         const TopologyLayout layout = ensemble.layoutIn();
         ensemble.placeCards(layout);

@@ -95,7 +95,8 @@ private slots:
 
             // The leader has received the ACK of NEWLEADER, which is no ACK of the proposal.
             const TallyVoter joiner = scene.proposals.at(0).voters.at(0);
-            QVERIFY(joiner.isLogged && !joiner.isAcknowledged);
+            QVERIFY(joiner.isLogged);
+            QVERIFY(!joiner.isAcknowledged);
         }
     }
 
@@ -335,13 +336,15 @@ private slots:
         ensemble.execute("client ben at 2");
         QVERIFY(!cardAfter("client ben: create /config v1", 500ms).symbol.isWatching);
         const ClientCard watching = cardAfter("client ada: get -w /config", 20s);
-        QVERIFY(watching.symbol.isWatching && !watching.message);
+        QVERIFY(watching.symbol.isWatching);
+        QVERIFY(!watching.message);
         QCOMPARE(watching.responseText, u"watching /config"_s);
         QVERIFY2(watching.requestText.endsWith(u"→ \"v1\""_s), qPrintable(watching.requestText));
 
         const VirtualTime before = ensemble.index.now();
         const ClientCard notified = cardAfter("client ben: set /config v2", 200ms);
-        QVERIFY(!notified.symbol.isWatching && notified.message);
+        QVERIFY(!notified.symbol.isWatching);
+        QVERIFY(notified.message);
         QCOMPARE(notified.responseText, u"NodeDataChanged /config"_s);
 
         ensemble.index.seekToTime(before - Time(1ms));
@@ -484,7 +487,8 @@ private slots:
         const std::vector<NodeItem> nodes = nodesAfter("cut 1<->3");
         QCOMPARE(nodes[0].note, u"Reaches node 2, but needs a direct link to the leader."_s);
         QVERIFY(!nodes[0].noteBox.isNull());
-        QVERIFY(nodes[1].note.isEmpty() && nodes[2].note.isEmpty());
+        QVERIFY(nodes[1].note.isEmpty());
+        QVERIFY(nodes[2].note.isEmpty());
         QVERIFY(nodesAfter("heal all")[0].note.isEmpty());
     }
 

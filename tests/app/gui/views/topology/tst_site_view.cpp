@@ -146,7 +146,9 @@ private slots:
 
         const TopologyScene& scene = topology.canvas.scene();
         QVERIFY(topology.canvas.nodeLayout().nodeCenters == centers);
-        QVERIFY(scene.roundTrips[0].isCut && !scene.roundTrips[1].isCut && scene.roundTrips[2].isCut);
+        QVERIFY(scene.roundTrips[0].isCut);
+        QVERIFY(!scene.roundTrips[1].isCut);
+        QVERIFY(scene.roundTrips[2].isCut);
         QVERIFY(std::ranges::none_of(scene.links, &LinkItem::isCut));
         QVERIFY(scene.sites[1].status == model::SideStatus::CannotCommit);
 

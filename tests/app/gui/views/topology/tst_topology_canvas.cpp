@@ -222,7 +222,8 @@ private slots:
         QVERIFY2(menu->activeAction() == menu->actions().at(1), "keyboard navigation must skip the title");
         QVERIFY(!find(menu, u"restart 1"_s));
         QAction* kill = find(menu, u"kill 1"_s);
-        QVERIFY(kill && kill->isEnabled());
+        QVERIFY(kill);
+        QVERIFY(kill->isEnabled());
         kill->trigger();
         QCOMPARE(topology.submitted, QStringList{u"kill 1"_s});
         menu->close();
@@ -614,7 +615,8 @@ private slots:
         topology.hover(middle);
         topology.canvas.grab();
         QVERIFY(topology.button("cutLink").isVisible());
-        QVERIFY(topology.canvas.hitTest(middle).message && !topology.canvas.childAt(middle.toPoint()));
+        QVERIFY(topology.canvas.hitTest(middle).message);
+        QVERIFY(!topology.canvas.childAt(middle.toPoint()));
     }
 
     void selectedNodeOffersItsFaults() {
@@ -688,7 +690,8 @@ private slots:
                 QVERIFY(!canvas.hitTest(point).card);
 
             const QRectF tip = canvas.freeBoxNear(canvas.nodeBounds(node), {110, 30});
-            QVERIFY(!tip.intersects(inner) && !overlapsAny(tip, occupiedBoxes(canvas.scene(), canvas.nodeLayout())));
+            QVERIFY(!tip.intersects(inner));
+            QVERIFY(!overlapsAny(tip, occupiedBoxes(canvas.scene(), canvas.nodeLayout())));
         }
     }
 
@@ -750,10 +753,12 @@ private slots:
         const auto isPainted = [&topology](const QString& text) {
             return std::ranges::count(test::TextRecorder(topology.canvas).texts, text, &test::PaintedText::text) == 1;
         };
-        QVERIFY(isPainted(u"restarted"_s) && isPainted(u"original"_s));
+        QVERIFY(isPainted(u"restarted"_s));
+        QVERIFY(isPainted(u"original"_s));
 
         topology.index.seekToTime(Time(1ms));
-        QVERIFY(!isPainted(u"restarted"_s) && isPainted(u"original"_s));
+        QVERIFY(!isPainted(u"restarted"_s));
+        QVERIFY(isPainted(u"original"_s));
     }
 
     void everyNodeNamesItsProcess_data() {

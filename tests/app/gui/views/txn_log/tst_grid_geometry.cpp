@@ -34,7 +34,8 @@ private slots:
         QFETCH(int, scroll);
         const GridGeometry geometry = grid(scroll);
         const auto [first, last] = geometry.visibleColumns();
-        QVERIFY(first < last && last <= geometry.columnCount);
+        QVERIFY(first < last);
+        QVERIFY(last <= geometry.columnCount);
 
         int found = 0;
         for (std::size_t column = first; column < last; ++column) {

@@ -111,7 +111,8 @@ private slots:
         const auto cellOf = [&index](std::size_t row) {
             return RaftLogContent(index).frame(1, 2, true).rows[row].cells[0];
         };
-        QVERIFY(cellOf(0).state == CellState::Truncated && cellOf(1).state != CellState::Truncated);
+        QVERIFY(cellOf(0).state == CellState::Truncated);
+        QVERIFY(cellOf(1).state != CellState::Truncated);
 
         // The entry stays visible after its last copy is gone.
         QVERIFY(runner.simulator().execute(command::parse("restart 1").value(), trace::CommandSource::User));

@@ -191,7 +191,8 @@ private slots:
 
         QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Escape);
         EVENTUALLY_VERIFY(m_tree->currentIndex().isValid());
-        QVERIFY(m_tree->isVisible() && m_tree->currentIndex() == rowOf("/app/child"));
+        QVERIFY(m_tree->isVisible());
+        QVERIFY(m_tree->currentIndex() == rowOf("/app/child"));
 
         selectZnode("/app");
         search(u"two"_s);
@@ -343,7 +344,8 @@ private slots:
         emit unsaved->linkActivated(u"/app/child"_s);
         EVENTUALLY_COMPARE(editor().path(), "/app/child");
         QCOMPARE(dataField()->toPlainText(), u"my two"_s);
-        QVERIFY(dataField()->isVisible() && !unsaved->isVisible());
+        QVERIFY(dataField()->isVisible());
+        QVERIFY(!unsaved->isVisible());
     }
 
     void disallowingChangesCancelsDelete() {

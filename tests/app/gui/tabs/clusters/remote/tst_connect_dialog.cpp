@@ -21,13 +21,16 @@ private slots:
     void rejectsInvalidAddress() {
         ConnectDialog dialog;
         auto& connect = test::child<QPushButton>(dialog, "attachConnect");
-        QVERIFY(!connect.isEnabled() && problem(dialog).isEmpty());
+        QVERIFY(!connect.isEnabled());
+        QVERIFY(problem(dialog).isEmpty());
 
         dialog.setConnection({u"a:1; b:2"_s});
-        QVERIFY(!connect.isEnabled() && problem(dialog).contains(u"comma"_s));
+        QVERIFY(!connect.isEnabled());
+        QVERIFY(problem(dialog).contains(u"comma"_s));
 
         dialog.setConnection({u"a:1,b:2"_s});
-        QVERIFY(connect.isEnabled() && problem(dialog).isEmpty());
+        QVERIFY(connect.isEnabled());
+        QVERIFY(problem(dialog).isEmpty());
     }
 
     /// The dialog stays open and keeps the input. Nothing is saved.
@@ -36,7 +39,8 @@ private slots:
         dialog.open();
         dialog.setConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red, {true, u"none.pem"_s, {}, {}}});
         dialog.accept();
-        QVERIFY(dialog.isVisible() && problem(dialog).startsWith(u"none.pem"_s));
+        QVERIFY(dialog.isVisible());
+        QVERIFY(problem(dialog).startsWith(u"none.pem"_s));
         QVERIFY(savedConnections().isEmpty());
     }
 

@@ -109,8 +109,10 @@ private slots:
         const WaterfallGeometry geometry = layoutWaterfall({row(0, 0), row(0, 500), row(1000, 1000)}, plot, 80);
 
         QCOMPARE(geometry.bars[1].width(), 250.0);
-        for (const QRectF& bar : geometry.bars)
-            QVERIFY(bar.width() >= 2 && plot.contains(bar));
+        for (const QRectF& bar : geometry.bars) {
+            QVERIFY(bar.width() >= 2);
+            QVERIFY(plot.contains(bar));
+        }
         QCOMPARE(geometry.ticks.at(1).time.ms(), 200);
     }
 
@@ -121,7 +123,8 @@ private slots:
         QCOMPARE(page.reports.first().paragraphs.first(), u"the <counter> is 3"_s);
 
         const QString html = page.toHtml();
-        QVERIFY(html.contains(u"<h1>The test failed") && html.contains(u"the &lt;counter&gt; is 3"));
+        QVERIFY(html.contains(u"<h1>The test failed"));
+        QVERIFY(html.contains(u"the &lt;counter&gt; is 3"));
         QVERIFY(html.contains(u"/n%1"_s.arg(WriteCount - 1)));
         QVERIFY(!ReportPage::read(run.recording, "i000000").ok());
     }

@@ -239,7 +239,8 @@ private slots:
         recipes.execute("cut client zoe");
         const RecipeCard cut = recipes.after(1s).cards.at(0);
         QCOMPARE(cut.stateText, u"holder, isolated"_s);
-        QVERIFY(cut.isExpiring && cut.remainingTimeoutFraction.value() < 1);
+        QVERIFY(cut.isExpiring);
+        QVERIFY(cut.remainingTimeoutFraction.value() < 1);
 
         const RecipeScene& lost = recipes.after(20s);
         QCOMPARE(lost.path, u"/jobs"_s);
@@ -530,7 +531,8 @@ private slots:
         QVERIFY(!recipes.after(0ms).isSubtitleWarning);
         recipes.execute("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = recipes.after(500ms);
-        QVERIFY(scene.isSubtitleWarning && scene.subtitle.contains(u"are not mutually exclusive"_s));
+        QVERIFY(scene.isSubtitleWarning);
+        QVERIFY(scene.subtitle.contains(u"are not mutually exclusive"_s));
         QCOMPARE(cardsOf(scene).last(), u"zoe: holds the lock"_s);
     }
 

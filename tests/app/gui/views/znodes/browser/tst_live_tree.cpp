@@ -75,7 +75,8 @@ private slots:
 
         const int stale = znodes.index.leader() == NodeId{1} ? 2 : 1;
         znodes.play({"freeze " + std::to_string(stale), "client ada: set /a new"});
-        QVERIFY(znodes.row("/a").isChanged && !znodes.row("/zookeeper").isChanged);
+        QVERIFY(znodes.row("/a").isChanged);
+        QVERIFY(!znodes.row("/zookeeper").isChanged);
         QCOMPARE(znodes.badges("/a"), u"node %1 has \"old\""_s.arg(stale));
         QCOMPARE(znodes.rowCount("activeWatches"), 0);
         QCOMPARE(znodes.rowCount("firedWatches"), 1);

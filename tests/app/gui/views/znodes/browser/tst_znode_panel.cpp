@@ -184,7 +184,8 @@ private slots:
 
         again->close();
         auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
-        QVERIFY(question && again->isVisible());  // a keystroke must not discard the input
+        QVERIFY(question);
+        QVERIFY(again->isVisible());  // a keystroke must not discard the input
 
         question->button(QMessageBox::Discard)->click();
         QVERIFY(!again->isVisible());
@@ -217,7 +218,8 @@ private slots:
         next.takeUnsavedEditsFrom(znodes.panel);
         emit child<QLabel>(next, "znodeUnsaved").linkActivated(u"/a/x"_s);
         QWidget* again = QApplication::activeModalWidget();
-        QVERIFY(again && again->parent() == &next);
+        QVERIFY(again);
+        QVERIFY(again->parent() == &next);
         child<QLineEdit>(*again, "newZnodeName").setFocus();
         type(*again, "newZnodeName", u"2\r"_s);
         znodes.settle();
@@ -325,7 +327,8 @@ private slots:
             press(dialog, "aclBelow");
             press(dialog, "aclSave");
             const auto* question = dialog.findChild<QMessageBox*>();
-            QVERIFY(question && question->text().contains(u"ACL of 2 descendant"_s));
+            QVERIFY(question);
+            QVERIFY(question->text().contains(u"ACL of 2 descendant"_s));
             question->button(QMessageBox::Save)->click();
         });
         znodes.flush();
@@ -632,7 +635,9 @@ private slots:
             click(child<QPushButton>(dialog, "deleteConfirm"));
         });
         znodes.settle();
-        QVERIFY(znodes.tree().find("/needle1") && !znodes.tree().find("/needle2") && znodes.tree().find("/other"));
+        QVERIFY(znodes.tree().find("/needle1"));
+        QVERIFY(!znodes.tree().find("/needle2"));
+        QVERIFY(znodes.tree().find("/other"));
     }
 
     void recursiveDeleteConfirmsCountAndUsesOneMulti() {
@@ -678,7 +683,9 @@ private slots:
             click(child<QPushButton>(dialog, "deleteConfirm"));
         });
         znodes.settle();
-        QVERIFY(!znodes.tree().find("/a") && !znodes.tree().find("/b") && znodes.tree().find("/c"));
+        QVERIFY(!znodes.tree().find("/a"));
+        QVERIFY(!znodes.tree().find("/b"));
+        QVERIFY(znodes.tree().find("/c"));
     }
 
     /// If the znode has unsaved text, the text stays visible and the selection does not move.
@@ -929,7 +936,8 @@ private slots:
         QTest::keyClicks(QApplication::focusWidget(), u"my "_s);
         znodes.settle();
         QCOMPARE(znodes.dataEdit.toPlainText(), u"my x"_s);
-        QVERIFY(znodes.dataEdit.hasFocus() && child<QPushButton>(znodes.panel, "znodeCreateAgain").isVisible());
+        QVERIFY(znodes.dataEdit.hasFocus());
+        QVERIFY(child<QPushButton>(znodes.panel, "znodeCreateAgain").isVisible());
 
         press(znodes.panel, "znodeDiscard");
         child<QMessageBox>(znodes.panel).button(QMessageBox::Discard)->click();

@@ -335,7 +335,8 @@ private slots:
         const tree::Znode before = znode("old", 0);
         editor.setHistoricalZnode("/a", &before);
         QCOMPARE(editor.shownText(), u"old"_s);
-        QVERIFY(editor.text.isReadOnly() && !editor.unsavedPaths().empty());
+        QVERIFY(editor.text.isReadOnly());
+        QVERIFY(!editor.unsavedPaths().empty());
 
         editor.open("new", 1);
         QCOMPARE(editor.shownText(), u"my new"_s);
@@ -370,7 +371,8 @@ private slots:
             ShownEditor editor;
             editor.open(bytes);
             editor.type("x");
-            QVERIFY(editor.text.isReadOnly() && !editor.isDirty());
+            QVERIFY(editor.text.isReadOnly());
+            QVERIFY(!editor.isDirty());
             QVERIFY(editor.problem.text().contains(u"Select Hex"_s));
 
             editor.format.setCurrentIndex(2);
@@ -400,12 +402,15 @@ private slots:
             ShownEditor editor;
             editor.open(std::string(100'000, filler));
             editor.type("ab");
-            QVERIFY(editor.text.isReadOnly() && !editor.isDirty());
+            QVERIFY(editor.text.isReadOnly());
+            QVERIFY(!editor.isDirty());
             QVERIFY(editor.problem.text().contains(u"too slow"_s));
-            QVERIFY(editor.text.blockCount() < 4000 && editor.text.document()->firstBlock().length() < 2000);
+            QVERIFY(editor.text.blockCount() < 4000);
+            QVERIFY(editor.text.document()->firstBlock().length() < 2000);
 
             editor.open("short", 1);
-            QVERIFY(!editor.text.isReadOnly() && !editor.problem.isVisible());
+            QVERIFY(!editor.text.isReadOnly());
+            QVERIFY(!editor.problem.isVisible());
         }
     }
 
@@ -584,7 +589,8 @@ private slots:
         QCOMPARE(editor.shownText(), u"00 ff 10"_s);
 
         editor.format.setCurrentIndex(0);
-        QVERIFY(editor.text.isReadOnly() && !editor.isDirty());
+        QVERIFY(editor.text.isReadOnly());
+        QVERIFY(!editor.isDirty());
         editor.format.setCurrentIndex(2);
         editor.text.moveCursor(QTextCursor::End);
         editor.type(" 7f");
