@@ -39,13 +39,13 @@ private slots:
                 "session_id": 144116965016469504, "last_operation": "SETD", "avg_latency": 8}],
                 "secure_connections": [], "command": "connections", "error": null})");
         QVERIFY(clients);
-        QVERIFY(clients->size() == 1);
+        QCOMPARE(clients->size(), 1);
         QVERIFY(clients->first().session == SessionId{144116965016469504});
         const auto owners = parseAdminEphemerals(
             R"({"session_id_to_ephemeral_paths": {"144116965016469504": ["/a", "/b"]}, "command": "dump",
                 "error": null})");
         QVERIFY(owners);
-        QVERIFY(owners->at(SessionId{144116965016469504}).size() == 2);
+        QCOMPARE(owners->at(SessionId{144116965016469504}).size(), 2U);
     }
 
     /// A different service may be listening on the AdminServer port.

@@ -102,11 +102,11 @@ private slots:
     void fourLetterWordPassesAsFourBytes() {
         ExternalConnection connection(Id, Node, Start);
         connection.onClientBytes("ruok\n", Start);
-        QVERIFY(forwarded(connection) == "<open>ruok");
+        QCOMPARE(forwarded(connection), "<open>ruok");
 
         connection.onReplicaBytes("imok", false, Start, {});
         connection.onReplicaBytes("", true, Start, {});
-        QVERIFY(connection.takeOutput() == "imok");
+        QCOMPARE(connection.takeOutput(), "imok");
         QVERIFY(connection.isFinished());
         QVERIFY(!connection.isAbortiveClose());
         QVERIFY(!connection.hasCommands());  // no CloseClientConnection: the replica has closed the connection already
@@ -192,13 +192,13 @@ private slots:
         QCOMPARE(connection.nextPingAt().ms(), 0);
 
         connection.tick(Start, {});
-        QVERIFY(forwarded(connection) == "<ping>");
+        QCOMPARE(forwarded(connection), "<ping>");
         QCOMPARE(connection.nextPingAt().ms(), 2000);
         connection.tick(Start, VirtualTime::ofMs(1999));
         QVERIFY(!connection.hasCommands());
 
         connection.tick(Start, VirtualTime::ofMs(2000));
-        QVERIFY(forwarded(connection) == "<ping>");
+        QCOMPARE(forwarded(connection), "<ping>");
         QCOMPARE(connection.nextPingAt().ms(), 4000);
     }
 
@@ -210,7 +210,7 @@ private slots:
         QVERIFY(!connection.hasCommands());
 
         connection.tick(Start, VirtualTime::ofMs(4000));
-        QVERIFY(forwarded(connection) == "<ping>");
+        QCOMPARE(forwarded(connection), "<ping>");
     }
 
     void discardsRepliesToInjectedPings() {
@@ -237,7 +237,7 @@ private slots:
         connection.tick(Start + TimeoutMs + 1, {});
         QVERIFY(connection.isFinished());
         QVERIFY(connection.isAbortiveClose());
-        QVERIFY(forwarded(connection) == "<close>");
+        QCOMPARE(forwarded(connection), "<close>");
         QVERIFY(connection.closeReason().english.find("no data received") != std::string::npos);
     }
 
@@ -271,7 +271,7 @@ private slots:
     void disconnectSendsClose() {
         ExternalConnection connection = established();
         connection.onSocketClosed();
-        QVERIFY(forwarded(connection) == "<close>");
+        QCOMPARE(forwarded(connection), "<close>");
         QVERIFY(connection.closeReason().empty());
     }
 
@@ -287,7 +287,7 @@ private slots:
         connection.onClientBytes(request(1).substr(0, 9), Start);
         connection.onSocketClosed();
         QVERIFY(connection.closeReason().english.find("middle of a frame") != std::string::npos);
-        QVERIFY(forwarded(connection) == "<close>");
+        QCOMPARE(forwarded(connection), "<close>");
     }
 
     void rejectsInvalidFirstBytes_data() {

@@ -43,7 +43,7 @@ private slots:
 
         const trace::Narration* shown = app.index().captions().narrationAt(app.index().shownState().seq());
         QVERIFY(shown);
-        QVERIFY(shown->message.text == "Watch node 1");
+        QCOMPARE(shown->message.text, "Watch node 1");
         QCOMPARE(shown->at.ms(), 1500);
         QCOMPARE(app.index().now().ms(), 1500);
         QCOMPARE(app.index().records().lastSeq(), recordCount);

@@ -80,8 +80,8 @@ private slots:
         app.protocolItem(u"raft"_s)->trigger();
         EVENTUALLY_COMPARE(app.replaced.size(), 1);
         QVERIFY(app.config().protocol == Protocol::Raft);
-        QVERIFY(app.config().voterCount == 5);
-        QVERIFY(app.config().seed == 7);
+        QCOMPARE(app.config().voterCount, 5);
+        QCOMPARE(app.config().seed, 7U);
         QCOMPARE(app.window().focusWidget(), app.find<QAbstractButton>("protocolChooser"));
         QCOMPARE(app.window().runFiles().recentFiles().size(), 1);
         QVERIFY(app.child<NoticeBar>().notice().contains(u"Open recent"));

@@ -174,8 +174,8 @@ private slots:
         std::vector<ProgramHistory> runs(2, {{request("exists", "/a")}});
         runs[1].events[0].client = "program#2";
         const auto points = findInjectionPoints(Baseline(runs, {}), {}, {});
-        QVERIFY(points.size() == 1);
-        QVERIFY(points[0].client == "program#*");
+        QCOMPARE(points.size(), 1U);
+        QCOMPARE(points[0].client, "program#*");
     }
 
     void disablesIdleInstanceOnlyIfItHasRival() {

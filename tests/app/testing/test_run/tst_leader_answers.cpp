@@ -62,8 +62,8 @@ private slots:
         program.ask(1, Answer::Yes);
         const auto proof = program.answers.findTwoLeaders(program.tracker(), program.now());
         QVERIFY(proof);
-        QVERIFY(proof->first == 1);
-        QVERIFY(proof->second == 2);
+        QCOMPARE(proof->first, 1U);
+        QCOMPARE(proof->second, 2U);
     }
 
     void waitsForTrace() {

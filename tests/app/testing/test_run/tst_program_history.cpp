@@ -138,7 +138,7 @@ private slots:
 
         const ProgramHistory history = program.history();
         QVERIFY(history.sequenceNumbers == std::multiset<std::int64_t>{0});
-        QVERIFY(history.data.at("/n-0000000000").previousData == "x");
+        QCOMPARE(history.data.at("/n-0000000000").previousData, "x");
     }
 
     void noticesReturnToExpiredSession() {

@@ -496,7 +496,7 @@ private slots:
         const std::size_t concurrent = state->systems[Store].metrics.lostWriteCounts.lostToConcurrentWrite;
         QVERIFY(concurrent > 1);
         const MetricRow line = metricRowsOf(state->systems[Store], *state)[3];
-        QVERIFY(line.value == u"0"_s);
+        QCOMPARE(line.value, u"0"_s);
         QVERIFY(!line.isError);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
 

@@ -201,7 +201,7 @@ private slots:
         QVERIFY(deployments.comparison.results()[0].outages.empty());
         QCOMPARE(deployments.headline(), u"Canceled after 7 of 12 runs."_s);
         QVERIFY(progress.isVisible());
-        QVERIFY(progress.value() == 7);
+        QCOMPARE(progress.value(), 7);
 
         const QSignalSpy steps(&deployments.comparison, &DeploymentComparison::changed);
         deployments.click("deploymentsCancel");

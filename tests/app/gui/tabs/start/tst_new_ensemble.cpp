@@ -159,7 +159,7 @@ private slots:
         const auto read = scenario::parseEnsembleLine(scenarioLine().toStdString());
         QVERIFY(read.ok());
         QVERIFY(read->eventualSettings == chosen.eventualSettings);
-        QVERIFY(read->voterCount == 5);
+        QCOMPARE(read->voterCount, 5);
         QVERIFY(chosen.eventualSettings.antiEntropyInterval == VirtualTime::ofMs(300));
         QVERIFY(!chosen.eventualSettings.hintedHandoff);
         QVERIFY((chosen.eventualSettings.rules == StoreRules{2, 3, true}));

@@ -251,7 +251,7 @@ private slots:
         std::array<VirtualTime, 3> reached{};
         for (const ChartBand& band : content.bands)
             if (band.lane) QVERIFY(band.span.from == std::exchange(reached.at(std::size_t(*band.lane)), band.span.to));
-        QVERIFY(std::count(reached.begin(), reached.end(), Time(100s)) == 3);
+        QCOMPARE(std::count(reached.begin(), reached.end(), Time(100s)), 3);
 
         QCOMPARE(lastBandOf(content, 0).label, u"node 1: serving"_s);
         QCOMPARE(lastBandOf(content, 2).label, u"node 3: not running"_s);
@@ -299,8 +299,8 @@ private slots:
         chart.addCurve({}, level);
         chart.cursor = Time(10s);
         chart.addCurve({}, level);
-        QVERIFY(chart.curves[0].currentValue == 9);
-        QVERIFY(chart.curves[1].currentValue == 7);
+        QCOMPARE(chart.curves[0].currentValue, 9);
+        QCOMPARE(chart.curves[1].currentValue, 7);
     }
 
     void fewSamplesAreDots() {

@@ -84,7 +84,7 @@ private slots:
         inbox.viewState.selectRecord(sent);
         const InboxItem* item = inbox.model().rowAt(inbox.list.currentIndex());
         QVERIFY(item);
-        QVERIFY(item->sentSeq == sent);
+        QCOMPARE(item->sentSeq, sent);
         QVERIFY(!inbox.viewState.selectedNode());
     }
 

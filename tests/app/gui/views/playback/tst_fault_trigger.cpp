@@ -196,7 +196,8 @@ private slots:
         RunWithTrigger ensemble;
         ensemble.playback.setPaused(true);
         ensemble.trigger.holdBestCandidateVotes();
-        QVERIFY2(ensemble.playback.speedSetting().paused && !ensemble.goal, "the run must stay paused");
+        QVERIFY2(ensemble.playback.speedSetting().paused, "the run must stay paused");
+        QVERIFY(!ensemble.goal);
         ensemble.playback.setPaused(false);
         EVENTUALLY_VERIFY(ensemble.goal);
     }

@@ -261,7 +261,8 @@ private slots:
         QSignalSpy steps(&controls.playback, &PlaybackController::stepEventRequested);
         controls.viewState.setCursor(past);
         test::child<QAction>(controls.window, "transportStepEvent").trigger();
-        QVERIFY2(controls.index.isLive() && steps.isEmpty(), "a step while viewing history must only go live");
+        QVERIFY(controls.index.isLive());
+        QVERIFY2(steps.isEmpty(), "a step while viewing history must only go live");
     }
 
     /// A user who goes back in history wants to see what happened next.

@@ -72,10 +72,10 @@ private slots:
         PlacedClient rita = client("rita", 19s);
         rita.lastRequest->getResult = analysis::ReadResult{"a", 1};
         PlacedClient cleo = client("cleo");
-        QVERIFY(cardsOf({cleo, rita}).at(0).clientName == "rita");
-        QVERIFY(cardsOf({rita, cleo}).at(0).clientName == "rita");
+        QCOMPARE(cardsOf({cleo, rita}).at(0).clientName, "rita");
+        QCOMPARE(cardsOf({rita, cleo}).at(0).clientName, "rita");
         cleo.lastRequest->requestedAt = Time(19500ms);
-        QVERIFY(cardsOf({cleo, rita}).at(0).clientName == "cleo");
+        QCOMPARE(cardsOf({cleo, rita}).at(0).clientName, "cleo");
     }
 
     /// An idle client has a card as long as its link has a fault.

@@ -309,7 +309,7 @@ private slots:
             fresh.placeMessageCards(test::sceneOf(ensemble), layout, ensemble.index.now(),
                                     MessageCardLayer::MotionMode::Paused);
             for (const std::uint64_t sent : described)
-                QVERIFY(std::ranges::count(fresh.cards(), sent, &MessageCardLayer::PlacedCard::sentSeq) == 1);
+                QCOMPARE(std::ranges::count(fresh.cards(), sent, &MessageCardLayer::PlacedCard::sentSeq), 1);
         }
         QCOMPARE(captionCount, 4);
     }

@@ -57,7 +57,8 @@ struct ShownRecipes : test::SimulatedRun {
     void press(const QByteArray& name) {
         auto* button = page.findChild<QAbstractButton*>(QLatin1String(name));
         if (!button) button = row.findChild<QAbstractButton*>(QLatin1String(name));
-        QVERIFY2(button && button->isEnabled(), name.constData());
+        QVERIFY2(button, name.constData());
+        QVERIFY2(button->isEnabled(), name.constData());
         button->click();
     }
 };
@@ -226,7 +227,7 @@ private slots:
 
         recipes.press("lockAdd");  // joins the displayed queue
         QCOMPARE(recipes.submitted.last(), u"recipe lock /jobs clients=1"_s);
-        QVERIFY(recipes.after(2s).cards.at(1).title == u"ada"_s);
+        QCOMPARE(recipes.after(2s).cards.at(1).title, u"ada"_s);
         QVERIFY(recipes.after(600s).cards.back().style != RecipeCard::Style::Stale);
     }
 
