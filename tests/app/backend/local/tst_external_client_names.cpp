@@ -17,33 +17,45 @@ using namespace qs::net;
 
 namespace {
 
+/// Process keys. A process on another machine, or of another user, is unknown.
+enum : qint64 { UnknownProcess = 0, ProcessA = 100, ProcessB, ProcessC, ProcessD, ProcessE, ProcessF };
+
+struct NamedSession {
+    std::string name;
+    ConnectionId connection;
+    SessionId id;
+};
+
+/// The names that a cluster gives to the sessions of processes that are all called "python3".
 struct NamedPrograms : test::HandwrittenTrace {
     std::set<qint64> exited;  ///< IDs of processes that have exited
     std::map<std::string, ClientFault> faults;
     ExternalClientNames names{ProgramNames([this](qint64 process) { return !exited.contains(process); })};
     const ProgramNames::NameStatusLookup statusOf = [this](const std::string& name) {
-        return command::ClientNameStatus{false, names.contains(name), faults[name]};
+        return command::ClientNameStatus{.isExternal = names.contains(name), .fault = faults[name]};
     };
-    std::uint32_t connectionCount = 0;
+    const qint64 thisProcess = processKeyOf(QCoreApplication::applicationPid());
+    std::uint32_t sessionCount = 0;
 
     void flush() { names.update(takeBatch(), tables()); }
-    ConnectionId open(SessionId session) {
-        const ConnectionId connection{++connectionCount};
-        add(1, trace::ClientConnected{connection, true});
-        add(1, trace::SessionOpened{connection, session, 4000, false});
+    /// Opens a session. Processes with the same `launchHash` are runs of the same program.
+    NamedSession open(qint64 process, const QByteArray& launchHash = {}) {
+        ++sessionCount;
+        const NamedSession session{names.programs().chooseName({"python3", process, launchHash}, statusOf),
+                                   ConnectionId{sessionCount}, SessionId{sessionCount}};
+
+        add(1, trace::ClientConnected{.connection = session.connection, .external = true});
+        add(1, trace::SessionOpened{
+                   .connection = session.connection, .session = session.id, .timeoutMs = 4000, .resumed = false});
         flush();
-        return connection;
+        names.assignName(session.connection, session.name);
+        return session;
     }
-    std::string connectProgram(SessionId session, qint64 process, const QByteArray& start = {}) {
-        std::string name = names.programs().chooseName({"python3", process, start}, statusOf);
-        names.assignName(open(session), name);
-        return name;
-    }
-    void closeSession(SessionId session) {
-        tree::Txn close;
-        close.session = session;
-        close.body = tree::CloseSessionTxn{};
-        add(1, trace::Committed{txn(close), {}, 0});
+    void close(const NamedSession& session) {
+        tree::Txn closing;
+        closing.session = session.id;
+        closing.body = tree::CloseSessionTxn{};
+        add(1, trace::Committed{txn(closing), {}, 0});
         flush();
     }
 };
@@ -55,145 +67,170 @@ class TstExternalClientNames : public QObject {
 private slots:
     void assignsDistinctNames() {
         NamedPrograms cluster;
-        QCOMPARE(cluster.connectProgram(SessionId{1}, 100), "python3");
-        QCOMPARE(cluster.connectProgram(SessionId{2}, 200), "python3-2");
+        QCOMPARE(cluster.open(ProcessA).name, "python3");
+        QCOMPARE(cluster.open(ProcessB).name, "python3-2");
     }
 
     /// Faults are stored by client name, so a new session must not change the name.
     void keepsNameAcrossSessions() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 100);
-        cluster.connectProgram(SessionId{2}, 200);
-        cluster.closeSession(SessionId{1});
-        cluster.closeSession(SessionId{2});
-        QCOMPARE(cluster.connectProgram(SessionId{3}, 200), "python3-2");
-        QCOMPARE(cluster.connectProgram(SessionId{4}, 300), "python3-3");
-        QCOMPARE(cluster.connectProgram(SessionId{5}, 100), "python3");
+        const NamedSession first = cluster.open(ProcessA);
+        const NamedSession second = cluster.open(ProcessB);
+        cluster.close(first);
+        cluster.close(second);
+
+        QCOMPARE(cluster.open(ProcessB).name, "python3-2");
+        QCOMPARE(cluster.open(ProcessC).name, "python3-3");
+        QCOMPARE(cluster.open(ProcessA).name, "python3");
     }
 
     void keepsUserAssignedName() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 100);
-        cluster.names.rename(ConnectionId{1}, "billing");
-        cluster.closeSession(SessionId{1});
-        QCOMPARE(cluster.connectProgram(SessionId{2}, 100), "billing");
+        const NamedSession session = cluster.open(ProcessA);
+        cluster.names.rename(session.connection, "billing");
+        cluster.close(session);
+
+        QCOMPARE(cluster.open(ProcessA).name, "billing");
     }
 
     void doesNotReuseNameWithActiveFault() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 100);
-        cluster.faults["python3"].delay = VirtualTime::ofMs(1);
-        cluster.closeSession(SessionId{1});
-        QCOMPARE(cluster.connectProgram(SessionId{2}, 200), "python3-2");
-        QCOMPARE(cluster.connectProgram(SessionId{3}, 100), "python3");
+        const NamedSession session = cluster.open(ProcessA);
+        cluster.faults[session.name].delay = test::Time(1ms);
+        cluster.close(session);
+
+        QCOMPARE(cluster.open(ProcessB).name, "python3-2");
+        QCOMPARE(cluster.open(ProcessA).name, "python3");
     }
 
     void restartedProgramKeepsName() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 100);
-        cluster.exited.insert(100);
-        QCOMPARE(cluster.connectProgram(SessionId{2}, 200), "python3");
-        cluster.closeSession(SessionId{1});
-        QVERIFY(cluster.names.sessionOf("python3") == SessionId{2});
+        const NamedSession old = cluster.open(ProcessA);
+        cluster.exited.insert(ProcessA);
+        const NamedSession restarted = cluster.open(ProcessB);
+        QCOMPARE(restarted.name, "python3");
+
+        // The old session ends only later, and does not take the name with it.
+        cluster.close(old);
+        QVERIFY(cluster.names.sessionOf("python3") == restarted.id);
     }
 
     void restartedProgramKeepsNumberedName() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 100);
-        cluster.connectProgram(SessionId{2}, 200);
-        cluster.exited.insert(200);
-        QCOMPARE(cluster.connectProgram(SessionId{3}, 300), "python3-2");
-        cluster.closeSession(SessionId{3});
-        QCOMPARE(cluster.connectProgram(SessionId{4}, 400), "python3-3");
-        QCOMPARE(cluster.connectProgram(SessionId{5}, 300), "python3-2");
+        cluster.open(ProcessA);
+        cluster.open(ProcessB);
+        cluster.exited.insert(ProcessB);
+        const NamedSession restarted = cluster.open(ProcessC);
+        QCOMPARE(restarted.name, "python3-2");
+
+        // The name now belongs to process C, even while that has no session.
+        cluster.close(restarted);
+        QCOMPARE(cluster.open(ProcessD).name, "python3-3");
+        QCOMPARE(cluster.open(ProcessC).name, "python3-2");
     }
 
     void keepsNamesWhenRestartedInDifferentOrder() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 100, "a");
-        cluster.connectProgram(SessionId{2}, 200, "b");
-        cluster.names.rename(ConnectionId{2}, "bob");
-        cluster.exited = {100, 200};
-        cluster.closeSession(SessionId{1});
-        cluster.closeSession(SessionId{2});
+        const NamedSession first = cluster.open(ProcessA, "first.py");
+        const NamedSession second = cluster.open(ProcessB, "second.py");
+        cluster.names.rename(second.connection, "bob");
 
+        // Both programs exit. Their latest names stay reserved.
+        cluster.exited = {ProcessA, ProcessB};
+        cluster.close(first);
+        cluster.close(second);
         QVERIFY(cluster.names.isReserved("python3"));
         QVERIFY(cluster.names.isReserved("bob"));
         QVERIFY(!cluster.names.isReserved("python3-2"));
-        QCOMPARE(cluster.connectProgram(SessionId{3}, 300, "c"), "python3-3");
-        QCOMPARE(cluster.connectProgram(SessionId{4}, 400, "b"), "bob");
-        QCOMPARE(cluster.connectProgram(SessionId{5}, 500, "b"), "python3-4");
-        QCOMPARE(cluster.connectProgram(SessionId{6}, 600, "a"), "python3");
+
+        // Only one new run of each program inherits its name.
+        QCOMPARE(cluster.open(ProcessC, "third.py").name, "python3-3");
+        QCOMPARE(cluster.open(ProcessD, "second.py").name, "bob");
+        QCOMPARE(cluster.open(ProcessE, "second.py").name, "python3-4");
+        QCOMPARE(cluster.open(ProcessF, "first.py").name, "python3");
     }
 
     void newSessionDoesNotBypassPartition() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 100);
-        QCOMPARE(cluster.connectProgram(SessionId{2}, 100), "python3-2");
-        cluster.closeSession(SessionId{2});
+        cluster.open(ProcessA);
+        const NamedSession second = cluster.open(ProcessA);
+        QCOMPARE(second.name, "python3-2");
+        cluster.close(second);
+
+        // The process gets its isolated name, although that is in use and its other name is free.
         cluster.faults["python3"].unreachableNodes.insert(NodeId{1});
-        QCOMPARE(cluster.connectProgram(SessionId{4}, 100), "python3");
+        QCOMPARE(cluster.open(ProcessA).name, "python3");
     }
 
     void numbersOpenSessionsOfProgramUnderTest() {
         NamedPrograms cluster;
-        const qint64 self = processKeyOf(QCoreApplication::applicationPid());
-        cluster.names.programs().setProgramUnderTest({self, self});
-        QCOMPARE(cluster.connectProgram(SessionId{1}, self), "program");
-        QCOMPARE(cluster.connectProgram(SessionId{2}, self), "program#2");
-        QCOMPARE(cluster.connectProgram(SessionId{3}, 0), "python3");
-        cluster.closeSession(SessionId{1});
-        QCOMPARE(cluster.connectProgram(SessionId{4}, self), "program");
+        const qint64 self = cluster.thisProcess;
+        cluster.names.programs().setProgramUnderTest({.root = self, .run = self});
+        const NamedSession first = cluster.open(self);
+        const NamedSession second = cluster.open(self);
+        QCOMPARE(first.name, "program");
+        QCOMPARE(second.name, "program#2");
+        QCOMPARE(cluster.open(UnknownProcess).name, "python3");
 
+        // The number of a closed session is free again.
+        cluster.close(first);
+        const NamedSession reopened = cluster.open(self);
+        QCOMPARE(reopened.name, "program");
+
+        // A new session does not escape from a partition.
         cluster.faults["program#2"].unreachableNodes.insert(NodeId{1});
-        QCOMPARE(cluster.connectProgram(SessionId{5}, self), "program#2");
+        const NamedSession isolated = cluster.open(self);
+        QCOMPARE(isolated.name, "program#2");
 
+        // A test runner never takes over the name of an open session, because the test may still address that session.
         cluster.names.programs().setProgramUnderTest({.root = self, .run = self, .isTestRunner = true});
-        QCOMPARE(cluster.connectProgram(SessionId{6}, self), "program#3");
-        QCOMPARE(cluster.names.programSessions().size(), 4U);
+        QCOMPARE(cluster.open(self).name, "program#3");
+        QCOMPARE(cluster.names.programSessions().size(), 4U);  // all but `first` and that of the unknown process
 
-        for (const SessionId session : {SessionId{2}, SessionId{4}, SessionId{5}})
-            cluster.closeSession(session);
-        QCOMPARE(cluster.connectProgram(SessionId{7}, self), "program#2");
+        // Once the sessions are closed, the name that has a fault comes before the first free name.
+        for (const NamedSession& session : {second, reopened, isolated})
+            cluster.close(session);
+        QCOMPARE(cluster.open(self).name, "program#2");
     }
 
     /// The parent of this process stands for a daemon that was running before the test.
     void privateClusterTestsEverySession() {
         NamedPrograms cluster;
-        const qint64 self = processKeyOf(QCoreApplication::applicationPid());
+        const qint64 self = cluster.thisProcess;
         const qint64 daemon = processKeyOf(getppid());
         cluster.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
-        QCOMPARE(cluster.connectProgram(SessionId{1}, daemon), "program");
-        QCOMPARE(cluster.connectProgram(SessionId{2}, 0), "program#2");
+        QCOMPARE(cluster.open(daemon).name, "program");
+        QCOMPARE(cluster.open(UnknownProcess).name, "program#2");
 
         cluster.names.programs().setProgramUnderTest({.root = self, .run = self});
-        QCOMPARE(cluster.connectProgram(SessionId{3}, daemon), "python3");
+        QCOMPARE(cluster.open(daemon).name, "python3");
     }
 
     void probeAndItsDescendantsAreNotUnderTest() {
+        // The probe starts a child with an empty environment, which prints its PID and waits for input.
         QProcess probe;
         probe.start("/usr/bin/env", {QString(ProbeEnvVar) + "=1", "sh", "-c", "env -i sh -c 'echo $$; read line'; :"});
         QVERIFY(probe.waitForReadyRead());
         const qint64 child = processKeyOf(probe.readLine().trimmed().toLongLong());
 
         NamedPrograms cluster;
-        const qint64 self = processKeyOf(QCoreApplication::applicationPid());
+        const qint64 self = cluster.thisProcess;
         cluster.names.programs().setProgramUnderTest({.root = self, .run = self, .hasPrivateCluster = true});
-        QCOMPARE(cluster.connectProgram(SessionId{1}, processKeyOf(probe.processId())), "python3");
-        QCOMPARE(cluster.connectProgram(SessionId{2}, child), "python3-2");
+        QCOMPARE(cluster.open(processKeyOf(probe.processId())).name, "python3");
+        QCOMPARE(cluster.open(child).name, "python3-2");
 
         probe.closeWriteChannel();
         QVERIFY(probe.waitForFinished());
     }
 
-    /// Programs on other machines have no local process ID.
     void neverReusesNameOfUnknownProcess() {
         NamedPrograms cluster;
-        cluster.connectProgram(SessionId{1}, 0);
-        cluster.connectProgram(SessionId{2}, 0);
-        cluster.closeSession(SessionId{1});
-        cluster.closeSession(SessionId{2});
-        QCOMPARE(cluster.connectProgram(SessionId{3}, 0), "python3-3");
+        const NamedSession first = cluster.open(UnknownProcess);
+        const NamedSession second = cluster.open(UnknownProcess);
+        cluster.close(first);
+        cluster.close(second);
+
+        QCOMPARE(cluster.open(UnknownProcess).name, "python3-3");
     }
 };
 
