@@ -41,6 +41,52 @@ using namespace qs::views;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr QSize LaptopSize{1440, 900};
+constexpr QSize DesktopSize{1920, 1080};
+/// Virtual seconds per real second, so that a test need not wait long for a comparison.
+constexpr double FastForward = 20;
+
+/// Describes the texts that do not fit, and the widgets that overflow or overlap.
+QStringList layoutProblems(const QWidget& root) {
+    return test::clippedTexts(root) + test::misplacedWidgets(root);
+}
+
+/// Lets the comparison run for `span`, and then describes what does not fit on its page.
+QStringList problemsAfter(test::Time span, SnapshotWindow& scene, ComparePage& page) {
+    const VirtualTime until = page.displayedState() ? page.displayedState()->now + span : VirtualTime();
+    const auto hasPassed = [&] { return page.displayedState() && page.displayedState()->now >= until; };
+    if (!test::eventually(hasPassed)) return {u"the comparison has stopped"_s};
+
+    scene.waitForStableLayout();
+    QStringList out = layoutProblems(page);
+    for (const MetricTable* metrics : page.findChildren<MetricTable*>())
+        out << metrics->elidedTexts();
+    return out;
+}
+
+QStringList elidedLabels(const QWidget& root) {
+    QStringList out;
+    for (const QLabel* label : root.findChildren<QLabel*>())
+        if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided()) out << line->text();
+    return out;
+}
+
+/// Returns the titles that are too wide for a partition with three sides, even on two lines and in the smallest font.
+QStringList wideSideTitles(const ComparisonState& state) {
+    constexpr int MaxTitleWidth = 108;  // the space next to the icon
+    const QFontMetrics metrics(uiFont(FontSize::Small, true));
+
+    QStringList out;
+    for (const SystemState& system : state.systems)
+        for (const PartitionSideItem& side : system.scene.sides)
+            if (metrics.size(0, side.twoLineTitle).width() > MaxTitleWidth) out << side.twoLineTitle;
+    return out;
+}
+
+}  // namespace
+
 class TestClippedLabels : public QObject {
     Q_OBJECT
 private slots:
@@ -50,7 +96,7 @@ private slots:
         QTest::addColumn<QSize>("size");
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             for (const QString& scenario : {u"wiped_disk_loses_a_write"_s, u"sessions_and_ephemerals"_s}) {
-                for (const QSize size : {QSize(), QSize(1280, 720), QSize(1440, 900), QSize(1920, 1080)}) {
+                for (const QSize size : {QSize(), test::ProjectorSize, LaptopSize, DesktopSize}) {
                     const QString sizeName =
                         size.isValid() ? u"%1x%2"_s.arg(size.width()).arg(size.height()) : u"minimum"_s;
                     QTest::newRow(qPrintable(u"%1 %2 %3"_s.arg(language, scenario, sizeName)))
@@ -59,22 +105,25 @@ private slots:
             }
         }
     }
+    /// Visits every panel and every tab. An invalid size stands for the smallest possible window.
     void allTextFits() {
         QFETCH(QString, language);
         QFETCH(QString, scenario);
         QFETCH(QSize, size);
         const auto scene = test::openSnapshot(scenario, 4s, language, size);
-        if (!size.isValid()) test::makeSmall(*scene);
+        const bool isSmallest = !size.isValid();
+        if (isSmallest) test::makeSmall(*scene);
+
         QStringList problems;
         const auto inspect = [&] {
             problems << test::clippedTexts(scene->window());
             // In a narrow window, the panels overlay the topology view.
-            if (size.isValid()) problems << test::misplacedWidgets(scene->window());
+            if (!isSmallest) problems << test::misplacedWidgets(scene->window());
         };
 
         test::eachPage(*scene, inspect);
         // The test screen is smaller than the minimum window size, so the Start tab would be too small.
-        if (size.isValid()) {
+        if (!isSmallest) {
             for (const QString& tab : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
                 scene->window().openPage(tab);
                 scene->waitForStableLayout();
@@ -89,25 +138,20 @@ private slots:
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
 
-    /// Checks every lesson page in its longest state, which is the explanation after a wrong answer.
     void lessonsFit_data() {
-        QTest::addColumn<QString>("file");
-        QTest::addColumn<int>("pages");
-        for (const BuiltInScenario& each : listBuiltInScenarios())
-            if (each.pageCount > 0)
-                QTest::newRow(qPrintable(QFileInfo(each.file).baseName()))
-                    << each.file << static_cast<int>(each.pageCount);
+        QTest::addColumn<QString>("lesson");
+        QTest::addColumn<std::size_t>("pageCount");
+        for (const BuiltInScenario& each : listBuiltInScenarios()) {
+            const QString lesson = QFileInfo(each.file).baseName();
+            if (each.pageCount > 0) QTest::newRow(qPrintable(lesson)) << lesson << each.pageCount;
+        }
     }
     void lessonsFit() {
-        QFETCH(QString, file);
-        QFETCH(int, pages);
+        QFETCH(QString, lesson);
+        QFETCH(std::size_t, pageCount);
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
-            for (int page = 1; page <= pages; ++page) {
-                const LessonPosition place{static_cast<std::size_t>(page), LessonPosition::Stage::Explanation};
-                auto opened = SnapshotWindow::open({file, {}, {}, language, {1280, 720}, {}, place});
-                QVERIFY(opened.ok());
-                const QStringList problems =
-                    test::clippedTexts((*opened)->window()) + test::misplacedWidgets((*opened)->window());
+            for (std::size_t page = 1; page <= pageCount; ++page) {
+                const QStringList problems = layoutProblems(test::openLessonPage(lesson, page, language)->window());
                 QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
             }
         }
@@ -118,31 +162,28 @@ private slots:
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
         for (const QString& language : {u"en"_s, u"zh_CN"_s})
-            for (const QSize size : {QSize(1280, 720), QSize(1440, 900)})
+            for (const QSize size : {test::ProjectorSize, LaptopSize})
                 QTest::newRow(qPrintable(u"%1 %2"_s.arg(language).arg(size.width()))) << language << size;
     }
     void comparisonsFit() {
         QFETCH(QString, language);
         QFETCH(QSize, size);
         const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, language, size);
-        ComparePage* page = &test::openPartitionPage(scene->window());
-        page->comparisonThread().setSpeed(20);
+        ComparePage& page = test::openPartitionPage(scene->window());
+        page.comparisonThread().setSpeed(FastForward);
+
         QStringList problems;
-        const auto inspect = [&](const char* button, test::Time span) {
-            if (button) test::child<QAbstractButton>(*page, button).click();
-            const VirtualTime until = page->displayedState() ? page->displayedState()->now + span : VirtualTime();
-            EVENTUALLY_VERIFY(page->displayedState() && page->displayedState()->now >= until);
-            scene->waitForStableLayout();
-            problems << test::clippedTexts(*page) << test::misplacedWidgets(*page);
-            for (const MetricTable* metrics : page->findChildren<MetricTable*>())
-                problems << metrics->elidedTexts();
-            if (language != u"en"_s) problems << test::englishIn(*page);
+        const auto inspectAfter = [&](test::Time span) {
+            problems << problemsAfter(span, *scene, page);
+            if (language != u"en"_s) problems << test::englishIn(page);
         };
 
-        inspect(nullptr, {});
-        inspect(nullptr, 4s);
-        inspect("compareCut", 8s);
-        inspect("compareHeal", 4s);
+        inspectAfter(0s);
+        inspectAfter(4s);
+        test::child<QAbstractButton>(page, "compareCut").click();
+        inspectAfter(8s);
+        test::child<QAbstractButton>(page, "compareHeal").click();
+        inspectAfter(4s);
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
 
@@ -150,42 +191,37 @@ private slots:
     void comparisonsFitInPresenterMode_data() { eventTimesFit_data(); }
     void comparisonsFitInPresenterMode() {
         QFETCH(QString, language);
-        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, language, {1280, 720});
+        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, language, test::ProjectorSize);
         MainWindow& window = scene->window();
-        window.presenterMode().setPresenting(true);
-        window.setWindowState(Qt::WindowNoState);
-        window.resize(1280, 720);
+        test::setPresenting(window, true);
+
+        // D switches from the data centers to the partitions.
         test::openDeploymentsPage(window);
         QTest::keyClick(&window, Qt::Key_D);
         auto& page = test::child<ComparePage>(window);
         QVERIFY(page.isVisible());
 
-        page.comparisonThread().setSpeed(20);
+        page.comparisonThread().setSpeed(FastForward);
         EVENTUALLY_VERIFY(page.displayedState() != nullptr);
-        for (const auto& [key, sides] : {std::pair(Qt::Key_C, 2), {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
-            QTest::keyClick(&window, key);
-            const auto hasSides = [&, wanted = sides] {
-                return std::ssize(page.displayedState()->systems[0].scene.sides) == wanted;
-            };
-            QVERIFY(test::eventually(hasSides));
-            const VirtualTime until = page.displayedState()->now + VirtualTime::ofMs(6000);
-            EVENTUALLY_VERIFY(page.displayedState()->now >= until);
-            scene->waitForStableLayout();
-            QStringList problems = test::clippedTexts(page) + test::misplacedWidgets(page);
-            for (const MetricTable* metrics : page.findChildren<MetricTable*>())
-                problems << metrics->elidedTexts();
-            for (const QLabel* label : page.findChildren<QLabel*>())
-                if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
-                    problems << line->text();
-            constexpr int MaxTitleWidth = 108;  // next to the icon, with three sides
-            for (const SystemState& system : page.displayedState()->systems)
-                for (const PartitionSideItem& side : system.scene.sides)
-                    if (sides == 3 &&
-                        QFontMetrics(uiFont(FontSize::Small, true)).size(0, side.twoLineTitle).width() > MaxTitleWidth)
-                        problems << side.twoLineTitle;
+
+        // C cuts the nodes into two sides, H heals the cut, and M makes three sides, none of which has a majority.
+        struct Step {
+            Qt::Key key;
+            std::size_t sideCount;
+        };
+        for (const Step step : {Step{Qt::Key_C, 2}, {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
+            QTest::keyClick(&window, step.key);
+            EVENTUALLY_COMPARE(page.displayedState()->systems[0].scene.sides.size(), step.sideCount);
+
+            QStringList problems = problemsAfter(6s, *scene, page);
+            problems << elidedLabels(page);
+            if (step.sideCount == 3) problems << wideSideTitles(*page.displayedState());
             QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+
+            // The nodes must not shrink to make room for the texts.
+            constexpr qreal MinNodeRadius = 28;
             for (const CompareTopologyView* view : page.findChildren<CompareTopologyView*>())
-                QVERIFY2(view->nodeLayout().nodeRadius >= 28,
+                QVERIFY2(view->nodeLayout().nodeRadius >= MinNodeRadius,
                          qPrintable(QString::number(view->nodeLayout().nodeRadius)));
         }
         window.presenterMode().setPresenting(false);
@@ -203,7 +239,7 @@ private slots:
         test::finishSlicedWork();
         scene->waitForStableLayout();
         const auto& table = test::child<QTableView>(scene->window(), "eventTable");
-        QVERIFY(table.model()->rowCount() > 20);
+        QVERIFY(table.model()->rowCount() > 20);  // The loop below must have something to check.
 
         for (int row = 0; row < table.model()->rowCount(); ++row) {
             const QModelIndex cell = table.model()->index(row, EventLogModel::Time);
@@ -213,12 +249,12 @@ private slots:
     }
 
     void znodeTreeShowsAtLeastSixRows() {
-        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, u"en"_s, {1280, 720});
+        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, u"en"_s, test::ProjectorSize);
         scene->window().frame().panelColumn().open(u"znodes"_s);
         scene->waitForStableLayout();
         const auto& tree = test::child<QTreeView>(scene->window(), "znodeTree");
-        const int row = tree.visualRect(tree.model()->index(0, 0)).height();
-        QVERIFY2(tree.viewport()->height() >= 6 * row, qPrintable(QString::number(tree.viewport()->height())));
+        const int rowHeight = tree.visualRect(tree.model()->index(0, 0)).height();
+        QVERIFY2(tree.viewport()->height() >= 6 * rowHeight, qPrintable(QString::number(tree.viewport()->height())));
     }
 
     void chineseUiContainsNoEnglish_data() {
@@ -231,9 +267,11 @@ private slots:
         const auto scene = test::openSnapshot(scenario, 4s, u"zh_CN"_s);
         QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
 
+        // Bring as much text on screen as possible: all kinds of records, and the reason for slow motion.
         scene->run().eventLog.setShowAllRecords(true);
         test::finishSlicedWork();
-        scene->liveStatus().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10});
+        scene->liveStatus().setSpeed(
+            {.currentSpeed = 0.05, .reason = makeText<Phrase::SlowForMessages>(), .recordsPerSecond = 10});
         QVERIFY(scene->run().eventLog.rowCount() > 200);
 
         QStringList english;
@@ -282,10 +320,12 @@ private slots:
         test::showWindow(window);
         QCOMPARE(test::clippedTexts(window), QStringList());
 
+        constexpr QSize TooSmall{20, 10};
         for (QWidget* widget : narrow)
-            widget->setFixedSize(20, 10);
-        table->setColumnWidth(0, 20);
-        EVENTUALLY_COMPARE(wrapped->width(), 20);
+            widget->setFixedSize(TooSmall);
+        table->setColumnWidth(0, TooSmall.width());
+        EVENTUALLY_COMPARE(wrapped->width(), TooSmall.width());
+
         const QString found = test::clippedTexts(window).join(u'\n');
         for (const QString& text :
              {u"a label"_s, u"a button"_s, u"a choice"_s, u"a tab"_s, u"some words"_s, u"a line"_s, u"a header"_s})
@@ -294,18 +334,19 @@ private slots:
 
     /// Tests misplacedWidgets() itself.
     void detectsMisplacedWidgets() {
+        // Two halves fill the window exactly.
+        constexpr QSize Half{150, 200};
         QWidget window;
-        window.resize(300, 200);
         QWidget left(&window);
         QWidget right(&window);
-        left.setGeometry(0, 0, 150, 200);
-        right.setGeometry(150, 0, 150, 200);
-        test::showWindow(window);
+        left.setGeometry({QPoint(), Half});
+        right.setGeometry({QPoint(Half.width(), 0), Half});
+        test::showWindow(window, {2 * Half.width(), Half.height()});
         QCOMPARE(test::misplacedWidgets(window), QStringList());
 
-        right.move(149, 0);
+        right.move(Half.width() - 1, 0);  // overlaps the left half
         QCOMPARE(test::misplacedWidgets(window).size(), 1);
-        right.move(151, 0);
+        right.move(Half.width() + 1, 0);  // overflows the window
         QCOMPARE(test::misplacedWidgets(window).size(), 1);
     }
 };

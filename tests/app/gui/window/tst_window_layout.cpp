@@ -10,7 +10,6 @@
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/gui/views/txn_log/log_grid.h"
-#include "app/gui/window/presenter_mode.h"
 #include "app/model/run/branch_comparison.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/compare_pages.h"
@@ -48,7 +47,7 @@ QSet<QString> readVocabulary() {
     return out;
 }
 
-constexpr VirtualTime RunEnd = VirtualTime::ofMs(13'000);
+constexpr test::Time RunEnd = 13s;
 
 QString runWithFaults(int nodes) {
     return uR"(ensemble zab replicas=%1
@@ -64,18 +63,15 @@ at 13s
 )"_s.arg(nodes);
 }
 
-std::unique_ptr<SnapshotWindow> openRun(int nodes, const QString& language = u"en"_s, QSize size = {1280, 720}) {
+std::unique_ptr<SnapshotWindow> openRun(int nodes, const QString& language = u"en"_s,
+                                        QSize size = test::ProjectorSize) {
     QTemporaryFile file;
     if (!file.open()) qFatal("no temporary file");
     file.write(runWithFaults(nodes).toUtf8());
     file.flush();
-    return SnapshotWindow::open({file.fileName(), RunEnd, {}, language, size}).value();
-}
-
-void setPresenting(MainWindow& window, bool presents, QSize size = {1280, 720}) {
-    window.presenterMode().setPresenting(presents);
-    window.setWindowState(Qt::WindowNoState);
-    window.resize(size);
+    return SnapshotWindow::open(
+               {.scenarioPath = file.fileName(), .time = RunEnd, .theme = {}, .language = language, .size = size})
+        .value();
 }
 
 /// Shows another protocol beside the run of a window, for the lifetime of this object.
@@ -147,6 +143,57 @@ class TestWindowLayout : public QObject {
             window.grab().save(u"clipped-%1-%2.png"_s.arg(QLatin1String(QTest::currentDataTag())).arg(known));
     }
 
+    /// At each caption, the topology view must be large and legible, and the log must show the row of the leader.
+    void inspectEveryCaption(SnapshotWindow& scene, bool presents) {
+        const int minCanvasHeight = presents ? 480 : 350;
+        constexpr qreal MinPresentedTextPixels = 17.99;  // 18, with a tolerance for rounding
+
+        Run& run = scene.run();
+        auto& canvas = test::child<TopologyCanvas>(scene.window(), "picture");
+        const auto& log = test::child<LogGrid>(scene.window());
+        for (auto stop = run.index.captions().nextCaptionCursor(0); stop;
+             stop = run.index.captions().nextCaptionCursor(stop->recordSeq)) {
+            run.viewState.setCursor(stop);
+            inspect(scene);
+
+            QVERIFY2(canvas.height() >= minCanvasHeight, qPrintable(QString::number(canvas.height())));
+            if (presents)
+                for (const test::PaintedText& each : QList(test::TextRecorder(canvas).texts))
+                    QVERIFY2(each.pixelSize >= MinPresentedTextPixels, qPrintable(each.text));
+
+            for (std::size_t row = 0; row < log.rows().size(); ++row)
+                if (log.content().replicas()[log.rows()[row].front()] == run.index.leader())
+                    QVERIFY(log.gridGeometry().cellRect({row, 0}).bottom() < log.viewport()->height());
+        }
+    }
+
+    /// Inspects the end of the run in the sequence diagram, in every tab and panel, and on the other pages of the tabs.
+    void inspectEveryPage(SnapshotWindow& scene, bool presents) {
+        ViewState& viewState = scene.run().viewState;
+        viewState.setCursor({});
+        viewState.setSequenceDiagramShown(true);
+        inspect(scene);
+        viewState.setSequenceDiagramShown(false);
+
+        MainWindow& window = scene.window();
+        for (const Tab& tab : window.frame().tabs()) {
+            window.frame().open(tab.name);
+            window.frame().revealBars();
+            inspect(scene);
+            if (tab.hasRail && !presents) test::eachPage(scene, [&] { inspect(scene); });
+            window.frame().panelColumn().closeAll();
+        }
+
+        test::openDeploymentsPage(window);
+        inspect(scene);
+        test::openPartitionPage(window);
+        inspect(scene);
+        test::eachDebugPage(window, [&] { inspect(scene); });
+        window.openPage(u"recipes"_s);
+        inspect(scene);
+        if (!presents) test::eachPage(scene, [&] { inspect(scene); });
+    }
+
 private slots:
     void cleanup() {
         for (const QString& problem : std::exchange(m_problems, {}))
@@ -174,47 +221,14 @@ private slots:
         const QSize size(height * 16 / 9, height);
         const auto scene = openRun(nodes, language, size);
         MainWindow& window = scene->window();
-        setPresenting(window, presents, size);
-        // Presenter mode scales the font for the screen, which is small in a test.
+        test::setPresenting(window, presents, size);
+        // Presenter mode scales the font for the screen. That gives 17 pixels on the small screen of a test, and 20
+        // pixels on a screen of 1080 lines.
         const ScopedFontScale screenScale(presents && height == 1080 ? 1.17 : 1);
 
-        Run& run = scene->run();
-        auto& canvas = test::child<TopologyCanvas>(window, "picture");
-        const auto& log = test::child<LogGrid>(window);
-        for (auto stop = run.index.captions().nextCaptionCursor(0); stop;
-             stop = run.index.captions().nextCaptionCursor(stop->recordSeq)) {
-            run.viewState.setCursor(stop);
-            inspect(*scene);
-            QVERIFY2(canvas.height() >= (presents ? 480 : 350), qPrintable(QString::number(canvas.height())));
-            if (presents)
-                for (const test::PaintedText& each : QList(test::TextRecorder(canvas).texts))
-                    QVERIFY2(each.pixelSize >= 17.99, qPrintable(each.text));
-            for (std::size_t row = 0; row < log.rows().size(); ++row)
-                if (log.content().replicas()[log.rows()[row].front()] == run.index.leader())
-                    QVERIFY(log.gridGeometry().cellRect({row, 0}).bottom() < log.viewport()->height());
-        }
-
-        run.viewState.setCursor({});
-        run.viewState.setSequenceDiagramShown(true);
-        inspect(*scene);
-        run.viewState.setSequenceDiagramShown(false);
-        for (const Tab& tab : window.frame().tabs()) {
-            window.frame().open(tab.name);
-            window.frame().revealBars();
-            inspect(*scene);
-            if (tab.hasRail && !presents) test::eachPage(*scene, [&] { inspect(*scene); });
-            window.frame().panelColumn().closeAll();
-        }
-
-        test::openDeploymentsPage(window);
-        inspect(*scene);
-        test::openPartitionPage(window);
-        inspect(*scene);
-        test::eachDebugPage(window, [&] { inspect(*scene); });
-        window.openPage(u"recipes"_s);
-        inspect(*scene);
-        if (!presents) test::eachPage(*scene, [&] { inspect(*scene); });
-        QCOMPARE(window.size(), size);
+        inspectEveryCaption(*scene, presents);
+        inspectEveryPage(*scene, presents);
+        QCOMPARE(window.size(), size);  // Nothing has forced the window to grow.
         QVERIFY(m_problems.isEmpty());
     }
 
@@ -237,7 +251,7 @@ private slots:
         const auto scene = openRun(nodes, language);
         const scenario::Scenario file = scenario::parse(runWithFaults(nodes).toStdString(), {}).value();
         const RivalRun other(*scene, file.config, {rival, ProtocolVariant()}, playScenario(file, RunEnd)->batch);
-        setPresenting(scene->window(), presents);
+        test::setPresenting(scene->window(), presents);
 
         const CaptionLog& captions = scene->run().index.captions();
         const auto& log = test::child<LogGrid>(scene->window());
@@ -252,7 +266,7 @@ private slots:
 
         scene->run().viewState.setSequenceDiagramShown(true);
         inspect(*scene);
-        QCOMPARE(scene->window().size(), QSize(1280, 720));
+        QCOMPARE(scene->window().size(), test::ProjectorSize);
         QVERIFY(m_problems.isEmpty());
     }
 
@@ -273,17 +287,17 @@ private slots:
         QFETCH(QString, path);
         QFETCH(std::size_t, page);
         QFETCH(QString, language);
-        const LessonPosition position{page, LessonPosition::Stage::Explanation};
-        const auto scene = SnapshotWindow::open({path, {}, {}, language, {1280, 720}, {}, position}).value();
+        const auto scene = test::openLessonPage(QFileInfo(path).baseName(), page, language);
         const scenario::Scenario file = readScenario(path).value();
         std::optional<RivalRun> other;
         if (file.view && file.view->rival)
-            other.emplace(*scene, file.config, *file.view->rival, playLesson(path, page, position.stage)->batch);
+            other.emplace(*scene, file.config, *file.view->rival,
+                          playLesson(path, page, LessonPosition::Stage::Explanation)->batch);
 
         for (const bool presents : {false, true}) {
-            setPresenting(scene->window(), presents);
+            test::setPresenting(scene->window(), presents);
             inspect(*scene);
-            QCOMPARE(scene->window().size(), QSize(1280, 720));
+            QCOMPARE(scene->window().size(), test::ProjectorSize);
         }
         QVERIFY(m_problems.isEmpty());
     }
@@ -297,6 +311,7 @@ private slots:
         }
     }
 
+    /// The third argument is the available width in pixels. Only a very long name is cut inside a word.
     void labelIsDroppedInsteadOfCut() {
         const QFont font = uiFont(FontSize::Body);
         QCOMPARE(elideWords(u"NodeDataChanged"_s, font, 70, Qt::ElideMiddle), QString());
@@ -305,6 +320,7 @@ private slots:
         QVERIFY(elideWords(QString(64, u'f'), font, 70).startsWith(u"ffff"));
     }
 
+    /// An empty cell would claim that there is no value. A numbered name keeps its number.
     void cellIsCutInsteadOfDropped() {
         const QFont font = uiFont(FontSize::Body);
         QVERIFY(elideCell(u"quorumscope"_s, font, 70, Qt::ElideRight).startsWith(u"quoru"));
@@ -319,10 +335,10 @@ private slots:
             void paintEvent(QPaintEvent*) override {
                 QPainter painter(this);
                 painter.drawText(10, 20, u"first"_s);
-                painter.drawText(20, 22, u"second"_s);
-                painter.drawText(190, 20, u"outside"_s);
-                painter.drawText(10, 50, u"Open in Expl…"_s);
-                painter.drawText(10, 80, u"Open in…"_s);
+                painter.drawText(20, 22, u"second"_s);         // overlaps the first text
+                painter.drawText(190, 20, u"outside"_s);       // crosses the right edge
+                painter.drawText(10, 50, u"Open in Expl…"_s);  // is cut inside a word
+                painter.drawText(10, 80, u"Open in…"_s);       // is fine
             }
         };
 
@@ -348,10 +364,13 @@ private slots:
             for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Backtab}) {
                 start.setFocus();
                 QSet<QWidget*> visited;
-                for (int i = 0; i < 100 && (i == 0 || window.focusWidget() != &start); ++i) {
+                int remainingPresses = 100;  // ends the test if the focus is trapped
+                do {
                     visited << window.focusWidget();
                     QTest::keyClick(window.focusWidget(), key);
-                }
+                    --remainingPresses;
+                } while (window.focusWidget() != &start && remainingPresses > 0);
+
                 QCOMPARE(window.focusWidget(), &start);
                 QVERIFY(visited.contains(window.findChild<QWidget*>(u"picture"_s)));
             }

@@ -126,7 +126,8 @@ private slots:
             if (Pages.contains(step.target)) {
                 trainer.click("workshopOpen");
                 const QWidget* page = trainer.find(Pages.value(step.target));
-                QVERIFY2(page && page->isVisible(), qPrintable(step.target));
+                QVERIFY2(page, qPrintable(step.target));
+                QVERIFY2(page->isVisible(), qPrintable(step.target));
             }
             QVERIFY(trainer.child("workshopBar").isVisible());
             trainer.click("workshopNext");
