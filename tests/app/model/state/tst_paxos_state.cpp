@@ -5,7 +5,7 @@
 #include "app/model/index/caption_causes.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/paxos_text.h"
-#include "engine/simulation/scenario/scenario_runner.h"
+#include "tests/support/played_scenario.h"
 
 namespace tst_paxos_state {
 
@@ -15,18 +15,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A scenario that has been played to the end. The test fails if the scenario does.
-struct PlayedScenario {
-    explicit PlayedScenario(const std::string& steps, const std::string& settings = "backoff=none")
-        : runner(
-              scenario::expandBranches(
-                  scenario::parse("scenario \"x\"\nensemble paxos " + settings + "\n" + steps + "\n", "test").value())
-                  .front()),
-          index(runner.simulator().ensembleSettings()) {
-        runner.run();
-        index.append(runner.takeBatch());
-        QVERIFY2(!runner.failure(), runner.transcript().c_str());
-    }
+struct PlayedPaxos : test::PlayedScenario {
+    explicit PlayedPaxos(const std::string& steps, const std::string& settings = "backoff=none")
+        : PlayedScenario("ensemble paxos " + settings + "\n" + steps + "\n") {}
+
     QString headline() const { return paxosStatus(index.shownState(), index.tables()).text; }
     /// Returns the run's headlines without consecutive duplicates.
     QStringList headlines() {
@@ -60,9 +52,6 @@ struct PlayedScenario {
         }
         return index.records().at(1);
     }
-
-    scenario::ScenarioRunner runner;
-    TraceIndex index;
 };
 
 /// After these steps, A1 has accepted tea in ballot 1.1, A2 has accepted coffee in ballot 1.2, and P1 retries.
@@ -76,8 +65,8 @@ class TstPaxosState : public QObject {
     Q_OBJECT
 private slots:
     void headlineIsAccurateAtEveryRecord() {
-        PlayedScenario run("propose P1 tea\nexpect learned tea on L1\nwait 1s");
-        const QStringList headlines = run.headlines();
+        PlayedPaxos played("propose P1 tea\nexpect learned tea on L1\nwait 1s");
+        const QStringList headlines = played.headlines();
         QCOMPARE(headlines.first(4),
                  (QStringList{u"No proposals yet: any value can be chosen"_s,
                               u"Nothing is chosen yet: any value is possible"_s, u"Only tea can be chosen now"_s,
@@ -89,7 +78,7 @@ private slots:
 
     void proposerAdoptsRivalsValue() {
         const QString captions =
-            PlayedScenario("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2")
+            PlayedPaxos("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2")
                 .captions();
         for (const char* sentence : {"Chosen: A1 and A2 accepted tea in ballot 1.1, forming a quorum (2 of 3).",
                                      "They report to P2 that they accepted tea in ballot 1.1.",
@@ -140,19 +129,19 @@ private slots:
         QFETCH(QString, steps);
         QFETCH(QString, expected);
         QFETCH(QString, forbidden);
-        PlayedScenario run(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
-        const QString captions = run.captions();
+        PlayedPaxos played(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
+        const QString captions = played.captions();
         QVERIFY2(captions.contains(expected) && !captions.contains(forbidden), qPrintable(captions));
     }
 
     void adoptedValueIsCausedByReportingPromise() {
         const std::string steps = "propose P1 tea\nexpect chosen tea\nkill P1\n";
-        PlayedScenario run(steps + "propose P2 coffee\nexpect learned tea on P2");
-        const auto* promised = trace::as<trace::BallotPromised>(run.causeOfForcedValue());
+        PlayedPaxos played(steps + "propose P2 coffee\nexpect learned tea on P2");
+        const auto* promised = trace::as<trace::BallotPromised>(played.causeOfForcedValue());
         QVERIFY(promised);
         QVERIFY(promised->ballot == Ballot::of(1, NodeId{2}));
         // The caption for the promises also covers a later promise, so the cause is the message itself.
-        PlayedScenario late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
+        PlayedPaxos late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
         const auto* sent = trace::as<trace::MessageSent>(late.causeOfForcedValue());
         QVERIFY(sent);
         QVERIFY(sent->kind == MessageKind::Promise);
@@ -161,8 +150,8 @@ private slots:
 
     /// Follows the captions from the end of a ballot back to the command that started it.
     void eachCaptionLinksToItsCause() {
-        PlayedScenario run("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
-        const CaptionLog& log = run.index.captions();
+        PlayedPaxos played("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
+        const CaptionLog& log = played.index.captions();
         const auto isLearned = [](const Caption& each) {
             return trace::as<trace::ValueLearned>(each.record) && each.nodes.contains(NodeId{2});
         };
@@ -171,10 +160,10 @@ private slots:
 
         QStringList titles;
         for (const Caption* caption = &*learned; caption;) {
-            const std::uint64_t cause = causeSeqOf(*caption, log, run.index.records());
-            if (cause == 0 || trace::as<trace::CommandIssued>(run.index.records().at(cause))) break;
+            const std::uint64_t cause = causeSeqOf(*caption, log, played.index.records());
+            if (cause == 0 || trace::as<trace::CommandIssued>(played.index.records().at(cause))) break;
             caption = log.captionAt(cause);
-            titles << captionText(*caption, run.index, {}).title;
+            titles << captionText(*caption, played.index, {}).title;
         }
         QVERIFY2(titles.contains(u"P2 must propose tea"_s), qPrintable(titles.join(u'\n')));
         QCOMPARE(titles.last(), u"P2 prepares ballot 1.2"_s);
@@ -182,23 +171,23 @@ private slots:
 
     /// A caption can cover values learned in two ballots. It names the later ballot and links to that one.
     void learnedCaptionLinksToNamedBallot() {
-        PlayedScenario run("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
-        const CaptionLog& log = run.index.captions();
+        PlayedPaxos played("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
+        const CaptionLog& log = played.index.captions();
         const auto ballotOf = [&](std::uint64_t seq) {
-            const auto* learned = trace::as<trace::ValueLearned>(run.index.records().at(seq));
+            const auto* learned = trace::as<trace::ValueLearned>(played.index.records().at(seq));
             return learned ? learned->ballot : Ballot{};
         };
         const auto spansTwoBallots = [&](const Caption& each) {
             return ballotOf(each.record.seq) && ballotOf(each.firstSeq) != ballotOf(each.record.seq);
         };
         const auto learned = std::ranges::find_if(log.captions(), spansTwoBallots);
-        QVERIFY2(learned != log.captions().end(), qPrintable(run.captions()));
+        QVERIFY2(learned != log.captions().end(), qPrintable(played.captions()));
 
         QStringList titles;
         for (const Caption* caption = &*learned; caption && titles.size() < 3;) {
-            const std::uint64_t cause = causeSeqOf(*caption, log, run.index.records());
+            const std::uint64_t cause = causeSeqOf(*caption, log, played.index.records());
             caption = log.captionAt(cause);
-            if (caption) titles << captionText(*caption, run.index, {}).title;
+            if (caption) titles << captionText(*caption, played.index, {}).title;
         }
         QVERIFY2(titles.contains(u"P1 must propose coffee"_s), qPrintable(titles.join(u'\n')));
     }
@@ -206,29 +195,29 @@ private slots:
     /// A checker reports a violation at the same time.
     void halfQuorumIsAttributedToItsRule() {
         const std::string half = "acceptors=4 without=majority";
-        const QString few = PlayedScenario("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions();
+        const QString few = PlayedPaxos("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions();
         QVERIFY2(few.contains(u"P1 proposes tea: Rule 2 is off: Half"_s), qPrintable(few));
     }
 
     void reportsForgottenPromise() {
         const std::string steps =
             "propose P1 tea\nhold ACCEPT P1->A2\nwait 100ms\nkill A2\nwait 10ms\nrestart A2\nwait 10ms";
-        const QString forgetful = PlayedScenario(steps, "without=durable-promise").captions();
+        const QString forgetful = PlayedPaxos(steps, "without=durable-promise").captions();
         QVERIFY2(forgetful.contains(u"A2 restarted: It forgot its promise for ballot 1.1, so it may accept a lower"_s),
                  qPrintable(forgetful));
-        const QString sound = PlayedScenario(steps).captions();
+        const QString sound = PlayedPaxos(steps).captions();
         QVERIFY2(sound.contains(u"A2 restarted: It restores its promises and votes from disk"_s), qPrintable(sound));
     }
 
     void adoptsValueOfHighestBallot() {
-        const QString captions = PlayedScenario(TwoValuesAreAccepted).captions();
+        const QString captions = PlayedPaxos(TwoValuesAreAccepted).captions();
         QVERIFY2(
             captions.contains(u"P1 must propose coffee: A2 accepted the value in ballot 1.2, the highest reported."_s),
             qPrintable(captions));
     }
 
     void reportsRejectedValue() {
-        const QString captions = PlayedScenario(TwoValuesAreAccepted).captions();
+        const QString captions = PlayedPaxos(TwoValuesAreAccepted).captions();
         QVERIFY2(captions.contains(u"A2 rejects tea: It promised ballot 1.2, but tea was sent in ballot 1.1."_s),
                  qPrintable(captions));
     }
@@ -236,7 +225,7 @@ private slots:
     /// The topology view shows at the same time that the promise is still being written.
     void unpersistedPromiseIsNotReportedAsGiven() {
         const QString captions =
-            PlayedScenario(
+            PlayedPaxos(
                 "propose P1 tea\nhold ACCEPT P1->all\nwait 100ms\ndisk acceptors hold\npropose P2 coffee\nwait "
                 "100ms\nrelease ACCEPT P1->all\nwait 100ms")
                 .captions();
@@ -245,7 +234,7 @@ private slots:
     }
 
     void doesNotPredictEventsThatCannotHappen() {
-        const QString again = PlayedScenario(
+        const QString again = PlayedPaxos(
                                   "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT "
                                   "P2->A3\npropose P2 coffee\n"
                                   "wait 100ms")
@@ -254,42 +243,42 @@ private slots:
         QVERIFY2(!again.contains(u"The value is chosen once"_s), qPrintable(again));
         QVERIFY2(again.contains(u"A quorum has promised. P2 can propose once the promises arrive."_s),
                  qPrintable(again));
-        const QString busy = PlayedScenario("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1").captions();
+        const QString busy = PlayedPaxos("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1").captions();
         QVERIFY2(busy.contains(u"P1 crashed: Its messages are still in flight."_s), qPrintable(busy));
-        const QString idle = PlayedScenario("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1").captions();
+        const QString idle = PlayedPaxos("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1").captions();
         QVERIFY2(idle.contains(u"P1 crashed: It does not start another ballot."_s), qPrintable(idle));
     }
 
     /// An acceptor that has lost its votes allows a second value to be chosen, which happens in this run.
     void warnsAboutLostDiskBeforeViolation() {
-        PlayedScenario run(
+        PlayedPaxos played(
             "cut P1<->A3\npropose P1 tea\nexpect learned tea on L1\nkill P1\ncut A1<->all\nkill A2\ndisk A2 wipe\n"
             "restart A2\npropose P2 coffee\nexpect chosen coffee");
-        const QStringList headlines = run.headlines();
+        const QStringList headlines = played.headlines();
         QVERIFY(headlines.contains(u"tea is chosen, but another value can still be chosen"_s));
         QCOMPARE(headlines.last(), u"tea and coffee are both chosen, which violates agreement"_s);
-        QVERIFY(run.captions().contains(u"A second value is chosen"_s));
+        QVERIFY(played.captions().contains(u"A second value is chosen"_s));
     }
 
     /// An acceptor rejects lower ballots before its promise is durable, and the state reflects that bound.
     void promiseTakesEffectBeforeItIsDurable() {
-        PlayedScenario run("disk A1 hold\npropose P2 tea\nwait 100ms");
-        const PaxosNodeState& acceptor = run.index.shownState().paxos().node(NodeId{3});
+        PlayedPaxos played("disk A1 hold\npropose P2 tea\nwait 100ms");
+        const PaxosNodeState& acceptor = played.index.shownState().paxos().node(NodeId{3});
         QVERIFY(!acceptor.promisedBallot);
         QVERIFY(acceptor.minAcceptableBallot() == Ballot::of(1, NodeId{2}));
-        PlayedScenario done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
+        PlayedPaxos done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
         QVERIFY(!done.index.shownState().paxos().node(NodeId{3}).pendingPromise);
         QVERIFY(done.index.shownState().paxos().node(NodeId{3}).promisedBallot);
     }
 
     void wipedDiskIsEmptyImmediately() {
-        PlayedScenario run("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
-        QVERIFY(run.index.shownState().paxos().node(NodeId{3}).acceptedValue == trace::TextRef{});
+        PlayedPaxos played("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
+        QVERIFY(played.index.shownState().paxos().node(NodeId{3}).acceptedValue == trace::TextRef{});
     }
 
     void reportsQueuedValue() {
         const QString captions =
-            PlayedScenario("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms").captions();
+            PlayedPaxos("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms").captions();
         QVERIFY2(captions.contains(u"P1 received coffee: Ballot 1.1 is still in progress, so no new ballot starts. It "
                                    u"will propose coffee unless a promise reports another value."_s),
                  qPrintable(captions));

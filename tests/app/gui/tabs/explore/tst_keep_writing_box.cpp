@@ -12,60 +12,60 @@ using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 using test::Time;
 
-struct RunWithBox : test::RunWithWriter {
-    KeepWritingBox box{context, writer, &window};
-
-    /// Returns the number of writes that the next tick sends.
-    qsizetype tickAfter(Time span) {
-        pass(span);
-        submitted.clear();
-        test::fireTimer(box, "keepWritingTimer");
-        return submitted.size();
-    }
-};
+/// Lets `span` pass, and returns the number of writes that the next tick of the box sends.
+qsizetype tickAfter(test::RunWithWriter& ensemble, Time span) {
+    ensemble.pass(span);
+    ensemble.submitted.clear();
+    test::fireTimer(ensemble.window, "keepWritingTimer");
+    return ensemble.submitted.size();
+}
 
 class TstKeepWritingBox : public QObject {
     Q_OBJECT
 
 private slots:
     void writesOneAtATimeWhileChecked() {
-        RunWithBox ensemble;
-        QCOMPARE(ensemble.tickAfter(500ms), 0);
-        ensemble.box.click();
-        QCOMPARE(ensemble.tickAfter(500ms), 1);
-        QCOMPARE(ensemble.tickAfter(0ms), 0);
-        QCOMPARE(ensemble.tickAfter(500ms), 1);
-        ensemble.box.click();
-        QCOMPARE(ensemble.tickAfter(500ms), 0);
+        test::RunWithWriter ensemble;
+        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
+        QCOMPARE(tickAfter(ensemble, 500ms), 0);
+        box.click();
+        QCOMPARE(tickAfter(ensemble, 500ms), 1);
+        QCOMPARE(tickAfter(ensemble, 0ms), 0);
+        QCOMPARE(tickAfter(ensemble, 500ms), 1);
+        box.click();
+        QCOMPARE(tickAfter(ensemble, 500ms), 0);
     }
 
     void anotherViewCanTurnItOn() {
-        RunWithBox ensemble;
+        test::RunWithWriter ensemble;
+        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
         emit ensemble.live.keepWritingRequested();
-        QVERIFY(ensemble.box.isChecked());
-        QCOMPARE(ensemble.tickAfter(500ms), 1);
+        QVERIFY(box.isChecked());
+        QCOMPARE(tickAfter(ensemble, 500ms), 1);
     }
 
     void waitsInHistoryAndWhilePaused() {
-        RunWithBox ensemble;
-        ensemble.box.click();
+        test::RunWithWriter ensemble;
+        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
+        box.click();
         ensemble.index.seekToTime(Time(1s));
-        QCOMPARE(ensemble.tickAfter(500ms), 0);
+        QCOMPARE(tickAfter(ensemble, 500ms), 0);
         ensemble.index.goLive();
-        QCOMPARE(ensemble.tickAfter(500ms), 1);
+        QCOMPARE(tickAfter(ensemble, 500ms), 1);
 
         SpeedSettings speed;
         speed.paused = true;
         ensemble.live.setSpeedSetting(speed);
-        QCOMPARE(ensemble.tickAfter(500ms), 0);
+        QCOMPARE(tickAfter(ensemble, 500ms), 0);
     }
 
     void continuesAfterAFailover() {
-        RunWithBox ensemble;
-        ensemble.box.click();
-        QCOMPARE(ensemble.tickAfter(500ms), 1);
+        test::RunWithWriter ensemble;
+        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
+        box.click();
+        QCOMPARE(tickAfter(ensemble, 500ms), 1);
         ensemble.execute("kill leader");
-        QCOMPARE(ensemble.tickAfter(10s), 1);
+        QCOMPARE(tickAfter(ensemble, 10s), 1);
     }
 };
 
