@@ -15,6 +15,9 @@ inline NodeId nodeId(int number) {
     return NodeId::fromByte(static_cast<std::uint8_t>(number));
 }
 
+/// A value for trace::Committed::acks, which has one bit for each node ID.
+inline constexpr std::uint64_t AckedByNodes1And2 = 0b110;
+
 class HandwrittenTrace {
 public:
     VirtualTime now() const { return m_now; }

@@ -3,12 +3,16 @@
 #include <algorithm>
 
 #include "app/model/index/activity_history.h"
+#include "tests/support/client_events.h"
 #include "tests/support/runs.h"
 
 namespace tst_activity {
 
 using namespace qs;
 using namespace qs::model;
+using codec::Opcode;
+using test::requestEvent;
+using test::responseEvent;
 using test::Time;
 
 namespace {
@@ -51,72 +55,91 @@ class TstActivity : public QObject {
     Q_OBJECT
 
 private slots:
+    /// The writes take 1, 2, ..., 200 ms. The median is the 100th, and the 99th percentile is the 198th.
     void computesQuantilesOfEachSecond() {
         MeasuredRun trace;
-        for (int xid = 1; xid <= 200; ++xid)
-            trace.add(2, trace::ClientCall{ConnectionId{1}, {}, xid, 1, {}});
-        for (int xid = 1; xid <= 200; ++xid)
-            trace.at(xid * 1ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, xid, 1, {}, {}, 0});
+        std::vector<trace::ClientCall> writes;
+        for (int xid = 1; xid <= 200; ++xid) {
+            writes.push_back(requestEvent(Opcode::Create, ConnectionId{1}, xid));
+            trace.add(2, writes.back());
+        }
+        for (const trace::ClientCall& write : writes)
+            trace.at(write.xid * 1ms).add(2, responseEvent(write));
+
         QCOMPARE(trace.latenciesMs(), (QList<double>{100, 198, 200}));
     }
 
+    /// Two transactions commit in the first second, and one in the third.
     void countsCommitsPerSecond() {
         MeasuredRun trace;
         for (std::uint32_t i = 1; i <= 3; ++i) {
             const auto txn = trace.createTxn(zxid(i), "/n");
-            trace.at(i == 3 ? 2600ms : 100ms).add(1, trace::Committed{txn, zxid(i), 6});
+            trace.at(i == 3 ? 2600ms : 100ms).add(1, trace::Committed{txn, zxid(i), test::AckedByNodes1And2});
         }
         QCOMPARE(valuesOf(trace.activity().commits(), 3s), (QList<double>{2, 0, 1}));
     }
 
     void measuresWriteLatencyAndIgnoresReads() {
         MeasuredRun trace;
-        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
-        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});
-        trace.at(30ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
-        trace.at(40ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 2, 4, {}, {}, 0});
+        const auto write = requestEvent(Opcode::Create);
+        const auto read = requestEvent(Opcode::GetData, write.connection, write.xid + 1);
+        trace.add(2, write);
+        trace.add(2, read);
+        trace.at(30ms).add(2, responseEvent(write));
+        trace.at(40ms).add(2, responseEvent(read));
+
         QCOMPARE(trace.latenciesMs(), (QList<double>{30, 30, 30}));
     }
 
     void countsReconfigAsWrite() {
         MeasuredRun trace;
-        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 1, 16, {}});
-        trace.at(30ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 1, 16, {}, {}, 0});
+        const auto reconfig = requestEvent(Opcode::Reconfig);
+        trace.add(2, reconfig);
+        trace.at(30ms).add(2, responseEvent(reconfig));
+
         QCOMPARE(trace.latenciesMs(), (QList<double>{30, 30, 30}));
     }
 
     void writeWithoutResponseHasNoLatency() {
         MeasuredRun trace;
-        trace.add(2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
-        trace.at(10ms).add(2, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
-        trace.at(20ms).add(2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
-        trace.at(30ms).add(3, trace::ClientCall{ConnectionId{2}, {}, 1, 1, {}});
+        const auto disconnected = requestEvent(Opcode::Create);
+        trace.add(2, disconnected);
+        trace.at(10ms).add(2, trace::ClientDisconnected{disconnected.connection, {}, {}});
+        trace.at(20ms).add(2, responseEvent(disconnected));
+
+        const auto crashed = requestEvent(Opcode::Create, ConnectionId{2});
+        trace.at(30ms).add(3, crashed);
         trace.at(40ms).add(3, trace::NodeKilled{1});
-        trace.at(50ms).add(3, trace::ClientReturn{ConnectionId{2}, {}, 1, 1, {}, {}, 0});
+        trace.at(50ms).add(3, responseEvent(crashed));
+
         QVERIFY(trace.latenciesMs().isEmpty());
     }
 
+    /// Five transactions commit by 1.5 s. Node 1 applies all of them, and node 2 only two. Node 3 applies none, but
+    /// loads a snapshot at 2 s.
     void lagCountsCommittedButUnappliedTxns() {
         MeasuredRun trace;
         for (std::uint32_t i = 1; i <= 5; ++i) {
             const auto txn = trace.createTxn(zxid(i), "/n" + std::to_string(i));
-            trace.at(i * 300ms).add(1, trace::Committed{txn, zxid(i), 6});
+            trace.at(i * 300ms).add(1, trace::Committed{txn, zxid(i), test::AckedByNodes1And2});
             trace.at(i * 300ms).add(1, trace::Applied{txn, zxid(i)});
             if (i <= 2) trace.at(i * 300ms).add(2, trace::Applied{txn, zxid(i)});
         }
         trace.at(2s).add(3, trace::TreeReset{{5}, zxid(5)});
         trace.extendTo(3s);
+
         QCOMPARE(trace.node(1).lag.current(), 0.0);
         QCOMPARE(trace.node(2).lag.current(), 3.0);
         QCOMPARE(trace.node(3).lag.current(), 0.0);
-        QCOMPARE(valuesOf(trace.node(3).lag, 3s).at(6), 5.0);
+        const qsizetype bucketOfLastCommit = Time(1500ms).us / LevelResolution.us;
+        QCOMPARE(valuesOf(trace.node(3).lag, 3s).at(bucketOfLastCommit), 5.0);
     }
 
     void nodeAtUncommittedTxnHasNoLag() {
         MeasuredRun trace;
         const auto first = trace.createTxn(zxid(1), "/a");
         const auto second = trace.createTxn(zxid(2), "/b");
-        trace.add(1, trace::Committed{first, zxid(1), 6});
+        trace.add(1, trace::Committed{first, zxid(1), test::AckedByNodes1And2});
         trace.add(2, trace::TreeReset{second, zxid(2)});
         trace.extendTo(600ms);
         QCOMPARE(trace.node(2).lag.current(), 0.0);
@@ -132,6 +155,8 @@ private slots:
         trace.at(800ms).add(1, trace::MessageDropped{lost, trace::DropReason::DroppedByCommand});
         trace.at(900ms).add(1, trace::NodeKilled{1});
         trace.extendTo(1500ms);
+
+        // Each value covers 250 ms. The ping does not count, and the proposal ends with its leader.
         QCOMPARE(valuesOf(trace.node(2).inFlightMessages, 1200ms), (QList<double>{2, 2, 1, 0, 0}));
         QCOMPARE(valuesOf(trace.activity().pendingProposals(), 1200ms), (QList<double>{1, 1, 1, 0, 0}));
     }
@@ -142,6 +167,8 @@ private slots:
             trace.at(0ms).add(node, trace::NodeStarted{1});
             trace.at(500ms).add(node, trace::ServingStarted{Epoch{1}, {}, {}});
         }
+
+        // The cut is healed, the clog ends by itself, and the freeze ends with the crash.
         trace.at(1s).add(0, trace::FaultChanged{FaultKind::Cut, true, NodeId{1}, NodeId{2}});
         trace.at(1s).add(0, trace::FaultChanged{FaultKind::Clog, true, NodeId{2}, NodeId{3}, Time(1500ms).us});
         trace.at(1200ms).add(3, trace::FaultChanged{FaultKind::Frozen, true, NodeId{3}});
@@ -149,6 +176,7 @@ private slots:
         trace.at(2s).add(0, trace::FaultChanged{FaultKind::Cut, false, NodeId{1}, NodeId{2}});
         trace.at(2100ms).add(3, trace::NodeStarted{2});
         trace.extendTo(3s);
+
         const ActivityHistory& activity = trace.activity();
         const auto faults = activity.faults().bandsBetween({}, Time(3s));
         const auto spanOf = [&](FaultKind kind) {
@@ -161,6 +189,7 @@ private slots:
         QCOMPARE(spanOf(FaultKind::Dead), std::pair(1400L, 2100L));
         QCOMPARE(faults.size(), std::size_t{4});
 
+        // Node 3 serves only from 500 ms until the freeze.
         QStringList outages;
         for (const auto& outage : activity.outages().bandsBetween({}, Time(3s))) {
             if (outage.key.from != NodeId{3}) continue;
@@ -181,6 +210,8 @@ private slots:
             bands.open(key, Time(i * 1s));
             bands.close(key, Time(i * 1s + 400ms));
         }
+
+        // The merged bands still cover the whole run, and those of the last minute remain separate.
         const auto all = bands.bandsBetween({}, Time(Count * 1s));
         QVERIFY(all.size() <= BandList<FaultKind>::MaxClosedBands);
         QCOMPARE(all.front().begin.us, std::int64_t{0});

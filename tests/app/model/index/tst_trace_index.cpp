@@ -52,7 +52,8 @@ struct ListedEvents : test::HandwrittenTrace {
     }
 };
 
-/// Returns a run of many small batches with messages, commits, cut links, restarts and tree resets.
+/// Returns a run of many small batches with messages, commits, cut links, restarts and tree resets. Their periods are
+/// primes, so that they occur in many combinations.
 std::vector<trace::Batch> longRun(int transactions) {
     std::vector<trace::Batch> out;
     test::HandwrittenTrace trace;
@@ -62,14 +63,16 @@ std::vector<trace::Batch> longRun(int transactions) {
         trace.pass((1 + i % 7) * 1ms);
         const auto zxid = Zxid::of(Epoch{1}, static_cast<std::uint32_t>(i));
         const auto txn = trace.createTxn(zxid, "/n" + std::to_string(i));
+
         trace.add(1, trace::Proposed{txn, zxid});
         inFlight.push_back(
             trace.add(1, trace.message(2, trace::MessageKind::Proposal, zxid, trace.now() + Time(10ms))));
         trace.add(2 + i % 2, trace::TimerSet{trace::TimerKind::LeaderTick, trace.now() + Time(500ms)});
         trace.add(2, trace::TxnLogged{txn, zxid});
         trace.add(1, trace::ProposalAcked{NodeId{2}, zxid});
-        if (i % 5 != 0) trace.add(1, trace::Committed{txn, zxid, 6});
+        if (i % 5 != 0) trace.add(1, trace::Committed{txn, zxid, test::AckedByNodes1And2});
         trace.add(1 + i % 3, trace::Applied{txn, zxid});
+
         if (i % 11 == 0) trace.add(3, trace::TreeReset{{txn.index / 2}, {}});
         const bool isCut = i % 2 == 0;
         if (i % 13 < 2) trace.add(0, trace::FaultChanged{FaultKind::Cut, isCut, NodeId{1}, NodeId{3}});
@@ -110,6 +113,7 @@ private slots:
         QCOMPARE(trace.index.inFlightMessages().size(), std::size_t{1});
         QCOMPARE(trace.index.inFlightMessages().at(sent).progressAt(Time(15ms)), 0.5);
 
+        // The cut stops the message after 6 of its 10 ms.
         trace.at(16ms).add(1, trace::FaultChanged{FaultKind::Cut, true, NodeId{1}, NodeId{2}});
         trace.at(16ms).add(1, trace::MessageHeld{sent});
         trace.flush();
@@ -117,6 +121,7 @@ private slots:
         QVERIFY(!trace.index.isLinkCut(NodeId{2}, NodeId{1}));
         QCOMPARE(trace.index.inFlightMessages().at(sent).progressAt(Time(900ms)), 0.6);
 
+        // The message continues from there. Halfway to its new arrival time, it has covered half of the rest.
         trace.at(1s).add(1, trace::MessageReleased{sent, Time(1010ms)});
         trace.flush();
         QCOMPARE(trace.index.inFlightMessages().at(sent).progressAt(Time(1005ms)), 0.8);
@@ -157,7 +162,7 @@ private slots:
         QVERIFY(proposals().front().ackedBy.contains(NodeId{2}));
         QVERIFY(!proposals().front().isCommitted);
 
-        trace.at(5ms).add(1, trace::Committed{txn, Z1, 6});
+        trace.at(5ms).add(1, trace::Committed{txn, Z1, test::AckedByNodes1And2});
         trace.flush();
         QVERIFY(proposals().front().isCommitted);
 
@@ -170,7 +175,7 @@ private slots:
         trace.flush();
         QCOMPARE(proposals().size(), std::size_t{2});  // the caption still counts its ACKs
 
-        trace.at(5005ms).add(1, trace::Committed{next, Z2, 6});
+        trace.at(5005ms).add(1, trace::Committed{next, Z2, test::AckedByNodes1And2});
         trace.flush();
         QCOMPARE(proposals().size(), std::size_t{1});
         QVERIFY(proposals().front().txn == next);

@@ -5,6 +5,7 @@
 #include "app/model/index/caption_causes.h"
 #include "app/model/text/caption_text.h"
 #include "engine/base/phrases.h"
+#include "tests/support/client_events.h"
 #include "tests/support/runs.h"
 
 namespace tst_captions {
@@ -277,10 +278,13 @@ private slots:
 
     void disconnectLeavesPendingWritesUnknown() {
         ServingRun ensemble;
-        ensemble.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
-        ensemble.add(1, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});  // opcode 4 is a read
-        ensemble.add(1, trace::ClientCall{ConnectionId{2}, {}, 1, 5, {}});
-        ensemble.add(1, trace::ClientReturn{ConnectionId{2}, {}, 1, 5, {}, {}, 0});
+        ensemble.add(1, test::requestEvent(codec::Opcode::Create));
+        ensemble.add(1, test::requestEvent(codec::Opcode::GetData, ConnectionId{1}, 2));
+        const auto answered = test::requestEvent(codec::Opcode::SetData, ConnectionId{2});
+        ensemble.add(1, answered);
+        ensemble.add(1, test::responseEvent(answered));
+
+        // Connection 2 has nothing pending. Connection 1 has a write and a read, and only the write counts.
         const auto before = ensemble.captions().size();
         ensemble.add(1, trace::ClientDisconnected{ConnectionId{2}, {}, {}});
         QCOMPARE(ensemble.captions().size(), before);
@@ -293,7 +297,7 @@ private slots:
 
     void crashLeavesPendingWritesUnknown() {
         ServingRun ensemble;
-        ensemble.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
+        ensemble.add(1, test::requestEvent(codec::Opcode::Create));
         ensemble.add(1, trace::NodeKilled{1});
         QCOMPARE(ensemble.details<caption::Killed>().pendingWriteCount, 1);
         QVERIFY(ensemble.summary().contains(u"the outcome is unknown"_s));
@@ -799,7 +803,7 @@ private slots:
     void clientMoveReportsUnknownOutcomes() {
         ServingRun ensemble;
         ensemble.openSession();
-        ensemble.add(1, trace::ClientCall{ConnectionId{1}, Session, 1, 5, {}});
+        ensemble.add(1, test::requestEvent(codec::Opcode::SetData, ConnectionId{1}, 1, Session));
         ensemble.add(1, trace::NodeKilled{1});
         ensemble.at(11s).add(2, trace::ClientConnected{ConnectionId{2}, false});
         ensemble.add(2, trace::SessionOpened{ConnectionId{2}, Session, 4000, true, {}});
@@ -850,8 +854,9 @@ private slots:
         const auto read = [&](int connection) {
             const ConnectionId id{static_cast<std::uint32_t>(connection)};
             ensemble.add(1, trace::ClientConnected{id, connection != 1});
-            ensemble.add(1, trace::ClientCall{id, Session, 2, 4, path});
-            ensemble.add(1, trace::ClientReturn{id, Session, 2, 4, tree::ErrorCode::NoNode, {}, 0});
+            const auto request = test::requestEvent(codec::Opcode::GetData, id, 2, Session, path);
+            ensemble.add(1, request);
+            ensemble.add(1, test::responseEvent(request, tree::ErrorCode::NoNode));
             return ensemble.captions().size();
         };
 

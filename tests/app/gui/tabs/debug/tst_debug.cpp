@@ -18,6 +18,7 @@
 #include "app/gui/views/sessions/session_model.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/support/client_events.h"
 #include "tests/support/painted_text.h"
 #include "tests/support/runs.h"
 #include "tests/support/sliced_work.h"
@@ -386,7 +387,7 @@ private slots:
         const SessionId session{0x77};
         programs.append(NodeId{1}, {trace::ClientConnected{connection, true},
                                     trace::SessionOpened{connection, session, 4000, false},
-                                    trace::ClientCall{connection, session, 1, 4, {}}});
+                                    test::requestEvent(codec::Opcode::GetData, connection, 1, session)});
 
         programs.viewState.selectClient("billing");
         QVERIFY(programs.button("faultDelay").isEnabled());

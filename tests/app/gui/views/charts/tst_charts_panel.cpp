@@ -13,6 +13,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/views/charts/charts_panel.h"
 #include "app/gui/views/charts/time_chart.h"
+#include "tests/support/client_events.h"
 #include "tests/support/runs.h"
 #include "tests/support/temporary_settings.h"
 #include "tests/support/widgets.h"
@@ -55,11 +56,12 @@ struct ShownCharts : test::HandwrittenRun {
         for (auto second = first; second <= last; ++second) {
             const Zxid zxid = Zxid::of(Epoch{1}, ++counter);
             const auto write = createTxn(zxid, "/n" + std::to_string(counter));
-            at(second).add(2, trace::ClientCall{ConnectionId{1}, {}, int(counter), 1, {}});
-            add(1, trace::Committed{write, zxid, 6});
+            const auto request = test::requestEvent(codec::Opcode::Create, ConnectionId{1}, int(counter));
+            at(second).add(2, request);
+            add(1, trace::Committed{write, zxid, test::AckedByNodes1And2});
             add(1, trace::Applied{write, zxid});
             pass(20ms);
-            add(2, trace::ClientReturn{ConnectionId{1}, {}, int(counter), 1, {}, {}, 0});
+            add(2, test::responseEvent(request));
         }
     }
     /// Returns the IDs of the visible charts.
@@ -83,12 +85,13 @@ struct ShownCharts : test::HandwrittenRun {
         flush();
         panel.refreshNow();
     }
-    void wheel(int delta, Qt::KeyboardModifiers modifiers, const QPoint& where) {
-        QWheelEvent event(where, plot().viewport()->mapToGlobal(where), {}, {0, delta}, Qt::NoButton, modifiers,
-                          Qt::NoScrollPhase, false);
+    void wheel(int notches, Qt::KeyboardModifiers modifiers, const QPoint& where) {
+        QWheelEvent event(where, plot().viewport()->mapToGlobal(where), {},
+                          {0, notches * QWheelEvent::DefaultDeltasPerStep}, Qt::NoButton, modifiers, Qt::NoScrollPhase,
+                          false);
         QApplication::sendEvent(plot().viewport(), &event);
     }
-    double length() { return double(span().length().us) / 1e6; }
+    double spanSeconds() { return double(span().length().us) / 1e6; }
 };
 
 /// Returns a chart of one minute, with a write in each of its first `count` seconds.
@@ -144,23 +147,25 @@ private slots:
 
     void wheelAndKeysZoomPanAndReset() {
         ShownCharts charts;
-        QCOMPARE(charts.length(), 60.0);
+        QCOMPARE(charts.spanSeconds(), 60.0);
         const QPoint anchor = charts.pointAt(70s);
-        charts.wheel(120, {}, anchor);
-        QVERIFY(std::abs(charts.length() - 42) < 0.01);
+        // One notch shrinks the range to 70 %, and the time under the pointer stays in place.
+        charts.wheel(1, {}, anchor);
+        QVERIFY(std::abs(charts.spanSeconds() - 0.7 * 60) < 0.01);
         QVERIFY(std::abs(charts.pointAt(70s).x() - anchor.x()) <= 1);
 
         QTest::keyClick(&charts.plot(), Qt::Key_Plus);
-        QVERIFY(charts.length() < 30);
+        QVERIFY(charts.spanSeconds() < 30);
         const VirtualTime from = charts.span().from;
         QTest::keyClick(&charts.plot(), Qt::Key_Left);
         QVERIFY(charts.span().from < from);
 
-        charts.wheel(-120, Qt::ShiftModifier, charts.pointAt(70s));
+        // With Shift, the wheel pans.
+        charts.wheel(-1, Qt::ShiftModifier, charts.pointAt(70s));
         QVERIFY(charts.span().from >= from);
 
         QTest::keyClick(&charts.plot(), Qt::Key_0);
-        QCOMPARE(charts.length(), 60.0);
+        QCOMPARE(charts.spanSeconds(), 60.0);
     }
 
     void dragSelectsRangeWithoutMovingCursor() {
@@ -168,7 +173,7 @@ private slots:
         QTest::mousePress(charts.plot().viewport(), Qt::LeftButton, {}, charts.pointAt(60s));
         QTest::mouseMove(charts.plot().viewport(), charts.pointAt(70s));
         QTest::mouseRelease(charts.plot().viewport(), Qt::LeftButton, {}, charts.pointAt(80s));
-        QVERIFY(std::abs(charts.length() - 20) < 1);
+        QVERIFY(std::abs(charts.spanSeconds() - 20) < 1);
         QVERIFY(!charts.viewState.cursor());
     }
 
@@ -234,14 +239,15 @@ private slots:
 
     void curvesMatchRecordedActivity() {
         const ShownCharts charts;
+        // A point is in the middle of its second, which has one write.
         QVERIFY(charts.wholeRun(ChartKind::Throughput).curves.first().points.contains(QPointF(60.5, 1.0)));
 
         const ChartContent latency = charts.wholeRun(ChartKind::Latency);
         QCOMPARE(latency.curves.size(), 3);
-        QCOMPARE(latency.curves.last().points.last().y(), 20.0);
+        QCOMPARE(latency.curves.last().points.last().y(), 20.0);  // Every write takes 20 ms.
 
         const ChartContent lag = charts.wholeRun(ChartKind::Lag);
-        QCOMPARE(lag.curves[1].points.last().y(), 99.0);
+        QCOMPARE(lag.curves[1].points.last().y(), 99.0);  // Node 2 has applied none of the 99 writes.
     }
 
     void availabilityLanesAreContiguousAndShowDowntime() {
