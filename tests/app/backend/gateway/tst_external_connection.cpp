@@ -17,6 +17,15 @@ constexpr NodeId Node{2};
 constexpr WallMs Start = 1000;
 constexpr std::int32_t TimeoutMs = 6000;
 
+// The frames are encoded by hand, so that the test does not depend on the codec. See zookeeper-protocol.md.
+enum : std::int32_t { NotificationXid = -1, PingXid = -2, AuthXid = -4 };
+enum : std::int32_t { CreateOpcode = 1, ExistsOpcode = 3, PingOpcode = 11, AuthOpcode = 100, SaslOpcode = 102 };
+constexpr std::int32_t NoError = 0;
+constexpr std::size_t RequestHeaderBytes = 8;  ///< the xid and the opcode
+
+/// The connection pings the replica three times per timeout.
+constexpr std::int32_t PingIntervalMs = TimeoutMs / 3;
+
 std::string bigEndian(std::uint64_t value, int bytes) {
     std::string out;
     for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8)
@@ -33,17 +42,19 @@ std::string frame(const std::string& payload) {
     return int32(static_cast<std::int32_t>(payload.size())) + payload;
 }
 
+/// Has the protocol version, the last zxid seen, the timeout, the session, the password and the read-only flag.
 const std::string ConnectRequest =
-    frame(int32(0) + int64(0) + int32(10000) + int64(0) + int32(16) + std::string(16, '\0') + std::string(1, '\0'));
+    frame(int32(0) + int64(0) + int32(10000) + int64(0) + frame(std::string(16, '\0')) + std::string(1, '\0'));
+/// Has the same fields as the request, except for the zxid.
 std::string connectResponse(std::int32_t timeout, std::int64_t session) {
-    return frame(int32(0) + int32(timeout) + int64(session) + int32(16) + std::string(16, 'p') + std::string(1, '\0'));
+    return frame(int32(0) + int32(timeout) + int64(session) + frame(std::string(16, 'p')) + std::string(1, '\0'));
 }
-const std::string Ping = frame(int32(-2) + int32(11));
+const std::string Ping = frame(int32(PingXid) + int32(PingOpcode));
 std::string pingReply(std::int64_t zxid) {
-    return frame(int32(-2) + int64(zxid) + int32(0));
+    return frame(int32(PingXid) + int64(zxid) + int32(NoError));
 }
 std::string request(std::int32_t xid) {
-    return frame(int32(xid) + int32(3) + int32(2) + "/a" + std::string(1, '\0'));
+    return frame(int32(xid) + int32(ExistsOpcode) + frame("/a") + std::string(1, '\0'));
 }
 /// Returns the requests whose xids are 1 to `count`.
 std::string requests(int count) {
@@ -53,7 +64,7 @@ std::string requests(int count) {
     return out;
 }
 std::string reply(std::int32_t xid, std::int64_t zxid) {
-    return frame(int32(xid) + int64(zxid) + int32(0));
+    return frame(int32(xid) + int64(zxid) + int32(NoError));
 }
 
 /// Takes the connection's pending commands and returns them as text: "<open>", "<close>", "<ping>" for a keep-alive
@@ -70,11 +81,16 @@ std::string forwarded(ExternalConnection& connection) {
     return out;
 }
 
+/// Passes bytes from the replica, which keeps the connection open.
+void sendFromReplica(ExternalConnection& connection, std::string_view bytes) {
+    connection.onReplicaBytes(bytes, false, Start, {});
+}
+
 ExternalConnection established() {
     ExternalConnection connection(Id, Node, Start);
     connection.onClientBytes(ConnectRequest, Start);
     connection.takeCommands();
-    connection.onReplicaBytes(connectResponse(TimeoutMs, 0x1234), false, Start, {});
+    sendFromReplica(connection, connectResponse(TimeoutMs, 0x1234));
     connection.takeOutput();
     return connection;
 }
@@ -104,7 +120,7 @@ private slots:
         connection.onClientBytes("ruok\n", Start);
         QCOMPARE(forwarded(connection), "<open>ruok");
 
-        connection.onReplicaBytes("imok", false, Start, {});
+        sendFromReplica(connection, "imok");
         connection.onReplicaBytes("", true, Start, {});
         QCOMPARE(connection.takeOutput(), "imok");
         QVERIFY(connection.isFinished());
@@ -115,7 +131,7 @@ private slots:
     /// The simulator stores every byte in the run, so it gets a hash instead of the password.
     void replacesPasswordWithHash() {
         const auto auth = [](const std::string& scheme, const std::string& who) {
-            return frame(int32(-4) + int32(100) + int32(0) + frame(scheme) + frame(who));
+            return frame(int32(AuthXid) + int32(AuthOpcode) + int32(0) + frame(scheme) + frame(who));
         };
 
         ExternalConnection connection = established();
@@ -128,10 +144,11 @@ private slots:
         connection.onClientBytes(auth("hashed", tree::digestIdentity("ada:secret")), Start);
         QVERIFY(forwarded(connection) == auth("unknown", ""));
 
-        connection.onClientBytes(frame(int32(2) + int32(102) + int32(6) + "secret"), Start);  // SASL
-        QVERIFY(forwarded(connection) == frame(int32(2) + int32(102) + int32(0)));
-        connection.onClientBytes(frame(int32(3) + int32(102) + int32(7) + "secret"), Start);
-        QVERIFY(forwarded(connection) == frame(int32(3) + int32(102)));
+        // A SASL token is emptied. If its length is wrong, only the header of the request remains.
+        connection.onClientBytes(frame(int32(2) + int32(SaslOpcode) + frame("secret")), Start);
+        QVERIFY(forwarded(connection) == frame(int32(2) + int32(SaslOpcode) + int32(0)));
+        connection.onClientBytes(frame(int32(3) + int32(SaslOpcode) + int32(7) + "secret"), Start);
+        QVERIFY(forwarded(connection) == frame(int32(3) + int32(SaslOpcode)));
     }
 
     void queuesRequestsUntilSessionOpens() {
@@ -139,7 +156,7 @@ private slots:
         connection.onClientBytes(ConnectRequest + request(1) + request(2), Start);
         QVERIFY(forwarded(connection) == "<open>" + ConnectRequest);
 
-        connection.onReplicaBytes(connectResponse(TimeoutMs, 5), false, Start, {});
+        sendFromReplica(connection, connectResponse(TimeoutMs, 5));
         QVERIFY(forwarded(connection) == request(1) + request(2));
         QVERIFY(connection.session() == SessionId{5});
         QCOMPARE(connection.timeoutMs(), TimeoutMs);
@@ -159,7 +176,7 @@ private slots:
     void repliesToPingLocallyWithLastZxid() {
         ExternalConnection connection = established();
         connection.onClientBytes(request(1), Start);
-        connection.onReplicaBytes(reply(1, 0x100000007), false, Start, {});
+        sendFromReplica(connection, reply(1, 0x100000007));
         connection.takeOutput();
         connection.takeCommands();
 
@@ -170,8 +187,8 @@ private slots:
 
     void notificationZxidIsNotRemembered() {
         ExternalConnection connection = established();
-        connection.onReplicaBytes(reply(-1, -1), false, Start, {});
-        QVERIFY(connection.takeOutput() == reply(-1, -1));
+        sendFromReplica(connection, reply(NotificationXid, -1));
+        QVERIFY(connection.takeOutput() == reply(NotificationXid, -1));
         connection.onClientBytes(Ping, Start);
         QVERIFY(connection.takeOutput() == pingReply(0));
     }
@@ -193,38 +210,38 @@ private slots:
 
         connection.tick(Start, {});
         QCOMPARE(forwarded(connection), "<ping>");
-        QCOMPARE(connection.nextPingAt().ms(), 2000);
-        connection.tick(Start, VirtualTime::ofMs(1999));
+        QCOMPARE(connection.nextPingAt().ms(), PingIntervalMs);
+        connection.tick(Start, VirtualTime::ofMs(PingIntervalMs - 1));
         QVERIFY(!connection.hasCommands());
 
-        connection.tick(Start, VirtualTime::ofMs(2000));
+        connection.tick(Start, VirtualTime::ofMs(PingIntervalMs));
         QCOMPARE(forwarded(connection), "<ping>");
-        QCOMPARE(connection.nextPingAt().ms(), 4000);
+        QCOMPARE(connection.nextPingAt().ms(), 2 * PingIntervalMs);
     }
 
     void requestsReplaceTheNextPing() {
         ExternalConnection connection = established();
         connection.onClientBytes(request(1), Start);
         connection.takeCommands();
-        connection.tick(Start, VirtualTime::ofMs(2000));
+        connection.tick(Start, VirtualTime::ofMs(PingIntervalMs));
         QVERIFY(!connection.hasCommands());
 
-        connection.tick(Start, VirtualTime::ofMs(4000));
+        connection.tick(Start, VirtualTime::ofMs(2 * PingIntervalMs));
         QCOMPARE(forwarded(connection), "<ping>");
     }
 
     void discardsRepliesToInjectedPings() {
         ExternalConnection connection = established();
-        connection.onReplicaBytes(pingReply(9) + reply(3, 9), false, Start, {});
+        sendFromReplica(connection, pingReply(9) + reply(3, 9));
         QVERIFY(connection.takeOutput() == reply(3, 9));
     }
 
     void reassemblesFragmentedReplies() {
         ExternalConnection connection = established();
         const std::string bytes = reply(1, 2);
-        connection.onReplicaBytes(bytes.substr(0, 3), false, Start, {});
+        sendFromReplica(connection, bytes.substr(0, 3));
         QVERIFY(connection.takeOutput().empty());
-        connection.onReplicaBytes(bytes.substr(3), false, Start, {});
+        sendFromReplica(connection, bytes.substr(3));
         QVERIFY(connection.takeOutput() == bytes);
     }
 
@@ -243,7 +260,7 @@ private slots:
 
     void clientPingsKeepItAlive() {
         ExternalConnection connection = established();
-        for (WallMs now = Start; now < Start + 5 * TimeoutMs; now += 2000) {
+        for (WallMs now = Start; now < Start + 5 * TimeoutMs; now += PingIntervalMs) {
             connection.onClientBytes(Ping, now);
             connection.tick(now, {});
         }
@@ -296,7 +313,7 @@ private slots:
         QTest::newRow("unknown four-letter word") << QByteArray("quit");
         QTest::newRow("zero length") << QByteArray(8, '\0');
         QTest::newRow("negative length") << QByteArray(8, '\xff');
-        QTest::newRow("longer than a connect request") << QByteArray("\x00\x00\x04\x01", 4);
+        QTest::newRow("longer than a connect request") << QByteArray("\x00\x00\x04\x01", 4);  // 1025
     }
     void rejectsInvalidFirstBytes() {
         QFETCH(QByteArray, bytes);
@@ -311,8 +328,8 @@ private slots:
     void rejectsInvalidFrameLengthInSession_data() {
         QTest::addColumn<int>("length");
         QTest::newRow("negative") << -1;
-        QTest::newRow("shorter than a header") << 7;
-        QTest::newRow("one byte too long") << 1048576;
+        QTest::newRow("shorter than a header") << int{RequestHeaderBytes - 1};
+        QTest::newRow("one byte too long") << 1'048'576;  // ZooKeeper's jute.maxbuffer is 1 MiB - 1.
     }
     void rejectsInvalidFrameLengthInSession() {
         QFETCH(int, length);
@@ -324,15 +341,17 @@ private slots:
 
     void acceptsMaxSizeFrame() {
         ExternalConnection connection = established();
-        const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxRequestFrameBytes - 8, 'x'));
+        const std::string longest =
+            frame(int32(1) + int32(CreateOpcode) + std::string(codec::MaxRequestFrameBytes - RequestHeaderBytes, 'x'));
         connection.onClientBytes(longest, Start);
         QVERIFY(!connection.isFinished());
         QVERIFY(forwarded(connection) == longest);
     }
 
+    /// Part of a connect request does not extend the time limit.
     void handshakeTimesOut() {
         ExternalConnection connection(Id, Node, Start);
-        connection.onClientBytes(ConnectRequest.substr(0, 20), Start + 9000);
+        connection.onClientBytes(ConnectRequest.substr(0, 20), Start + ExternalConnection::HandshakeTimeoutMs - 1000);
         connection.tick(Start + ExternalConnection::HandshakeTimeoutMs, {});
         QVERIFY(!connection.isFinished());
         connection.tick(Start + ExternalConnection::HandshakeTimeoutMs + 1, {});
@@ -346,7 +365,7 @@ private slots:
         for (int i = 1; i <= 100; ++i) {
             connection.onClientBytes(request(i), Start);
             forwarded(connection);
-            connection.onReplicaBytes(reply(i, 1), false, Start, {});
+            sendFromReplica(connection, reply(i, 1));
         }
 
         constexpr int Limit = ExternalConnection::MaxOutstandingRequests;
@@ -356,7 +375,7 @@ private slots:
         connection.tick(Start + 10 * TimeoutMs, {});
         QVERIFY(!connection.isFinished());  // the client is throttled, so it does not time out
 
-        connection.onReplicaBytes(reply(1, 1), false, Start, {});
+        sendFromReplica(connection, reply(1, 1));
         QVERIFY(forwarded(connection) == request(Limit + 1));
     }
 
@@ -368,13 +387,15 @@ private slots:
 
         const std::string longReply =
             frame(int32(1) + int64(1) + int32(0) + std::string(ExternalConnection::ResponseBudgetBytes - 100, 'x'));
+
+        // A single reply of this size almost fills the budget, so the other four requests are sent one at a time.
         for (int i = 1; i < 16; ++i) {
-            connection.onReplicaBytes(longReply, false, Start, {});
+            sendFromReplica(connection, longReply);
             QVERIFY(!connection.hasCommands());
         }
 
         for (int i = 17; i <= 20; ++i) {
-            connection.onReplicaBytes(longReply, false, Start, {});
+            sendFromReplica(connection, longReply);
             QVERIFY(forwarded(connection) == request(i));
         }
     }
@@ -390,8 +411,8 @@ private slots:
 
     void readingStopsAtTheByteLimit() {
         ExternalConnection connection = established();
-        const std::string large = frame(int32(1) + int32(1) + std::string(1000000, 'x'));
-        for (int i = 0; i < 3; ++i)
+        const std::string large = frame(int32(1) + int32(CreateOpcode) + std::string(1'000'000, 'x'));
+        for (int i = 0; i < 3; ++i)  // MaxQueuedBytes is 2 MiB.
             connection.onClientBytes(large, Start);
         QVERIFY(!connection.wantsInput());
         connection.takeCommands();

@@ -19,6 +19,13 @@ constexpr simulator::SimulatorActivity Nothing{};
 constexpr simulator::SimulatorActivity Write{simulator::SimulatorActivity::Kind::Replicating, 1};
 constexpr simulator::SimulatorActivity Election{simulator::SimulatorActivity::Kind::Electing, 2};
 
+/// In slow motion, a message with the default latency of 10 ms takes 0.8 s during a write, and 1.2 s during an
+/// election.
+constexpr int WriteSlowdown = 80;
+constexpr int ElectionSlowdown = 120;
+/// An amount of wall time well below SimulatorClock::MaxBudgetUs.
+constexpr int BudgetUs = 4000;
+
 SimulatorClock slowMotionClock() {
     SimulatorClock clock;
     clock.setSpeed(SpeedSettings{});
@@ -38,23 +45,23 @@ class SimulatorClockTest : public QObject {
 private slots:
     void runsAtFixedSpeed() {
         SimulatorClock clock;
-        clock.setSpeed(SpeedSettings{false, false, 2.5});
-        clock.addBudget(4000);
+        clock.setSpeed({.autoSlowMotion = false, .factor = 2.5});
+        clock.addBudget(BudgetUs);
         for (const simulator::SimulatorActivity& activity : {Nothing, Write, Election}) {
             clock.updateSpeed(activity, {});
-            QCOMPARE(clock.budgetEndTime({}).us, 10000);
+            QCOMPARE(clock.budgetEndTime({}).us, BudgetUs * 5 / 2);
         }
     }
 
     void slowMotionDependsOnActivity() {
         SimulatorClock clock = slowMotionClock();
-        clock.addBudget(4000);
+        clock.addBudget(BudgetUs);
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.budgetEndTime({}).us, 4000);
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs);
         clock.updateSpeed(Write, {});
-        QCOMPARE(clock.budgetEndTime({}).us, 50);  // 10 ms of latency takes 0.8 s
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs / WriteSlowdown);
         clock.updateSpeed(Election, {});
-        QCOMPARE(clock.budgetEndTime({}).us, 33);  // 1.2 s during an election
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs / ElectionSlowdown);
     }
 
     /// The first thing shown in a class, with three and five nodes: a write through a follower, then through the
@@ -104,7 +111,7 @@ private slots:
             player.secondsUntil([&] { return ensemble.simulator.pendingClientRequestCount() == 0; }, timeProposals);
 
         QVERIFY2(seconds >= 4 && seconds <= 10, qPrintable(QString::number(seconds)));
-        QCOMPARE(sentAtUs.size(), std::size_t{4});
+        QCOMPARE(sentAtUs.size(), std::size_t{4});  // one proposal for each follower
         QVERIFY(static_cast<double>(shortestUs) >= slow_motion::WriteMessageDurationUs / 2);
     }
 
@@ -131,7 +138,9 @@ private slots:
         ensemble.execute("cut 1,2<->3,4,5");
         ensemble.pass(10s);
         QVERIFY(ensemble.leader());
-        const VirtualTime until = ensemble.simulator.now() + VirtualTime::ofMs(10'000);
+
+        // Ten virtual seconds take about ten real ones.
+        const VirtualTime until = ensemble.simulator.now() + test::Time(10s);
         const double seconds = secondsUntil(ensemble, [&] { return ensemble.simulator.now() >= until; });
         QVERIFY2(seconds < 10.5, qPrintable(QString::number(seconds)));
     }
@@ -146,6 +155,7 @@ private slots:
             secondsUntil(ensemble, [&] { return ensemble.simulator.pendingClientRequestCount() == 0; });
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
 
+        // During the flight, the speed grows by less than 10 % in each virtual millisecond.
         SimulatorClock clock = slowMotionClock();
         clock.updateSpeed(Write, {});
         double before = clock.speedFactor();
@@ -174,28 +184,32 @@ private slots:
 
     /// A busy ensemble would barely make progress if every commit caused a pause. Fixed speeds never pause.
     void rateLimitsPausesAtCommits() {
-        const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
+        constexpr std::uint64_t AckedByNodes1And3 = 0b1010;
+        const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, AckedByNodes1And3}};
         SimulatorClock clock = slowMotionClock();
-
         clock.updateSpeed(Write, {});
+
+        // The first commit starts a pause, which uses up wall time before virtual time continues.
         clock.observe({&commit, 1});
         clock.addBudget(slow_motion::CommitPauseUs);
         QCOMPARE(clock.budgetEndTime({}).us, 0);
-        clock.addBudget(8000);
-        QCOMPARE(clock.budgetEndTime({}).us, 100);
+        clock.addBudget(BudgetUs);
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs / WriteSlowdown);
 
+        // A commit right after the pause causes no other.
         clock.observe({&commit, 1});
-        QCOMPARE(clock.budgetEndTime({}).us, 100);
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs / WriteSlowdown);
 
+        // A later commit does.
         clock.addBudget(SimulatorClock::MinAutoPauseIntervalUs);
         clock.observe({&commit, 1});
-        clock.addBudget(8000);
+        clock.addBudget(BudgetUs);
         QCOMPARE(clock.budgetEndTime({}).us, 0);
 
-        clock.setSpeed(SpeedSettings{false, false, 1.0});
+        clock.setSpeed({.autoSlowMotion = false});
         clock.observe({&commit, 1});
-        clock.addBudget(8000);
-        QCOMPARE(clock.budgetEndTime({}).us, 8000);
+        clock.addBudget(BudgetUs);
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs);
     }
 
     /// Without a pause, the next messages would immediately replace the caption that explains Paxos.
@@ -207,23 +221,23 @@ private slots:
 
         SimulatorClock clock = slowMotionClock();
         clock.observe({&own, 1});
-        clock.addBudget(4000);
-        QCOMPARE(clock.budgetEndTime({}).us, 4000);
+        clock.addBudget(BudgetUs);
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs);
 
         clock.observe({&adopted, 1});
         clock.addBudget(slow_motion::ValueAdoptedPauseUs);
         QCOMPARE(clock.budgetEndTime({}).us, 0);
-        clock.addBudget(4000);
-        QCOMPARE(clock.budgetEndTime({}).us, 4000);
+        clock.addBudget(BudgetUs);
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs);
     }
 
     void spendsBudgetAcrossSpeedChange() {
         SimulatorClock clock = slowMotionClock();
-        clock.addBudget(4000);
+        clock.addBudget(BudgetUs);
         clock.updateSpeed(Write, {});
-        clock.spendBudget(VirtualTime{25});  // costs 2000 us of wall time
+        clock.spendBudget(VirtualTime{BudgetUs / 2 / WriteSlowdown});  // half of the budget
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.budgetEndTime({}).us, 2000);
+        QCOMPARE(clock.budgetEndTime({}).us, BudgetUs / 2);
     }
 
     void carriesOverRemainders() {
@@ -236,6 +250,8 @@ private slots:
             clock.spendBudget(VirtualTime{until.us - now});
             now = until.us;
         }
+
+        // The exact sum is 87.5 us. Without the remainders, no time would pass at all.
         QVERIFY(now >= 86);
         QVERIFY(now <= 87);
     }
@@ -249,15 +265,19 @@ private slots:
     }
 
     void reportsSpeedAndReason() {
+        constexpr qint64 FrameUs = 16'000;
         SimulatorClock clock = slowMotionClock();
-        QCOMPARE(clock.speedReport(16'000).reason.english, "1x");
+        QCOMPARE(clock.speedReport(FrameUs).reason.english, "1x");
         clock.updateSpeed(Write, {});
-        QCOMPARE(clock.speedReport(16'000).reason.english, "slow motion: messages in flight");
-        QCOMPARE(clock.speedReport(0).speed, 1.0 / 80);
+        QCOMPARE(clock.speedReport(FrameUs).reason.english, "slow motion: messages in flight");
+        QCOMPARE(clock.speedReport(0).speed, 1.0 / WriteSlowdown);
+
+        // The label does not flicker in a short gap between messages.
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.speedReport(16'000).reason.english, "slow motion: messages in flight");
+        QCOMPARE(clock.speedReport(FrameUs).reason.english, "slow motion: messages in flight");
         QCOMPARE(clock.speedReport(SimulatorClock::IdleDelayUs).reason.english, "1x");
-        clock.setSpeed(SpeedSettings{true, true, 1.0});
+
+        clock.setSpeed({.paused = true});
         QCOMPARE(clock.speedReport(0).reason.english, "paused");
         QCOMPARE(clock.speedReport(0).speed, 0.0);
     }

@@ -4,6 +4,7 @@
 #include <QScreen>
 #include <QTest>
 
+#include "app/gui/ui/widgets/window_placement.h"
 #include "app/gui/window/host_window.h"
 #include "tests/support/temporary_settings.h"
 #include "tests/support/windows.h"
@@ -24,16 +25,17 @@ private slots:
         test::showWindow(host);
         QCOMPARE(app.window().window(), &host);
 
-        host.setGeometry(30, 40, 1100, 690);
-        EVENTUALLY_COMPARE(app.window().size(), QSize(1100, 690));
+        const QRect chosenByUser(30, 40, 1100, 690);
+        host.setGeometry(chosenByUser);
+        EVENTUALLY_COMPARE(app.window().size(), chosenByUser.size());
         const WId windowId = host.winId();
 
         app.options.config.voterCount = 5;
         app.start();
         QApplication::processEvents();
         QCOMPARE(host.winId(), windowId);
-        QCOMPARE(host.geometry(), QRect(30, 40, 1100, 690));
-        QCOMPARE(app.window().size(), QSize(1100, 690));
+        QCOMPARE(host.geometry(), chosenByUser);
+        QCOMPARE(app.window().size(), chosenByUser.size());
         QCOMPARE(app.frame().currentView()->findChild<QWidget*>(u"picture"_s), host.focusWidget());
         QCOMPARE(std::ranges::count_if(QApplication::topLevelWidgets(), &QWidget::isVisible), 1);
     }
@@ -46,11 +48,12 @@ private slots:
         large.setContent(first);
         large.resize(screen.size() + QSize(160, 180));
         large.saveGeometryToSettings();
+
         HostWindow small;
         QWidget second;
         small.setContent(second);
         // The frame of a screen-sized window extends beyond the screen.
-        QVERIFY(screen.adjusted(-5, -5, 5, 5).contains(small.frameGeometry()));
+        QVERIFY((screen + (QMargins() + ui::WindowBorder)).contains(small.frameGeometry()));
     }
 
     /// The main window can reject the close event to ask about unsaved work.

@@ -12,7 +12,8 @@ using test::Time;
 
 namespace {
 
-/// Has two samples in the second second, and one in the fourth.
+/// Has two samples in the bucket from 1 s to 2 s, and one in the bucket from 3 s to 4 s. The point of a bucket is in
+/// its middle, so the tests expect points at 1.5 s, 2.5 s and so on.
 TimeSeries sampled(TimeSeries::Kind kind) {
     TimeSeries series(kind);
     series.add(Time(1100ms), 5);
@@ -27,6 +28,7 @@ class TstTimeSeries : public QObject {
     Q_OBJECT
 
 private slots:
+    /// A bucket shows its highest sample, and an empty bucket shows the last sample before it.
     void levelLastsUntilTheNextSample() {
         const TimeSeries series = sampled(TimeSeries::Kind::Level);
         QCOMPARE(series.stretches({{}, Time(3900ms)}), (Stretches{{{1.5, 5}, {2.5, 2}, {3.5, 1}}}));
@@ -44,6 +46,7 @@ private slots:
         QCOMPARE(sampled(TimeSeries::Kind::Peak).stretches({{}, Time(5s)}), (Stretches{{{1.5, 5}}, {{3.5, 1}}}));
     }
 
+    /// The rate of a bucket is the sum of its samples. The bucket from 3 s to 4 s has not ended yet.
     void rateOmitsTheIncompleteBucket() {
         QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({Time(1200ms), Time(1400ms)}, Time(3900ms)).size(), 1);
         QCOMPARE(sampled(TimeSeries::Kind::Rate).stretches({{}, Time(3900ms)}), (Stretches{{{1.5, 7}, {2.5, 0}}}));
@@ -55,6 +58,7 @@ private slots:
         QCOMPARE(series.stretches({{}, Time(5900ms)}), (Stretches{{{5.5, 1}}}));
     }
 
+    /// A span of 400 s has buckets of 4 s, so both spans begin in the bucket from 8 s to 12 s.
     void scrollingKeepsBucketBoundaries() {
         const TimeSeries series = sampled(TimeSeries::Kind::Level);
         const QPointF before = series.stretches({Time(10'100ms), Time(410'100ms)}).first().at(1);
@@ -74,8 +78,8 @@ private slots:
         const QList<QPointF> old = pointsOf(0, 1024);
         const QList<QPointF> recent = pointsOf(Seconds - 100, Seconds);
         QVERIFY(all.size() <= TimeSeries::MaxPoints + 1);
-        QCOMPARE(old.size(), 4);
-        QCOMPARE(recent.size(), 100);
+        QCOMPARE(old.size(), 1024 / 256);  // Buckets of 256 s fit the old samples into a quarter of MaxBuckets.
+        QCOMPARE(recent.size(), 100);      // one for each second
 
         for (const QPointF& point : all + old + recent)
             QCOMPARE(point.y(), 3.0);

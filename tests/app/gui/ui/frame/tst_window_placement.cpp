@@ -8,6 +8,11 @@ namespace tst_window_placement {
 using namespace qs;
 using namespace qs::ui;
 
+/// The available part of a screen of 1920x1080 with a bar at the top.
+constexpr QRect Screen(0, 24, 1920, 1056);
+constexpr int Width = 640;
+constexpr int Height = 520;
+
 class TestWindowPlacement : public QObject {
     Q_OBJECT
 private slots:
@@ -15,18 +20,17 @@ private slots:
         QTest::addColumn<QRect>("other");
         QTest::addColumn<QPoint>("expected");
         QTest::newRow("to the right") << QRect(0, 40, 1000, 800) << QPoint(1000, 40);
-        QTest::newRow("to the left") << QRect(900, 40, 1000, 800) << QPoint(260, 40);
-        QTest::newRow("overlapping") << QRect(100, 40, 1720, 800) << QPoint(1180, 40);
-        QTest::newRow("other window fills the screen") << QRect(0, 0, 1920, 1080) << QPoint(1280, 24);
-        QTest::newRow("clamped to the bottom edge") << QRect(0, 900, 1000, 800) << QPoint(1000, 560);
+        QTest::newRow("to the left") << QRect(900, 40, 1000, 800) << QPoint(900 - Width, 40);
+        QTest::newRow("overlapping") << QRect(100, 40, 1720, 800) << QPoint(100 + 1720 - Width, 40);
+        QTest::newRow("other window fills the screen") << QRect(0, 0, 1920, 1080) << QPoint(1920 - Width, Screen.top());
+        QTest::newRow("clamped to the bottom edge") << QRect(0, 900, 1000, 800) << QPoint(1000, 1080 - Height);
     }
     void placesWindowBesideOther() {
         QFETCH(QRect, other);
         QFETCH(QPoint, expected);
-        const QRect screen(0, 24, 1920, 1056);
-        const QPoint found = positionBeside({640, 520}, other, screen);
+        const QPoint found = positionBeside({Width, Height}, other, Screen);
         QCOMPARE(found, expected);
-        QVERIFY(screen.contains(QRect(found, QSize(640, 520))));
+        QVERIFY(Screen.contains(QRect(found, QSize(Width, Height))));
     }
 };
 

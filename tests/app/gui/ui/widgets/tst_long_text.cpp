@@ -24,6 +24,8 @@ private slots:
         QFETCH(QString, text);
         QString chunks = splitIntoChunks(text);
 
+        // Each text makes about 100 chunks of at most 1,000 characters, and a chunk may end with the mark of
+        // ChunkBreak.
         const QStringList blocks = chunks.split(u'\n');
         QVERIFY(blocks.size() < 110);
         for (const QString& block : blocks) {

@@ -60,7 +60,7 @@ private slots:
             window.setTimes(now);
             return window.span();
         };
-        QCOMPARE(spanAt(2s), between(0s, 10s));
+        QCOMPARE(spanAt(2s), between(0s, TimeWindow::MinLastMinuteSpan));
         QCOMPARE(spanAt(30s), between(0s, 30s));
         QCOMPARE(spanAt(100s), between(40s, 100s));
 
@@ -73,7 +73,7 @@ private slots:
         TimeWindow window;
         window.setTimes(Time(500s), Time(450s));
         QCOMPARE(window.span(), between(440s, 500s));
-        window.setTimes(Time(500s), Time(130s));
+        window.setTimes(Time(500s), Time(130s));  // in the third minute of the run
         QCOMPARE(window.span(), between(120s, 180s));
     }
 
@@ -83,6 +83,8 @@ private slots:
         window.setTimes(Time(100s));
         window.zoom(0.5, Time(25s));
         window.setTimes(Time(500s));
+
+        // The span is half as long, and the anchor is still at a quarter of it.
         QCOMPARE(window.span(), between(12500ms, 62500ms));
     }
 
@@ -99,6 +101,7 @@ private slots:
         QVERIFY(!window.isZoomed());
     }
 
+    /// The argument of pan() is a multiple of the length of the span.
     void clampsPanToRun() {
         TimeWindow window;
         window.setTimes(Time(100s));

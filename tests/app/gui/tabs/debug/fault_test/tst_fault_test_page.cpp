@@ -30,11 +30,14 @@ using Kind = testing::LaneSpan::Kind;
 
 namespace {
 
+constexpr int LanesWidth = 400;
+
 testing::LaneSpan span(Kind kind, int fromMs, int toMs) {
     return {kind, VirtualTime::ofMs(fromMs), VirtualTime::ofMs(toMs)};
 }
 
-/// Instance 1 is isolated at 2 s, and still leads when instance 2 takes over at 6 s.
+/// Instance 1 is isolated at 2 s, and still leads when instance 2 takes over at 6 s. The lanes show 1 s to 7 s, and
+/// their texts count from the fault.
 testing::Lanes splitBrain(std::size_t instanceCount = 2) {
     testing::Lanes out{.start = VirtualTime::ofMs(1000),
                        .end = VirtualTime::ofMs(7000),
@@ -106,9 +109,9 @@ private slots:
     }
 
     void placesSpansOnTheTimeAxis() {
-        const LaneGeometry geometry = layOutLanes(splitBrain(), 400);
+        const LaneGeometry geometry = layOutLanes(splitBrain(), LanesWidth);
         const auto xOf = [&geometry](int ms) {
-            return geometry.plot.left() + std::round(geometry.plot.width() * (ms - 1000) / 6000);
+            return geometry.plot.left() + std::round(geometry.plot.width() * (ms - 1000) / (7000 - 1000));
         };
         QCOMPARE(geometry.fault->x, xOf(2000));
         QCOMPARE(geometry.violation->x, xOf(6500));
@@ -125,10 +128,10 @@ private slots:
     void highlightsTwoLeadersOnlyAtAViolation() {
         testing::Lanes lanes = splitBrain();
         lanes.violationTime.reset();
-        QVERIFY(!layOutLanes(lanes, 400).twoLeaders);
+        QVERIFY(!layOutLanes(lanes, LanesWidth).twoLeaders);
 
-        lanes.violationTime = VirtualTime::ofMs(4000);
-        QVERIFY(!layOutLanes(lanes, 400).twoLeaders);
+        lanes.violationTime = VirtualTime::ofMs(4000);  // before instance 2 leads
+        QVERIFY(!layOutLanes(lanes, LanesWidth).twoLeaders);
     }
 
     void describesLanesForScreenReaders() {
@@ -166,6 +169,7 @@ private slots:
         faultTest.plan({plannedRun(0, u"leader"_s, RequestFault::Isolate)});
 
         for (const std::size_t instanceCount : {1U, 2U, 9U}) {
+            // The violation is at the left edge, at the fault, just after the fault, or at the right edge.
             for (const int violationMs : {1000, 2000, 2100, 7000}) {
                 testing::Lanes lanes = splitBrain(instanceCount);
                 lanes.violationTime = VirtualTime::ofMs(violationMs);

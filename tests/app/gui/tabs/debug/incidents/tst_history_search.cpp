@@ -13,15 +13,17 @@ namespace tst_history_search {
 using namespace qs;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
+using test::Time;
 
 namespace {
 
 constexpr int WriteCount = 60;
 constexpr int SlowWriteNumber = 7;
+constexpr std::size_t RecordsPerSegment = 200;
 
 /// A run with many segments. Its writes are one second apart, and an early one is slow.
 struct RecordedRun : test::SimulatedEnsemble {
-    test::MemoryRecorder recorder{simulator.ensembleSettings(), 200};
+    test::MemoryRecorder recorder{simulator.ensembleSettings(), RecordsPerSegment};
     trace::Recording& recording = recorder.recording;
 
     RecordedRun() : SimulatedEnsemble({}, 0s) {
@@ -61,6 +63,7 @@ private slots:
         QCOMPARE(last.size(), std::size_t{3});
         QCOMPARE(last.back().path, "/n" + std::to_string(SlowWriteNumber));
 
+        // A copy without the first segments still has the whole request.
         trace::Recording rest = run.copyFrom(slow.receivedAt);
         QVERIFY(rest.summary(rest.firstSegment()).firstSeq > 1);
         QCOMPARE(findRequest(rest, slow.callSeq).value()->latency.us, slow.latency.us);
@@ -76,15 +79,19 @@ private slots:
         QVERIFY(!opened.segment(0).ok());
     }
 
+    /// The run lasts from 14:09 to 14:19, and the request arrives at 14:09:12.3.
     void findsRequestsByClockTime() {
         HistorySummary history;
         history.run.clock = analysis::WallClock(QDateTime({2027, 1, 2}, {14, 9}).toMSecsSinceEpoch());
-        history.run.now = VirtualTime::ofMs(600'000);
-        const analysis::TracedRequest request{.receivedAt = VirtualTime::ofMs(12'300)};
+        history.run.now = Time(10min);
+        const analysis::TracedRequest request{.receivedAt = Time(12300ms)};
 
-        QVERIFY(HistoryQuery({u"14:09:12"_s, VirtualTime::ofMs(1000)}, history).matches(request));
+        // The range counts back from the end, but a search for a time ignores it.
+        QVERIFY(HistoryQuery({.text = u"14:09:12"_s, .range = Time(1s)}, history).matches(request));
         QVERIFY(!HistoryQuery({u"14:09:20"_s}, history).matches(request));
-        QVERIFY(!HistoryQuery({{}, VirtualTime::ofMs(60'000)}, history).matches(request));
+        QVERIFY(!HistoryQuery({.text = {}, .range = Time(1min)}, history).matches(request));
+
+        // Only a time outside the run is reported as a problem.
         QVERIFY(HistoryQuery({u"14:09:20"_s}, history).timeProblem(history).isEmpty());
         QVERIFY(!HistoryQuery({u"13:00:00"_s}, history).timeProblem(history).isEmpty());
     }
@@ -92,28 +99,32 @@ private slots:
     void idleSecondsInterruptLatencyButNotCounts() {
         HistorySummary history;
         for (const int second : {1, 2, 8})
-            history.samples.push_back({.at = VirtualTime::ofMs(second * 1000), .requestCount = 1, .sessionCount = 4});
-        const Period period{{}, VirtualTime::ofMs(10'000)};
+            history.samples.push_back({.at = Time(second * 1s), .requestCount = 1, .sessionCount = 4});
+        const Period period{{}, Time(10s)};
 
         QCOMPARE(SampleCurves::chartOf(Metric::Latency, history, period).curves.first().dots.size(), 3);
         const model::Stretches sessions = SampleCurves::chartOf(Metric::Sessions, history, period).curves.first().lines;
         QCOMPARE(sessions.size(), 1);
-        QVERIFY(sessions.first().contains(QPointF(5.5, 4)));
+        QVERIFY(sessions.first().contains(QPointF(5.5, 4)));  // in the middle of an idle second
     }
 
     void waterfallBarsAreProportionalAndVisible() {
         const auto row = [](int startMs, int endMs) {
             return model::WaterfallRow{{}, {}, {}, VirtualTime::ofMs(startMs), VirtualTime::ofMs(endMs)};
         };
-        const QRectF plot(100, 20, 503, 90);
-        const WaterfallGeometry geometry = layoutWaterfall({row(0, 0), row(0, 500), row(1000, 1000)}, plot, 80);
+
+        // The last 3 pixels are reserved for a bar at the very end, so one second takes 500 pixels.
+        const QRectF plot(100, 20, 500 + 3, 90);
+        constexpr qreal MinTickDistance = 80;
+        const WaterfallGeometry geometry =
+            layoutWaterfall({row(0, 0), row(0, 500), row(1000, 1000)}, plot, MinTickDistance);
 
         QCOMPARE(geometry.bars[1].width(), 250.0);
         for (const QRectF& bar : geometry.bars) {
             QVERIFY(bar.width() >= 2);
             QVERIFY(plot.contains(bar));
         }
-        QCOMPARE(geometry.ticks.at(1).time.ms(), 200);
+        QCOMPARE(geometry.ticks.at(1).time.ms(), 200);  // the first round step beyond 80 pixels, which are 160 ms
     }
 
     void pageOfFailedTestStartsWithFailure() {

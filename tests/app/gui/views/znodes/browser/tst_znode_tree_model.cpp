@@ -279,27 +279,35 @@ private slots:
     }
 
     void queueUpdateRemovesAndInsertsOneRangeEach() {
+        constexpr int QueueLength = 1000;
+        constexpr int Turnover = 50;
         TreeBuilder builder;
+        // All numbers have five digits, so that the names sort in numerical order.
         const auto path = [](int number) { return "/item-" + std::to_string(10'000 + number); };
-        for (int i = 0; i < 1000; ++i)
+        for (int i = 0; i < QueueLength; ++i)
             builder.create(path(i));
+
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
         source.setTrees(builder.tree());
         model.fetchMore(model.index(0, 0));
-        for (int i = 0; i < 50; ++i) {
+
+        // The oldest items leave the queue, and as many new ones join it.
+        for (int i = 0; i < Turnover; ++i) {
             builder.remove(path(i));
-            builder.create(path(1000 + i));
+            builder.create(path(QueueLength + i));
         }
         const QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
         const QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
         source.setTrees(builder.tree());
         QCOMPARE(removed.size(), 1);
         QCOMPARE(inserted.size(), 1);
-        QCOMPARE(model.loadPath(path(1049)).row(), 999);
+        QCOMPARE(model.loadPath(path(QueueLength + Turnover - 1)).row(), QueueLength - 1);
     }
 
+    /// The names of the two trees alternate, so an exact update would remove 1,000 separate ranges. The model gives up
+    /// after 200 ranges, and replaces the rest in bulk.
     void replacesRowsInBulkForDivergentTree() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
@@ -313,7 +321,7 @@ private slots:
         model.fetchMore(model.index(0, 0));
         QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
         source.setTrees(odd.tree());
-        QCOMPARE(model.rowCount(model.index(0, 0)), 1001);
+        QCOMPARE(model.rowCount(model.index(0, 0)), 1000 + 1);  // and /zookeeper
         QVERIFY2(removed.size() < 300, qPrintable(QString::number(removed.size())));
     }
 
@@ -505,7 +513,7 @@ private slots:
             builder.create("/n" + std::to_string(1'000'000 + i));
         source.setTrees(builder.tree());
         model.fetchMore(model.index(0, 0));
-        EVENTUALLY_COMPARE(model.rowCount(model.index(0, 0)), 100'001);
+        EVENTUALLY_COMPARE(model.rowCount(model.index(0, 0)), 100'001);  // including /zookeeper
 
         builder.create("/n1050000a");
         builder.remove("/n1000007");
