@@ -10934,7 +10934,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>LossText</name>
+    <name>LockText</name>
     <message>
         <source>It disconnected at %1 and has probably exited.</source>
         <translation>该客户端已于 %1断开连接，可能已退出。</translation>

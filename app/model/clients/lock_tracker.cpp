@@ -94,7 +94,10 @@ const std::vector<LockHold>& LockTracker::holdsIncluding(const std::string& path
 
 std::optional<Contender> LockTracker::contenderOf(const std::string& path, Zxid czxid) const {
     const auto contender = recipes::parseContender(tree::baseName(path));
-    const bool isSequential = contender && contender->hasLongerNumber == m_misleadingNames.contains(czxid);
+    if (!contender) return std::nullopt;
+
+    const bool looksSequential = !contender->hasLongerNumber;
+    const bool isSequential = m_misleadingNames.contains(czxid) ? !looksSequential : looksSequential;
     return isSequential ? contender : std::nullopt;
 }
 
@@ -154,7 +157,7 @@ void LockTracker::onWatchSet(const trace::WatchSet& watch) {
 void LockTracker::applyTxn(const tree::Txn& txn) {
     const auto change = [&](const auto& part) {
         if (const auto* create = std::get_if<tree::CreateTxn>(&part)) onCreated(*create, txn);
-        if (const auto* deletion = std::get_if<tree::DeleteTxn>(&part)) onDeleted(deletion->path, false);
+        if (const auto* deletion = std::get_if<tree::DeleteTxn>(&part)) onDeleted(deletion->path, Deletion::ByClient);
     };
 
     if (const auto* create = std::get_if<tree::CreateTxn>(&txn.body)) noteCreationMode(*create, txn);
@@ -166,8 +169,10 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
     m_creates.erase(m_creates.lower_bound({txn.session, INT32_MIN}), m_creates.upper_bound({txn.session, INT32_MAX}));
     const auto owned = m_owned.extract(txn.session);
     if (!owned) return;
+
+    const bool hasExpired = m_clients->expiredAt(txn.session) <= m_now;
     for (const std::string& znode : owned.mapped())
-        onDeleted(znode, m_clients->expiredAt(txn.session) <= m_now);
+        onDeleted(znode, hasExpired ? Deletion::BySessionExpiry : Deletion::ByClient);
 }
 
 /// A znode is sequential if the server has extended the requested path. The lock libraries themselves go by the name.
@@ -177,7 +182,8 @@ void LockTracker::noteCreationMode(const tree::CreateTxn& create, const tree::Tx
     if (!contender || contender->kind != Contender::Kind::Unknown || request == m_creates.end()) return;
 
     const bool isSequential = m_tables->text(request->second) != create.path;
-    if (isSequential == contender->hasLongerNumber) m_misleadingNames.insert(txn.zxid);
+    const bool looksSequential = !contender->hasLongerNumber;
+    if (isSequential != looksSequential) m_misleadingNames.insert(txn.zxid);
 }
 
 void LockTracker::onCreated(const tree::CreateTxn& create, const tree::Txn& txn) {
@@ -206,8 +212,9 @@ bool LockTracker::addLease(const std::string& znode, LockHold lockHold) {
     lockHold.hasLockRecipeName = true;
     m_leases.insert_or_assign(znode, lockHold);
 
+    // Curator creates the lease while the client holds the gate. It counts only once the client leaves the gate.
     if (isCurator && gate != m_queues.end()) {
-        const LockHold& first = gate->second.entries.begin()->second;
+        const LockHold& first = gate->second.first();
         retractHold(first);
         gate->second.isGate = true;
         if (first.session == lockHold.session) {
@@ -231,26 +238,26 @@ void LockTracker::enqueue(const std::string& znode, const Contender& contender, 
     // The new znode sorts before the current holder and displaces it. This happens if the sequence number overflowed or
     // was set manually.
     if (const auto next = std::next(entry); next != queue.entries.end())
-        endHold(next->first.second, next->second, false);
+        endHold(next->first.second, next->second, Deletion::ByClient);
     beginHold(std::move(lockHold));
 }
 
-void LockTracker::onDeleted(const std::string& znode, bool isLost) {
+void LockTracker::onDeleted(const std::string& znode, Deletion how) {
     const auto single = m_singleZnodes.find(znode);
     if (const auto lease = m_leases.extract(znode)) {
-        endHold(znode, lease.mapped(), isLost);
+        endHold(znode, lease.mapped(), how);
         forgetOwner(znode, lease.mapped().session);
     } else if (single != m_singleZnodes.end() && single->second.owners.back().deletedAt.isNever()) {
         LockHold& owner = single->second.owners.back();
         owner.deletedAt = m_now;
-        owner.endedBySessionExpiry = isLost;
+        owner.endedBySessionExpiry = how == Deletion::BySessionExpiry;
         forgetOwner(znode, owner.session);
     } else {
-        dequeue(znode, isLost);
+        dequeue(znode, how);
     }
 }
 
-void LockTracker::dequeue(const std::string& znode, bool isLost) {
+void LockTracker::dequeue(const std::string& znode, Deletion how) {
     const auto contender = recipes::parseContender(tree::baseName(znode));
     if (!contender) return;
     const auto found = m_queues.find({std::string(tree::parentPath(znode)), contender->library});
@@ -262,7 +269,7 @@ void LockTracker::dequeue(const std::string& znode, bool isLost) {
 
     const bool wasFirst = entry == queue.entries.begin();
     const bool isWaitOver = wasFirst || queue.awaitedZnode == znode;
-    if (wasFirst && !queue.isGate) endHold(znode, entry->second, isLost);
+    if (wasFirst && !queue.isGate) endHold(znode, entry->second, how);
     // A client that leaves the gate and keeps its lease has acquired the semaphore.
     const auto lease = m_leases.find(queue.awaitedZnode);
     if (wasFirst && lease != m_leases.end()) beginHold(lease->second);
@@ -274,7 +281,7 @@ void LockTracker::dequeue(const std::string& znode, bool isLost) {
 
     // Clients of other libraries may have been waiting for this znode.
     for (Queue* other : foreignQueues(found->first)) {
-        const LockHold& first = other->entries.begin()->second;
+        const LockHold& first = other->first();
         if (other->foreignWaits.contains(first.token) && other->foreignWaits.at(first.token) == znode) beginHold(first);
         std::erase_if(other->foreignWaits, [&](const auto& wait) { return wait.second == znode; });
     }
@@ -284,7 +291,7 @@ void LockTracker::dequeue(const std::string& znode, bool isLost) {
         return;
     }
 
-    const LockHold& next = queue.entries.begin()->second;
+    const LockHold& next = queue.first();
     if (isWaitOver && !queue.isGate && !queue.foreignWaits.contains(next.token)) beginHold(next);
 }
 
@@ -341,13 +348,13 @@ void LockTracker::retractHold(const LockHold& lockHold) {
     if (const auto open = findOpenHold(lockHold); open != m_lockHolds.end()) m_lockHolds.erase(open);
 }
 
-void LockTracker::endHold(const std::string& znode, const LockHold& lockHold, bool isLost) {
+void LockTracker::endHold(const std::string& znode, const LockHold& lockHold, Deletion how) {
     const auto open = findOpenHold(lockHold);
     if (open == m_lockHolds.end()) return;
 
     open->deletedAt = m_now;
-    open->endedBySessionExpiry = isLost;
-    if (!isLost) return;
+    open->endedBySessionExpiry = how == Deletion::BySessionExpiry;
+    if (!open->endedBySessionExpiry) return;
 
     std::erase_if(m_lost, [this](const auto& each) {
         return m_now - each.second.deletedAt > analysis::ExpiryTracker::ReconnectTimeout;

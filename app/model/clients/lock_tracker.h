@@ -63,6 +63,7 @@ public:
 private:
     /// Identifies a lock queue by its parent path and the naming scheme of its znodes.
     using QueueKey = std::pair<std::string, recipes::LockContender::Library>;
+    enum class Deletion : std::uint8_t { ByClient, BySessionExpiry };
     struct Queue {
         /// Keyed by sequence number and path. Never empty.
         std::map<std::pair<std::int64_t, std::string>, LockHold> entries;
@@ -71,6 +72,8 @@ private:
         std::string awaitedZnode;
         /// The earlier znodes of other libraries that clients wait for, by the token of the waiting entry.
         std::map<Zxid, std::string> foreignWaits;
+
+        const LockHold& first() const { return entries.begin()->second; }
     };
     struct SingleZnode {
         std::vector<LockHold> owners;
@@ -91,8 +94,8 @@ private:
     /// Returns false unless the znode is the lease of a semaphore.
     bool addLease(const std::string& znode, LockHold lockHold);
     void enqueue(const std::string& znode, const recipes::LockContender& contender, LockHold lockHold);
-    void onDeleted(const std::string& znode, bool isLost);
-    void dequeue(const std::string& znode, bool isLost);
+    void onDeleted(const std::string& znode, Deletion how);
+    void dequeue(const std::string& znode, Deletion how);
     void forgetOwner(const std::string& znode, SessionId session);
     /// `token` is that of the lock that a built-in client now believes it holds, or 0 for none.
     void setClientView(trace::TextRef client, Zxid token);
@@ -102,7 +105,7 @@ private:
     std::vector<LockHold>::iterator findOpenHold(const LockHold& lockHold);
     /// Removes the open interval of a client that turns out to be waiting.
     void retractHold(const LockHold& lockHold);
-    void endHold(const std::string& znode, const LockHold& lockHold, bool isLost);
+    void endHold(const std::string& znode, const LockHold& lockHold, Deletion how);
 
     const analysis::ClientIndex* m_clients;
     const trace::Tables* m_tables;

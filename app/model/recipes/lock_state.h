@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/model/clients/client_info.h"
+#include "app/model/recipes/lost_lock.h"
 
 namespace qs::model {
 
@@ -31,28 +32,11 @@ struct LockEntry {
     bool isDeadlocked = false;  ///< Whether the client is part of a cycle of clients that wait for each other.
 };
 
-/// An external client that lost the lock when its session expired.
-struct LostLock {
-    std::string path;  ///< The lock path, which is the parent of the client's znode.
-    QString clientLabel;
-    Zxid token;
-    VirtualTime lostAt;  ///< When the client's lock znode was deleted.
-    analysis::ExpiryNotice expiryNotice;
-    /// When the client stopped assuming that it held the lock, or never() if it still assumes so at the cursor time.
-    VirtualTime activeUntil;
-    /// The first client that acquired the lock while the expired client may still have been working, or empty if there
-    /// is none.
-    QString nextHolderName = {};
-    Zxid nextToken = {};  ///< The token of `nextHolderName`, or 0 if the lock was not handed over immediately.
-    VirtualTime nextAcquiredAt = {};  ///< When `nextHolderName` acquired the lock.
-    bool hasLockRecipeName = false;   ///< Whether the znode's name is specific to a lock recipe.
-};
-
 struct LockState {
     enum class Kind {
-        Queue,        ///< Ephemeral sequential znodes under the path.
-        Semaphore,    ///< See semaphore_paths.h.
-        SingleZnode,  ///< The path is an ephemeral znode, and its owner is the holder.
+        Queue,        ///< Ephemeral sequential znodes under the path. See lock_queue.h.
+        Semaphore,    ///< See semaphore_lock.h.
+        SingleZnode,  ///< The path is an ephemeral znode, and its owner is the holder. See single_znode_lock.h.
     };
     /// The maximum number of entries in `queue`. Longer lock queues are truncated.
     static constexpr std::size_t MaxQueueEntries = 200;
@@ -78,31 +62,7 @@ struct LockState {
     QString handoverText = {};
 };
 
-/// Returns the lock queue under `path` at the cursor. It is empty if there are no ephemeral sequential znodes.
+/// Finds out which kind of lock is at `path`, and returns its state at the cursor. The queue is empty if there is none.
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
-bool isUsualElectionName(std::string_view name);
-/// Returns whether clients may be electing a leader by creating the ephemeral znode at `path`. The instance of a
-/// service that has been restarted can look the same.
-bool isElectionZnode(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
-/// Names the clients that wait for each other, or returns an empty string if the lock has no deadlock.
-QString describeDeadlock(const LockState& lock);
-
-/// Returns the last few external clients that lost the lock at `path` in the ten minutes before the cursor, newest
-/// first. An empty `path` matches all locks.
-std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
-/// Describes a lost lock in a few sentences. The text states when the session expired, when the client was notified,
-/// and who acquired the lock next. It also states how long both clients may have acted as the holder.
-QString describeLostLock(const LostLock& lost);
-
-/// Returns when the client stopped assuming that it held the lost lock, or never() if it still assumes so. A client
-/// stops when it is notified, opens a new session, releases the lock or exits. Client libraries do not interrupt
-/// application code, so an application that ignores the notification keeps working for longer.
-VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients);
-
-/// Returns the name of the client that held the lock.
-QString lockHolderName(const LockHold& lockHold, const analysis::RequestTracker& requests);
-/// Formats the data that a client wrote to its znode, as in `data "worker-a"`. Returns an empty string if the data is
-/// not text or is just the client's name.
-QString lockDataText(const tree::Data& written, const QString& clientLabel);
 
 }  // namespace qs::model

@@ -5,6 +5,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/model/recipes/lock_state.h"
+#include "app/model/recipes/single_znode_lock.h"
 #include "app/model/recipes/watched_reads.h"
 
 namespace qs::model {

@@ -72,7 +72,8 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
     const auto end = std::ranges::upper_bound(calls, shown, {}, &ClientCallEntry::beginSeq);
     const auto begin = end - std::min(MaxCalls, end - calls.begin());
 
-    RecordedReads out{{}, tracesAllReads && begin == calls.begin() && !index.hasEarlierHistory()};
+    RecordedReads out;
+    out.isComplete = tracesAllReads && begin == calls.begin() && !index.hasEarlierHistory();
     for (auto call = std::make_reverse_iterator(end); call != std::make_reverse_iterator(begin); ++call) {
         const auto* request = trace::as<trace::ClientCall>(index.records().at(call->beginSeq));
         if (!request || call->endSeq == 0 || call->endSeq > shown) continue;

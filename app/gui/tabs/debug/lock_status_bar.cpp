@@ -11,6 +11,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/recipes/lock_state.h"
+#include "app/model/recipes/lock_text.h"
 #include "app/model/recipes/watched_reads.h"
 
 namespace qs::tabs {

@@ -4,7 +4,8 @@
 #include <algorithm>
 #include <array>
 
-#include "app/model/recipes/lock_state.h"
+#include "app/model/recipes/lost_lock.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::views {
@@ -52,7 +53,7 @@ std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeB
     for (auto each = holds.rbegin(); each != holds.rend() && out.size() < MaxHolderBars; ++each) {
         if (each->path != path) continue;
 
-        const QString holder = model::lockHolderName(*each, clients.requests);
+        const QString holder = model::clientNameOrSessionId(each->session, clients.requests);
         const QString held = HolderBars::tr("held by %1, token %2", "the argument is a lock client")
                                  .arg(holder, model::txnIdText(each->token, model::presenterOf(index).txnNotation()));
         out.push_back({holder, held, each->token, positionOf(each->acquiredAt), positionOf(each->deletedAt)});

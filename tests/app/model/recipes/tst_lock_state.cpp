@@ -3,7 +3,9 @@
 #include <QTest>
 
 #include "app/model/recipes/lock_state.h"
+#include "app/model/recipes/lock_text.h"
 #include "app/model/recipes/recipe_paths.h"
+#include "app/model/recipes/watched_reads.h"
 #include "engine/base/phrases.h"
 #include "tests/support/fault_events.h"
 #include "tests/support/scripted_run.h"
@@ -156,7 +158,7 @@ private slots:
 
         QStringList lockHolders;
         for (const LockHold& each : ensemble.run.clients.locks.lockHolds())
-            lockHolders << lockHolderName(each, ensemble.run.clients.requests);
+            lockHolders << clientNameOrSessionId(each.session, ensemble.run.clients.requests);
         QCOMPARE(lockHolders, holdersOf(lock));
     }
 

@@ -8,6 +8,7 @@
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/explore/recipes/recipe_scene.h"
+#include "app/model/recipes/lock_text.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::tabs {

@@ -20,6 +20,7 @@
 #include "app/gui/ui/widgets/disconnect_children.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/model/clients/semaphore_paths.h"
+#include "app/model/recipes/single_znode_lock.h"
 #include "app/model/recipes/watched_reads.h"
 
 namespace qs::tabs {
