@@ -41,9 +41,9 @@ double InFlightMessage::progressAt(VirtualTime now) const {
 }
 
 ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables,
-                           DataTreeCache& histories)
+                           DataTreeCache& treeCache)
     : m_tables(&tables),
-      m_histories(&histories),
+      m_treeCache(&treeCache),
       m_membership(settings.membership),
       m_paxos(rulesWithVariant(settings)),
       m_protocol(settings.protocol),
@@ -132,13 +132,19 @@ std::string ClusterState::statusLine(NodeId id) const {
     return trace::formatNodeStatus(m_protocol, id, {n.role, n.term, n.leader, position}, n.isServing, n.isFrozen);
 }
 
+void ClusterState::startProcess(NodeState& node) {
+    node.hasStarted = true;
+    node.exitKind.reset();
+    m_paxos.onNodeStarted(node.id);
+}
+
 void ClusterState::endProcess(NodeState& node, trace::ExitKind how) {
     m_paxos.onNodeKilled(node.id);
     m_zab.endLeadership(node.id);
 
     // Only the node's identity and its disk survive.
     NodeState dead;
-    static_cast<trace::LogPosition&>(dead) = node;
+    dead.logPosition() = node.logPosition();
     dead.id = node.id;
     dead.isVoter = node.isVoter;
     dead.standing = node.standing;
@@ -156,79 +162,26 @@ void ClusterState::loseDisk(NodeState& node) {
     node.versions = {};
 }
 
-std::map<Epoch, Zxid> ClusterState::writesKnownAtOriginOf(trace::TxnRef txn) const {
+// --- Writes --------------------------------------------------------------------------------------------------------
+
+const StoredVersions& ClusterState::diskAtOriginOf(trace::TxnRef txn) const {
     // The epoch field of a version's zxid holds the server that accepted the write.
     const NodeId origin{static_cast<decltype(NodeId::value)>(m_tables->zxid(txn).epoch().value)};
-    const auto* versions = node(origin).versions.find(std::string(tree::pathOf(m_tables->txn(txn)->body)));
-    return versions ? versions->back().knownWrites : std::map<Epoch, Zxid>();
+    return node(origin).versions;
 }
 
 trace::TxnRef ClusterState::writeLostBy(NodeId id, const trace::VersionStored& stored) const {
-    const auto* versions = node(id).versions.find(std::string(tree::pathOf(m_tables->txn(stored.txn)->body)));
-    if (!versions || m_store.keepsSiblings) return {};
-
-    const auto effectOf = [this](trace::TxnRef txn) {
-        const tree::TxnBody& body = m_tables->txn(txn)->body;
-        return std::pair(isOneOf<tree::DeleteTxn>(body), std::string(*tree::dataOf(body)));
-    };
-    if (effectOf(stored.txn) == effectOf(versions->back().txn)) return {};
-
-    const Zxid knownToWinner = writesKnownAtOriginOf(stored.txn)[stored.replaced.epoch()];
-    return knownToWinner < stored.replaced ? versions->back().txn : trace::TxnRef();
+    if (m_store.keepsSiblings) return {};
+    return concurrentWriteLostTo(stored, node(id).versions, diskAtOriginOf(stored.txn), *m_tables);
 }
 
-/// Removes the version `removed` of the znode that `txn` writes. Adds `txn` as a version if `isStored` is true.
-void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored) {
-    const std::string path(tree::pathOf(m_tables->txn(txn)->body));
-    const std::vector<StoredVersion>* before = node.versions.find(path);
-    std::vector<StoredVersion> versions = before ? *before : std::vector<StoredVersion>();
-    std::erase_if(versions,
-                  [&](const StoredVersion& each) { return each.txn == txn || m_tables->zxid(each.txn) == removed; });
-
-    if (isStored) {
-        std::map<Epoch, Zxid> known = before ? before->back().knownWrites : std::map<Epoch, Zxid>();
-        known[m_tables->zxid(txn).epoch()] = m_tables->zxid(txn);
-        for (const auto& [server, write] : writesKnownAtOriginOf(txn))
-            known[server] = std::max(known[server], write);
-        versions.push_back({txn, m_now, known});
-    }
-
-    if (versions.empty()) {
-        node.versions.erase(path);
-    } else {
-        node.versions.insertOrAssign(path, std::move(versions));
-    }
-}
-
-void ClusterState::trackResponse(const trace::Record& r) {
-    if (const auto* sent = trace::as<trace::ClientReturn>(r)) {
-        if (const auto client = m_clients.find(sent->connection); client != m_clients.end())
-            client->second.hasResponseInFlight = !client->second.isExternal;
-    } else if (const auto* received = trace::as<trace::ResponseReceived>(r)) {
-        for (auto& [connection, client] : m_clients)
-            if (client.session == received->session) client.hasResponseInFlight = false;
-    }
-}
-
+/// Sets lastWrittenPath() from the last change of the transaction, if that change writes a znode.
 void ClusterState::noteWrite(trace::TxnRef txn) {
     forEachChangeBackward(*m_tables->txn(txn), [this](const tree::TxnBody& change) {
         const std::string_view path = tree::pathOf(change);
         if (!path.empty() && !std::holds_alternative<tree::ReconfigTxn>(change)) m_lastWrittenPath = path;
         return false;
     });
-}
-
-void ClusterState::onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e) {
-    const auto inFlight = m_inFlightMessages.find(e.sent);
-    if (inFlight == m_inFlightMessages.end()) return;
-
-    const trace::MessageSent& message = inFlight->second.message;
-    if (const trace::SentVote* vote = message.vote())
-        node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->round, vote->epoch};
-    if (message.ballot()) m_paxos.onMessageReceived(node.id, e.from, message);
-    if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, message);
-    if (m_protocol == Protocol::Raft) m_raft.onMessageReceived(node.id, e.from, message);
-    if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, message.zxid());
 }
 
 // --- Messages ------------------------------------------------------------------------------------------------------
@@ -266,38 +219,104 @@ void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
     message.endAt = e.expectedAt;
 }
 
+void ClusterState::receive(const trace::Record& r, const trace::MessageReceived& e, NodeState& node) {
+    const auto inFlight = m_inFlightMessages.find(e.sent);
+    if (inFlight == m_inFlightMessages.end()) return;
+
+    const trace::MessageSent& message = inFlight->second.message;
+    if (const trace::SentVote* vote = message.vote())
+        node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->round, vote->epoch};
+    if (message.ballot()) m_paxos.onMessageReceived(node.id, e.from, message);
+    if (m_slotLog) m_slotLog->onMessageReceived(r, e.from, message);
+    if (m_protocol == Protocol::Raft) m_raft.onMessageReceived(node.id, e.from, message);
+    if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, message.zxid());
+
+    m_inFlightMessages.erase(inFlight);
+}
+
+// --- Clients -------------------------------------------------------------------------------------------------------
+
+void ClusterState::trackClients(const trace::Record& r) {
+    if (const auto* connected = trace::as<trace::ClientConnected>(r)) {
+        m_clients[connected->connection] = {
+            .connection = connected->connection, .node = r.node, .isExternal = connected->external};
+    } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
+        m_clients.erase(disconnected->connection);
+    } else if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
+        const auto client = m_clients.find(opened->connection);
+        if (client == m_clients.end()) return;
+
+        client->second.session = opened->session;
+        client->second.timeoutMs = opened->timeoutMs;
+        client->second.connectedSince = r.at;
+    } else if (const auto* sent = trace::as<trace::ClientReturn>(r)) {
+        // The trace does not show when an external client receives its response.
+        const auto client = m_clients.find(sent->connection);
+        if (client != m_clients.end()) client->second.hasResponseInFlight = !client->second.isExternal;
+    } else if (const auto* received = trace::as<trace::ResponseReceived>(r)) {
+        for (auto& [connection, client] : m_clients)
+            if (client.session == received->session) client.hasResponseInFlight = false;
+    }
+}
+
 // --- Applying records ----------------------------------------------------------------------------------------------
 
-/// The events that do not affect ClusterState.
-using IgnoredEvents =
-    trace::EventFamily<trace::CommandIssued, trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall,
-                       trace::ClientReturn, trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired,
-                       trace::WatchRemoved, trace::ResponseReceived, trace::RequestAbandoned, trace::Notice,
-                       trace::DiskFailed, trace::DiskRead, trace::Authenticated, trace::WatchRestored,
-                       trace::MessageDuplicated, trace::WallClockChanged>;
-
 void ClusterState::apply(const trace::Record& r) {
-    const trace::Tables& tables = *m_tables;
     m_now = r.at;
     m_seq = r.seq;
-    m_faults.apply(r, tables);
+    m_faults.apply(r, *m_tables);
     m_faults.advance(m_now);
+
+    // A membership record can create or delete its node. Nothing below reads such a record.
     if (trace::MembershipTracker::isRelevant(r)) return changeMembership(r);
 
-    trackResponse(r);
-    m_commits.apply(r, tables);
+    m_commits.apply(r, *m_tables);
     for (const SessionId expired : m_commits.committedExpiries())
         m_recipes.markExpired(expired);
 
+    // ZabState compares the record with the node's previous role and log position, so those are updated afterward.
     const auto found = m_nodes.find(r.node);
     NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
+    m_zab.apply(r, node, *m_tables, *m_treeCache);
+    applyEvent(r, node);
+    node.updateRole(r);
+    node.update(r, *m_tables);
+
+    if (m_slotLog) m_slotLog->apply(r);
+    if (m_protocol == Protocol::Raft) m_raft.apply(r);
+}
+
+/// The events that do not affect ClusterState.
+using IgnoredEvents = trace::EventFamily<trace::CommandIssued, trace::ConnectionOpened, trace::ConnectionClosed,
+                                         trace::Notice, trace::DiskFailed, trace::DiskRead, trace::MessageDuplicated,
+                                         trace::WallClockChanged, trace::RuleApplied>;
+
+/// The events that apply() passes to the trackers of the protocols and of the membership.
+template <class E>
+concept DelegatedEvent = trace::InFamily<E, trace::LogEvents> || trace::InFamily<E, trace::ZabEvents> ||
+    trace::InFamily<E, trace::SlotEvents> || trace::InFamily<E, trace::MembershipEvents>;
+
+/// A handler of a single event takes precedence over the handler of its family.
+void ClusterState::applyEvent(const trace::Record& r, NodeState& node) {
+    const trace::Tables& tables = *m_tables;
     std::visit(overload{
-                   [&](const trace::NodeStarted&) {
-                       node.hasStarted = true;
-                       node.exitKind.reset();
-                       m_paxos.onNodeStarted(node.id);
-                   },
+                   // Processes and disks.
+                   [&](const trace::NodeStarted&) { startProcess(node); },
                    [&](const trace::NodeKilled& e) { endProcess(node, e.how); },
+                   [&](const trace::ServingStarted&) {
+                       if (isLeaderless()) node.role = trace::Role::Following;
+                   },
+                   [&](const trace::TimerSet& e) {
+                       node.timers[e.timer] = {r.at, e.due};
+                   },
+                   [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
+                   [&](const trace::TraceGap&) { m_zab.endLeadership(node.id); },
+                   [&](const trace::DiskLost&) { loseDisk(node); },
+                   [&](const trace::DiskDamaged& e) {
+                       if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
+                   },
+
+                   // The network and the clients.
                    [&](const trace::FaultChanged& e) {
                        if (e.kind == FaultKind::Cut && e.on) m_cutAt = r.at;
                    },
@@ -305,68 +324,34 @@ void ClusterState::apply(const trace::Record& r) {
                    [&](const trace::MessageSent& e) { send(r, e); },
                    [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
                    [&](const trace::MessageReleased& e) { release(e, r.at); },
-                   [&](const trace::MessageReceived& e) {
-                       onMessageReceived(node, r, e);
-                       m_inFlightMessages.erase(e.sent);
-                   },
+                   [&](const trace::MessageReceived& e) { receive(r, e, node); },
                    [&](const trace::MessageDropped& e) { m_inFlightMessages.erase(e.sent); },
-                   [&](const trace::TimerSet& e) {
-                       node.timers[e.timer] = {r.at, e.due};
-                   },
-                   [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
-                   [&](const trace::ServingStarted&) {
-                       if (isLeaderless()) node.role = trace::Role::Following;
-                   },
-                   [&](const trace::InFamily<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
-                   [&](const trace::InFamily<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
-                   [&](const trace::ClientConnected& e) {
-                       m_clients[e.connection] = {e.connection, r.node, {}, e.external, 0, {}};
-                   },
-                   [&](const trace::ClientDisconnected& e) { m_clients.erase(e.connection); },
-                   [&](const trace::SessionOpened& e) {
-                       const auto it = m_clients.find(e.connection);
-                       if (it == m_clients.end()) return;
-                       it->second.session = e.session;
-                       it->second.timeoutMs = e.timeoutMs;
-                       it->second.connectedSince = r.at;
-                   },
-                   [](const trace::SessionExpired&) {},
-                   [&](const trace::InFamily<trace::PaxosEvents> auto&) {
-                       if (!m_slotLog) m_paxos.apply(r);
-                   },
+                   [&](const trace::InFamily<trace::ClientEvents> auto&) { trackClients(r); },
                    [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
+
+                   // Writes.
                    [&](const trace::Proposed& e) {
                        noteWrite(e.txn);
-                       m_zab.apply(r, node, tables, *m_histories);
                        m_zab.markJointQuorums(r.node, m_membership.configurationOf(r.node));
                    },
                    [&](const trace::Committed& e) {
                        // A request log has no transaction before the commit.
                        if (traitsOf(m_protocol).hasRequestLog) noteWrite(e.txn);
-                       m_zab.apply(r, node, tables, *m_histories);
                    },
                    [&](const trace::VersionStored& e) {
                        noteWrite(e.txn);
-                       replaceVersion(node, e.txn, e.replaced, true);
+                       storeVersion(node.versions, diskAtOriginOf(e.txn), e, m_now, tables);
                    },
-                   [&](const trace::TombstonePurged& e) { replaceVersion(node, e.txn, {}, false); },
-                   [](const trace::InFamily<trace::SlotEvents> auto&) {},
-                   [](const trace::RuleApplied&) {},
+                   [&](const trace::TombstonePurged& e) { purgeTombstone(node.versions, e.txn, tables); },
+                   [&](const trace::InFamily<trace::PaxosEvents> auto&) {
+                       if (!m_slotLog) m_paxos.apply(r);  // Multi-Paxos also emits these events.
+                   },
+
+                   [](const DelegatedEvent auto&) {},
                    [](const trace::InFamily<trace::StoreEvents> auto&) {},
-                   [&](const trace::TraceGap&) { m_zab.endLeadership(node.id); },
-                   [&](const trace::DiskLost&) { loseDisk(node); },
-                   [&](const trace::DiskDamaged& e) {
-                       if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
-                   },
-                   [](const trace::InFamily<trace::MembershipEvents> auto&) {},
                    [](const trace::InFamily<IgnoredEvents> auto&) {},
                },
                r.event);
-
-    node.updateRole(r);
-    node.update(r, tables);
-    if (m_slotLog) m_slotLog->apply(r);
-    if (m_protocol == Protocol::Raft) m_raft.apply(r);
 }
 
 void ClusterState::restore(const trace::Checkpoint& checkpoint) {
@@ -374,23 +359,27 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
     m_now = checkpoint.time;
     m_paxos.markBallotsIncomplete();
 
-    trace::TxnRef newest;
+    trace::TxnRef newest;  // The newest write of any node.
     for (const auto& [id, log] : checkpoint.logs) {
         if (!m_nodes.contains(id)) continue;
         NodeState& node = m_nodes.at(id);
-        static_cast<trace::LogPosition&>(node) = log;
-        if (node.isAlive) node.tree = m_histories->treeAfter(log.lastAppliedTxn, *m_tables);
+        node.logPosition() = log;
+        if (node.isAlive) node.tree = m_treeCache->treeAfter(log.lastAppliedTxn, *m_tables);
+
         const trace::TxnRef executed = node.isAlive ? log.lastAppliedTxn : log.lastCommittedTxn;
         if (m_slotLog) m_slotLog->setLastExecutedSlot(id, m_tables->zxid(executed).value);
+
         const trace::TxnRef last = traitsOf(m_protocol).hasRequestLog ? executed : log.lastLoggedTxn;
         if (m_tables->zxid(last) > m_tables->zxid(newest)) newest = last;
     }
+
+    // Not every transaction changes a znode, so go back until one does.
     for (; newest && m_lastWrittenPath.empty(); newest = m_tables->previous(newest))
         noteWrite(newest);
 
     // A checkpoint retains the proposal of an expiry, but not its commit.
     for (const SessionId session : m_commits.proposedExpiries()) {
-        const tree::Tree committed = m_histories->treeAfter(checkpoint.lastCommittedTxn(*m_tables), *m_tables);
+        const tree::Tree committed = m_treeCache->treeAfter(checkpoint.lastCommittedTxn(*m_tables), *m_tables);
         if (!committed.sessions().find(session)) m_recipes.markExpired(session);
     }
 }

@@ -1,5 +1,5 @@
 // The state of the ensemble at one point in time, derived only from trace records: processes, links, messages and
-// clients. Protocol-specific state is in separate classes. Copies are used as keyframes and are cheap because trees
+// clients. Protocol-specific state is in separate files. Copies are used as keyframes and are cheap because trees
 // share unchanged znodes.
 #pragma once
 
@@ -12,12 +12,12 @@
 #include "app/model/state/raft_state.h"
 #include "app/model/state/recipe_tracker.h"
 #include "app/model/state/slot_state.h"
+#include "app/model/state/stored_versions.h"
 #include "app/model/state/zab_state.h"
 #include "app/model/store/data_tree_cache.h"
 #include "engine/analysis/commit_tracker.h"
 #include "engine/analysis/leadership.h"
 #include "engine/analysis/projection.h"
-#include "engine/base/persistent_map.h"
 #include "engine/base/sites.h"
 #include "engine/trace/record/active_faults.h"
 #include "engine/trace/record/ensemble_settings.h"
@@ -33,14 +33,6 @@ struct TimerState {
     VirtualTime dueAt;
 };
 
-/// A version of a znode on the disk of an AP store server.
-struct StoredVersion {
-    trace::TxnRef txn;
-    VirtualTime storedAt;
-    /// A version vector: for each server, its latest write to this znode that the node knows of, even indirectly.
-    std::map<Epoch, Zxid> knownWrites = {};
-};
-
 /// A server without a leader, as in the AP store, has the role of a follower.
 struct NodeState : trace::LogPosition, analysis::NodeRole {
     NodeId id;
@@ -52,10 +44,11 @@ struct NodeState : trace::LogPosition, analysis::NodeRole {
     NodeId leader;            ///< The node itself if it is leading or a candidate, or null if it has no leader.
     bool isReadOnly = false;  ///< Whether the node is serving reads without a leader.
     ZabNodeState zab;         ///< The ZAB state. It keeps its default value if the node runs another protocol.
-    /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
-    PersistentMap<std::string, std::vector<StoredVersion>> versions;
+    StoredVersions versions;  ///< The disk of an AP store server.
     std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
+
+    trace::LogPosition& logPosition() { return *this; }
 };
 
 /// Returns the Multi-Paxos ballot that the node runs, follows or has promised, or its Raft term with the leader. Unset
@@ -91,10 +84,10 @@ inline bool isForPresentation(const trace::ActiveFault& fault) {
 struct ClientConnectionState {
     ConnectionId connection;
     NodeId node;
-    SessionId session;  ///< Null until the handshake completes.
+    SessionId session = {};  ///< Null until the handshake completes.
     bool isExternal = false;
     std::int32_t timeoutMs = 0;
-    VirtualTime connectedSince;        ///< When the session was established on this connection.
+    VirtualTime connectedSince = {};   ///< When the session was established on this connection.
     bool hasResponseInFlight = false;  ///< Whether a built-in client has yet to receive the last response.
 };
 
@@ -105,8 +98,8 @@ bool isErrorTxn(trace::TxnRef txn, const trace::Tables& tables);
 
 class ClusterState final : public analysis::Projection {
 public:
-    /// `tables` and `histories` are used only by apply() and are shared between copies.
-    ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables, DataTreeCache& histories);
+    /// `tables` and `treeCache` are used only by apply() and are shared between copies.
+    ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables, DataTreeCache& treeCache);
 
     void apply(const trace::Record& r) override;
     void restore(const trace::Checkpoint& checkpoint) override;
@@ -141,8 +134,7 @@ public:
     bool isLeaderless() const { return traitsOf(m_protocol).isLeaderless(); }
     /// Returns the AP store's configuration, such as how many nodes take part in a request.
     const StoreRules& storeRules() const { return m_store; }
-    /// Returns the write that a node discards by last-writer-wins when it applies `stored`, or 0. A write that the
-    /// winner's server knew of is merely overwritten, and does not count.
+    /// Returns the write that a node discards when it applies `stored`, or 0. See concurrentWriteLostTo().
     trace::TxnRef writeLostBy(NodeId id, const trace::VersionStored& stored) const;
     /// Returns the Paxos state. It contains no nodes if the ensemble runs another protocol.
     const PaxosState& paxos() const { return m_paxos; }
@@ -166,20 +158,22 @@ public:
     NodeId actingLeader(NodeSet nodes) const;
 
 private:
+    void applyEvent(const trace::Record& r, NodeState& node);
     void changeMembership(const trace::Record& r);
+    void startProcess(NodeState& node);
     void endProcess(NodeState& node, trace::ExitKind how);
     void loseDisk(NodeState& node);
-    std::map<Epoch, Zxid> writesKnownAtOriginOf(trace::TxnRef txn) const;
-    void replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored);
-    void trackResponse(const trace::Record& r);
+    const StoredVersions& diskAtOriginOf(trace::TxnRef txn) const;
     void noteWrite(trace::TxnRef txn);
-    void onMessageReceived(NodeState& node, const trace::Record& r, const trace::MessageReceived& e);
+
     void send(const trace::Record& r, const trace::MessageSent& e);
     void hold(std::uint64_t sent, VirtualTime at);
     void release(const trace::MessageReleased& e, VirtualTime at);
+    void receive(const trace::Record& r, const trace::MessageReceived& e, NodeState& node);
+    void trackClients(const trace::Record& r);
 
     const trace::Tables* m_tables;
-    DataTreeCache* m_histories;
+    DataTreeCache* m_treeCache;
     VirtualTime m_now;
     std::uint64_t m_seq = 0;
     trace::MembershipTracker m_membership;

@@ -18,13 +18,13 @@ constexpr std::size_t MaxCommittedProposals = 64;
 template <class E>
 concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
-void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& histories) {
+void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& treeCache) {
     if (tables.previous(txn) != node.lastAppliedTxn || tables.treeAfter(txn)) {
-        node.tree = histories.treeAfter(txn, tables);
+        node.tree = treeCache.treeAfter(txn, tables);
         return;
     }
     node.tree.apply(*tables.txn(txn));
-    histories.maybeAddKeyframe(txn, node.tree);
+    treeCache.maybeAddKeyframe(txn, node.tree);
 }
 
 }  // namespace
@@ -144,7 +144,7 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
 
 // --- Applying records ----------------------------------------------------------------------------------------------
 
-void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& histories) {
+void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& treeCache) {
     using namespace trace;
     std::visit(overload{
                    [](const UnhandledEvent auto&) {},
@@ -155,8 +155,8 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [](const SnapshotStarted&) {},
                    [&](const Proposed& e) { onProposed(e, r, tables); },
                    [&](const Committed& e) { onCommitted(e, r.at); },
-                   [&](const Applied& e) { applyTxn(node, e.txn, tables, histories); },
-                   [&](const TreeReset& e) { node.tree = histories.treeAfter(e.txn, tables); },
+                   [&](const Applied& e) { applyTxn(node, e.txn, tables, treeCache); },
+                   [&](const TreeReset& e) { node.tree = treeCache.treeAfter(e.txn, tables); },
                    [](const ServingStarted&) {},
                    [](const ServingStopped&) {},
                    [&](const RoleChanged& e) { changeRole(node, e); },

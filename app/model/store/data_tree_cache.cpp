@@ -5,19 +5,20 @@
 namespace qs::model {
 
 tree::Tree DataTreeCache::treeAfter(trace::TxnRef txn, const trace::Tables& tables) {
-    std::vector<trace::TxnRef> after;  // transactions after the keyframe, newest first
+    // Go back to a known tree: a keyframe, a snapshot in the trace, or the initial tree.
+    std::vector<trace::TxnRef> toReplay;  // Newest first.
     while (txn && !m_keyframes.contains(txn.index) && !tables.treeAfter(txn)) {
-        after.push_back(txn);
+        toReplay.push_back(txn);
         txn = tables.previous(txn);
     }
 
     const auto startingTree = [&]() -> tree::Tree {
         const auto keyframe = m_keyframes.find(txn.index);
         if (keyframe != m_keyframes.end()) return keyframe->second;
-        return txn ? *tables.treeAfter(txn) : m_first;
+        return txn ? *tables.treeAfter(txn) : m_initialTree;
     };
     tree::Tree out = startingTree();
-    for (auto it = after.rbegin(); it != after.rend(); ++it) {
+    for (auto it = toReplay.rbegin(); it != toReplay.rend(); ++it) {
         out.apply(*tables.txn(*it));
         maybeAddKeyframe(*it, out);
     }

@@ -12,7 +12,7 @@ namespace qs::model {
 class DataTreeCache {
 public:
     /// `firstSequence` is the sequence number assigned to the first sequential znode under "/".
-    explicit DataTreeCache(std::int32_t firstSequence) : m_first(firstSequence) {}
+    explicit DataTreeCache(std::int32_t firstSequence) : m_initialTree(firstSequence) {}
 
     /// Returns the tree after `txn`, or the initial tree for a null `txn`.
     tree::Tree treeAfter(trace::TxnRef txn, const trace::Tables& tables);
@@ -23,7 +23,7 @@ public:
 private:
     static constexpr std::uint32_t KeyframeInterval = 64;
 
-    tree::Tree m_first;
+    tree::Tree m_initialTree;
     /// Cached data trees, keyed by the TxnRef::index of the last applied transaction.
     std::map<std::uint32_t, tree::Tree> m_keyframes;
 };

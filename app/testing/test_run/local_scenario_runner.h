@@ -69,11 +69,11 @@ private:
     /// What the steps know about the cluster. It is rebuilt from a checkpoint whenever it has grown large.
     struct Model {
         Model(const trace::EnsembleSettings& settings, trace::Recording& recording, std::size_t segment)
-            : window(recording, segment), histories(settings.firstSequenceNumber), state(settings, tables, histories) {}
+            : window(recording, segment), treeCache(settings.firstSequenceNumber), state(settings, tables, treeCache) {}
 
         trace::TraceWindow window;
         trace::Tables tables;
-        model::DataTreeCache histories;
+        model::DataTreeCache treeCache;
         model::ClusterState state;
         analysis::ClientIndex clients{tables, analysis::ClientIndex::HistoryPolicy::Discard};
         analysis::RequestTracker requests{clients, tables};
