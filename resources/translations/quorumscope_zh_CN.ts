@@ -2627,6 +2627,249 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
+    <name>CauseText</name>
+    <message>
+        <source>Server %1 had a slow disk.</source>
+        <translation>服务器 %1 的磁盘很慢。</translation>
+    </message>
+    <message>
+        <source>Servers %1 had slow disks.</source>
+        <translation>服务器 %1 的磁盘很慢。</translation>
+    </message>
+    <message>
+        <source>The link %1 was slow.</source>
+        <translation>链路 %1 很慢。</translation>
+    </message>
+    <message>
+        <source>The links %1 were slow.</source>
+        <translation>链路 %1 很慢。</translation>
+    </message>
+    <message>
+        <source>The link between servers %1 and %2 failed in both directions.</source>
+        <translation>服务器 %1 与 %2 之间的链路双向中断。</translation>
+    </message>
+    <message>
+        <source>Server %1 was cut off from servers %2.</source>
+        <translation>服务器 %1 与服务器 %2 失去了联系。</translation>
+    </message>
+    <message>
+        <source>Messages from server %1 did not reach server %2 in time.</source>
+        <translation>服务器 %1 的消息未能及时到达服务器 %2。</translation>
+    </message>
+    <message>
+        <source>Messages from server %1 did not reach servers %2 in time.</source>
+        <translation>服务器 %1 的消息未能及时到达服务器 %2。</translation>
+    </message>
+    <message>
+        <source>Server %1, the leader,</source>
+        <translation>Leader 服务器 %1</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%1 exited unexpectedly.</source>
+        <translation>%1 意外退出。</translation>
+    </message>
+    <message>
+        <source>%1 was stopped.</source>
+        <translation>%1 被停止。</translation>
+    </message>
+    <message>
+        <source>%1 exited because its disk was full.</source>
+        <translation>%1 因磁盘已满而退出。</translation>
+    </message>
+    <message>
+        <source>%1 ran too slowly to keep up.</source>
+        <translation>%1 运行过慢，处理不过来。</translation>
+    </message>
+    <message>
+        <source>%1 has been stalled since %2.</source>
+        <translation>%1 自 %2 起一直停顿。</translation>
+    </message>
+    <message>
+        <source>%1 stalled for %2.</source>
+        <translation>%1 停顿了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 had a slow disk, or stalled.</source>
+        <translation>%1 的磁盘很慢，或者其进程停顿了。</translation>
+    </message>
+    <message>
+        <source>%1 used the last zxid of its epoch.</source>
+        <translation>%1 用完了本 epoch 的 zxid。</translation>
+    </message>
+    <message>
+        <source>%1 was not running.</source>
+        <translation>%1 没有运行。</translation>
+    </message>
+    <message>
+        <source>The link from server %1 to server %2 was slow, or server %3 stalled.</source>
+        <translation>从服务器 %1 到服务器 %2 的链路很慢，或者服务器 %3 停顿了。</translation>
+    </message>
+    <message>
+        <source>Server %2 was overloaded, or the link from server %1 was slow.</source>
+        <translation>服务器 %2 过载，或者来自服务器 %1 的链路很慢。</translation>
+    </message>
+    <message>
+        <source>The link from server %1 to server %2 was slow.</source>
+        <translation>从服务器 %1 到服务器 %2 的链路很慢。</translation>
+    </message>
+    <message>
+        <source>The connection between servers %1 and %2 broke.</source>
+        <translation>服务器 %1 与 %2 之间的连接断开了。</translation>
+    </message>
+    <message>
+        <source>Server %1 was removed from the ensemble.</source>
+        <translation>服务器 %1 被移出了集群。</translation>
+    </message>
+    <message>
+        <source>The members of the ensemble changed.</source>
+        <translation>集群成员发生了变更。</translation>
+    </message>
+    <message>
+        <source>There was no leader.</source>
+        <translation>当时没有 Leader。</translation>
+    </message>
+    <message>
+        <source>The servers were busy with earlier requests.</source>
+        <translation>服务器正忙于处理更早的请求。</translation>
+    </message>
+    <message>
+        <source>The servers were busy with large writes.</source>
+        <translation>服务器正忙于处理大量数据的写入。</translation>
+    </message>
+    <message>
+        <source>The connection was open, but silent for %1. The process was paused or cut off.</source>
+        <translation>连接未断开，但 %1 内没有任何消息。进程被暂停了，或者网络中断了。</translation>
+    </message>
+    <message>
+        <source>The client did not reconnect. It may have been paused or cut off.</source>
+        <translation>客户端没有重新连接。它可能被暂停了，或者网络中断了。</translation>
+    </message>
+    <message>
+        <source>No client has connected with this session since the recording began.</source>
+        <translation>自录制开始以来，没有客户端使用该会话连接过。</translation>
+    </message>
+    <message>
+        <source>The client disconnected without closing its session, and has not returned.</source>
+        <translation>客户端未关闭会话就断开了连接，之后没有再连接。</translation>
+    </message>
+    <message>
+        <source>The client reconnected too late. It may have been paused or cut off.</source>
+        <translation>客户端重新连接得太晚。它可能被暂停了，或者网络中断了。</translation>
+    </message>
+    <message>
+        <source>The client disconnected, and returned too late.</source>
+        <translation>客户端断开了连接，重新连接时已经太晚。</translation>
+    </message>
+    <message>
+        <source>A command expired the session.</source>
+        <translation>一条命令使该会话过期。</translation>
+    </message>
+    <message>
+        <source>It has not been restarted.</source>
+        <translation>它尚未重启。</translation>
+    </message>
+    <message>
+        <source>It was restarted at %1.</source>
+        <translation>它于 %1 重启。</translation>
+    </message>
+    <message>
+        <source>At %1, the process of server %2 ended without a shutdown, as it does after kill -9 or a crash.</source>
+        <translation>%1，服务器 %2 的进程未经正常关闭就结束了，kill -9 或崩溃时就是如此。</translation>
+    </message>
+    <message>
+        <source>At %1, server %2 exited with the error &quot;%3&quot;.</source>
+        <translation>%1，服务器 %2 因错误“%3”而退出。</translation>
+    </message>
+    <message>
+        <source>At %1, server %2 was shut down.</source>
+        <translation>%1，服务器 %2 被正常关闭。</translation>
+    </message>
+    <message>
+        <source>%1, server %2 had no process.</source>
+        <translation>%1，服务器 %2 没有进程在运行。</translation>
+    </message>
+    <message>
+        <source>%1, the process of server %2 was running but sent nothing, not even its heartbeats.</source>
+        <translation>%1，服务器 %2 的进程仍在，但没有发送任何消息，连心跳也没有。</translation>
+    </message>
+    <message>
+        <source>%1, the timers of server %2 were late by up to %3. This happens when a process is overloaded, or gets too little CPU time.</source>
+        <translation>%1，服务器 %2 的定时器最多延迟了 %3。进程过载或分到的 CPU 时间太少时会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>%1, server %2 was running but did nothing, although its timers were due. This happens when a process is stopped, is swapped out, or gets no CPU time.</source>
+        <translation>%1，服务器 %2 的进程仍在，但定时器到期后也没有任何动作。进程被暂停、被换出内存或分不到 CPU 时间时会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>%1, server %2 took up to %3 to acknowledge a write.</source>
+        <translation>%1，服务器 %2 确认一次写入最长用了 %3。</translation>
+    </message>
+    <message>
+        <source>%1, an fsync on server %2 took up to %3.</source>
+        <translation>%1，服务器 %2 上的一次 fsync 最长耗时 %3。</translation>
+    </message>
+    <message>
+        <source>%1, an fsync on server %2 took up to %3, instead of the usual %4.</source>
+        <translation>%1，服务器 %2 上的一次 fsync 最长耗时 %3，而平时为 %4。</translation>
+    </message>
+    <message>
+        <source>%1, messages from server %2 to server %3 took up to %4.</source>
+        <translation>%1，从服务器 %2 发往服务器 %3 的消息最长耗时 %4。</translation>
+    </message>
+    <message>
+        <source>%1, messages from server %2 to server %3 were held up for as long as %4, or were lost.</source>
+        <translation>%1，从服务器 %2 发往服务器 %3 的消息被延误长达 %4，或者丢失了。</translation>
+    </message>
+    <message>
+        <source>At %1, the connection between servers %2 and %3 broke, although neither server had closed it.</source>
+        <translation>%1，服务器 %2 与 %3 之间的连接断开了，但双方都没有主动关闭它。</translation>
+    </message>
+    <message>
+        <source>The servers were committing %1 transactions per second, and requests arrived faster than that.</source>
+        <translation>服务器每秒提交 %1 个事务，而请求到达得更快。</translation>
+    </message>
+    <message>
+        <source>The servers were committing %1 MiB of data per second.</source>
+        <translation>服务器每秒提交 %1 MiB 数据。</translation>
+    </message>
+    <message>
+        <source>%1, an fsync took up to %2 on servers %3, instead of the usual %4.</source>
+        <translation>%1，服务器 %3 上的一次 fsync 最长耗时 %2，而平时为 %4。</translation>
+    </message>
+    <message>
+        <source>The leader did not wait for the timeout, which it does only on command.</source>
+        <translation>Leader 没有等到超时，只有收到命令时它才会这样做。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s connection to server %1 was open, but nothing arrived on it for the whole timeout of %2, not even a ping. No fault of the servers explains that. The process was paused, for example by a signal, a debugger or garbage collection, or the network cut it off.</source>
+        <translation>客户端到服务器 %1 的连接没有断开，但在整个 %2 的超时时间内没有任何数据到达，连心跳也没有。服务器一侧没有能解释这一点的故障。进程被暂停了（例如因为信号、调试器或垃圾回收），或者网络将其隔断了。</translation>
+    </message>
+    <message>
+        <source>At %1, server %2 dropped the client&apos;s connection.</source>
+        <translation>%1，服务器 %2 断开了客户端的连接。</translation>
+    </message>
+    <message>
+        <source>At %1, the client&apos;s connection to server %2 closed.</source>
+        <translation>%1，客户端到服务器 %2 的连接关闭了。</translation>
+    </message>
+    <message>
+        <source>The client neither closed nor resumed its session. The timeout of %1 counts from its last request or ping.</source>
+        <translation>客户端既没有关闭会话，也没有恢复会话。%1 的超时时间从它最后一次请求或心跳算起。</translation>
+    </message>
+    <message>
+        <source>Server %1 did nothing else during that time, so its process may have stalled instead.</source>
+        <translation>服务器 %1 在这段时间内没有其他动作，因此也可能是其进程停顿了。</translation>
+    </message>
+    <message>
+        <source>Server %1 was very busy, so the messages may have waited in its queue instead.</source>
+        <translation>服务器 %1 当时非常繁忙，因此这些消息也可能是在它的队列中等待。</translation>
+    </message>
+</context>
+<context>
     <name>ChartContent</name>
     <message>
         <source>Median</source>
@@ -9349,6 +9592,21 @@ is running</source>
     </message>
 </context>
 <context>
+    <name>IncidentFormatter</name>
+    <message>
+        <source>Since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>At %1</source>
+        <translation>%1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+</context>
+<context>
     <name>IncidentList</name>
     <message>
         <source>Incidents</source>
@@ -9400,18 +9658,6 @@ is running</source>
     <message>
         <source>Not recorded</source>
         <translation>未记录</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>自 %1 起</translation>
-    </message>
-    <message>
-        <source>At %1</source>
-        <translation>%1</translation>
-    </message>
-    <message>
-        <source>From %1 to %2</source>
-        <translation>从 %1 到 %2</translation>
     </message>
     <message>
         <source>No writes since %1</source>
@@ -9520,222 +9766,6 @@ is running</source>
     <message>
         <source>Server %1 took over.</source>
         <translation>服务器 %1 接任。</translation>
-    </message>
-    <message>
-        <source>Server %1 had a slow disk.</source>
-        <translation>服务器 %1 的磁盘很慢。</translation>
-    </message>
-    <message>
-        <source>Servers %1 had slow disks.</source>
-        <translation>服务器 %1 的磁盘很慢。</translation>
-    </message>
-    <message>
-        <source>The link between servers %1 and %2 failed in both directions.</source>
-        <translation>服务器 %1 与 %2 之间的链路双向中断。</translation>
-    </message>
-    <message>
-        <source>Server %1 was cut off from servers %2.</source>
-        <translation>服务器 %1 与服务器 %2 失去了联系。</translation>
-    </message>
-    <message>
-        <source>Messages from server %1 did not reach server %2 in time.</source>
-        <translation>服务器 %1 的消息未能及时到达服务器 %2。</translation>
-    </message>
-    <message>
-        <source>Messages from server %1 did not reach servers %2 in time.</source>
-        <translation>服务器 %1 的消息未能及时到达服务器 %2。</translation>
-    </message>
-    <message>
-        <source>Server %1, the leader,</source>
-        <translation>Leader 服务器 %1</translation>
-    </message>
-    <message>
-        <source>Server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>%1 exited unexpectedly.</source>
-        <translation>%1 意外退出。</translation>
-    </message>
-    <message>
-        <source>%1 was stopped.</source>
-        <translation>%1 被停止。</translation>
-    </message>
-    <message>
-        <source>%1 exited because its disk was full.</source>
-        <translation>%1 因磁盘已满而退出。</translation>
-    </message>
-    <message>
-        <source>%1 ran too slowly to keep up.</source>
-        <translation>%1 运行过慢，处理不过来。</translation>
-    </message>
-    <message>
-        <source>%1 has been stalled since %2.</source>
-        <translation>%1 自 %2 起一直停顿。</translation>
-    </message>
-    <message>
-        <source>%1 stalled for %2.</source>
-        <translation>%1 停顿了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 had a slow disk, or stalled.</source>
-        <translation>%1 的磁盘很慢，或者其进程停顿了。</translation>
-    </message>
-    <message>
-        <source>%1 used the last zxid of its epoch.</source>
-        <translation>%1 用完了本 epoch 的 zxid。</translation>
-    </message>
-    <message>
-        <source>%1 was not running.</source>
-        <translation>%1 没有运行。</translation>
-    </message>
-    <message>
-        <source>The link from server %1 to server %2 was slow, or server %3 stalled.</source>
-        <translation>从服务器 %1 到服务器 %2 的链路很慢，或者服务器 %3 停顿了。</translation>
-    </message>
-    <message>
-        <source>Server %2 was overloaded, or the link from server %1 was slow.</source>
-        <translation>服务器 %2 过载，或者来自服务器 %1 的链路很慢。</translation>
-    </message>
-    <message>
-        <source>The link from server %1 to server %2 was slow.</source>
-        <translation>从服务器 %1 到服务器 %2 的链路很慢。</translation>
-    </message>
-    <message>
-        <source>The connection between servers %1 and %2 broke.</source>
-        <translation>服务器 %1 与 %2 之间的连接断开了。</translation>
-    </message>
-    <message>
-        <source>Server %1 was removed from the ensemble.</source>
-        <translation>服务器 %1 被移出了集群。</translation>
-    </message>
-    <message>
-        <source>The members of the ensemble changed.</source>
-        <translation>集群成员发生了变更。</translation>
-    </message>
-    <message>
-        <source>There was no leader.</source>
-        <translation>当时没有 Leader。</translation>
-    </message>
-    <message>
-        <source>The servers were busy with earlier requests.</source>
-        <translation>服务器正忙于处理更早的请求。</translation>
-    </message>
-    <message>
-        <source>The servers were busy with large writes.</source>
-        <translation>服务器正忙于处理大量数据的写入。</translation>
-    </message>
-    <message>
-        <source>The connection was open, but silent for %1. The process was paused or cut off.</source>
-        <translation>连接未断开，但 %1 内没有任何消息。进程被暂停了，或者网络中断了。</translation>
-    </message>
-    <message>
-        <source>No client has connected with this session since the recording began.</source>
-        <translation>自录制开始以来，没有客户端使用该会话连接过。</translation>
-    </message>
-    <message>
-        <source>The client disconnected without closing its session, and has not returned.</source>
-        <translation>客户端未关闭会话就断开了连接，之后没有再连接。</translation>
-    </message>
-    <message>
-        <source>The client disconnected, and returned too late.</source>
-        <translation>客户端断开了连接，重新连接时已经太晚。</translation>
-    </message>
-    <message>
-        <source>A command expired the session.</source>
-        <translation>一条命令使该会话过期。</translation>
-    </message>
-    <message>
-        <source>It has not been restarted.</source>
-        <translation>它尚未重启。</translation>
-    </message>
-    <message>
-        <source>It was restarted at %1.</source>
-        <translation>它于 %1 重启。</translation>
-    </message>
-    <message>
-        <source>At %1, the process of server %2 ended without a shutdown, as it does after kill -9 or a crash.</source>
-        <translation>%1，服务器 %2 的进程未经正常关闭就结束了，kill -9 或崩溃时就是如此。</translation>
-    </message>
-    <message>
-        <source>At %1, server %2 exited with the error &quot;%3&quot;.</source>
-        <translation>%1，服务器 %2 因错误“%3”而退出。</translation>
-    </message>
-    <message>
-        <source>At %1, server %2 was shut down.</source>
-        <translation>%1，服务器 %2 被正常关闭。</translation>
-    </message>
-    <message>
-        <source>%1, server %2 had no process.</source>
-        <translation>%1，服务器 %2 没有进程在运行。</translation>
-    </message>
-    <message>
-        <source>%1, the timers of server %2 were late by up to %3. This happens when a process is overloaded, or gets too little CPU time.</source>
-        <translation>%1，服务器 %2 的定时器最多延迟了 %3。进程过载或分到的 CPU 时间太少时会出现这种情况。</translation>
-    </message>
-    <message>
-        <source>%1, server %2 was running but did nothing, although its timers were due. This happens when a process is stopped, is swapped out, or gets no CPU time.</source>
-        <translation>%1，服务器 %2 的进程仍在，但定时器到期后也没有任何动作。进程被暂停、被换出内存或分不到 CPU 时间时会出现这种情况。</translation>
-    </message>
-    <message>
-        <source>%1, server %2 took up to %3 to acknowledge a write.</source>
-        <translation>%1，服务器 %2 确认一次写入最长用了 %3。</translation>
-    </message>
-    <message>
-        <source>%1, an fsync on server %2 took up to %3.</source>
-        <translation>%1，服务器 %2 上的一次 fsync 最长耗时 %3。</translation>
-    </message>
-    <message>
-        <source>%1, an fsync on server %2 took up to %3, instead of the usual %4.</source>
-        <translation>%1，服务器 %2 上的一次 fsync 最长耗时 %3，而平时为 %4。</translation>
-    </message>
-    <message>
-        <source>%1, messages from server %2 to server %3 took up to %4.</source>
-        <translation>%1，从服务器 %2 发往服务器 %3 的消息最长耗时 %4。</translation>
-    </message>
-    <message>
-        <source>%1, messages from server %2 to server %3 were held up for as long as %4, or were lost.</source>
-        <translation>%1，从服务器 %2 发往服务器 %3 的消息被延误长达 %4，或者丢失了。</translation>
-    </message>
-    <message>
-        <source>At %1, the connection between servers %2 and %3 broke, although neither server had closed it.</source>
-        <translation>%1，服务器 %2 与 %3 之间的连接断开了，但双方都没有主动关闭它。</translation>
-    </message>
-    <message>
-        <source>The servers were committing %1 transactions per second, and requests arrived faster than that.</source>
-        <translation>服务器每秒提交 %1 个事务，而请求到达得更快。</translation>
-    </message>
-    <message>
-        <source>The servers were committing %1 MiB of data per second.</source>
-        <translation>服务器每秒提交 %1 MiB 数据。</translation>
-    </message>
-    <message>
-        <source>%1, an fsync took up to %2 on servers %3, instead of the usual %4.</source>
-        <translation>%1，服务器 %3 上的一次 fsync 最长耗时 %2，而平时为 %4。</translation>
-    </message>
-    <message>
-        <source>The leader did not wait for the timeout, which it does only on command.</source>
-        <translation>Leader 没有等到超时，只有收到命令时它才会这样做。</translation>
-    </message>
-    <message>
-        <source>The client&apos;s connection to server %1 was open, but nothing arrived on it for the whole timeout of %2, not even a ping. No fault of the servers explains that. The process was paused, for example by a signal, a debugger or garbage collection, or the network cut it off.</source>
-        <translation>客户端到服务器 %1 的连接没有断开，但在整个 %2 的超时时间内没有任何数据到达，连心跳也没有。服务器一侧没有能解释这一点的故障。进程被暂停了（例如因为信号、调试器或垃圾回收），或者网络将其隔断了。</translation>
-    </message>
-    <message>
-        <source>At %1, server %2 dropped the client&apos;s connection.</source>
-        <translation>%1，服务器 %2 断开了客户端的连接。</translation>
-    </message>
-    <message>
-        <source>At %1, the client&apos;s connection to server %2 closed.</source>
-        <translation>%1，客户端到服务器 %2 的连接关闭了。</translation>
-    </message>
-    <message>
-        <source>Server %1 did nothing else during that time, so its process may have stalled instead.</source>
-        <translation>服务器 %1 在这段时间内没有其他动作，因此也可能是其进程停顿了。</translation>
-    </message>
-    <message>
-        <source>Server %1 was very busy, so the messages may have waited in its queue instead.</source>
-        <translation>服务器 %1 当时非常繁忙，因此这些消息也可能是在它的队列中等待。</translation>
     </message>
     <message>
         <source>The slowest was %1 from %2.</source>
@@ -9916,30 +9946,6 @@ is running</source>
     <message>
         <source>Server %1 was elected again.</source>
         <translation>服务器 %1 再次当选。</translation>
-    </message>
-    <message>
-        <source>The link %1 was slow.</source>
-        <translation>链路 %1 很慢。</translation>
-    </message>
-    <message>
-        <source>The links %1 were slow.</source>
-        <translation>链路 %1 很慢。</translation>
-    </message>
-    <message>
-        <source>The client did not reconnect. It may have been paused or cut off.</source>
-        <translation>客户端没有重新连接。它可能被暂停了，或者网络中断了。</translation>
-    </message>
-    <message>
-        <source>The client reconnected too late. It may have been paused or cut off.</source>
-        <translation>客户端重新连接得太晚。它可能被暂停了，或者网络中断了。</translation>
-    </message>
-    <message>
-        <source>%1, the process of server %2 was running but sent nothing, not even its heartbeats.</source>
-        <translation>%1，服务器 %2 的进程仍在，但没有发送任何消息，连心跳也没有。</translation>
-    </message>
-    <message>
-        <source>The client neither closed nor resumed its session. The timeout of %1 counts from its last request or ping.</source>
-        <translation>客户端既没有关闭会话，也没有恢复会话。%1 的超时时间从它最后一次请求或心跳算起。</translation>
     </message>
     <message>
         <source>At %1, one change by %2 sent a watch event to %3 sessions.</source>
@@ -10853,6 +10859,62 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>LockText</name>
+    <message>
+        <source>It disconnected at %1 and has probably exited.</source>
+        <translation>该客户端已于 %1断开连接，可能已退出。</translation>
+    </message>
+    <message>
+        <source>It has not been notified and may still be working.</source>
+        <translation>该客户端尚未收到通知，可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>It may still be working, unaware of the expiry.</source>
+        <translation>该客户端可能尚未察觉会话已过期，仍在继续工作。</translation>
+    </message>
+    <message>
+        <source>It may have kept working until %1.</source>
+        <translation>该客户端可能直到 %1才停止工作。</translation>
+    </message>
+    <message>
+        <source>It was notified at %1 and must stop on its own.</source>
+        <translation>该客户端于 %1收到会话过期通知，必须自行停止工作。</translation>
+    </message>
+    <message>
+        <source>It reconnected with a new session at %1.</source>
+        <translation>该客户端已使用新会话重连（%1）。</translation>
+    </message>
+    <message>
+        <source>data &quot;%1&quot;</source>
+        <comment>of a znode</comment>
+        <translation>数据“%1”</translation>
+    </message>
+    <message>
+        <source>The client&apos;s session expired at %1. %2</source>
+        <translation>客户端的会话于 %1过期。%2</translation>
+    </message>
+    <message>
+        <source>%1 Meanwhile, %2 acquired the lock.</source>
+        <translation>%1在此期间，%2 获得了锁。</translation>
+    </message>
+    <message>
+        <source>%1 It may have kept working for %2 after %3 acquired the lock.</source>
+        <translation>%1%3 获得锁之后，原持有者可能仍继续工作了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 lost the znode at %2 because its session expired</source>
+        <translation>%1 因会话过期，于 %2 失去了此 znode</translation>
+    </message>
+    <message>
+        <source>%1 owned the znode until %2, when it was deleted or the session was closed</source>
+        <translation>%1 拥有此 znode 直到 %2，当时 znode 被删除或会话被关闭</translation>
+    </message>
+    <message>
+        <source>deadlock: %1 wait for each other</source>
+        <translation>死锁：%1 互相等待</translation>
+    </message>
+</context>
+<context>
     <name>LogGrid</name>
     <message>
         <source>Transaction log</source>
@@ -10931,62 +10993,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 is not committed</source>
         <translation>%1 未提交</translation>
-    </message>
-</context>
-<context>
-    <name>LockText</name>
-    <message>
-        <source>It disconnected at %1 and has probably exited.</source>
-        <translation>该客户端已于 %1断开连接，可能已退出。</translation>
-    </message>
-    <message>
-        <source>It has not been notified and may still be working.</source>
-        <translation>该客户端尚未收到通知，可能仍在工作。</translation>
-    </message>
-    <message>
-        <source>It may still be working, unaware of the expiry.</source>
-        <translation>该客户端可能尚未察觉会话已过期，仍在继续工作。</translation>
-    </message>
-    <message>
-        <source>It may have kept working until %1.</source>
-        <translation>该客户端可能直到 %1才停止工作。</translation>
-    </message>
-    <message>
-        <source>It was notified at %1 and must stop on its own.</source>
-        <translation>该客户端于 %1收到会话过期通知，必须自行停止工作。</translation>
-    </message>
-    <message>
-        <source>It reconnected with a new session at %1.</source>
-        <translation>该客户端已使用新会话重连（%1）。</translation>
-    </message>
-    <message>
-        <source>data &quot;%1&quot;</source>
-        <comment>of a znode</comment>
-        <translation>数据“%1”</translation>
-    </message>
-    <message>
-        <source>The client&apos;s session expired at %1. %2</source>
-        <translation>客户端的会话于 %1过期。%2</translation>
-    </message>
-    <message>
-        <source>%1 Meanwhile, %2 acquired the lock.</source>
-        <translation>%1在此期间，%2 获得了锁。</translation>
-    </message>
-    <message>
-        <source>%1 It may have kept working for %2 after %3 acquired the lock.</source>
-        <translation>%1%3 获得锁之后，原持有者可能仍继续工作了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 lost the znode at %2 because its session expired</source>
-        <translation>%1 因会话过期，于 %2 失去了此 znode</translation>
-    </message>
-    <message>
-        <source>%1 owned the znode until %2, when it was deleted or the session was closed</source>
-        <translation>%1 拥有此 znode 直到 %2，当时 znode 被删除或会话被关闭</translation>
-    </message>
-    <message>
-        <source>deadlock: %1 wait for each other</source>
-        <translation>死锁：%1 互相等待</translation>
     </message>
 </context>
 <context>

@@ -1,16 +1,17 @@
-// Describes an incident for the window, the shell and the exported page.
+// Describes an incident for the window, the command line and the exported page. CauseText describes its causes.
 #pragma once
 
-#include "app/model/diagnostics/history_text.h"
+#include "app/model/diagnostics/incident_formatter.h"
 #include "engine/analysis/incidents/incident.h"
 
 namespace qs::model {
 
-class IncidentText {
+class IncidentText : IncidentFormatter {
     Q_DECLARE_TR_FUNCTIONS(IncidentText)
 public:
     /// Requires: both arguments outlive this object.
-    IncidentText(const analysis::Incident& incident, const RunContext& run) : m_incident(incident), m_run(run) {}
+    IncidentText(const analysis::Incident& incident, const RunContext& run)
+        : IncidentFormatter(run), m_incident(incident) {}
 
     /// Returns the name of the kind, such as "Leader changed".
     static QString label(analysis::IncidentKind kind);
@@ -29,27 +30,13 @@ public:
     const analysis::TracedRequest* slowestRequest() const;
 
 private:
-    QString time(VirtualTime time) const { return HistoryText::time(time, m_run.clock); }
-    /// Returns the beginning of a sentence, such as "From 14:09:12 to 14:09:19".
-    QString periodOf(VirtualTime start, VirtualTime end) const;
-    QString durationOf(VirtualTime start, VirtualTime end) const;
-    /// Returns the effects that have the same type of symptom as `effect`.
-    std::vector<const analysis::Effect*> effectsLike(const analysis::Effect& effect) const;
+    /// Returns the effects that have the same type of symptom as the main effect.
+    std::vector<const analysis::Effect*> effectsOfMainType() const;
 
     QString titleOfExpiries() const;
     QString titleOfSlowRequests() const;
     QString titleOfLags() const;
     QString titleOfGrowth() const;
-
-    QStringList causesInBrief(const analysis::Effect& effect) const;
-    QString inBrief(const analysis::Cause& cause, const analysis::Effect& effect) const;
-    QString ofServerInBrief(const analysis::Cause& cause, const analysis::Effect& effect) const;
-    static QString slowLinksInBrief(const std::vector<analysis::Cause>& links);
-    QString linksInBrief(const std::vector<analysis::Cause>& links) const;
-    QString evidenceOf(const analysis::Cause& cause, const analysis::Effect& effect) const;
-    QString evidenceOfDisks(const std::vector<analysis::Cause>& disks) const;
-    QString evidenceOfClient(const analysis::Cause& cause, const analysis::Effect& effect) const;
-    QString doubtOf(const analysis::Cause& cause) const;
 
     QString describe(const analysis::Effect& effect) const;
     QString describeOutage(const analysis::Effect& effect) const;
@@ -63,7 +50,6 @@ private:
     QString injectedFaults() const;
 
     const analysis::Incident& m_incident;
-    const RunContext& m_run;
 };
 
 }  // namespace qs::model

@@ -1,0 +1,293 @@
+#include "app/model/diagnostics/cause_text.h"
+
+#include <algorithm>
+#include <map>
+
+#include "app/common/strings/formatting.h"
+#include "app/common/strings/to_qstring.h"
+
+namespace qs::model {
+
+using namespace Qt::StringLiterals;
+using namespace analysis;
+
+namespace {
+
+/// Whether there are several causes, and all are disks that were about equally slow.
+bool areAlikeDisks(const std::vector<Cause>& causes) {
+    const auto isAlike = [&causes](const Cause& each) {
+        const std::int64_t first = causes.front().longest.us;
+        const bool isCertain = each.kind == CauseKind::SlowDisk && !each.alternative && each.usual != VirtualTime{};
+        return isCertain && 2 * std::abs(each.longest.us - first) < first;
+    };
+    return causes.size() > 1 && std::ranges::all_of(causes, isAlike);
+}
+
+/// Whether `links` also has the opposite direction of `link`.
+bool hasReverse(const std::vector<Cause>& links, const Cause& link) {
+    return std::ranges::any_of(links,
+                               [&link](const Cause& each) { return each.node == link.peer && each.peer == link.node; });
+}
+
+}  // namespace
+
+// --- Causes in brief -------------------------------------------------------------------------------------------------
+
+QStringList CauseText::summary() const {
+    QStringList out;
+    std::vector<Cause> links;
+    std::vector<Cause> slowLinks;
+    NodeSet slowDisks;
+    for (const Cause& cause : m_effect.causes) {
+        if (cause.kind == CauseKind::FailedLink && !cause.alternative) {
+            links.push_back(cause);
+        } else if (cause.kind == CauseKind::SlowLink && !cause.alternative) {
+            slowLinks.push_back(cause);
+        } else if (cause.kind == CauseKind::SlowDisk && !cause.alternative) {
+            slowDisks.insert(cause.node);
+        } else {
+            out << inBrief(cause);
+        }
+    }
+
+    if (!links.empty()) out << linksInBrief(links);
+    if (slowLinks.size() == 1) out << inBrief(slowLinks.front());
+    if (slowLinks.size() > 1) out << slowLinksInBrief(slowLinks);
+    if (slowDisks.size() == 1) out << tr("Server %1 had a slow disk.").arg(nodeListPhrase(slowDisks));
+    if (slowDisks.size() > 1) out << tr("Servers %1 had slow disks.").arg(nodeListPhrase(slowDisks));
+    out.removeDuplicates();
+    return out;
+}
+
+QString CauseText::slowLinksInBrief(const std::vector<Cause>& links) {
+    QStringList names;
+    for (const Cause& link : links) {
+        const bool isTwoWay = hasReverse(links, link);
+        if (!isTwoWay || link.node < link.peer)
+            names << toQString(link.node) + (isTwoWay ? u'↔' : u'→') + toQString(link.peer);
+    }
+
+    names.sort();
+    return (names.size() == 1 ? tr("The link %1 was slow.") : tr("The links %1 were slow.")).arg(names.join(u", "_s));
+}
+
+QString CauseText::linksInBrief(const std::vector<Cause>& links) const {
+    std::map<NodeId, NodeSet> oneWay;  // By sender.
+    std::map<NodeId, NodeSet> bothWays;
+    for (const Cause& link : links) {
+        auto& group = hasReverse(links, link) ? bothWays : oneWay;
+        group[link.node].insert(link.peer);
+    }
+
+    // Name the server with the most failed links first, so that an isolated server needs only one sentence.
+    QStringList out;
+    while (!bothWays.empty()) {
+        const auto [server, peers] =
+            *std::ranges::max_element(bothWays, {}, [](const auto& each) { return each.second.size(); });
+        const QString pattern = peers.size() == 1 ? tr("The link between servers %1 and %2 failed in both directions.")
+                                                  : tr("Server %1 was cut off from servers %2.");
+        out << pattern.arg(toQString(server), nodeListPhrase(peers));
+
+        bothWays.erase(server);
+        for (auto& [other, itsPeers] : bothWays)
+            itsPeers.erase(server);
+        std::erase_if(bothWays, [](const auto& each) { return each.second.empty(); });
+    }
+    for (const auto& [sender, receivers] : oneWay) {
+        const QString pattern = receivers.size() == 1 ? tr("Messages from server %1 did not reach server %2 in time.")
+                                                      : tr("Messages from server %1 did not reach servers %2 in time.");
+        out << pattern.arg(toQString(sender), nodeListPhrase(receivers));
+    }
+    return paragraphOf(out);
+}
+
+QString CauseText::ofServerInBrief(const Cause& cause) const {
+    using enum CauseKind;
+    const bool isLeader = m_effect.symptom.as<Outage>() && cause.node == m_effect.symptom.node;
+    const QString server = (isLeader ? tr("Server %1, the leader,") : tr("Server %1")).arg(toQString(cause.node));
+
+    switch (cause.kind) {
+        case Crashed:
+            return tr("%1 exited unexpectedly.").arg(server);
+        case Stopped:
+            return tr("%1 was stopped.").arg(server);
+        case DiskFull:
+            return tr("%1 exited because its disk was full.").arg(server);
+        case Stalled:
+            if (cause.isIntermittent) return tr("%1 ran too slowly to keep up.").arg(server);
+            if (cause.end.isNever()) return tr("%1 has been stalled since %2.").arg(server, time(cause.start));
+            return tr("%1 stalled for %2.").arg(server, durationOf(cause.start, cause.end));
+        case SlowDisk:
+            return tr("%1 had a slow disk, or stalled.").arg(server);
+        case EpochExhausted:
+            return tr("%1 used the last zxid of its epoch.").arg(server);
+        default:
+            return tr("%1 was not running.").arg(server);
+    }
+}
+
+QString CauseText::inBrief(const Cause& cause) const {
+    using enum CauseKind;
+    const QString from = toQString(cause.node);
+    const QString to = toQString(cause.peer);
+
+    switch (cause.kind) {
+        case SlowLink:
+        case FailedLink:
+            if (cause.alternative == Stalled)
+                return tr("The link from server %1 to server %2 was slow, or server %3 stalled.")
+                    .arg(from, to, toQString(cause.alternativeNode));
+            if (cause.alternative)
+                return tr("Server %2 was overloaded, or the link from server %1 was slow.").arg(from, to);
+            return tr("The link from server %1 to server %2 was slow.").arg(from, to);
+        case ConnectionReset:
+            return tr("The connection between servers %1 and %2 broke.").arg(from, to);
+        case MembersChanged:
+            return cause.node ? tr("Server %1 was removed from the ensemble.").arg(from)
+                              : tr("The members of the ensemble changed.");
+        case Election:
+            return tr("There was no leader.");
+        case Queue:
+            return tr("The servers were busy with earlier requests.");
+        case LargeWrites:
+            return tr("The servers were busy with large writes.");
+        case ClientSilent:
+            return tr("The connection was open, but silent for %1. The process was paused or cut off.")
+                .arg(durationOf(cause.start, cause.end));
+        case ClientLeft:
+            if (m_effect.symptom.as<Expiry>()->wasDisconnectedByServer)
+                return tr("The client did not reconnect. It may have been paused or cut off.");
+            if (!m_effect.symptom.node)
+                return tr("No client has connected with this session since the recording began.");
+            return tr("The client disconnected without closing its session, and has not returned.");
+        case ClientLate:
+            if (m_effect.symptom.as<Expiry>()->wasDisconnectedByServer)
+                return tr("The client reconnected too late. It may have been paused or cut off.");
+            return tr("The client disconnected, and returned too late.");
+        case ForcedExpiry:
+            return tr("A command expired the session.");
+        default:
+            return ofServerInBrief(cause);
+    }
+}
+
+// --- Evidence --------------------------------------------------------------------------------------------------------
+
+QStringList CauseText::evidence() const {
+    const std::vector<Cause>& causes = m_effect.causes;
+    if (m_run.settings.coverage.isComplete() && areAlikeDisks(causes)) return {evidenceOfDisks(causes)};
+
+    QStringList out;
+    for (const Cause& cause : causes)
+        out << evidenceOf(cause) << doubtOf(cause);
+    return out;
+}
+
+QString CauseText::evidenceOf(const Cause& cause) const {
+    using enum CauseKind;
+    const QString server = toQString(cause.node);
+    const QString start = time(cause.start);
+    const QString period = periodOf(cause.start, cause.end);
+    const QString longest = durationText(cause.longest);
+    const QString restart =
+        cause.end.isNever() ? tr("It has not been restarted.") : tr("It was restarted at %1.").arg(time(cause.end));
+
+    switch (cause.kind) {
+        case Crashed:
+        case DiskFull:
+            if (cause.error.empty())
+                return paragraphOf({tr("At %1, the process of server %2 ended without a shutdown, as it does after "
+                                       "kill -9 or a crash.")
+                                        .arg(start, server),
+                                    restart});
+            return paragraphOf({tr("At %1, server %2 exited with the error \"%3\".")
+                                    .arg(start, server, HistoryText::quoted(cause.error)),
+                                restart});
+        case Stopped:
+            return paragraphOf({tr("At %1, server %2 was shut down.").arg(start, server), restart});
+        case NotRunning:
+            return tr("%1, server %2 had no process.").arg(period, server);
+        case Stalled:
+            if (m_run.settings.coverage.timers != trace::Evidence::Recorded)
+                return tr("%1, the process of server %2 was running but sent nothing, not even its heartbeats.")
+                    .arg(period, server);
+            if (cause.isIntermittent) {
+                return tr("%1, the timers of server %2 were late by up to %3. This happens when a process is "
+                          "overloaded, or gets too little CPU time.")
+                    .arg(period, server, longest);
+            }
+            return tr("%1, server %2 was running but did nothing, although its timers were due. This happens when a "
+                      "process is stopped, is swapped out, or gets no CPU time.")
+                .arg(period, server);
+        case SlowDisk:
+            if (m_run.settings.coverage.disk != trace::Evidence::Recorded)
+                return tr("%1, server %2 took up to %3 to acknowledge a write.").arg(period, server, longest);
+            if (cause.usual == VirtualTime{})
+                return tr("%1, an fsync on server %2 took up to %3.").arg(period, server, longest);
+            return tr("%1, an fsync on server %2 took up to %3, instead of the usual %4.")
+                .arg(period, server, longest, durationText(cause.usual));
+        case SlowLink:
+            return tr("%1, messages from server %2 to server %3 took up to %4.")
+                .arg(period, server, toQString(cause.peer), longest);
+        case FailedLink:
+            return tr("%1, messages from server %2 to server %3 were held up for as long as %4, or were lost.")
+                .arg(period, server, toQString(cause.peer), longest);
+        case ConnectionReset:
+            return tr("At %1, the connection between servers %2 and %3 broke, although neither server had closed it.")
+                .arg(start, server, toQString(cause.peer));
+        case Queue:
+            return tr("The servers were committing %1 transactions per second, and requests arrived faster than that.")
+                .arg(m_effect.symptom.as<SlowRequests>()->commitRate);
+        case LargeWrites:
+            return tr("The servers were committing %1 MiB of data per second.")
+                .arg(m_effect.symptom.as<SlowRequests>()->byteRate >> 20U);
+        default:
+            return m_effect.symptom.as<Expiry>() ? evidenceOfClient(cause) : inBrief(cause);
+    }
+}
+
+/// Requires: `disks` has several causes.
+QString CauseText::evidenceOfDisks(const std::vector<Cause>& disks) const {
+    NodeSet servers;
+    for (const Cause& disk : disks)
+        servers.insert(disk.node);
+
+    const auto highest = [&disks](VirtualTime Cause::*time) { return std::ranges::max(disks, {}, time).*time; };
+    const QString period = periodOf(std::ranges::min(disks, {}, &Cause::start).start, highest(&Cause::end));
+    return tr("%1, an fsync took up to %2 on servers %3, instead of the usual %4.")
+        .arg(period, durationText(highest(&Cause::longest)), nodeListPhrase(servers),
+             durationText(highest(&Cause::usual)));
+}
+
+QString CauseText::evidenceOfClient(const Cause& cause) const {
+    const Expiry& expiry = *m_effect.symptom.as<Expiry>();
+    const QString server = toQString(m_effect.symptom.node);
+    if (cause.kind == CauseKind::ForcedExpiry)
+        return tr("The leader did not wait for the timeout, which it does only on command.");
+    if (cause.kind == CauseKind::ClientSilent) {
+        return tr("The client's connection to server %1 was open, but nothing arrived on it for the whole timeout of "
+                  "%2, not even a ping. No fault of the servers explains that. The process was paused, for example by "
+                  "a signal, a debugger or garbage collection, or the network cut it off.")
+            .arg(server, durationText(expiry.timeout));
+    }
+
+    if (!m_effect.symptom.node) return tr("No client has connected with this session since the recording began.");
+    const QString pattern = expiry.wasDisconnectedByServer ? tr("At %1, server %2 dropped the client's connection.")
+                                                           : tr("At %1, the client's connection to server %2 closed.");
+    return paragraphOf(
+        {pattern.arg(time(expiry.disconnectedAt), server), tr("The client neither closed nor resumed its session. The "
+                                                              "timeout of %1 counts from its last request or ping.")
+                                                               .arg(durationText(expiry.timeout))});
+}
+
+QString CauseText::doubtOf(const Cause& cause) const {
+    if (cause.alternative == CauseKind::Stalled)
+        return tr("Server %1 did nothing else during that time, so its process may have stalled instead.")
+            .arg(toQString(cause.alternativeNode));
+    if (cause.alternative)
+        return tr("Server %1 was very busy, so the messages may have waited in its queue instead.")
+            .arg(toQString(cause.peer));
+    return {};
+}
+
+}  // namespace qs::model

@@ -1,0 +1,23 @@
+// The base of the classes that describe incidents. It formats times and joins sentences.
+#pragma once
+
+#include "app/model/diagnostics/history_text.h"
+
+namespace qs::model {
+
+class IncidentFormatter {
+    Q_DECLARE_TR_FUNCTIONS(IncidentFormatter)
+protected:
+    explicit IncidentFormatter(const RunContext& run) : m_run(run) {}
+
+    QString time(VirtualTime time) const { return HistoryText::time(time, m_run.clock); }
+    /// Returns the beginning of a sentence, such as "From 14:09:12 to 14:09:19".
+    QString periodOf(VirtualTime start, VirtualTime end) const;
+    QString durationOf(VirtualTime start, VirtualTime end) const;
+    /// Joins the sentences that are not empty.
+    static QString paragraphOf(QStringList sentences);
+
+    const RunContext& m_run;
+};
+
+}  // namespace qs::model
