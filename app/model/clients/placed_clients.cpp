@@ -45,7 +45,8 @@ std::vector<PlacedClient> connectedClients(const ClusterState& state, const anal
         if (!view.session) continue;
         const std::string& name =
             view.isExternal ? requests.externalName(view.session) : requests.builtInClientNameOf(view.session);
-        PlacedClient client{view.node, name, connection, view.connectedSince, false, view.isExternal};
+        PlacedClient client{view.node, name, connection, view.connectedSince};
+        client.isExternal = view.isExternal;
         client.hasResponseInFlight = view.hasResponseInFlight;
 
         // A frozen node keeps the old connection of a client that has reconnected elsewhere, possibly with a new

@@ -99,19 +99,19 @@ QStringList RequestText::summary(const analysis::RequestTimeline& timeline, cons
 }
 
 std::vector<WaterfallRow> RequestText::waterfall(const analysis::RequestTimeline& timeline, const RunContext& run) {
-    const auto rowOf = [&](const analysis::PathStep& step, bool isCritical) {
+    const auto rowOf = [&](const analysis::PathStep& step) {
         return WaterfallRow{.server = step.node,
                             .label = labelOf(step, run),
                             .note = durationText(step.duration()),
                             .start = step.start - timeline.request.receivedAt,
                             .end = step.end - timeline.request.receivedAt,
-                            .isCritical = isCritical,
                             .endSeq = step.endSeq};
     };
 
     std::vector<WaterfallRow> out;
     for (const analysis::PathStep& step : timeline.steps) {
-        WaterfallRow& row = out.emplace_back(rowOf(step, true));
+        WaterfallRow& row = out.emplace_back(rowOf(step));
+        row.isCritical = true;
         if (timeline.request.end != analysis::RequestEnd::Answered) row.label = tr("Wait for the response");
 
         const auto isThisFsync = [&step](const analysis::ReplicaFsync& each) {
@@ -123,7 +123,7 @@ std::vector<WaterfallRow> RequestText::waterfall(const analysis::RequestTimeline
 
     for (const analysis::ReplicaFsync& fsync : timeline.fsyncs) {
         if (fsync.isCritical) continue;
-        WaterfallRow& row = out.emplace_back(rowOf(fsync.step, false));
+        WaterfallRow& row = out.emplace_back(rowOf(fsync.step));
         row.note = (fsync.isInQuorum ? tr("%1, in the quorum") : tr("%1, not needed")).arg(row.note);
     }
     std::ranges::stable_sort(out, {}, &WaterfallRow::start);

@@ -212,7 +212,7 @@ void BranchComparison::stopComparing(VirtualTime time, const QString& reason) {
 }
 
 void BranchComparison::noteRefusal(VirtualTime time, const QString& command) {
-    stopComparing(time, tr("%1 could not run \"%2\".").arg(letterOf(false), abbreviated(command)));
+    stopComparing(time, tr("%1 could not run \"%2\".").arg(otherLetter(), abbreviated(command)));
 }
 
 /// Some commands depend on what the current run has sent, and mean something else in another run.
@@ -221,15 +221,18 @@ void BranchComparison::findUnrepeatableCommand() {
     while (const trace::Record* record = records.after(m_examinedSeq)) {
         m_examinedSeq = record->seq;
         const auto* issued = trace::as<trace::CommandIssued>(*record);
-        if (issued && issued->source == trace::CommandSource::ExternalClient)
-            stopComparing(record->at, tr("An external client uses only one of them."));
-        if (!issued || issued->source == trace::CommandSource::ExternalClient) continue;
+        if (!issued) continue;
+
         const command::Command* command = records.tables().command(*issued);
-        if (command && isOneOf<command::Inject>(*command))
+        const bool isDelivery =
+            command && isOneOf<command::Deliver, command::Drop, command::Duplicate, command::FireTimer>(*command);
+        if (issued->source == trace::CommandSource::ExternalClient) {
+            stopComparing(record->at, tr("An external client uses only one of them."));
+        } else if (command && isOneOf<command::Inject>(*command)) {
             stopComparing(record->at, tr("The inject command applies to only one of them."));
-        if (issued->source != trace::CommandSource::User) continue;
-        if (command && isOneOf<command::Deliver, command::Drop, command::Duplicate, command::FireTimer>(*command))
+        } else if (isDelivery && issued->source == trace::CommandSource::User) {
             stopComparing(record->at, tr("Manual delivery applies to only one of them."));
+        }
     }
 }
 
@@ -250,10 +253,13 @@ void BranchComparison::findDifference() {
     const std::uint64_t last = std::min(a.lastSeq(), b.lastSeq());
     for (; seq <= last && haveSameRecord(a, b, seq); ++seq)
         m_equalUpTo = seq;
-    if (seq == m_equalUpTo + 1) {
+
+    // If earlier records have left memory without being compared, the first difference may be among them.
+    const bool hasComparedAllEarlier = seq == m_equalUpTo + 1;
+    if (hasComparedAllEarlier) {
         m_difference = describeDifference(seq);
     } else if (seq <= last) {
-        m_difference = Difference{{a.at(seq).at}, {}};
+        m_difference = Difference{.position = {a.at(seq).at}, .text = {}};
     }
 
     followCursor();
@@ -286,17 +292,26 @@ std::optional<BranchComparison::Difference> BranchComparison::describeDifference
     return Difference{{time, isInCurrent ? last : 0}, tr("%1, while %2.").arg(first, second)};
 }
 
-QString BranchComparison::letterOf(bool isCurrent) const {
-    const BranchState& branches = m_currentStatus.branches();
-    return BranchState::letterOf(isCurrent ? branches.current() : m_branch.value_or(branches.all().size()));
+QString BranchComparison::currentLetter() const {
+    return BranchState::letterOf(m_currentStatus.branches().current());
+}
+
+/// A rival protocol gets the letter after the last branch.
+QString BranchComparison::otherLetter() const {
+    return BranchState::letterOf(m_branch.value_or(m_currentStatus.branches().all().size()));
+}
+
+QString BranchComparison::violatorLetter() const {
+    return hasViolation(m_current.index) ? currentLetter() : otherLetter();
 }
 
 QString BranchComparison::labelOf(bool isCurrent) const {
     const BranchState& branches = m_currentStatus.branches();
     if (m_branch)
         return isCurrent ? tr("%1 (current)").arg(branches.labelOf(branches.current())) : branches.labelOf(*m_branch);
-    return tr("%1: %2").arg(letterOf(isCurrent),
-                            BranchState::nameOf(isCurrent ? branches.protocols().front() : *m_rival));
+
+    const RivalProtocol protocol = isCurrent ? branches.protocols().front() : *m_rival;
+    return tr("%1: %2").arg(isCurrent ? currentLetter() : otherLetter(), BranchState::nameOf(protocol));
 }
 
 QString BranchComparison::outcome() const {
@@ -309,12 +324,12 @@ QString BranchComparison::outcome() const {
     std::set<std::string> paths = recentlyWrittenPaths(current, MaxPaths);
     paths.merge(recentlyWrittenPaths(m_run.index, MaxPaths));
     const bool hasRoles = traitsOf(current.settings().protocol).hasRoles;
-    if (hasRoles) paths = {std::string()};
+    if (hasRoles) paths = {std::string()};  // Paxos has only its chosen value. See valuesOf().
     if (m_rival && traitsOf(m_rival->protocol).isLeaderless()) eraseEphemeralZnodes(paths, current);
 
     QStringList out;
     if (hasViolation(current) != hasViolation(m_run.index))
-        out << tr("Only %1 violates an invariant.").arg(letterOf(hasViolation(current)));
+        out << tr("Only %1 violates an invariant.").arg(violatorLetter());
 
     auto ownValues = valuesOf(paths, current);
     auto otherValues = valuesOf(paths, m_run.index);
@@ -325,15 +340,16 @@ QString BranchComparison::outcome() const {
         if (ownValues[path] == otherValues[path]) {
             if (paths.size() == 1 && !own.isEmpty()) out << tr("%1 is %2 in both runs.").arg(subject, own);
         } else if (own.isEmpty() || other.isEmpty()) {
-            const QString letter = letterOf(other.isEmpty());
-            const bool hasNoData = own + other == valuesText({std::string()});
+            const QString letter = own.isEmpty() ? otherLetter() : currentLetter();
+            const QString value = own.isEmpty() ? other : own;
+            const bool hasNoData = value == valuesText({std::string()});
             out << (hasNoData ? tr("%1 exists only in %2.").arg(subject, letter)
-                              : tr("%1 is %2 only in %3.").arg(subject, own + other, letter));
+                              : tr("%1 is %2 only in %3.").arg(subject, value, letter));
         } else {
             // Long values are shown only by their size.
-            out << (own == other ? tr("%1 differs between the runs.").arg(subject)
-                                 : tr("%1 is %2 in %3, but %4 in %5.")
-                                       .arg(subject, own, letterOf(true), other, letterOf(false)));
+            out << (own == other
+                        ? tr("%1 differs between the runs.").arg(subject)
+                        : tr("%1 is %2 in %3, but %4 in %5.").arg(subject, own, currentLetter(), other, otherLetter()));
         }
     }
 
@@ -342,18 +358,19 @@ QString BranchComparison::outcome() const {
                              : tr("The %1 compared znodes are equal in both runs.").arg(paths.size());
 }
 
-QString BranchComparison::summary() const {
-    if (m_rival) {
-        const bool isViolatedInCurrent = hasViolation(m_current.index);
-        if (isViolatedInCurrent != hasViolation(m_run.index))
-            return tr("Violated in %1: %2.")
-                .arg(letterOf(isViolatedInCurrent),
-                     violatedInvariants(isViolatedInCurrent ? m_current.index : m_run.index).join(u", "));
-        if (traitsOf(m_rival->protocol).hasRoles) return {};
-        return joinSentences(
-            {leadershipText(letterOf(true), m_current.index), leadershipText(letterOf(false), m_run.index)});
+QString BranchComparison::rivalSummary() const {
+    const TraceIndex& current = m_current.index;
+    if (hasViolation(current) != hasViolation(m_run.index)) {
+        const QStringList invariants = violatedInvariants(hasViolation(current) ? current : m_run.index);
+        return tr("Violated in %1: %2.").arg(violatorLetter(), invariants.join(u", "));
     }
 
+    if (traitsOf(m_rival->protocol).hasRoles) return {};
+    return joinSentences({leadershipText(currentLetter(), current), leadershipText(otherLetter(), m_run.index)});
+}
+
+QString BranchComparison::summary() const {
+    if (m_rival) return rivalSummary();
     if (!m_difference) return tr("The branches are identical so far.");
     const QString time = toQString(m_difference->position.time);
     if (m_difference->text.isEmpty()) return tr("The first difference is before %1.").arg(time);

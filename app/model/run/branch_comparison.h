@@ -44,7 +44,11 @@ signals:
 
 private:
     BranchComparison(const Run& currentRun, LiveStatus& currentStatus, const trace::EnsembleSettings& settings);
-    QString letterOf(bool isCurrent) const;
+    QString currentLetter() const;
+    QString otherLetter() const;
+    /// Requires: exactly one of the runs violates an invariant.
+    QString violatorLetter() const;
+    QString rivalSummary() const;
     void followCursor();
     void followViewOptions();
     void findDifference();

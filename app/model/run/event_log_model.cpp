@@ -52,15 +52,15 @@ bool EventLogModel::passesFilter(const trace::Record& record) const {
            RecordText::describeLine(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
 }
 
-/// Collapses `record` into the row of record `first`. If there is no such row yet, starts one and returns false.
-bool EventLogModel::collapseInto(std::uint64_t& first, const trace::Record& record) {
-    if (first == 0) {
-        first = record.seq;
+/// Collapses `record` into the row of record `firstSeq`. If there is no such row yet, starts one and returns false.
+bool EventLogModel::collapseInto(std::uint64_t& firstSeq, const trace::Record& record) {
+    if (firstSeq == 0) {
+        firstSeq = record.seq;
         return false;
     }
 
-    ++m_collapsedCounts[first];
-    const int row = rowOf(first);
+    ++m_collapsedCounts[firstSeq];
+    const int row = rowOf(firstSeq);
     if (row >= 0) emit dataChanged(index(row, Description), index(row, Description));
     return true;
 }
@@ -70,20 +70,20 @@ bool EventLogModel::collapseInto(std::uint64_t& first, const trace::Record& reco
 /// session opens at that node, further failures start a new row.
 bool EventLogModel::collapseIfRepeated(const trace::Record& record) {
     if (trace::as<trace::SessionOpened>(record)) {
-        std::erase_if(m_failedConnects, [&](const auto& each) { return each.first.first == record.node; });
+        std::erase_if(m_firstFailedConnectSeqs, [&](const auto& each) { return each.first.first == record.node; });
         return false;
     }
 
     if (m_showAll || !m_filter.isEmpty()) return false;
     const auto* link = trace::asFault(record, FaultKind::Cut);
-    if (link && record.cause != 0) return collapseInto(m_links[{record.cause, link->on}], record);
+    if (link && record.cause != 0) return collapseInto(m_firstLinkSeqs[{record.cause, link->on}], record);
 
     const auto* ended = trace::as<trace::ClientDisconnected>(record);
     if (!ended) return false;
 
     const bool isExpired = m_records.tables().translatableText(ended->reason).phrase == Phrase::SessionExpired;
     const bool isFailedAttempt = !ended->session || isExpired;
-    return isFailedAttempt && collapseInto(m_failedConnects[{record.node, ended->reason.index}], record);
+    return isFailedAttempt && collapseInto(m_firstFailedConnectSeqs[{record.node, ended->reason.index}], record);
 }
 
 void EventLogModel::readNewRecords() {
@@ -92,31 +92,31 @@ void EventLogModel::readNewRecords() {
 }
 
 void EventLogModel::readUpTo(quint64 seq) {
-    readWhile([&] { return m_read < seq; });
+    readWhile([&] { return m_lastReadSeq < seq; });
 }
 
 template <class Predicate>
 void EventLogModel::readWhile(Predicate shouldContinue) {
-    std::vector<std::uint64_t> newRows;
-    while (m_read < m_records.lastSeq() && shouldContinue()) {
-        const trace::Record& record = m_records.at(++m_read);
-        if (!collapseIfRepeated(record) && passesFilter(record)) newRows.push_back(m_read);
+    std::vector<std::uint64_t> newSeqs;
+    while (m_lastReadSeq < m_records.lastSeq() && shouldContinue()) {
+        const trace::Record& record = m_records.at(++m_lastReadSeq);
+        if (!collapseIfRepeated(record) && passesFilter(record)) newSeqs.push_back(m_lastReadSeq);
     }
-    if (m_read < m_records.lastSeq()) m_readTimer.start();
-    if (newRows.empty()) return;
+    if (m_lastReadSeq < m_records.lastSeq()) m_readTimer.start();
+    if (newSeqs.empty()) return;
 
-    const int first = static_cast<int>(m_rows.size());
-    beginInsertRows({}, first, first + static_cast<int>(newRows.size()) - 1);
-    m_rows.insert(m_rows.end(), newRows.begin(), newRows.end());
+    const int firstRow = static_cast<int>(m_listedSeqs.size());
+    beginInsertRows({}, firstRow, firstRow + static_cast<int>(newSeqs.size()) - 1);
+    m_listedSeqs.insert(m_listedSeqs.end(), newSeqs.begin(), newSeqs.end());
     endInsertRows();
 }
 
 void EventLogModel::rebuild() {
     beginResetModel();
-    m_rows.clear();
-    m_read = m_records.firstSeq() - 1;
-    m_failedConnects.clear();
-    m_links.clear();
+    m_listedSeqs.clear();
+    m_lastReadSeq = m_records.firstSeq() - 1;
+    m_firstFailedConnectSeqs.clear();
+    m_firstLinkSeqs.clear();
     m_collapsedCounts.clear();
     endResetModel();
     readNewRecords();
@@ -135,7 +135,7 @@ void EventLogModel::setFilter(const QString& text) {
 }
 
 int EventLogModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_listedSeqs.size());
 }
 
 int EventLogModel::columnCount(const QModelIndex& parent) const {
@@ -145,7 +145,7 @@ int EventLogModel::columnCount(const QModelIndex& parent) const {
 QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
 
-    const trace::Record& record = m_records.at(m_rows[static_cast<std::size_t>(index.row())]);
+    const trace::Record& record = m_records.at(m_listedSeqs[static_cast<std::size_t>(index.row())]);
     if (role == SeqRole) return QVariant::fromValue<quint64>(record.seq);
     if (role == Qt::TextAlignmentRole && index.column() == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
 
@@ -176,8 +176,8 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
 }
 
 int EventLogModel::rowOf(quint64 seq) const {
-    const auto it = std::ranges::lower_bound(m_rows, seq);
-    return it == m_rows.end() ? -1 : static_cast<int>(it - m_rows.begin());
+    const auto it = std::ranges::lower_bound(m_listedSeqs, seq);
+    return it == m_listedSeqs.end() ? -1 : static_cast<int>(it - m_listedSeqs.begin());
 }
 
 }  // namespace qs::model

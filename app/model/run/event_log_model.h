@@ -57,19 +57,19 @@ private:
     void readWhile(Predicate shouldContinue);
     bool passesFilter(const trace::Record& record) const;
     bool collapseIfRepeated(const trace::Record& record);
-    bool collapseInto(std::uint64_t& first, const trace::Record& record);
+    bool collapseInto(std::uint64_t& firstSeq, const trace::Record& record);
 
     const RecordStore& m_records;
     const ClientInfo* m_clients = nullptr;
     trace::Coverage m_coverage;
     TxnNotation m_notation = TxnNotation::Zxid;
-    std::vector<std::uint64_t> m_rows;  ///< Sequence numbers of the listed records, in ascending order.
-    std::uint64_t m_read = 0;           ///< The number of records read, whether listed or not.
-    /// The row of the last failed connection attempt, by node and reason.
-    std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> m_failedConnects;
-    /// The row of the first link that a command cut or healed, by the command's sequence number and the new state.
-    std::map<std::pair<std::uint64_t, bool>, std::uint64_t> m_links;
-    /// The number of additional records collapsed into each row, keyed by the row's sequence number.
+    std::vector<std::uint64_t> m_listedSeqs;  ///< Sequence numbers of the listed records, in ascending order.
+    std::uint64_t m_lastReadSeq = 0;          ///< The last record that has been read, whether listed or not.
+    /// The sequence number of the first of the current failed connection attempts, by node and reason.
+    std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> m_firstFailedConnectSeqs;
+    /// The sequence number of the first link that a command cut or healed, by that of the command and the new state.
+    std::map<std::pair<std::uint64_t, bool>, std::uint64_t> m_firstLinkSeqs;
+    /// The number of additional records collapsed into a listed record, by its sequence number.
     std::map<std::uint64_t, int> m_collapsedCounts;
     QTimer m_readTimer;
     bool m_showAll = false;

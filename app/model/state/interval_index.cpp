@@ -31,18 +31,18 @@ void IntervalIndex::apply(const trace::Record& r) {
     } else if (trace::as<trace::ServerRemoved>(r)) {
         endFaultsOfRemovedNode(r);
     } else if (trace::as<trace::NodeStarted>(r) && m_roles.contains(r.node)) {
-        setFault(r, FaultKind::Dead, r.node, {}, false);
+        endFault(r, FaultKind::Dead, r.node);
     } else if (trace::as<trace::NodeKilled>(r) && m_roles.contains(r.node)) {
         // A dead process is not frozen. Faults of its machine, such as a slow disk, remain.
-        setFault(r, FaultKind::Frozen, r.node, {}, false);
-        setFault(r, FaultKind::Dead, r.node, {}, true);
+        endFault(r, FaultKind::Frozen, r.node);
+        beginFault(r, FaultKind::Dead, r.node);
     }
 }
 
 void IntervalIndex::endFaultsOfRemovedNode(const trace::Record& r) {
     for (const auto& [location, history] : m_byLocation) {
         const auto [kind, from, to] = location;
-        if (from == r.node || to == r.node) setFault(r, kind, from, to, false);
+        if (from == r.node || to == r.node) endFault(r, kind, from, to);
     }
 }
 
@@ -58,30 +58,35 @@ void IntervalIndex::applyFault(const trace::Record& r, const trace::FaultChanged
     if (!hasMarker) return;
 
     // A fault with a known end replaces the previous one.
-    if (!fault.endTime().isNever()) setFault(r, group, e.from, e.to, false);
-    setFault(r, group, e.from, e.to, m_active.has(group, e.from, e.to), fault.endTime());
+    const bool hasKnownEnd = !fault.endTime().isNever();
+    const bool isActive = m_active.has(group, e.from, e.to);
+    if (!isActive || hasKnownEnd) endFault(r, group, e.from, e.to);
+    if (isActive) beginFault(r, group, e.from, e.to, fault.endTime());
 }
 
-void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
-                             VirtualTime until) {
+void IntervalIndex::beginFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, VirtualTime until) {
     std::vector<std::size_t>& history = m_byLocation[{kind, from, to}];
     if (history.empty() || m_faults[history.back()].endSeq != 0) {
-        if (!active) return;
         history.push_back(m_faults.size());
         m_faults.push_back({kind, from, to, r.seq, 0, r.at, until});
     }
 
+    // A scenario holds messages only to show them one at a time, which does not count as injecting a fault.
     FaultSpan& fault = m_faults[history.back()];
     const auto* issued = trace::as<trace::CommandIssued>(m_records->at(r.cause));
     const bool isStaged = kind == FaultKind::Hold && issued && issued->source == trace::CommandSource::Scenario;
-    if (!active) {
-        fault.endSeq = r.seq;
-        fault.endAt = r.at;
-    } else if (fault.injectedSeq == 0 && !isStaged) {
-        fault.injectedSeq = r.seq;
-    } else if (fault.beginSeq != r.seq) {
-        return;
-    }
+    const bool isInjectedNow = fault.injectedSeq == 0 && !isStaged;
+    if (isInjectedNow) fault.injectedSeq = r.seq;
+    if (isInjectedNow || fault.beginSeq == r.seq) m_changedBy.emplace(r.seq, history.back());
+}
+
+void IntervalIndex::endFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to) {
+    const std::vector<std::size_t>& history = m_byLocation[{kind, from, to}];
+    if (history.empty() || m_faults[history.back()].endSeq != 0) return;
+
+    FaultSpan& fault = m_faults[history.back()];
+    fault.endSeq = r.seq;
+    fault.endAt = r.at;
     m_changedBy.emplace(r.seq, history.back());
 }
 

@@ -56,9 +56,11 @@ public:
 private:
     void endFaultsOfRemovedNode(const trace::Record& r);
     void applyFault(const trace::Record& r, const trace::FaultChanged& e);
-    /// Begins or ends a fault. `until` is the end of a new fault, if it is known in advance.
-    void setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
-                  VirtualTime until = VirtualTime::never());
+    /// Begins a fault unless it is active already. `until` is the end of a new fault, if it is known in advance.
+    void beginFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to = {},
+                    VirtualTime until = VirtualTime::never());
+    /// Ends a fault if it is active.
+    void endFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to = {});
 
     const RecordStore* m_records;
     trace::ActiveFaults m_active;

@@ -229,7 +229,7 @@ ChoosableValues PaxosState::choosableValues(const trace::Tables& tables) const {
     }
 
     const paxos::CandidateValueSet found = candidateValues(m_rules, acceptors, proposed);
-    ChoosableValues out{true, found.allowsAnyValue};
+    ChoosableValues out{.isKnown = true, .allowsAnyValue = found.allowsAnyValue};
     for (const trace::TextRef value : m_values)
         if (found.values.contains(tables.text(value))) out.values.push_back(value);
     return out;

@@ -33,7 +33,7 @@ public:
 
         NodeCardData out;
         out.fields[0] = {tr("accepted"), slotText(log.lastAcceptedSlot)};
-        out.fields[1] = {tr("executed"), slotText(log.lastExecutedSlot), true};
+        out.fields[1] = {.label = tr("executed"), .value = slotText(log.lastExecutedSlot), .isCommitPoint = true};
         addZnodeValue(out, node, path, index);
         return out;
     }
@@ -58,7 +58,10 @@ public:
         const NodeSet counted = proposal->acknowledgedBy();
         const QString title = (isChosen ? tr("slot %1 chosen") : tr("slot %1 proposed")).arg(slot);
         const QString count = tr("%1 of %2 votes").arg(counted.size()).arg(index.membership().voters.size());
-        ProposalItem item{{}, leader, title, withQuorumSize(count, index.membership()), {}, isChosen};
+        ProposalItem item{.leader = leader,
+                          .title = title,
+                          .ackCountText = withQuorumSize(count, index.membership()),
+                          .isCommitted = isChosen};
         for (const NodeId voter : index.membership().voters.nodes())
             item.voters.push_back({.id = voter,
                                    .isLogged = proposal->progressOn(voter).receivedSeq != 0,
@@ -80,7 +83,7 @@ public:
         if (!leader) return tr("no leader");
         return tr("node %1 leads, ballot %2").arg(toQString(leader), toQString(Ballot::of(term, leader)));
     }
-    SequencePhases sequencePhases() const override { return {std::nullopt, std::nullopt, SequencePhase::Accept}; }
+    SequencePhases sequencePhases() const override { return {.decision = SequencePhase::Accept}; }
 
     LeaderVocabulary vocabulary() const override {
         return {MessageKind::Accept,

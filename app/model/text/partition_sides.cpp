@@ -36,8 +36,10 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
     // The links must be cut exactly between the sides.
     for (const NodeId from : nodes) {
         const auto side = std::ranges::find_if(sides, [&](NodeSet each) { return each.contains(from); });
-        for (const NodeId to : nodes)
-            if (from != to && cuts.contains({from, to}) == side->contains(to)) return {};
+        for (const NodeId to : nodes) {
+            const bool shouldBeCut = !side->contains(to);
+            if (from != to && cuts.contains({from, to}) != shouldBeCut) return {};
+        }
     }
     return sides;
 }
@@ -212,7 +214,7 @@ std::vector<PartitionSide> partitionSides(const ClusterState& state) {
     if (!state.paxos().rules().allNodes().empty()) return sides;
 
     for (const NodeSet& sideNodes : sidesOf(state)) {
-        PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
+        PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters())};
         side.status = statusOf(side, state);
         side.isLeaderless = state.isLeaderless();
         side.hasElectedLeader = std::ranges::any_of(side.runningVoters.nodes(), [&state](NodeId id) {

@@ -26,7 +26,10 @@ public:
                 .isUnsafe = true};
 
         const bool isSafe = !m_choosable.isKnown || m_choosable.values == std::vector{value};
-        if (!isSafe) return {tr("%1 is chosen, but another value can still be chosen").arg(text(value)), value, true};
+        if (!isSafe)
+            return {.text = tr("%1 is chosen, but another value can still be chosen").arg(text(value)),
+                    .value = value,
+                    .isUnsafe = true};
         return {learnersPattern(value).arg(text(value)), value};
     }
 

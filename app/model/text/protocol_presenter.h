@@ -48,11 +48,11 @@ struct TallyVoter {
 
 /// The quorum tally of a proposal.
 struct ProposalItem {
-    trace::TxnRef txn;  ///< 0 in a request log.
+    trace::TxnRef txn = {};  ///< 0 in a request log.
     NodeId leader;
     QString title;         ///< The zxid and state, such as "2:1 committed".
     QString ackCountText;  ///< The ACKs that the leader has received, such as "2 of 5 ACKs, 3 required".
-    std::vector<TallyVoter> voters;
+    std::vector<TallyVoter> voters = {};
     bool isCommitted = false;
     bool operator==(const ProposalItem&) const = default;
 };
@@ -60,8 +60,8 @@ struct ProposalItem {
 /// The phases of the rows of a sequence diagram that the kind of a message does not determine. If a member is nullopt,
 /// the row continues the phase of the previous row.
 struct SequencePhases {
-    std::optional<SequencePhase> roleChange;
-    std::optional<SequencePhase> clientMessage;
+    std::optional<SequencePhase> roleChange = {};
+    std::optional<SequencePhase> clientMessage = {};
     /// A message that forwards a request or announces a decision.
     std::optional<SequencePhase> decision;
 };

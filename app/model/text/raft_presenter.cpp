@@ -392,7 +392,8 @@ public:
         const RaftNodeState& state = raftStateOf(node.id, index);
         NodeCardData out;
         out.fields[0] = {u"votedFor"_s, votedFor(node, index)};
-        out.fields[1] = {u"commitIndex"_s, QString::number(commitIndexOf(node.id, index)), true};
+        out.fields[1] = {
+            .label = u"commitIndex"_s, .value = QString::number(commitIndexOf(node.id, index)), .isCommitPoint = true};
         if (!node.isAlive) out.fields[1] = {u"currentTerm"_s, QString::number(state.currentTerm())};
         if (node.phase == trace::Phase::Candidate)
             out.fields[0] = {tr("%n vote(s)", nullptr, state.votes.size()),
@@ -436,7 +437,7 @@ public:
     QString termLabel(NodeId leader, std::uint32_t term) const override {
         return leader ? tr("node %1 leads, term %2").arg(leader.value).arg(term) : tr("no leader");
     }
-    SequencePhases sequencePhases() const override { return {std::nullopt, std::nullopt, SequencePhase::Replication}; }
+    SequencePhases sequencePhases() const override { return {.decision = SequencePhase::Replication}; }
 
     LeaderVocabulary vocabulary() const override {
         return {MessageKind::AppendEntries,
@@ -511,7 +512,10 @@ private:
 
         const NodeSet counted = knownHolders(leader, entry, index);
         const QString count = tr("%1 of %2 confirmed").arg(counted.size()).arg(index.membership().voters.size());
-        ProposalItem out{{}, leader, title, withQuorumSize(count, index.membership()), {}, isCommitted};
+        ProposalItem out{.leader = leader,
+                         .title = title,
+                         .ackCountText = withQuorumSize(count, index.membership()),
+                         .isCommitted = isCommitted};
         for (const NodeId voter : index.membership().voters.nodes())
             out.voters.push_back({.id = voter,
                                   .isLogged = raftStateOf(voter, index).log.covers(entry, term),

@@ -37,7 +37,9 @@ public:
 
         NodeCardData out;
         out.fields[0] = {tr("last zxid"), toQString(last)};
-        out.fields[1] = {tr("committed"), committed ? toQString(tables.zxid(committed)) : NoFieldValue, true};
+        out.fields[1] = {.label = tr("committed"),
+                         .value = committed ? toQString(tables.zxid(committed)) : NoFieldValue,
+                         .isCommitPoint = true};
         if (const auto queue = proposalQueueOf(node, index)) out.fields[1] = {tr("queue"), queueText(*queue)};
 
         // A restarted node applies its log only after it has joined a leader.
@@ -55,7 +57,9 @@ public:
             node.phase == trace::Phase::Discovery && vote.leader == node.leader && !index.node(node.leader).isServing;
         if (node.role != trace::Role::Looking && !awaitsWinner) return std::nullopt;
 
-        Candidacy out{{}, {}, vote.leader, vote.round};
+        Candidacy out;
+        out.votesFor = vote.leader;
+        out.round = vote.round;
         out.fields = {{{tr("epoch"), toQString(own.epoch)},
                        {tr("last zxid"), toQString(own.zxid)},
                        {tr("ID"), toQString(node.id)}}};
@@ -145,6 +149,7 @@ private:
         Zxid committed;
         bool wasEmptied = false;
 
+        // Go back to the start of the synchronization. A proposal is in the queue unless a later record has removed it.
         for (std::uint64_t seq = last; last - seq < MaxLookback && records.contains(seq); --seq) {
             const trace::Record& record = records.at(seq);
             if (record.node != node.id) continue;
@@ -269,7 +274,6 @@ private:
                           .leader = proposal.leader,
                           .title = proposal.closesSession ? tr("close session") : title,
                           .ackCountText = ackCountLabel(proposal, index),
-                          .voters = {},
                           .isCommitted = proposal.isCommitted};
         for (const NodeId voter : voters.nodes())
             item.voters.push_back({.id = voter,

@@ -278,6 +278,7 @@ void ImportPlan::addDifference(std::size_t znode, CopyDifference::Aspect aspect,
 
     if (aspect == CopyDifference::Aspect::Znode) {
         znodes[znode].isLeftOut = true;
+        // Aspect::Znode is the first aspect, so this erases all other differences of the znode.
         differences.erase(differences.lower_bound({znode, aspect}), differences.lower_bound({znode + 1, aspect}));
     }
     differences.insert_or_assign({znode, aspect}, CopyDifference{znodes[znode].path, aspect, cause, error});
