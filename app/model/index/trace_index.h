@@ -84,6 +84,8 @@ public:
     /// time.
     const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checkerStatuses; }
     const std::vector<trace::Violation>& violations() const { return m_violations; }
+    /// Returns whether an invariant has been violated up to the cursor.
+    bool hasViolation() const { return !m_violations.empty() && m_violations.front().recordSeq <= shownState().seq(); }
     const IntervalIndex& intervals() const { return m_intervals; }
     const analysis::ClientIndex& clientIndex() const { return m_clients; }
     const ActivityHistory& activity() const { return *m_activity; }

@@ -15,8 +15,8 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node
                                   const ClientInfo& clients) {
     std::vector<ConfigValue> out;
     const auto add = [&](const tree::Txn& txn, std::int32_t version, const tree::Data& data) {
-        out.push_back({version, txn.zxid, contentPreview(data), clientNameOrSessionId(txn.session, clients.requests),
-                       false, txn.session});
+        out.push_back({version, txn.zxid, contentPreview(data), clientNameOrSessionId(txn.session, clients.requests)});
+        out.back().writer = txn.session;
     };
     walkHistoryBackward(node.lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
         const auto* set = std::get_if<tree::SetDataTxn>(&body);

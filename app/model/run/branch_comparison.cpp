@@ -123,10 +123,6 @@ QStringList violatedInvariants(const TraceIndex& index) {
     return out;
 }
 
-bool hasViolation(const TraceIndex& index) {
-    return !index.violations().empty() && index.violations().front().recordSeq <= index.shownState().seq();
-}
-
 QString leadershipText(const QString& letter, const TraceIndex& index) {
     if (index.shownState().isLeaderless()) return BranchComparison::tr("%1 needs no leader.").arg(letter);
 
@@ -302,7 +298,7 @@ QString BranchComparison::otherLetter() const {
 }
 
 QString BranchComparison::violatorLetter() const {
-    return hasViolation(m_current.index) ? currentLetter() : otherLetter();
+    return m_current.index.hasViolation() ? currentLetter() : otherLetter();
 }
 
 QString BranchComparison::labelOf(bool isCurrent) const {
@@ -328,7 +324,7 @@ QString BranchComparison::outcome() const {
     if (m_rival && traitsOf(m_rival->protocol).isLeaderless()) eraseEphemeralZnodes(paths, current);
 
     QStringList out;
-    if (hasViolation(current) != hasViolation(m_run.index))
+    if (current.hasViolation() != m_run.index.hasViolation())
         out << tr("Only %1 violates an invariant.").arg(violatorLetter());
 
     auto ownValues = valuesOf(paths, current);
@@ -360,8 +356,8 @@ QString BranchComparison::outcome() const {
 
 QString BranchComparison::rivalSummary() const {
     const TraceIndex& current = m_current.index;
-    if (hasViolation(current) != hasViolation(m_run.index)) {
-        const QStringList invariants = violatedInvariants(hasViolation(current) ? current : m_run.index);
+    if (current.hasViolation() != m_run.index.hasViolation()) {
+        const QStringList invariants = violatedInvariants(current.hasViolation() ? current : m_run.index);
         return tr("Violated in %1: %2.").arg(violatorLetter(), invariants.join(u", "));
     }
 

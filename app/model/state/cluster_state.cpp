@@ -103,7 +103,7 @@ void ClusterState::changeMembership(const trace::Record& r) {
 NodeSet ClusterState::runningVoters() const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
-        if (node.isVoter && node.isAlive && !node.isFrozen) out.insert(id);
+        if (node.isVoter && node.isRunning()) out.insert(id);
     return out;
 }
 

@@ -48,6 +48,7 @@ struct NodeState : trace::LogPosition, analysis::NodeRole {
     std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
 
+    bool isRunning() const { return isAlive && !isFrozen; }
     trace::LogPosition& logPosition() { return *this; }
 };
 

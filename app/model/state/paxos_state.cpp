@@ -20,9 +20,8 @@ int PaxosState::indexOf(trace::TextRef value) const {
 }
 
 void PaxosState::apply(const trace::Record& r) {
-    const auto found = m_nodes.find(r.node);
-    if (found == m_nodes.end()) return;
-    PaxosNodeState& node = found->second;
+    if (!m_nodes.contains(r.node)) return;
+    PaxosNodeState& node = m_nodes[r.node];
 
     if (const auto* offered = trace::as<trace::ValueSubmitted>(r)) {
         node.requestedValue = offered->value;
@@ -78,9 +77,8 @@ void PaxosState::apply(const trace::Record& r) {
 /// Handles a received message. An acceptor starts rejecting lower ballots immediately, but responds only after
 /// persisting its promise.
 void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::MessageSent& message) {
-    const auto found = m_nodes.find(id);
-    if (found == m_nodes.end()) return;
-    PaxosNodeState& node = found->second;
+    if (!m_nodes.contains(id)) return;
+    PaxosNodeState& node = m_nodes[id];
 
     const Ballot ballot = message.ballot()->ballot;
     if (message.kind == MessageKind::Promise && ballot == node.ballot && !message.ballot()->isFaulty)
@@ -111,10 +109,9 @@ void PaxosState::readVotes(PaxosNodeState& node, NodeId id, const trace::VotesRe
 }
 
 void PaxosState::onNodeStarted(NodeId node) {
-    const auto found = m_nodes.find(node);
-    if (found == m_nodes.end()) return;
+    if (!m_nodes.contains(node)) return;
 
-    PaxosNodeState& state = found->second;
+    PaxosNodeState& state = m_nodes[node];
     state.requestedValue = {};
     state.ballot = {};
     state.proposedValue = {};
@@ -122,20 +119,19 @@ void PaxosState::onNodeStarted(NodeId node) {
 }
 
 void PaxosState::onNodeKilled(NodeId node) {
-    const auto found = m_nodes.find(node);
-    if (found == m_nodes.end()) return;
+    if (!m_nodes.contains(node)) return;
 
-    found->second.learnedValue = {};
-    found->second.inferredChosenValue = {};
-    found->second.pendingPromise = {};
+    PaxosNodeState& state = m_nodes[node];
+    state.learnedValue = {};
+    state.inferredChosenValue = {};
+    state.pendingPromise = {};
 }
 
 void PaxosState::onDiskLost(NodeId node) {
-    const auto found = m_nodes.find(node);
-    if (found == m_nodes.end()) return;
+    if (!m_nodes.contains(node)) return;
 
-    found->second.hasLostDisk = true;
-    readVotes(found->second, node, {});
+    m_nodes[node].hasLostDisk = true;
+    readVotes(m_nodes[node], node, {});
 }
 
 NodeSet PaxosState::nodesThatLearned(trace::TextRef value) const {

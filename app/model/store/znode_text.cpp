@@ -37,13 +37,6 @@ QString sessionLink(SessionId session) {
     return htmlLink(u"session:"_s + toQString(session), toQString(session));
 }
 
-/// Returns the value of a hexadecimal digit, or -1 for any other character.
-int hexDigitValue(QChar c) {
-    if (c >= u'0' && c <= u'9') return c.unicode() - '0';
-    const int lowercase = c.unicode() | 0x20;
-    return lowercase >= 'a' && lowercase <= 'f' ? lowercase - 'a' + 10 : -1;
-}
-
 }  // namespace
 
 QString longZxidText(Zxid zxid) {
@@ -92,23 +85,13 @@ QString toHexText(const std::string& bytes) {
 }
 
 std::optional<std::string> fromHexText(const QString& text) {
-    std::string out;
-    int high = -1;  // The first digit of an incomplete byte, or -1.
-    for (const QChar c : text) {
-        if (c == u' ' || c == u'\n' || c == u'\t') continue;
-        const int digit = hexDigitValue(c);
-        if (digit < 0) return std::nullopt;
+    QByteArray digits = text.toLatin1().toLower();
+    digits.removeIf([](char c) { return c == ' ' || c == '\n' || c == '\t'; });
 
-        if (high < 0) {
-            high = digit;
-        } else {
-            out += static_cast<char>(high * 16 + digit);
-            high = -1;
-        }
-    }
-
-    if (high >= 0) return std::nullopt;
-    return out;
+    // fromHex() skips invalid characters and pads an incomplete byte, so only a round trip detects those.
+    const QByteArray bytes = QByteArray::fromHex(digits);
+    if (bytes.toHex() != digits) return std::nullopt;
+    return bytes.toStdString();
 }
 
 namespace {
@@ -145,28 +128,24 @@ QString znodeLifetimeText(const tree::Znode& znode, const QString& owner) {
 
 QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner, TxnNotation notation) {
     const tree::Stat stat = tree::statOf(znode);
-    const auto number = [](std::int32_t n) { return QString::number(n); };
+    const auto changeText = [&](std::int64_t ms, Zxid zxid) {
+        return ZnodeText::tr("%1 by %2").arg(timestampText(ms, epochTimes), zxidLink(zxid, notation));
+    };
 
-    QList<StatLine> lines;
-    lines.append({ZnodeText::tr("Data"),
-                  ZnodeText::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(number(stat.version))});
-    lines.append(
-        {ZnodeText::tr("Created"),
-         ZnodeText::tr("%1 by %2").arg(timestampText(stat.ctimeMs, epochTimes), zxidLink(stat.czxid, notation))});
-    lines.append(
-        {ZnodeText::tr("Modified"),
-         ZnodeText::tr("%1 by %2").arg(timestampText(stat.mtimeMs, epochTimes), zxidLink(stat.mzxid, notation))});
-
-    const QString children = ZnodeText::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
-                                 .arg(number(stat.numChildren), zxidLink(stat.pzxid, notation));
+    const QString childCount = QString::number(stat.numChildren);
+    const QString changed = ZnodeText::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
+                                .arg(childCount, zxidLink(stat.pzxid, notation));
     // The root starts with one child and a cversion of -1.
-    const QString unchanged = stat.numChildren == 0 ? ZnodeText::tr("none", "children") : number(stat.numChildren);
-    lines.append({ZnodeText::tr("Children"), stat.cversion > 0 ? children : unchanged});
+    const QString unchanged = stat.numChildren == 0 ? ZnodeText::tr("none", "children") : childCount;
 
-    lines.append(
-        {ZnodeText::tr("ACL"), ZnodeText::tr("%1, version %2").arg(aclAsRichText(znode.acl), number(stat.aversion))});
-    lines.append({ZnodeText::tr("Lifetime"), znodeLifetimeText(znode, owner)});
-    return lines;
+    return {
+        {ZnodeText::tr("Data"), ZnodeText::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(stat.version)},
+        {ZnodeText::tr("Created"), changeText(stat.ctimeMs, stat.czxid)},
+        {ZnodeText::tr("Modified"), changeText(stat.mtimeMs, stat.mzxid)},
+        {ZnodeText::tr("Children"), stat.cversion > 0 ? changed : unchanged},
+        {ZnodeText::tr("ACL"),
+         ZnodeText::tr("%1, version %2").arg(aclAsRichText(znode.acl), QString::number(stat.aversion))},
+        {ZnodeText::tr("Lifetime"), znodeLifetimeText(znode, owner)}};
 }
 
 QString errorReasonText(tree::ErrorCode error) {

@@ -15,7 +15,7 @@ public:
     QString nodeDetail(const NodeState&, bool) const override { return {}; }
 
     QStringList describeNode(const NodeState& node, const TraceIndex&) const override {
-        if (!node.isAlive || node.isFrozen) return {};
+        if (!node.isRunning()) return {};
         return {tr("Node %1 serves clients without a leader.").arg(node.id.value)};
     }
 

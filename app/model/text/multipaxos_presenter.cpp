@@ -21,7 +21,7 @@ public:
     QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
         QStringList out;
-        if (node.isAlive && !node.isFrozen) out << describeRole(node);
+        if (node.isRunning()) out << describeRole(node);
         return out << tr("Last accepted slot: %1. Last executed slot: %2.")
                           .arg(log.lastAcceptedSlot)
                           .arg(log.lastExecutedSlot);

@@ -15,13 +15,9 @@ struct PartitionText {
     Q_DECLARE_TR_FUNCTIONS(PartitionText)
 };
 
-bool isRunning(const NodeState& node) {
-    return node.isAlive && !node.isFrozen;
-}
-
 /// Splits `nodes` into fully connected groups that cannot reach each other. Returns an empty list if the cut links do
 /// not form such groups.
-std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, const std::vector<NodeId>& nodes) {
+std::vector<NodeSet> sidesOf(const std::set<Link>& cuts, const std::vector<NodeId>& nodes) {
     if (cuts.empty()) return {};
 
     std::vector<NodeSet> sides;
@@ -59,12 +55,12 @@ std::vector<NodeSet> sidesOf(const ClusterState& state) {
     if (!sides.empty()) return sides;
 
     std::vector<NodeId> running = all;
-    std::erase_if(running, [&state](NodeId node) { return !isRunning(state.node(node)); });
+    std::erase_if(running, [&state](NodeId node) { return !state.node(node).isRunning(); });
     sides = sidesOf(state.cutLinks(), running);
     if (sides.size() < 2) return {};
 
     for (const NodeId node : all)
-        if (!isRunning(state.node(node))) addToReachableSide(node, state.cutLinks(), sides);
+        if (!state.node(node).isRunning()) addToReachableSide(node, state.cutLinks(), sides);
     return sides;
 }
 
@@ -93,7 +89,7 @@ SideStatus statusOf(const PartitionSide& side, const ClusterState& state) {
         return canRead ? SideStatus::ReadOnly : SideStatus::CannotAcknowledge;
     }
 
-    const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isServing; };
+    const auto isServing = [&](NodeId node) { return state.node(node).isRunning() && state.node(node).isServing; };
     if (state.membership().isQuorum(side.runningVoters)) {
         // A Multi-Paxos node keeps its clients while it looks for a leader.
         const bool hasNoticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
@@ -110,7 +106,7 @@ SideStatus statusOf(const PartitionSide& side, const ClusterState& state) {
     if (std::ranges::any_of(nodes, isServing)) return SideStatus::CannotCommit;
 
     const bool servesReads = std::ranges::any_of(
-        nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isReadOnly; });
+        nodes, [&](NodeId node) { return state.node(node).isRunning() && state.node(node).isReadOnly; });
     return servesReads ? SideStatus::ReadOnly : SideStatus::NoQuorum;
 }
 
@@ -137,7 +133,7 @@ QString connectivityTitle(const ClusterState& state) {
 
     NodeSet fullyConnected;
     for (const NodeId node : state.membership().allMembers().nodes())
-        if (isRunning(state.node(node))) fullyConnected.insert(node);
+        if (state.node(node).isRunning()) fullyConnected.insert(node);
     for (const auto& [a, b] : cuts) {
         fullyConnected.erase(a);
         fullyConnected.erase(b);
@@ -172,7 +168,7 @@ NodeSet nodesCutOffFromLeader(const ClusterState& state) {
     NodeSet out;
     for (const auto& [id, node] : state.nodes()) {
         const bool isCut = cuts.contains({id, leader}) || cuts.contains({leader, id});
-        if (isCut && isRunning(node)) out.insert(id);
+        if (isCut && node.isRunning()) out.insert(id);
     }
     return out;
 }
@@ -245,22 +241,23 @@ QString voteShareText(const PartitionSide& side, const Membership& membership) {
 }
 
 QString sideStatusText(const PartitionSide& side) {
+    using enum SideStatus;
     switch (side.status) {
-        case SideStatus::HasQuorum:
+        case HasQuorum:
             return side.isLeaderless ? PartitionText::tr("writable") : PartitionText::tr("has quorum");
-        case SideStatus::Electing:
+        case Electing:
             return side.hasElectedLeader ? PartitionText::tr("leader elected") : PartitionText::tr("electing");
-        case SideStatus::LostLeader:
+        case LostLeader:
             return PartitionText::tr("lost its leader");
-        case SideStatus::CannotCommit:
+        case CannotCommit:
             return PartitionText::tr("cannot commit");
-        case SideStatus::CommitsAlone:
+        case CommitsAlone:
             return PartitionText::tr("commits anyway");
-        case SideStatus::ReadOnly:
+        case ReadOnly:
             return PartitionText::tr("read-only");
-        case SideStatus::CannotAcknowledge:
+        case CannotAcknowledge:
             return PartitionText::tr("cannot ack");
-        case SideStatus::NoQuorum:
+        case NoQuorum:
             return PartitionText::tr("no quorum");
     }
     return {};

@@ -49,7 +49,7 @@ bool isBasicRaft(const TraceIndex& index) {
 /// Returns the nodes other than `leader` that are in the leader's role.
 NodeSet rivalsOf(NodeId leader, const TraceIndex& index) {
     NodeSet out;
-    for (const auto& [id, node] : index.shownState().nodes())
+    for (const auto& [id, node] : index.nodes())
         if (id != leader && node.role == trace::Role::Leading) out.insert(id);
     return out;
 }
@@ -537,7 +537,7 @@ private:
 }  // namespace
 
 bool canLoseRaftEntries(const TraceIndex& index) {
-    return !index.violations().empty() && index.violations().front().recordSeq <= index.shownState().seq();
+    return index.hasViolation();
 }
 
 const SlotProposal* lostEntryAt(std::uint64_t logIndex, const TraceIndex& index) {

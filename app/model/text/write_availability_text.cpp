@@ -104,7 +104,7 @@ private:
         NodeSet out;
         for (const auto& [id, node] : m_state.nodes()) {
             const bool cut = m_state.cutLinks().contains({id, leader}) || m_state.cutLinks().contains({leader, id});
-            if (node.isAlive && !node.isFrozen && node.isServing && node.leader == leader && !cut) out.insert(id);
+            if (node.isRunning() && node.isServing && node.leader == leader && !cut) out.insert(id);
         }
         return out;
     }

@@ -25,7 +25,7 @@ public:
 
     QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         QStringList out;
-        if (node.isAlive && !node.isFrozen) out << describeRole(node);
+        if (node.isRunning()) out << describeRole(node);
         return out << describeVotes(node, index.membership()) << describeLog(node, index);
     }
 
@@ -87,7 +87,7 @@ public:
 
     bool hasLostWrite(Zxid zxid, const TraceIndex& index) const override {
         constexpr int MaxLookback = 2000;  // number of transactions to search
-        const NodeId leader = index.shownState().leader();
+        const NodeId leader = index.leader();
         if (!leader || !index.node(leader).isServing || index.node(leader).term <= zxid.epoch().value) return false;
 
         const trace::Tables& tables = index.tables();
