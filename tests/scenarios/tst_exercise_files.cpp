@@ -346,7 +346,8 @@ private slots:
     void violationGoalDoesNotMakeOtherViolationsTrue() {
         const std::string exercise = readText(Source + "/resources/scenarios/exercise_zab_commit_quorum.scenario");
         const auto outcome = scenario::run(parsed(exercise + "expect violation S-18 within 1s\n"));
-        QVERIFY(outcome.failure && outcome.failure->text.english.starts_with("S-18 was not violated"));
+        QVERIFY(outcome.failure);
+        QVERIFY(outcome.failure->text.english.starts_with("S-18 was not violated"));
     }
 
     void refusesMovesThatAreNotAllowed() {

@@ -114,7 +114,8 @@ private slots:
 
         student.continueLesson();
         student.run();
-        QVERIFY(student.finished() && !student.failure());
+        QVERIFY(student.finished());
+        QVERIFY(!student.failure());
     }
 
     void hasTenExamples() { QCOMPARE(m_page.examples.size(), 10); }

@@ -131,7 +131,8 @@ private slots:
         const QString golden = Source + "/tests/golden/" + QFileInfo(file).completeBaseName() + ".transcript";
         if (qEnvironmentVariableIntValue("QS_UPDATE_GOLDEN") == 1) {
             QFile out(golden);
-            QVERIFY2(out.open(QIODevice::WriteOnly) && out.write(got) == got.size(), qPrintable(golden));
+            QVERIFY2(out.open(QIODevice::WriteOnly), qPrintable(golden));
+            QVERIFY2(out.write(got) == got.size(), qPrintable(golden));
             return;
         }
         QVERIFY2(QFile::exists(golden), qPrintable(golden + " is missing; QS_UPDATE_GOLDEN=1 writes it"));
@@ -323,7 +324,8 @@ private slots:
             textCount += 2;  // question and explanation
         }
         if (!scenario::lessonPages(s).empty()) {
-            QVERIFY2(!s.recap.terms.empty() && !s.recap.source.text.empty(), "no terms or no source");
+            QVERIFY2(!s.recap.terms.empty(), "no terms or no source");
+            QVERIFY2(!s.recap.source.text.empty(), "no terms or no source");
             texts.push_back(s.recap.summary);
             for (const LessonTerm& term : s.recap.terms)
                 texts.push_back(term.definition);

@@ -90,7 +90,9 @@ private slots:
         trace.apply(First, trace::NodeKilled{1});
         const NodeSpan& dead = trace.roles.spanAt(First, trace.seq);
         QVERIFY(!trace.actingLeader());
-        QVERIFY(!dead.isAlive && !dead.isFrozen && !dead.isServing);
+        QVERIFY(!dead.isAlive);
+        QVERIFY(!dead.isFrozen);
+        QVERIFY(!dead.isServing);
     }
 
     void unchangedStateStartsNoSpan() {

@@ -243,7 +243,8 @@ private slots:
         QCOMPARE(rng.next(), std::uint64_t{9600361134598540522ULL});
         for (int i = 0; i < 1000; ++i) {
             const auto n = rng.uniformBetween(-3, 3);
-            QVERIFY(n >= -3 && n <= 3);
+            QVERIFY(n >= -3);
+            QVERIFY(n <= 3);
         }
     }
 };

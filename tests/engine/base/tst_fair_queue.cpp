@@ -63,7 +63,8 @@ private slots:
 
     void heavyConnectionWaitsUntilLightOnesGetEqualShare() {
         const int slices = Backlog(LightWork, LightWork).slicesBefore(HeavyWork);
-        QVERIFY(slices >= 60 * 100 && slices <= 64 * 100);
+        QVERIFY(slices >= 60 * 100);
+        QVERIFY(slices <= 64 * 100);
     }
 
     void underestimatedWorkGainsNoAdvantage() {

@@ -81,12 +81,16 @@ private slots:
 
     void allowsServerIdZero() {
         const NodeId zero{0};
-        QVERIFY(zero && NodeId{} < zero && zero < NodeId{1} && NodeId{255} > zero);
+        QVERIFY(zero);
+        QVERIFY(NodeId{} < zero);
+        QVERIFY(zero < NodeId{1});
+        QVERIFY(NodeId{255} > zero);
         QVERIFY(!zero.canBeTraced());
         Membership m;
         m.voters = nodes({0, 1, 2});
         QCOMPARE(m.voters.nodes().front().value, 0);
-        QVERIFY(m.isQuorum(nodes({0, 2})) && !m.isQuorum(nodes({0, 255})));
+        QVERIFY(m.isQuorum(nodes({0, 2})));
+        QVERIFY(!m.isQuorum(nodes({0, 255})));
         QCOMPARE(toString(zero), std::string("0"));
     }
 

@@ -74,7 +74,8 @@ private slots:
         trace.serving(2, older);
         CheckerSuite suite(ThreeVoters);
         const trace::Batch batch = trace.feed(suite);
-        QVERIFY(suite.isTracePartial() && CheckerSuite(suite).isTracePartial());
+        QVERIFY(suite.isTracePartial());
+        QVERIFY(CheckerSuite(suite).isTracePartial());
         QVERIFY(std::ranges::none_of(batch.checkerStatuses, &trace::CheckerStatus::evaluationCount));
         QCOMPARE(violationsOf("Z-03", suite), 0U);
     }

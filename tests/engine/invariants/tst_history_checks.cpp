@@ -45,8 +45,8 @@ private slots:
         trace.proposed(2, trace.txn(2, 1, {}));
         const auto result = trace.evaluate(makePrimaryIntegrityChecker());
         QCOMPARE(result.violations.size(), 1U);
-        QVERIFY(result.violations[0].text.english.find(
-                    "node 2 started broadcasting in epoch 2 without previously delivered transaction 1:1") == 0);
+        QVERIFY(result.violations[0].text.english.starts_with(
+            "node 2 started broadcasting in epoch 2 without previously delivered transaction 1:1"));
     }
     void flagsPrimaryMissingTxnDeliveredLater() {
         CheckedTrace trace;

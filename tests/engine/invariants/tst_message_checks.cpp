@@ -230,9 +230,9 @@ private slots:
         const auto found = std::ranges::find(batch.violations, "Z-22", &trace::Violation::checkerId);
         QVERIFY(found != batch.violations.end());
         const auto text = QString::fromStdString(found->text.english);
-        QVERIFY2(text.endsWith(")") && text.contains("(outside the fault model: ") &&
-                     text.count("outside the fault model") == 1,
-                 qPrintable(text));
+        QVERIFY2(text.endsWith(")"), qPrintable(text));
+        QVERIFY2(text.contains("(outside the fault model: "), qPrintable(text));
+        QVERIFY2(text.count("outside the fault model") == 1, qPrintable(text));
     }
 };
 

@@ -65,7 +65,10 @@ private slots:
         const trace::TxnRef d = trace.txn(2, 2, c);
         const TxnList list = TxnList::historyOf(d, trace.tables());
         QCOMPARE(list.size(), 4U);
-        QVERIFY(list[0] == a && list[1] == b && list[2] == c && list[3] == d);
+        QVERIFY(list[0] == a);
+        QVERIFY(list[1] == b);
+        QVERIFY(list[2] == c);
+        QVERIFY(list[3] == d);
         QVERIFY(TxnList::historyOf({}, trace.tables()).empty());
     }
 };

@@ -154,7 +154,8 @@ private slots:
         const std::vector<TracedRequest> requests = ensemble.requests();
         for (std::size_t i = 0; i < requests.size(); i += 599) {
             const std::optional<TracedTxn> found = findTxn(ensemble.recording(), requests[i].zxid).value();
-            QVERIFY(found && found->request);
+            QVERIFY(found);
+            QVERIFY(found->request);
             QCOMPARE(found->request->callSeq, requests[i].callSeq);
             QCOMPARE(found->client.name, std::string("ann"));
         }
@@ -162,7 +163,8 @@ private slots:
 
         const std::optional<TracedSession> session =
             findSession(ensemble.recording(), requests.front().session).value();
-        QVERIFY(session && session->end == SessionEnd::Closed);
+        QVERIFY(session);
+        QVERIFY(session->end == SessionEnd::Closed);
         QCOMPARE(session->requestCount, requests.size());
         QVERIFY(!findSession(ensemble.recording(), SessionId{77}).value());
     }

@@ -145,11 +145,13 @@ private slots:
         ensemble.pass(5s);
 
         const Incident incident = ensemble.onlyIncident();
-        QVERIFY(incident.kind() == IncidentKind::LeaderChanged && !incident.isOngoing());
+        QVERIFY(incident.kind() == IncidentKind::LeaderChanged);
+        QVERIFY(!incident.isOngoing());
         std::set<IncidentKind> kinds;
         for (const Effect& effect : incident.effects)
             kinds.insert(kindOf(effect));
-        QVERIFY(kinds.contains(IncidentKind::SessionExpired) && kinds.contains(IncidentKind::ServerBehind));
+        QVERIFY(kinds.contains(IncidentKind::SessionExpired));
+        QVERIFY(kinds.contains(IncidentKind::ServerBehind));
 
         QCOMPARE(incident.injectedFaults.size(), std::size_t{1});
         QCOMPARE(incident.injectedFaults.front().as<FaultCommand>()->command, std::string("freeze 3"));
@@ -165,7 +167,8 @@ private slots:
         const std::vector<Incident> incidents = ensemble.incidents();
         QCOMPARE(incidents.size(), std::size_t{2});
         QVERIFY(incidents[0].kind() == IncidentKind::ServerBehind);
-        QVERIFY(incidents[1].kind() == IncidentKind::NoQuorum && incidents[1].isOngoing());
+        QVERIFY(incidents[1].kind() == IncidentKind::NoQuorum);
+        QVERIFY(incidents[1].isOngoing());
         QCOMPARE(incidents[1].mainEffect().causes.size(), std::size_t{2});
     }
 
@@ -187,7 +190,8 @@ private slots:
             ensemble.write(1, 12s);
 
             const Cause cause = ensemble.incidents().at(0).mainEffect().causes.at(0);
-            QVERIFY(cause.kind == CauseKind::SlowDisk && cause.end.isNever());
+            QVERIFY(cause.kind == CauseKind::SlowDisk);
+            QVERIFY(cause.end.isNever());
             QVERIFY(cause.longest > VirtualTime::ofMs(11'000));
         }
     }
@@ -255,7 +259,8 @@ private slots:
         QVERIFY(ensemble.onlyIncident().kind() == IncidentKind::NoQuorum);
 
         ensemble.pass(60s);
-        QVERIFY(ensemble.onlyIncident().kind() == IncidentKind::NoQuorum && ensemble.onlyIncident().isOngoing());
+        QVERIFY(ensemble.onlyIncident().kind() == IncidentKind::NoQuorum);
+        QVERIFY(ensemble.onlyIncident().isOngoing());
     }
 
     void endedStallDoesNotExplainLostQuorum() {
@@ -425,7 +430,8 @@ private slots:
         script.add(Script::Leader, trace::TraceGap{false});
 
         const std::vector<Incident> incidents = script.incidents();
-        QVERIFY(incidents.at(1).kind() == IncidentKind::LeaderChanged && incidents.at(1).mainEffect().isInGap);
+        QVERIFY(incidents.at(1).kind() == IncidentKind::LeaderChanged);
+        QVERIFY(incidents.at(1).mainEffect().isInGap);
     }
 
     void clockTimesFollowAJump() {

@@ -90,7 +90,9 @@ private slots:
         QVERIFY(saveFile(m_file, "new").ok());
         struct stat saved {};
         QCOMPARE(::stat(m_file.c_str(), &saved), 0);
-        QVERIFY(saved.st_uid == 12345 && saved.st_gid == 54321 && modeOf(m_file) == 0640);
+        QCOMPARE(saved.st_uid, 12345U);
+        QCOMPARE(saved.st_gid, 54321U);
+        QCOMPARE(modeOf(m_file), 0640U);
         QVERIFY(saveFile(m_file, "secret", FileAccess::OwnerOnly).failure());
         fs::permissions(m_directory, fs::perms(01777));
         QVERIFY(saveFile(m_file, "secret").failure());
@@ -104,7 +106,8 @@ private slots:
         fs::rename(m_directory / "output", m_directory / "moved");
         fs::create_directory_symlink(".", m_directory / "output");
         OutputFile file = std::move(created).value();
-        QVERIFY(file.write("new").ok() && file.commit().ok());
+        QVERIFY(file.write("new").ok());
+        QVERIFY(file.commit().ok());
         QCOMPARE(contentOf(m_directory / "moved/file"), "new");
         QCOMPARE(contentOf(m_file), "old");
     }

@@ -63,8 +63,8 @@ private slots:
         QCOMPARE(read->state.versions.size(), 1U);
         QVERIFY(read->state.stableUpTo == timestampOf(*deletion));
         const auto again = decodeLog(encodeState(read->state));
-        QVERIFY(again->state.stableUpTo == read->state.stableUpTo &&
-                again->state.newestTimestamp == read->state.newestTimestamp);
+        QVERIFY(again->state.stableUpTo == read->state.stableUpTo);
+        QVERIFY(again->state.newestTimestamp == read->state.newestTimestamp);
         QCOMPARE(again->state.maxCounter, 9U);
     }
 

@@ -128,7 +128,8 @@ private slots:
                     at[server] ? eventual::mergeVersionSets(*at[server], update) : update;
                 if (at[server]) {
                     const auto mark = eventual::revisionOf(after);
-                    QVERIFY(mark >= eventual::revisionOf(*at[server]) && mark >= eventual::revisionOf(update));
+                    QVERIFY(mark >= eventual::revisionOf(*at[server]));
+                    QVERIFY(mark >= eventual::revisionOf(update));
                     QVERIFY(eventual::revisionOf(eventual::mergeVersionSets(update, *at[server])) == mark);
                     QCOMPARE(eventual::digestOf(eventual::mergeVersionSets(update, *at[server]).versions),
                              eventual::digestOf(after.versions));

@@ -50,8 +50,8 @@ private slots:
         for (Slot slot = 2; slot < 20; ++slot) {
             const auto now = slot * 400ms;
             server.receive(One, Accept{First, slot, shared(NoOp{})}, now);
-            QVERIFY(!server.stoppedServing() &&
-                    server.out.all<protocols::SetTimer>().at(0).timer == TimerKind::Election);
+            QVERIFY(!server.stoppedServing());
+            QVERIFY(server.out.all<protocols::SetTimer>().at(0).timer == TimerKind::Election);
             server.receive(One, Chosen{First, slot + 1, {}, test::Time(now - 100ms)}, now);
         }
     }
@@ -113,7 +113,8 @@ private slots:
         Server server;
         server.startBallot();
         server.receive(One, PromiseKeepAlive{server.peer.ballot(), 1});
-        QVERIFY(server.peer.role() == trace::Role::Looking && server.out.sent<Prepare>(One).at(0).lacksVotes);
+        QVERIFY(server.peer.role() == trace::Role::Looking);
+        QVERIFY(server.out.sent<Prepare>(One).at(0).lacksVotes);
     }
 };
 

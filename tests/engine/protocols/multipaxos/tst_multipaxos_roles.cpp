@@ -113,7 +113,8 @@ private slots:
         QVERIFY_THROWS_EXCEPTION(CheckFailed, candidate.proposer.recover(1, candidate.acceptor, candidate.out.step()));
 
         candidate.proposer.onPromise(Two, {Third, 8, {}});
-        QVERIFY(candidate.proposer.hasQuorum() && candidate.proposer.catchUpSource() == Two);
+        QVERIFY(candidate.proposer.hasQuorum());
+        QVERIFY(candidate.proposer.catchUpSource() == Two);
         QCOMPARE(candidate.proposer.firstReportedSlot(), Slot{8});
     }
 

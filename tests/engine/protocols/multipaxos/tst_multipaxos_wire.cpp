@@ -80,7 +80,8 @@ private slots:
         QCOMPARE(received.tree.digest(), state.tree.digest());
         QCOMPARE(received.firstOpenSlot(), state.firstOpenSlot());
         QCOMPARE(received.ensembleId, state.ensembleId);
-        QVERIFY(received.leader == First && received.lastRequests == state.lastRequests);
+        QVERIFY(received.leader == First);
+        QVERIFY(received.lastRequests == state.lastRequests);
         QVERIFY(received.sessionOwners.find(Session));
         QCOMPARE(*received.lastResumptions.find(Session), state.firstOpenSlot() - 1);
     }

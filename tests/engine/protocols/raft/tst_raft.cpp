@@ -67,7 +67,8 @@ private slots:
                 bytes += batch.entries.size() * batch.entries.at(0)->size();
             }
         }
-        QVERIFY(sent > 4 && bytes <= leader.peer.config().windowBytes);
+        QVERIFY(sent > 4);
+        QVERIFY(bytes <= leader.peer.config().windowBytes);
         const AppendEntriesReply heartbeat{.term = 1, .success = true, .index = 1, .echo = VirtualTime::ofMs(250)};
         QCOMPARE(std::get<AppendEntries>(leader.receive(Two, heartbeat).at(0)).prevLogIndex, Index{1});
     }
@@ -89,7 +90,8 @@ private slots:
     void preVoteChangesNoState() {
         Node voter(Two, withLog({1}));
         QVERIFY(std::get<RequestVoteReply>(voter.receive(One, RequestVote{5, 1, 1, true}).at(0)).voteGranted);
-        QVERIFY(voter.disk.vote.currentTerm == 1 && !voter.disk.vote.votedFor);
+        QCOMPARE(voter.disk.vote.currentTerm, 1U);
+        QVERIFY(!voter.disk.vote.votedFor);
     }
 
     void snapshotKeepsOnlyALogThatContinuesIt() {
@@ -113,12 +115,15 @@ private slots:
         const Persist next{1, SaveEntry{3, 2, 2, noOp(2)}};
         file += protocols::encodeRecordBatch(encodeRecords({&next, 1}));
         const DurableState state = decodeLog(file, snapshot, "owner").value().state;
-        QVERIFY(state.log.lastIndex() == 3 && state.log.lastTerm() == 2 && state.vote.currentTerm == 2);
+        QCOMPARE(state.log.lastIndex(), 3U);
+        QCOMPARE(state.log.lastTerm(), 2U);
+        QCOMPARE(state.vote.currentTerm, 2U);
     }
 
     void everyChangedByteOfALogIsDetected() {
         const std::string file = encodeLog(withLog({1, 2}), "owner");
-        QVERIFY(decodeLog(file, {}, "owner") && !decodeLog(file, {}, "another"));
+        QVERIFY(decodeLog(file, {}, "owner"));
+        QVERIFY(!decodeLog(file, {}, "another"));
         for (std::size_t i = 0; i < file.size(); ++i) {
             std::string damaged = file;
             damaged[i] ^= 1;

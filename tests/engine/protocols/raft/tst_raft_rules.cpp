@@ -102,7 +102,8 @@ private slots:
         voter.isDiskStalled = true;
         QVERIFY(voter.receive(One, requestVote(1, {})).empty());
         QVERIFY(isGranted(voter.resumeDisk(One)));
-        QVERIFY(voter.disk.vote.currentTerm == 1 && voter.disk.vote.votedFor == One);
+        QCOMPARE(voter.disk.vote.currentTerm, 1U);
+        QVERIFY(voter.disk.vote.votedFor == One);
     }
 
     void voteSurvivesARestart() {
@@ -125,22 +126,28 @@ private slots:
     void appendEntriesRejectsAnEarlierTerm() {
         Node follower(Two, withLog({1, 2}));
         const auto reply = first<AppendEntriesReply>(follower.receive(One, appendAfter({1, 1}, 1, {1})));
-        QVERIFY(!reply.success && reply.term == 2);
+        QVERIFY(!reply.success);
+        QCOMPARE(reply.term, 2U);
         QCOMPARE(follower.terms(), (Terms{1, 2}));
-        QVERIFY(!follower.peer.leaderId() && !follower.electionTimeout());
+        QVERIFY(!follower.peer.leaderId());
+        QVERIFY(!follower.electionTimeout());
     }
 
     void appendEntriesRejectsAMissingPreviousEntry() {
         Node follower(Two, withLog({1}));
         const auto reply = first<AppendEntriesReply>(follower.receive(One, appendAfter({3, 1}, 1, {1})));
-        QVERIFY(!reply.success && reply.conflictTerm == 0 && reply.conflictIndex == 2);
+        QVERIFY(!reply.success);
+        QCOMPARE(reply.conflictTerm, 0U);
+        QCOMPARE(reply.conflictIndex, 2U);
         QCOMPARE(follower.terms(), (Terms{1}));
     }
 
     void appendEntriesRejectsAPreviousEntryOfAnotherTerm() {
         Node follower(Two, withLog({1, 2, 2}));
         const auto reply = first<AppendEntriesReply>(follower.receive(One, appendAfter({3, 3}, 3, {3})));
-        QVERIFY(!reply.success && reply.conflictTerm == 2 && reply.conflictIndex == 2);
+        QVERIFY(!reply.success);
+        QCOMPARE(reply.conflictTerm, 2U);
+        QCOMPARE(reply.conflictIndex, 2U);
         QCOMPARE(follower.terms(), (Terms{1, 2, 2}));
     }
 
@@ -153,7 +160,8 @@ private slots:
     void appendEntriesAppendsOnlyNewEntries() {
         Node follower(Two, withLog({1, 1}));
         const auto reply = first<AppendEntriesReply>(follower.receive(One, appendAfter({1, 1}, 1, {1, 1})));
-        QVERIFY(reply.success && reply.index == 3);
+        QVERIFY(reply.success);
+        QCOMPARE(reply.index, 3U);
         QCOMPARE(follower.terms(), (Terms{1, 1, 1}));
     }
 
@@ -177,7 +185,8 @@ private slots:
     void requestVoteRejectsAnEarlierTerm() {
         Node voter(Two, withLog({3}));
         const auto reply = first<RequestVoteReply>(voter.receive(One, requestVote(2, {9, 3})));
-        QVERIFY(!reply.voteGranted && reply.term == 3);
+        QVERIFY(!reply.voteGranted);
+        QCOMPARE(reply.term, 3U);
     }
 
     void requestVoteGrantsOneVotePerTerm() {
@@ -220,8 +229,10 @@ private slots:
             Node leader(One, {});
             leader.win();
             leader.receive(Two, message);
-            QVERIFY(!leader.isLeader() && leader.electionTimeout());
-            QVERIFY(leader.disk.vote.currentTerm == 5 && !leader.disk.vote.votedFor);
+            QVERIFY(!leader.isLeader());
+            QVERIFY(leader.electionTimeout());
+            QCOMPARE(leader.disk.vote.currentTerm, 5U);
+            QVERIFY(!leader.disk.vote.votedFor);
         }
     }
 
@@ -248,7 +259,8 @@ private slots:
             timeouts.insert(candidate.electionTimeout().value());
         }
         QVERIFY(timeouts.size() > 1);
-        QVERIFY(timeouts.begin()->ms() >= 1000 && timeouts.rbegin()->ms() <= 1500);
+        QVERIFY(timeouts.begin()->ms() >= 1000);
+        QVERIFY(timeouts.rbegin()->ms() <= 1500);
     }
 
     // --- Candidates ---
@@ -256,11 +268,15 @@ private slots:
     void candidateStartsATermVotesForItselfAndAsksAllVoters() {
         Node candidate(One, withLog({1, 2}));
         candidate.fire(TimerKind::Election);
-        QVERIFY(candidate.disk.vote.currentTerm == 3 && candidate.disk.vote.votedFor == One);
+        QCOMPARE(candidate.disk.vote.currentTerm, 3U);
+        QVERIFY(candidate.disk.vote.votedFor == One);
         QVERIFY(candidate.electionTimeout());
         for (const NodeId voter : {Two, Three}) {
             const auto request = first<RequestVote>(candidate.sentTo(voter));
-            QVERIFY(request.term == 3 && request.lastLogIndex == 2 && request.lastLogTerm == 2 && !request.isPreVote);
+            QCOMPARE(request.term, 3U);
+            QCOMPARE(request.lastLogIndex, 2U);
+            QCOMPARE(request.lastLogTerm, 2U);
+            QVERIFY(!request.isPreVote);
         }
     }
 
@@ -300,7 +316,8 @@ private slots:
         Node leader(One, withLog({1, 2}));
         const auto message = first<AppendEntries>(leader.win());
         QCOMPARE(leader.terms(), (Terms{1, 2, 3}));
-        QVERIFY(message.prevLogIndex == 2 && message.prevLogTerm == 2);
+        QCOMPARE(message.prevLogIndex, 2U);
+        QCOMPARE(message.prevLogTerm, 2U);
         QCOMPARE(labelOf(*message.entries.at(0)), std::string("no-op"));
     }
 
@@ -310,7 +327,9 @@ private slots:
         leader.fire(TimerKind::Heartbeat);
         for (const NodeId follower : {Two, Three}) {
             const auto heartbeat = first<AppendEntries>(leader.sentTo(follower));
-            QVERIFY(heartbeat.isHeartbeat && heartbeat.entries.empty() && heartbeat.term == 1);
+            QVERIFY(heartbeat.isHeartbeat);
+            QVERIFY(heartbeat.entries.empty());
+            QCOMPARE(heartbeat.term, 1U);
         }
     }
 
@@ -319,7 +338,8 @@ private slots:
         leader.win();
         leader.receive(Two, matchesUpTo(1, 1));
         const auto message = first<AppendEntries>(leader.receive(Two, forwarded(1)));
-        QVERIFY(message.prevLogIndex == 1 && message.entries.at(0)->request());
+        QCOMPARE(message.prevLogIndex, 1U);
+        QVERIFY(message.entries.at(0)->request());
         QCOMPARE(leader.commitIndex(), Index{1});
         leader.receive(Two, matchesUpTo(2, 1));
         QCOMPARE(leader.peer.state().lastRequestOf(Two).number, std::uint64_t{1});
@@ -386,11 +406,13 @@ private slots:
     void preVoteRaisesTheTermOnlyWithAMajority() {
         Node node(One, withLog({1}), WithExtensions);
         const auto request = first<RequestVote>(node.fire(TimerKind::Election, Two));
-        QVERIFY(request.isPreVote && request.term == 2);
+        QVERIFY(request.isPreVote);
+        QCOMPARE(request.term, 2U);
         node.receive(Two, RequestVoteReply{.term = 1, .voteGranted = false, .isPreVote = true});
         QCOMPARE(node.peer.currentTerm(), Term{1});
         node.receive(Three, RequestVoteReply{.term = 2, .voteGranted = true, .isPreVote = true});
-        QVERIFY(node.peer.currentTerm() == 2 && node.peer.phase() == Phase::Candidate);
+        QCOMPARE(node.peer.currentTerm(), 2U);
+        QVERIFY(node.peer.phase() == Phase::Candidate);
     }
 
     void followerWithALiveLeaderRefusesVotesAndPreVotes() {

@@ -419,7 +419,10 @@ private:
         } else if (other != m.id) {
             m_cut.insert(std::minmax(m.id, other));
             for (auto& [number, c] : m_connections)
-                if (isCut(c.dialer, c.acceptor)) close(number, c.dialer), close(number, c.acceptor);
+                if (isCut(c.dialer, c.acceptor)) {
+                    close(number, c.dialer);
+                    close(number, c.acceptor);
+                }
         }
     }
 

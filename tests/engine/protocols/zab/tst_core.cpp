@@ -60,7 +60,8 @@ private slots:
             core.append(txn(i), out);
             core.deliver(core.nextToApply(), out);
             const std::size_t kept = core.history().log().size();
-            QVERIFY2(kept >= std::min<std::size_t>(i, Window) && kept <= 2 * Window, qPrintable(QString::number(kept)));
+            QVERIFY2(kept >= std::min<std::size_t>(i, Window), qPrintable(QString::number(kept)));
+            QVERIFY2(kept <= 2 * Window, qPrintable(QString::number(kept)));
             QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, i));
             QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());
         }
@@ -103,12 +104,14 @@ private slots:
             core.append(txn(i), out);
         QCOMPARE(core.history().log().size(), 100U);
         core.fastForward(Zxid::of(Epoch{1}, 40), true, out);
-        QVERIFY(core.history().log().size() >= 60 + Window && core.history().log().size() <= 60 + 2 * Window);
+        QVERIFY(core.history().log().size() >= 60 + Window);
+        QVERIFY(core.history().log().size() <= 60 + 2 * Window);
         QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());
         QVERIFY(core.nextToApply()->zxid == Zxid::of(Epoch{1}, 41));
         core.truncate(Zxid::of(Epoch{1}, 50), out);
         QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, 50));
-        QVERIFY(core.treeWithLogApplied().find("/50") && !core.treeWithLogApplied().find("/51"));
+        QVERIFY(core.treeWithLogApplied().find("/50"));
+        QVERIFY(!core.treeWithLogApplied().find("/51"));
     }
 
     /// A leader applies its whole history before a quorum has it, so a later leader may still truncate it.
@@ -120,7 +123,8 @@ private slots:
         core.fastForward(Zxid::of(Epoch{1}, 100), false, out);
         core.truncate(Zxid::of(Epoch{1}, 3), out);
         QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, 3));
-        QVERIFY(core.treeWithLogApplied().find("/3") && !core.treeWithLogApplied().find("/4"));
+        QVERIFY(core.treeWithLogApplied().find("/3"));
+        QVERIFY(!core.treeWithLogApplied().find("/4"));
     }
 
     /// The replica starts with only the tail of a long history. Earlier transactions are part of the base snapshot, and
@@ -159,7 +163,8 @@ private slots:
         core.truncate(Zxid::of(Epoch{1}, 96), out);
         QVERIFY(core.appliedZxid() == core.history().baseSnapshot().zxid());
         core.fastForward(Zxid::of(Epoch{1}, 96), true, out);
-        QVERIFY(core.tree().find("/96") && !core.tree().find("/97"));
+        QVERIFY(core.tree().find("/96"));
+        QVERIFY(!core.tree().find("/97"));
         QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());
     }
 };

@@ -19,8 +19,8 @@ private slots:
         Peers peers(1, faults);
         peers.runHealthy({NodeId{1}, NodeId{2}, NodeId{3}}, 30s, false);
         QVERIFY2(peers.problem().empty(), peers.problem().c_str());
-        QVERIFY2(peers.servingStarts() > 5 && peers.servingStarts() < 100,
-                 std::to_string(peers.servingStarts()).c_str());
+        QVERIFY2(peers.servingStarts() > 5, std::to_string(peers.servingStarts()).c_str());
+        QVERIFY2(peers.servingStarts() < 100, std::to_string(peers.servingStarts()).c_str());
     }
 
     void failoverDoesNotWaitForTheDeadLeader_data() {

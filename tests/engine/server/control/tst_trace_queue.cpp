@@ -37,7 +37,8 @@ private slots:
     void incompleteFrameIsNotDelivered() {
         const auto reader = TraceQueue::create().value();
         TraceQueue writer(::dup(reader->descriptor()));
-        QVERIFY(writer.append("whole").ok() && writer.append("cut short").ok());
+        QVERIFY(writer.append("whole").ok());
+        QVERIFY(writer.append("cut short").ok());
         QCOMPARE(::ftruncate(writer.descriptor(), static_cast<off_t>(writer.writtenBytes() - 1)), 0);
         QVERIFY(readFrames(*reader) == Frames{"whole"});
     }
@@ -52,7 +53,8 @@ private slots:
         QCOMPARE(writer.readBytes(), std::uint64_t{0});
 
         QCOMPARE(readFrames(*reader, 1).size(), std::size_t{1});
-        QVERIFY(writer.readBytes() > FrameBytes && writer.readBytes() < 2 * FrameBytes);
+        QVERIFY(writer.readBytes() > FrameBytes);
+        QVERIFY(writer.readBytes() < 2 * FrameBytes);
         QCOMPARE(readFrames(*reader).size(), FrameCount - 1);
         QCOMPARE(writer.readBytes(), writer.writtenBytes());
 

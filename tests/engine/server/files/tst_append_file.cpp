@@ -69,8 +69,8 @@ private slots:
             QVERIFY(file.sync());
             all += bytes;
             const QByteArray actual = bytesOf(path);
-            QVERIFY(actual.size() >= static_cast<qsizetype>(all.size()) &&
-                    actual.size() < static_cast<qsizetype>(all.size()) + 4096);
+            QVERIFY(actual.size() >= static_cast<qsizetype>(all.size()));
+            QVERIFY(actual.size() < static_cast<qsizetype>(all.size()) + 4096);
             QVERIFY(actual.startsWith(QByteArray::fromStdString(all)));
             QCOMPARE(actual.mid(std::ssize(all)).count('\0'), actual.size() - std::ssize(all));
             if (count != 100 && count != 300'000) continue;

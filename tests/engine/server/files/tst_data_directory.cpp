@@ -291,13 +291,15 @@ private slots:
             };
             QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.1"})), std::string());
             QCOMPARE(write("log.1", 5), std::string());
-            QVERIFY(spaceOf(first).size >= 5 && spaceOf(first).size <= Block);
+            QVERIFY(spaceOf(first).size >= 5);
+            QVERIFY(spaceOf(first).size <= Block);
             QVERIFY(spaceOf(first).onDisk >= Prealloc);
             QCOMPARE(test::messageOf(directory.execute(storage::Create{"currentEpoch"})), std::string());
             QCOMPARE(write("currentEpoch", 1), std::string());
             QVERIFY(spaceOf(folder.filePath("data/version-2/currentEpoch")).onDisk < Prealloc);
             QCOMPARE(write("log.1", Prealloc + Block), std::string());
-            QVERIFY(spaceOf(first).size >= Size && spaceOf(first).size <= Prealloc + 2 * Block);
+            QVERIFY(spaceOf(first).size >= Size);
+            QVERIFY(spaceOf(first).size <= Prealloc + 2 * Block);
             QVERIFY(spaceOf(first).onDisk >= 2 * Prealloc);
             QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.2"})), std::string());
             QCOMPARE(write("log.2", 7), std::string());

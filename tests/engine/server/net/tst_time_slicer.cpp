@@ -58,7 +58,8 @@ class TestTimeSlicer : public QObject {
 private slots:
     void busyClientsAndDeferredWorkShareTimeEqually() {
         const Held held(20ms, 1h);
-        QVERIFY(*held.waited >= 200ms && *held.waited <= 220ms);
+        QVERIFY(*held.waited >= 200ms);
+        QVERIFY(*held.waited <= 220ms);
         QCOMPARE(held.maxInARow, 20);
     }
 
@@ -66,7 +67,8 @@ private slots:
 
     void packetsPassAfterMaxHold() {
         const Held held(5ms, 50ms);
-        QVERIFY(*held.waited >= 50ms && *held.waited <= 56ms);
+        QVERIFY(*held.waited >= 50ms);
+        QVERIFY(*held.waited <= 56ms);
         QCOMPARE(held.tasksLeft, 0);
     }
 };

@@ -159,7 +159,8 @@ private slots:
         std::size_t rounds = 0;
         for (; policy.targetBatchSize() > 1; ++rounds)
             policy.onSynced(1, 400us, 0);
-        QVERIFY2(rounds > 10 && rounds < 60, qPrintable(QString::number(rounds)));
+        QVERIFY2(rounds > 10, qPrintable(QString::number(rounds)));
+        QVERIFY2(rounds < 60, qPrintable(QString::number(rounds)));
     }
 
     void persistsAndReportsInOrder_data() {

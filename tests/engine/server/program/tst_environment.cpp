@@ -33,7 +33,8 @@ class TestEnvironment : public QObject {
 private slots:
     void reportsSizesOfBothDirectories() {
         const QTemporaryDir folder;
-        QVERIFY(QDir(folder.path()).mkpath("data/version-2") && QDir(folder.path()).mkpath("logs/version-2"));
+        QVERIFY(QDir(folder.path()).mkpath("data/version-2"));
+        QVERIFY(QDir(folder.path()).mkpath("logs/version-2"));
         const std::string path = folder.path().toStdString();
         config::ZooConfig config = parsed("clientPort=2181\ndataDir=" + path + "/data\ndataLogDir=" + path + "/logs\n");
         write(folder, "data/version-2/snapshot.0", 70);
@@ -63,7 +64,8 @@ private slots:
         const replica::ProcessEnvironment standalone =
             collectEnvironment(parsed(common + "clientPort=2181\n"), nullptr);
         QCOMPARE(*standalone.clientPort, std::uint16_t{2181});
-        QVERIFY(!standalone.quorumPort && !standalone.electionPort);
+        QVERIFY(!standalone.quorumPort);
+        QVERIFY(!standalone.electionPort);
     }
 
     void countsOpenDescriptors() {

@@ -185,7 +185,8 @@ private slots:
 
         const trace::TxnRef last = trace::as<trace::Applied>(*all<trace::Applied>(batch).back())->txn;
         const trace::TreePtr& before = collector.tables().treeAfter(collector.tables().previous(last));
-        QVERIFY(before && before->find("/n3"));
+        QVERIFY(before);
+        QVERIFY(before->find("/n3"));
     }
 
     /// A client's request is the cause of the work done for it. Requests that arrive together do not cause each other.

@@ -26,7 +26,8 @@ private slots:
             }
             for (std::size_t i = 0; i < Blocks; ++i) {
                 const auto expected = static_cast<char>(i % 251);
-                QVERIFY(blocks[i][0] == expected && blocks[i][BlockBytes - 1] == expected);
+                QVERIFY(blocks[i][0] == expected);
+                QVERIFY(blocks[i][BlockBytes - 1] == expected);
             }
             qs::server::reserveTreeMemory(SnapshotBytes);  // another call does nothing
         }

@@ -168,7 +168,8 @@ private slots:
         }
         server.sendRequest(a, codec::XidPing, codec::PingRequest{});
         const string cons = server.word("cons");
-        QVERIFY2(cons.find("lop=PING,") != string::npos && cons.find(",lcxid=0xf,") != string::npos, cons.c_str());
+        QVERIFY2(cons.find("lop=PING,") != string::npos, cons.c_str());
+        QVERIFY2(cons.find(",lcxid=0xf,") != string::npos, cons.c_str());
     }
 
     void tracksReadAndUpdateLatencySeparately() {

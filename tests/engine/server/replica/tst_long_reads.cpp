@@ -224,7 +224,8 @@ private slots:
         std::size_t writes = 0;
         for (; !server.replica().isPreparingCommit() && writes < 1000; ++writes)
             server.write(tree::SetDataRequest{path, {}});
-        QVERIFY(writes > 400 && writes < 450);
+        QVERIFY(writes > 400);
+        QVERIFY(writes < 450);
         server.finish(server.reader);
         QVERIFY(server.received(server.reader).size() - before > writes * path.size());
         QVERIFY(!server.closed(server.reader));
@@ -295,7 +296,10 @@ private slots:
             for (int i = 0; i < 300; ++i) {
                 const ConnectionId who = clients[random.uniformBelow(clients.size())];
                 const std::uint64_t what = random.uniformBelow(20);
-                if (what == 0) server.sendRequest(who, 2, codec::GetChildrenRequest{"/p"}), ++lists;
+                if (what == 0) {
+                    server.sendRequest(who, 2, codec::GetChildrenRequest{"/p"});
+                    ++lists;
+                }
                 if (what == 1) server.sendRequest(who, 1, child);
                 if (what == 2) server.write(tree::MultiRequest{{random.uniformBelow(30), child}});
                 if (what > 2) server.feed(ClientSlice{what < 10 ? who : ConnectionId{}});

@@ -51,7 +51,8 @@ private slots:
         server.sendRequest(client, 1, creates(0, 2000, 8, mine, 0));
         QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         const auto* refused = std::get_if<tree::ErrorTxn>(&server.logged().back()->body);
-        QVERIFY(refused && refused->code == tree::ErrorCode::MarshallingError);
+        QVERIFY(refused);
+        QVERIFY(refused->code == tree::ErrorCode::MarshallingError);
         server.sendRequest(client, 2, creates(0, 200, 8, mine, 0));
         QCOMPARE(std::get<tree::MultiTxn>(server.logged().back()->body).parts.size(), 200U);
     }

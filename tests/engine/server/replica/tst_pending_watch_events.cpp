@@ -118,7 +118,8 @@ private slots:
         };
         const int before = watches();
         server.feed(ClientSlice{});
-        QVERIFY(before > 2000 && before - watches() < 300);
+        QVERIFY(before > 2000);
+        QVERIFY(before - watches() < 300);
     }
 
     void readerWaitsOnlyForOwnEvents() {

@@ -122,7 +122,8 @@ private slots:
         const ConnectionId displaced = ensemble.client(Second, session);
         ensemble.release();
         ensemble.create(displaced, 1, "/refused");
-        QVERIFY(ensemble.closed(displaced) && ensemble.responses(displaced).empty());
+        QVERIFY(ensemble.closed(displaced));
+        QVERIFY(ensemble.responses(displaced).empty());
         const ConnectionId again = ensemble.client(Second, session);
         ensemble.create(again, 1, "/refused");
         QCOMPARE(ensemble.responses(again), Responses{"1 0 /refused"});

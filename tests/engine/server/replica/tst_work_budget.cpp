@@ -101,7 +101,8 @@ private slots:
         SlicedServer server;
         server.sendRequests(1000, codec::ExistsRequest{"/"});
         const std::size_t first = server.responseCount(server.greedy);
-        QVERIFY2(first > 10 && first <= Budget / 512, qPrintable(QString::number(first)));
+        QVERIFY2(first > 10, qPrintable(QString::number(first)));
+        QVERIFY2(first <= Budget / 512, qPrintable(QString::number(first)));
     }
 
     void visitingZnodesCountsAsWork() {
@@ -235,7 +236,8 @@ private slots:
         server.runSlice(server.greedy);
         QCOMPARE(server.responseCount(server.greedy), 1U);
         QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{9 + 1});
-        QVERIFY(!server.replica().hasDeferredWork() && server.replica().awaitsDeferredWork(backlog.back()));
+        QVERIFY(!server.replica().hasDeferredWork());
+        QVERIFY(server.replica().awaitsDeferredWork(backlog.back()));
 
         server.feed(ClientClosed{backlog[20]});
         const std::size_t first = server.logged().size();
@@ -251,7 +253,8 @@ private slots:
         SlicedServer server;
         server.holdDisk(true);
         server.sendRequests(1, SlicedServer::creates(2560));
-        QVERIFY(server.replica().areWritesDelayed() && !server.replica().isPreparingCommit());
+        QVERIFY(server.replica().areWritesDelayed());
+        QVERIFY(!server.replica().isPreparingCommit());
 
         int slices = 0;
         for (; server.replica().hasDeferredWork(); ++slices) {
@@ -386,10 +389,15 @@ private slots:
                     clients.push_back(ensemble.client(anyNode(), what == 0 ? SessionId{} : ensemble.session(who)));
                 if (what == 2) ensemble.sendRequest(who, xid, tree::CloseSessionRequest{});
                 if (what == 3) ensemble.sendRequest(who, xid, codec::SyncRequest{"/"});
-                if (what == 4) ensemble.hold(NodeId{1}, ensemble.leader()), ensemble.hold(NodeId{2}, ensemble.leader());
+                if (what == 4) {
+                    ensemble.hold(NodeId{1}, ensemble.leader());
+                    ensemble.hold(NodeId{2}, ensemble.leader());
+                }
                 if (what == 5 || what == 6) ensemble.release();
-                if (what == 7 && random.withProbability(1, 3))
-                    ensemble.release(), ensemble.breakLink(random.withProbability(1, 2) ? NodeId{1} : NodeId{4});
+                if (what == 7 && random.withProbability(1, 3)) {
+                    ensemble.release();
+                    ensemble.breakLink(random.withProbability(1, 2) ? NodeId{1} : NodeId{4});
+                }
                 if (what >= 8 && what < 12)
                     ensemble.sendRequest(who, xid, sequentials(random.uniformBelow(20), random.withProbability(1, 2)));
                 if (what >= 12) ensemble.runDeferredWork(anyNode());
@@ -517,8 +525,8 @@ private slots:
         }
         ensemble.create(clients[2], 1, "/new");
         ensemble.create(clients[3], 2, "/small");
-        QVERIFY(ensemble.at(follower).awaitsDeferredWork(clients[2]) &&
-                !ensemble.at(follower).awaitsDeferredWork(clients[3]));
+        QVERIFY(ensemble.at(follower).awaitsDeferredWork(clients[2]));
+        QVERIFY(!ensemble.at(follower).awaitsDeferredWork(clients[3]));
         QVERIFY(!ensemble.at(follower).hasDeferredWork());
 
         ensemble.release();
@@ -589,7 +597,8 @@ private slots:
                 ensemble.release();
                 QCOMPARE(ensemble.responses(current).size(), 1U);
                 QVERIFY(ensemble.responses(current).front().starts_with("1 0"));
-                QVERIFY(ensemble.responses(stale).empty() && ensemble.closed(stale));
+                QVERIFY(ensemble.responses(stale).empty());
+                QVERIFY(ensemble.closed(stale));
             }
         }
     }
@@ -656,7 +665,9 @@ private slots:
                                codec::ExistsRequest{"/" + std::to_string(asked) + std::string(1'000'000, 'x'), true});
             server.sendRequest(light, 1, codec::ExistsRequest{"/" + std::to_string(asked), true});
         }
-        QVERIFY(asked > 100 && server.closed(greedy) && !server.closed(light));
+        QVERIFY(asked > 100);
+        QVERIFY(server.closed(greedy));
+        QVERIFY(!server.closed(light));
     }
 
     void timeSlicesContainerScan() {
@@ -678,7 +689,8 @@ private slots:
         for (int i = 0; i < 2000; ++i)
             server.client(10000);
         server.passTo(12s);
-        QVERIFY(server.replica().tree().sessions().size() > 1000 && server.replica().hasDeferredWork());
+        QVERIFY(server.replica().tree().sessions().size() > 1000);
+        QVERIFY(server.replica().hasDeferredWork());
         server.drainDeferredWork();
         QCOMPARE(server.replica().tree().sessions().size(), 0U);
     }

@@ -147,10 +147,14 @@ private slots:
         DataFiles server;
         server.writeUpTo(5000);
         const DirectoryHistory newest = read(server, {200'000});
-        QVERIFY(newest.hasEarlierTxns && !newest.hasLaterTxns && newest.txns.size() < 500);
+        QVERIFY(newest.hasEarlierTxns);
+        QVERIFY(!newest.hasLaterTxns);
+        QVERIFY(newest.txns.size() < 500);
         QCOMPARE(valueAt(newest, 5000), "5000");
         const DirectoryHistory middle = read(server, {200'000, DataFiles::zxid(2000)});
-        QVERIFY(middle.hasEarlierTxns && middle.hasLaterTxns && middle.txns.size() < 500);
+        QVERIFY(middle.hasEarlierTxns);
+        QVERIFY(middle.hasLaterTxns);
+        QVERIFY(middle.txns.size() < 500);
         for (const std::uint32_t counter : {1900U, 2000U, 2100U})
             QCOMPARE(valueAt(middle, counter), std::to_string(counter));
     }

@@ -43,7 +43,8 @@ private slots:
         QCOMPARE(survivals(files, "gone"), std::uint64_t{0});
         for (const char* name : {"new", "old"}) {
             const std::uint64_t count = survivals(files, name);
-            QVERIFY2(count > 0 && count < Seeds, name);
+            QVERIFY2(count > 0, name);
+            QVERIFY2(count < Seeds, name);
         }
     }
 

@@ -46,7 +46,7 @@ private slots:
         DurableState read = recoverFrom(files).value().state;
         QVERIFY(filesOf(read) == files);
         QCOMPARE(read.votes.size(), std::size_t{6});
-        QVERIFY(execute(read.snapshot, *read.votes.at(5).entry).outcome.path == "/a");
+        QCOMPARE(execute(read.snapshot, *read.votes.at(5).entry).outcome.path, std::string("/a"));
     }
 
     /// The disk writes with the IDs 1 to 6 are the votes in slots 3 to 8. The last three arrive during a compaction.

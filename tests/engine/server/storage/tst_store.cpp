@@ -298,7 +298,8 @@ private slots:
             const auto found = storage::recover(files);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
             QCOMPARE(summary(found->state), summary(all->state));
-            QVERIFY(found->snapshotError && found->snapshotError->message().starts_with("snapshot.100000003, byte "));
+            QVERIFY(found->snapshotError);
+            QVERIFY(found->snapshotError->message().starts_with("snapshot.100000003, byte "));
             QVERIFY(!afterRepairs(files, found->repairSteps).contains("snapshot.100000003"));
         }
     }
@@ -483,9 +484,11 @@ private slots:
         const storage::FileContentMap files = directoryWithLog({1, 2, 3, 4, 5, 6, 7, 8, 9});
         const auto all = storage::recover(files);
         const auto some = storage::recover(RecordingDirectory(files), storage::HistoryLimit{2});
-        QVERIFY(all.ok() && some.ok());
+        QVERIFY(all.ok());
+        QVERIFY(some.ok());
         const zab::History& history = some->state.history;
-        QVERIFY(history.log().size() >= 2 && history.log().size() < 4);
+        QVERIFY(history.log().size() >= 2);
+        QVERIFY(history.log().size() < 4);
         QVERIFY(history.lastZxid() == all->state.history.lastZxid());
         QVERIFY(history.log()[0]->zxid.counter() == history.baseSnapshot().zxid().counter() + 1);
         QVERIFY(history.baseSnapshot().tree.lastZxid() == history.baseSnapshot().zxid());
@@ -595,7 +598,8 @@ private slots:
         const storage::FileContentMap repaired = afterRepairs(files, found->repairSteps);
         QVERIFY(!repaired.contains("log.100000001"));
         const auto again = storage::recover(repaired);
-        QVERIFY(again.ok() && !again->hadUnfinishedOperation);
+        QVERIFY(again.ok());
+        QVERIFY(!again->hadUnfinishedOperation);
         QVERIFY(again->state.history.lastZxid() == Zxid{});
     }
 

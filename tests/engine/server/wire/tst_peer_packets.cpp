@@ -170,7 +170,8 @@ private slots:
         QVERIFY2(read, receiver.packets.errorMessage().c_str());
         const auto& request = std::get<zab::Request>(*read);
         const auto& reconfig = std::get<tree::ReconfigRequest>(std::get<tree::WriteRequest>(request.op));
-        QVERIFY(!reconfig.joining && !reconfig.newMembers);
+        QVERIFY(!reconfig.joining);
+        QVERIFY(!reconfig.newMembers);
         QCOMPARE(std::string(*reconfig.leaving), std::string("3"));
         QCOMPARE(reconfig.fromVersion, std::int64_t{-1});
         QCOMPARE(hex(encodeQuorumPacket(*read, false, Two)), hex(codec::encodePacket(raw)));
@@ -189,9 +190,11 @@ private slots:
         Receiver receiver(true, stream);
         QCOMPARE(std::get<zab::NewLeader>(*receiver.packets.next()).ensemble->text, ensemble->text);
         const auto commit = std::get<zab::Commit>(*receiver.packets.next());
-        QVERIFY(commit.zxid == Zxid{9} && commit.designatedLeader == NodeId{3});
+        QVERIFY(commit.zxid == Zxid{9});
+        QVERIFY(commit.designatedLeader == NodeId{3});
         const auto inform = std::get<zab::Inform>(*receiver.packets.next());
-        QVERIFY(inform.txn->zxid == txn(1)->zxid && inform.designatedLeader == NodeId{3});
+        QVERIFY(inform.txn->zxid == txn(1)->zxid);
+        QVERIFY(inform.designatedLeader == NodeId{3});
         QVERIFY(!std::get<zab::Inform>(*receiver.packets.next()).designatedLeader);
         const zab::Notification vote{trace::Role::Leading, {NodeId{3}, Zxid{9}, Epoch{1}}, 4, ensemble};
         const auto frame = encodeVote(vote, Two);
@@ -273,7 +276,8 @@ private slots:
     void votesRoundTrip() {
         const zab::Notification ofZero{trace::Role::Leading, {NodeId{0}, Zxid{7}, Epoch{2}}, 9};
         const auto zero = decodeVote(*codec::decodeNotification(encodeVote(ofZero, Two).substr(4)));
-        QVERIFY(zero && zero->vote == ofZero.vote);
+        QVERIFY(zero);
+        QVERIFY(zero->vote == ofZero.vote);
         const zab::Notification vote{trace::Role::Leading, {NodeId{3}, Zxid{7}, Epoch{2}}, 9};
         const auto payload = encodeVote(vote, Two).substr(4);
         const auto read = decodeVote(*codec::decodeNotification(payload));
@@ -285,7 +289,8 @@ private slots:
         const auto query = *codec::decodeNotification(encodeVote({trace::Role::Looking, {}, 1}, Two).substr(4));
         QCOMPARE(query.leader, std::numeric_limits<std::int64_t>::min());
         QCOMPARE(query.zxid, std::numeric_limits<std::int64_t>::min());
-        QVERIFY(decodeVote(query) && !decodeVote(query)->vote.leader);
+        QVERIFY(decodeVote(query));
+        QVERIFY(!decodeVote(query)->vote.leader);
         codec::ElectionNotification bad;
         bad.leader = 256;
         QVERIFY(!decodeVote(bad));

@@ -59,8 +59,8 @@ class TestComparison : public QObject {
 private slots:
     void initTestCase() {
         const ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
-        QVERIFY(plan.systems[0].config.protocol == Protocol::Zab &&
-                plan.systems[1].config.protocol == Protocol::Eventual);
+        QVERIFY(plan.systems[0].config.protocol == Protocol::Zab);
+        QVERIFY(plan.systems[1].config.protocol == Protocol::Eventual);
 
         m_comparison.emplace(plan);
         m_comparison->runUntil(plan.endTime);
@@ -290,7 +290,8 @@ private slots:
         plan.systems[1] = plan.systems[0];
         plan.systems[1].syncsBeforeReads = true;
         plan.systems = readBack(plan.systems);
-        QVERIFY(!plan.systems[0].syncsBeforeReads && plan.systems[1].syncsBeforeReads);
+        QVERIFY(!plan.systems[0].syncsBeforeReads);
+        QVERIFY(plan.systems[1].syncsBeforeReads);
 
         Comparison comparison(plan);
         comparison.runUntil(plan.endTime);

@@ -105,7 +105,8 @@ private slots:
                 QVERIFY2(servedSites(each, &SiteService::writeLatency) == expected, where.c_str());
                 QVERIFY2(servedSites(each, &SiteService::readLatency) == expected, where.c_str());
                 QVERIFY2(each.leaderSite == deployment.leaderSite, where.c_str());
-                QVERIFY2(each.lostWriteCount == 0 && !each.violation, where.c_str());
+                QVERIFY2(each.lostWriteCount == 0, where.c_str());
+                QVERIFY2(!each.violation, where.c_str());
             }
 
             for (const std::size_t site : sitesWithQuorum(deployment, {})) {
@@ -193,7 +194,8 @@ private slots:
         QVERIFY(runner.simulator().leader() == NodeId{5});
 
         runner.runUntil(result.startTime + VirtualTime::ofMs(10'000));
-        QVERIFY(!runner.simulator().isAlive(NodeId{3}) && !runner.simulator().leader());
+        QVERIFY(!runner.simulator().isAlive(NodeId{3}));
+        QVERIFY(!runner.simulator().leader());
         runner.run();
         QVERIFY2(!runner.failure(), runner.transcript().c_str());
         QVERIFY(runner.simulator().hasConverged());

@@ -86,7 +86,8 @@ private slots:
                             .arg(o.outcome == OperationOutcome::Ok ? "" : " unknown");
             QFAIL(qPrintable(text + (found ? "is linearizable" : "is not linearizable")));
         }
-        QVERIFY(yes > Runs / 20 && yes < Runs * 19 / 20);
+        QVERIFY(yes > Runs / 20);
+        QVERIFY(yes < Runs * 19 / 20);
     }
 
     /// The few operations reported as a counterexample are sufficient on their own.

@@ -129,7 +129,8 @@ private slots:
             inexplicable += isExplained ? 0 : 1;
             denied += isDenied ? 1 : 0;
         }
-        QVERIFY(inexplicable > Runs / 10 && inexplicable < Runs * 9 / 10);
+        QVERIFY(inexplicable > Runs / 10);
+        QVERIFY(inexplicable < Runs * 9 / 10);
         QVERIFY2(denied * 10 > inexplicable * 9, qPrintable(QStringLiteral("%1 of %2").arg(denied).arg(inexplicable)));
     }
 
@@ -168,7 +169,8 @@ private slots:
         write.isWrite = true;
         write.outcome = OperationOutcome::Unknown;
         QVERIFY(!violatesSequentialConsistency({write, read}));
-        QVERIFY(*isSequentiallyConsistent({read, write}) && !*isSequentiallyConsistent({read}));
+        QVERIFY(*isSequentiallyConsistent({read, write}));
+        QVERIFY(!*isSequentiallyConsistent({read}));
     }
 };
 

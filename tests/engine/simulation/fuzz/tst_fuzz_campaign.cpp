@@ -53,7 +53,8 @@ private slots:
         options.firstSeed = 42;
         const auto fewer = runFuzzCampaign(options).traceHashes;
         QCOMPARE(fewer.at(42), first.at(42));
-        QVERIFY(first.at(41) != first.at(42) && first.at(42) != first.at(43));
+        QVERIFY(first.at(41) != first.at(42));
+        QVERIFY(first.at(42) != first.at(43));
     }
 
     void flagsNondeterministicTrace() {

@@ -17,7 +17,8 @@ private slots:
         QCOMPARE(shallow.maxDepthReached, 3U);
         QVERIFY(!shallow.isComplete);
         const auto few = Search<PaxosModel>(model, {100, 50}).run();
-        QVERIFY(few.stateCount > 50 && few.stateCount < 100);
+        QVERIFY(few.stateCount > 50);
+        QVERIFY(few.stateCount < 100);
         QVERIFY(!few.isComplete);
         const auto all = Search<PaxosModel>(model, {16, 1'000'000}).run();
         QCOMPARE(all.stateCount, 1681U);

@@ -219,7 +219,8 @@ private slots:
                                  "client a: create -c /x", "client a: multi create -e /x", "client a: close",
                                  "expire client a", "recipe lock /l", "conn 1 open 1"}) {
             const Result<Text> result = ensemble.tryExecute(text);
-            QVERIFY2(!result.ok() && result.error().message().find("basic Raft") != std::string::npos, text);
+            QVERIFY2(!result.ok(), text);
+            QVERIFY2(result.error().message().find("basic Raft") != std::string::npos, text);
         }
     }
 
@@ -261,7 +262,8 @@ private slots:
             for (const trace::Violation& violation : batch.violations)
                 QFAIL(QByteArray(where + ": " + violation.text.english.c_str()).constData());
             QVERIFY2(std::cmp_less_equal(std::ranges::count_if(batch.records, isAppend), requestCount), where);
-            QVERIFY2(simulator.pendingClientRequestCount() == 0 && simulator.hasConverged(), where);
+            QVERIFY2(simulator.pendingClientRequestCount() == 0, where);
+            QVERIFY2(simulator.hasConverged(), where);
         }
     }
 };

@@ -90,7 +90,8 @@ private slots:
         QFETCH(QString, text);
         QFETCH(QString, problem);
         const QString found = parseError(text.toStdString());
-        QVERIFY2(found.startsWith(problem) && !problem.isEmpty(), qPrintable(found));
+        QVERIFY2(found.startsWith(problem), qPrintable(found));
+        QVERIFY2(!problem.isEmpty(), qPrintable(found));
     }
 
     void plainRunAnswersAndPerformsTask() {

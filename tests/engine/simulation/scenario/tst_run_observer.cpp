@@ -26,11 +26,12 @@ private slots:
         observe(trace::BallotStarted{Ballot::of(1, node)});
         observe(trace::SyncChosen{node, trace::SyncMode::Diff, {}, 0});
         observe(serving);
-        QVERIFY(observer.ballotCount() == 1 && observer.lastSyncMode(node));
+        QCOMPARE(observer.ballotCount(), 1U);
+        QVERIFY(observer.lastSyncMode(node));
 
         observer.forgetPastEvents();
         observe(trace::BallotStarted{Ballot::of(2, node)});
-        QVERIFY(observer.ballotCount() == 1);
+        QCOMPARE(observer.ballotCount(), 1U);
         QVERIFY(!observer.lastSyncMode(node));
         QVERIFY(observer.servingEpoch(node) == serving.epoch);
     }

@@ -71,7 +71,8 @@ private slots:
             const trace::Record& cause = records.at(r.cause - 1);
             QCOMPARE(cause.seq, r.cause);
             const auto* received = trace::as<trace::MessageReceived>(cause);
-            QVERIFY2(received && received->kind == MessageKind::Accept, qPrintable(QString::number(r.seq)));
+            QVERIFY2(received, qPrintable(QString::number(r.seq)));
+            QVERIFY2(received->kind == MessageKind::Accept, qPrintable(QString::number(r.seq)));
             ++votes;
         }
         QVERIFY(votes >= 4);  // two acceptors, each to P1 and L1

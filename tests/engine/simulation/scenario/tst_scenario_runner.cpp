@@ -92,7 +92,8 @@ private slots:
         ScenarioRunner events(read(Writes));
         while (!events.finished()) {
             const auto next = events.nextStepTime();
-            QVERIFY(next && *next >= events.simulator().now());
+            QVERIFY(next);
+            QVERIFY(*next >= events.simulator().now());
             QVERIFY(events.step());
             QVERIFY(events.simulator().now() <= *next);
         }
@@ -313,7 +314,8 @@ private slots:
         QVERIFY2(failed[0].startsWith("f.scenario:2: /x does not exist on node 1"), qPrintable(failed[0]));
         QVERIFY2(failed[1].startsWith("failed: "), qPrintable(failed[1]));
         const QStringList good = lines("expect leader\n");
-        QVERIFY(good.size() > 2 && good[0].startsWith("Z-01 "));
+        QVERIFY(good.size() > 2);
+        QVERIFY(good[0].startsWith("Z-01 "));
         QVERIFY(good.back().startsWith("ok: "));
     }
 
@@ -333,8 +335,10 @@ private slots:
         const Scenario scenario = read("client nobody: auth digest u:secret\n");
         ScenarioRunner runner(scenario);
         runner.run();
-        for (const std::string& text : {toText(scenario, runner.report()), toJunitXml({{scenario, runner.report()}})})
-            QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
+        for (const std::string& text : {toText(scenario, runner.report()), toJunitXml({{scenario, runner.report()}})}) {
+            QVERIFY2(text.find("auth hashed") != text.npos, text.c_str());
+            QVERIFY2(text.find("secret") == text.npos, text.c_str());
+        }
     }
 
     void traceLimitAlsoAppliesAfterTheLastStep() {

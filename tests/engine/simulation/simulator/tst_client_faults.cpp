@@ -150,7 +150,9 @@ private slots:
         ensemble.execute("expire client billing");
         ensemble.pass(200ms);
         const auto output = ensemble.simulator.takeClientOutput();
-        QVERIFY(output.size() == 1 && output[0].connection == ConnectionId{3} && output[0].isConnectionClosed);
+        QCOMPARE(output.size(), 1U);
+        QVERIFY(output[0].connection == ConnectionId{3});
+        QVERIFY(output[0].isConnectionClosed);
         QVERIFY(!ensemble.simulator.clientNameStatus("billing").isExternal);
     }
 

@@ -102,7 +102,8 @@ private slots:
         ensemble.execute("disk 1 swap 2");
         ensemble.execute("restart 1,2");
         ensemble.pass(8s);
-        QVERIFY(ensemble.simulator.isServing(NodeId{1}) && ensemble.simulator.isServing(NodeId{2}));
+        QVERIFY(ensemble.simulator.isServing(NodeId{1}));
+        QVERIFY(ensemble.simulator.isServing(NodeId{2}));
     }
 
     void logRollFailsWithoutFileDescriptors() {

@@ -119,8 +119,8 @@ private slots:
         }
         QCOMPARE(created, QStringList("/0000000000"));
         QCOMPARE(refused, 4);
-        QVERIFY(ensemble.simulator.treeOf(NodeId{1})->find("/app/0000000000") &&
-                !ensemble.simulator.treeOf(NodeId{1})->find("/appx"));
+        QVERIFY(ensemble.simulator.treeOf(NodeId{1})->find("/app/0000000000"));
+        QVERIFY(!ensemble.simulator.treeOf(NodeId{1})->find("/appx"));
     }
 
     void clientDelayAppliesInBothDirections() {
@@ -223,8 +223,9 @@ private slots:
             ensemble.execute("disk all poweroff 1");
             ensemble.execute("client x: create /torn 1");
             ensemble.pass(500ms);
-            QVERIFY(!ensemble.simulator.isAlive(NodeId{1}) && !ensemble.simulator.isAlive(NodeId{2}) &&
-                    !ensemble.simulator.isAlive(NodeId{3}));
+            QVERIFY(!ensemble.simulator.isAlive(NodeId{1}));
+            QVERIFY(!ensemble.simulator.isAlive(NodeId{2}));
+            QVERIFY(!ensemble.simulator.isAlive(NodeId{3}));
 
             ensemble.execute("restart all");
             ensemble.pass(8s);
@@ -232,7 +233,8 @@ private slots:
             QVERIFY(ensemble.leaderTree().find("/kept"));
             if (!ensemble.leaderTree().find("/torn")) ++forgotten;
         }
-        QVERIFY(forgotten > 0 && forgotten < 20);
+        QVERIFY(forgotten > 0);
+        QVERIFY(forgotten < 20);
     }
 
     void bitRotPreventsStartAndNamesFile() {
@@ -253,7 +255,8 @@ private slots:
 
             ensemble.execute("kill 1");
             ensemble.execute("restart all");
-            QVERIFY(ensemble.simulator.isAlive(NodeId{1}) && !ensemble.simulator.isAlive(NodeId{2}));
+            QVERIFY(ensemble.simulator.isAlive(NodeId{1}));
+            QVERIFY(!ensemble.simulator.isAlive(NodeId{2}));
 
             ensemble.execute("disk 2 wipe");
             ensemble.execute("restart 2");
@@ -271,7 +274,8 @@ private slots:
         ensemble.execute("client x at all");
         ensemble.pass(3s);
         QVERIFY(!ensemble.simulator.isAlive(old));
-        QVERIFY(ensemble.leader() && ensemble.leader() != old);
+        QVERIFY(ensemble.leader());
+        QVERIFY(ensemble.leader() != old);
 
         ensemble.execute("restart " + toString(old));
         ensemble.pass(3s);
@@ -306,7 +310,8 @@ private slots:
 
         ensemble.execute("cut leader<->all");
         ensemble.pass(6s);
-        QVERIFY(ensemble.leader() && ensemble.leader() != leader);
+        QVERIFY(ensemble.leader());
+        QVERIFY(ensemble.leader() != leader);
         QVERIFY(!ensemble.simulator.isServing(leader));
 
         ensemble.execute("heal all");
@@ -319,7 +324,8 @@ private slots:
         const NodeId leader = ensemble.leader();
         ensemble.execute("freeze leader");
         ensemble.pass(6s);
-        QVERIFY(ensemble.leader() && ensemble.leader() != leader);
+        QVERIFY(ensemble.leader());
+        QVERIFY(ensemble.leader() != leader);
 
         ensemble.execute("thaw all");
         ensemble.pass(3s);

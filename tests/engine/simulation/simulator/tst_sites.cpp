@@ -61,8 +61,8 @@ private slots:
             ensemble.execute(TwoSites);
             ensemble.execute(text);
             QCOMPARE(ensemble.simulator.faults().size(), 4U);
-            QVERIFY(!ensemble.simulator.isLinkCut(NodeId{2}, NodeId{3}) &&
-                    !ensemble.simulator.isLinkCut(NodeId{3}, NodeId{2}));
+            QVERIFY(!ensemble.simulator.isLinkCut(NodeId{2}, NodeId{3}));
+            QVERIFY(!ensemble.simulator.isLinkCut(NodeId{3}, NodeId{2}));
         }
     }
 
@@ -79,7 +79,8 @@ private slots:
         SimulatedEnsemble ensemble;
         for (const char* text : {TwoSites, "kill 2", "kill site:East"})
             ensemble.execute(text);
-        QVERIFY(ensemble.simulator.isAlive(NodeId{1}) && !ensemble.simulator.isAlive(NodeId{3}));
+        QVERIFY(ensemble.simulator.isAlive(NodeId{1}));
+        QVERIFY(!ensemble.simulator.isAlive(NodeId{3}));
     }
 
     void addedServerJoinsFirstSite() {

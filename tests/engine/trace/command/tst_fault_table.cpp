@@ -27,15 +27,18 @@ class TstFaultTable : public QObject {
 private slots:
     void namesAreUnique() {
         std::set<std::string_view> names;
-        for (const FaultType& type : allFaultTypes())
-            QVERIFY(!type.name.empty() && names.insert(type.name).second);
+        for (const FaultType& type : allFaultTypes()) {
+            QVERIFY(!type.name.empty());
+            QVERIFY(names.insert(type.name).second);
+        }
     }
 
     void everyFaultCanBeInjectedAndCleared() {
         for (const FaultType& type : allFaultTypes()) {
             if (type.syntax.keyword.empty()) continue;
             const auto injection = command::parse(exampleOf(type));
-            QVERIFY2(injection && command::injects(*injection, type.kind), exampleOf(type).c_str());
+            QVERIFY2(injection, exampleOf(type).c_str());
+            QVERIFY2(command::injects(*injection, type.kind), exampleOf(type).c_str());
             QVERIFY(command::parse(command::format(*injection)).value() == *injection);
 
             Fault fault = std::get<command::SetFault>(*injection).fault;
@@ -43,11 +46,13 @@ private slots:
             if (type.scope == FaultScope::Link) fault.to = NodeId{2};
             const command::SetFault recovery = command::recoveryFrom(fault);
             const auto parsed = command::parse(command::format(recovery));
-            QVERIFY2(parsed && *parsed == command::Command(recovery), command::format(recovery).c_str());
+            QVERIFY2(parsed, command::format(recovery).c_str());
+            QVERIFY2(*parsed == command::Command(recovery), command::format(recovery).c_str());
 
             trace::ActiveFaults active;
             active.apply(fault);
-            QVERIFY(fault.isValid() && active.find(fault));
+            QVERIFY(fault.isValid());
+            QVERIFY(active.find(fault));
             Fault end = recovery.fault;
             std::tie(end.from, end.to) = std::tie(fault.from, fault.to);
             active.apply(end);
@@ -74,9 +79,10 @@ private slots:
     void parametersWithOneLabelAreAlike() {
         for (const FaultType& a : allFaultTypes())
             for (const FaultType& b : allFaultTypes())
-                if (*a.parameter.label != 0 && std::string_view(a.parameter.label) == b.parameter.label)
-                    QVERIFY2(a.parameter.example == b.parameter.example && a.parameter.max == b.parameter.max,
-                             b.name.data());
+                if (*a.parameter.label != 0 && std::string_view(a.parameter.label) == b.parameter.label) {
+                    QVERIFY2(a.parameter.example == b.parameter.example, b.name.data());
+                    QVERIFY2(a.parameter.max == b.parameter.max, b.name.data());
+                }
     }
 
     void groupReportsBothParts() {
@@ -86,7 +92,8 @@ private slots:
         QCOMPARE(active.amountOf(FaultKind::Skew, node), -5);
         QVERIFY(active.impactOn(node) == FaultImpact::Mistimes);
         active.apply({FaultKind::Clock, true, node, {}, -5, 1000});
-        QVERIFY(active.has(FaultKind::Clock, node) && !active.has(FaultKind::Drift, node));
+        QVERIFY(active.has(FaultKind::Clock, node));
+        QVERIFY(!active.has(FaultKind::Drift, node));
         QVERIFY(active.impactOn(node) == FaultImpact::None);
     }
 };

@@ -90,7 +90,8 @@ private slots:
             tables.evictCommitted({std::min(i, Count / 2)});
         }
         QVERIFY(!tables.txn({Count / 2 - 2 * Interner::MinRetainedTxnBytes / Bytes}));
-        QVERIFY(tables.txn({Count / 2 - Interner::MinRetainedTxnBytes / Bytes / 2}) && tables.txn({Count / 2 + 1}));
+        QVERIFY(tables.txn({Count / 2 - Interner::MinRetainedTxnBytes / Bytes / 2}));
+        QVERIFY(tables.txn({Count / 2 + 1}));
     }
 
     void evictsOldTextsAfterLastReader() {

@@ -169,7 +169,8 @@ private slots:
             Recording recording = std::move(opened).value();
             QVERIFY(!recording.problem());
             const SegmentSummary& first = recording.summary(0);
-            QVERIFY(first.electionTimes.size() == first.electionCount && first.faultTimes.size() == first.faultCount);
+            QCOMPARE(first.electionTimes.size(), first.electionCount);
+            QCOMPARE(first.faultTimes.size(), first.faultCount);
             QCOMPARE(recording.lastSegment() > 10, segmentRecords < 100);
             const auto& statuses = (*recording.segment(recording.lastSegment()))->checkerStatuses;
             QCOMPARE(statuses.size(), trace.batches.back().checkerStatuses.size());
@@ -192,7 +193,8 @@ private slots:
             std::string damaged = bytes;
             damaged[at] ^= 1;
             const auto rest = openBytes(damaged);
-            QVERIFY(rest->problem() && !rest->verdict());
+            QVERIFY(rest->problem());
+            QVERIFY(!rest->verdict());
         }
     }
 
@@ -205,7 +207,8 @@ private slots:
             const auto opened = openBytes(bytes.substr(0, size));
             QVERIFY((opened ? opened->problem().value() : opened.error()).message().starts_with("byte "));
             const std::string shown = opened ? dump(*opened) : std::string();
-            QVERIFY(whole.starts_with(shown) && shown.size() >= longest);
+            QVERIFY(whole.starts_with(shown));
+            QVERIFY(shown.size() >= longest);
             longest = shown.size();
         }
         QCOMPARE(longest, whole.size());
@@ -225,7 +228,8 @@ private slots:
                 (void)window.read(SIZE_MAX);
                 error = window.error();
             }
-            QVERIFY2(error && error->message().starts_with("byte "), QByteArray::number(qulonglong{at}));
+            QVERIFY2(error, QByteArray::number(qulonglong{at}));
+            QVERIFY2(error->message().starts_with("byte "), QByteArray::number(qulonglong{at}));
         }
     }
 
@@ -256,7 +260,8 @@ private slots:
         std::uint64_t onDisk = 0;
         for (std::size_t i = 1; i + 2 < contents.size(); ++i)
             onDisk += contents[i].size;
-        QVERIFY2(onDisk > Quota / 2 && onDisk <= Quota, QByteArray::number(qulonglong{onDisk}));
+        QVERIFY2(onDisk > Quota / 2, QByteArray::number(qulonglong{onDisk}));
+        QVERIFY2(onDisk <= Quota, QByteArray::number(qulonglong{onDisk}));
 
         Recording saved = openBytes(memory.bytes()).value();
         const WindowPart part = TraceWindow(saved, 0).read(SIZE_MAX);
@@ -278,7 +283,8 @@ private slots:
             recorder.append(batch);
             recording.flush();
         }
-        QVERIFY(files.size() > 2 && recording.firstSegment() == 0);
+        QVERIFY(files.size() > 2);
+        QCOMPARE(recording.firstSegment(), 0U);
         for (const RecordingFilePtr& file : files)
             QCOMPARE(openBytes(contentsOf(file)).value().isUnfinished(), file == files.back());
         QVERIFY(dump(openRecording(files).value()) == dump(trace.batches));
@@ -301,7 +307,8 @@ private slots:
             for (auto block = reader.next(); !block->empty(); block = reader.next())
                 violations += copy.appendBlock(*block).value().violations.size();
             QCOMPARE(violations, std::size_t{1});
-            QVERIFY(copy.progress().endTime == batch.endTime && !copy.progress().checkerStatuses.front().isObservable);
+            QVERIFY(copy.progress().endTime == batch.endTime);
+            QVERIFY(!copy.progress().checkerStatuses.front().isObservable);
         }
         QVERIFY(dump(copy) == dump(trace.batches));
     }
@@ -399,7 +406,8 @@ private slots:
         for (const Batch& batch : trace.batches)
             memory.recorder.append(batch);
         memory.recording.flush();
-        QVERIFY(!memory.recording.isStored() && memory.recording.diskBytes() == 500);
+        QVERIFY(!memory.recording.isStored());
+        QCOMPARE(memory.recording.diskBytes(), 500U);
     }
 
     void writeErrorKeepsTheNewestSegments() {

@@ -75,7 +75,8 @@ private slots:
         QVERIFY(!r.hasReadOnlyByte);
         QCOMPARE(hex(encodeConnectRequest(r)), hex(captured::frame(payload)));
         const auto flagged = decodeConnectRequest(payload + '\1').value();
-        QVERIFY(flagged.hasReadOnlyByte && flagged.readOnly);
+        QVERIFY(flagged.hasReadOnlyByte);
+        QVERIFY(flagged.readOnly);
     }
 
     void connectResponse() {

@@ -152,18 +152,23 @@ private slots:
         const std::string wire = bytes("ffffffffffff0000 0000000000000003 0000000f 3132372e302e302e313a3233323033");
         std::size_t used = 0;
         const auto read = readElectionHandshake(wire, used);
-        QVERIFY(read.ok() && *read);
+        QVERIFY(read.ok());
+        QVERIFY(*read);
         QCOMPARE((*read)->sid, std::int64_t{3});
         QCOMPARE((*read)->addresses, std::string("127.0.0.1:23203"));
         QCOMPARE(used, wire.size());
         QCOMPARE(hex(encodeElectionHandshake(**read)), hex(wire));
         for (std::size_t n = 0; n < wire.size(); ++n) {
             const auto part = readElectionHandshake(std::string_view(wire).substr(0, n), used);
-            QVERIFY(part.ok() && !*part);
+            QVERIFY(part.ok());
+            QVERIFY(!*part);
             QCOMPARE(used, std::size_t{0});
         }
         const auto old = readElectionHandshake(bytes("0000000000000007"), used);
-        QVERIFY(old.ok() && *old && (*old)->sid == 7 && (*old)->addresses.empty());
+        QVERIFY(old.ok());
+        QVERIFY(*old);
+        QCOMPARE((*old)->sid, 7);
+        QVERIFY((*old)->addresses.empty());
         QVERIFY(!readElectionHandshake(bytes("fffffffffffe0000"), used).ok());
         QVERIFY(!readElectionHandshake(bytes("ffffffffffff0000 0000000000000003 00000801"), used).ok());
     }

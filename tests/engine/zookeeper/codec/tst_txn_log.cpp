@@ -61,7 +61,8 @@ private slots:
         std::vector<std::size_t> ends;
         const std::string file = threeRecords(ends) + std::string(5000, '\0');
         const auto log = codec::readLog(file, false);
-        QVERIFY(log.ok() && !log->hasTornTail);
+        QVERIFY(log.ok());
+        QVERIFY(!log->hasTornTail);
         QCOMPARE(log->records.size(), std::size_t{3});
         QCOMPARE(log->validBytes, ends[2]);
     }
@@ -156,7 +157,9 @@ private slots:
                 return *count > 0 ? count : Error{"disk", "no"};
             },
             true);
-        QVERIFY(log.next() && log.next() && !log.next());
+        QVERIFY(log.next());
+        QVERIFY(log.next());
+        QVERIFY(!log.next());
         QCOMPARE(log.error()->message(), std::string("disk: no"));
         QVERIFY(!log.tornTailError());
     }

@@ -108,7 +108,8 @@ private slots:
         const tree::Txn txn =
             decoded("0100001c61ed0000 00000000 000000010000000a 000001a2065fece9 fffffff5 00000002 0000000051c6d660");
         const auto* close = std::get_if<tree::CloseSessionTxn>(&txn.body);
-        QVERIFY(close && close->paths.empty());
+        QVERIFY(close);
+        QVERIFY(close->paths.empty());
         QCOMPARE(txn.treeDigest, std::uint64_t{0x51c6d660});
     }
 
@@ -118,9 +119,11 @@ private slots:
             "01000016bc2d0000 00000001 0000000100000008 000001a2065a476e 0000000e 00000001 0000000f 0000002b"
             "000000022f74 0000000164 00000001 0000001f 00000005776f726c64 00000006616e796f6e65 00 00000001");
         const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
-        QVERIFY(multi && multi->parts.size() == 1);
+        QVERIFY(multi);
+        QCOMPARE(multi->parts.size(), 1U);
         const auto* create = std::get_if<tree::CreateTxn>(&multi->parts.front());
-        QVERIFY(create && create->path == "/t");
+        QVERIFY(create);
+        QCOMPARE(create->path, std::string("/t"));
     }
 
     void reportsUnknownTypeWithOffset() {

@@ -165,12 +165,13 @@ private slots:
 
     void enablesHttpEndpointsOnlyOnRequest() {
         const auto read = [](const std::string& lines) { return *parseZooConfig("dataDir=/d\n" + lines, "zoo.cfg"); };
-        QVERIFY(!read("").adminAddress && !read("").metricsAddress);
+        QVERIFY(!read("").adminAddress);
+        QVERIFY(!read("").metricsAddress);
         QVERIFY(!read("admin.enableServer=false\nadmin.serverPort=1\n").adminAddress);
         QVERIFY(read("admin.enableServer=true\n").adminAddress == (HostPort{"127.0.0.1", 8080}));
         QVERIFY(read("admin.serverPort=9\nadmin.serverAddress=0.0.0.0\n").adminAddress == (HostPort{"0.0.0.0", 9}));
         QVERIFY(read("metricsProvider.httpPort=9\n").metricsAddress == (HostPort{"127.0.0.1", 9}));
-        QVERIFY(read("metricsProvider.className=a.PrometheusMetricsProvider\n").metricsAddress->port == 7000);
+        QCOMPARE(read("metricsProvider.className=a.PrometheusMetricsProvider\n").metricsAddress->port, 7000);
         QVERIFY(!read("metricsProvider.className=a.NullMetricsProvider\nmetricsProvider.httpPort=9\n").metricsAddress);
     }
 

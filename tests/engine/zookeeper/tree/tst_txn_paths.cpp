@@ -23,19 +23,26 @@ private slots:
     void multiAffectsPathsThatItModifies() {
         MultiTxn multi{{create("/a"), CheckTxn{"/seen", 1}, DeleteTxn{"/b/c", false}}};
         QCOMPARE(pathsOf(multi), (std::vector<std::string_view>{"/a", "/b/c"}));
-        QVERIFY(affectsPath(multi, "/a") && affectsPath(multi, "/b/*"));
-        QVERIFY(!affectsPath(multi, "/seen") && !affectsPath(multi, "/b"));
+        QVERIFY(affectsPath(multi, "/a"));
+        QVERIFY(affectsPath(multi, "/b/*"));
+        QVERIFY(!affectsPath(multi, "/seen"));
+        QVERIFY(!affectsPath(multi, "/b"));
         multi.parts.emplace_back(ErrorTxn{ErrorCode::NoNode});
         QVERIFY(pathsOf(multi).empty());
     }
     void closeSessionAffectsItsEphemerals() {
         const CloseSessionTxn closed{{"/e", "/f"}};
-        QVERIFY(affectsPath(closed, "/e") && affectsPath(closed, "/f") && !affectsPath(closed, "/g"));
+        QVERIFY(affectsPath(closed, "/e"));
+        QVERIFY(affectsPath(closed, "/f"));
+        QVERIFY(!affectsPath(closed, "/g"));
     }
     void otherTypesAffectAtMostOnePath() {
-        QVERIFY(affectsPath(create("/a"), "/a") && affectsPath(ReconfigTxn{}, ConfigZnodePath));
-        QVERIFY(affectsPath(create("/a"), "/*") && !affectsPath(create("/"), "/*"));
-        QVERIFY(pathsOf(CreateSessionTxn{}).empty() && pathsOf(ErrorTxn{}).empty());
+        QVERIFY(affectsPath(create("/a"), "/a"));
+        QVERIFY(affectsPath(ReconfigTxn{}, ConfigZnodePath));
+        QVERIFY(affectsPath(create("/a"), "/*"));
+        QVERIFY(!affectsPath(create("/"), "/*"));
+        QVERIFY(pathsOf(CreateSessionTxn{}).empty());
+        QVERIFY(pathsOf(ErrorTxn{}).empty());
     }
 };
 
