@@ -11,6 +11,7 @@
 #include "engine/protocols/common/outbox.h"
 #include "engine/protocols/eventual/store.h"
 #include "tests/support/durations.h"
+#include "tests/support/weighted_draw.h"
 
 namespace tst_ap_store {
 
@@ -288,6 +289,7 @@ private slots:
         QFETCH(bool, handoff);
         QFETCH(int, servers);
         QFETCH(bool, siblings);
+        enum Action { Start, Wait, Send, Sync, Drop, Duplicate, Deliver };
         for (std::uint64_t seed = 1; seed <= 300; ++seed) {
             Rng rng(seed);
             Config config;
@@ -298,16 +300,19 @@ private slots:
                 ensemble.pass(rng.uniformBetween(0, 2) * 1ms);
                 const NodeId node{static_cast<std::uint16_t>(rng.uniformBetween(1, Servers))};
                 const std::size_t flights = ensemble.inFlight();
-                const std::uint64_t what = rng.uniformBelow(20);
-                if (what == 0) ensemble.start(node);
-                if (what == 1) ensemble.pass(rng.uniformBetween(1, 400) * 1ms);
-                if (what >= 2 && what < 6) ensemble.sendRequest(node, anyRequest(rng, i));
-                if (what >= 6 && what < 10) ensemble.sync(node);
-                if (what >= 10 && flights > 0) {
-                    const auto which = static_cast<std::size_t>(rng.uniformBelow(flights));
-                    what < 13 ? ensemble.drop(which) : ensemble.deliver(which, what == 13);
-                }
+                const auto action = test::draw<Action>(
+                    rng, {{Start, 1}, {Wait, 1}, {Send, 4}, {Sync, 4}, {Drop, 3}, {Duplicate, 1}, {Deliver, 6}});
+                if (action == Start) ensemble.start(node);
+                if (action == Wait) ensemble.pass(rng.uniformBetween(1, 400) * 1ms);
+                if (action == Send) ensemble.sendRequest(node, anyRequest(rng, i));
+                if (action == Sync) ensemble.sync(node);
+                if (flights == 0) continue;
+
+                if (action == Drop) ensemble.drop(rng.uniformBelow(flights));
+                if (action == Duplicate || action == Deliver)
+                    ensemble.deliver(rng.uniformBelow(flights), action == Duplicate);
             }
+
             ensemble.settle(12s);
             QVERIFY2(ensemble.unwritten() == 0, qPrintable(QString::number(seed)));
             const Versions& first = ensemble.store(NodeId{1}).versions();

@@ -5,6 +5,7 @@
 #include "engine/base/rng.h"
 #include "engine/zookeeper/tree/watch_table.h"
 #include "tests/support/cpu_clock.h"
+#include "tests/support/weighted_draw.h"
 
 namespace tst_watches {
 
@@ -93,21 +94,27 @@ private slots:
     }
 
     void closedConnectionLeavesNoWatches() {
+        enum Action { Add, Remove, Create, Delete, Close };
+        constexpr int Paths = 4;
+        constexpr int Kinds = 5;  // The number of values of WatchKind, and also of WatcherType.
         Rng random(7);
-        const auto path = [&random] { return "/" + std::to_string(random.uniformBelow(4)); };
+        const auto path = [&random] { return "/" + std::to_string(random.uniformBelow(Paths)); };
         WatchTable watches;
         for (int step = 0; step < 2000; ++step) {
             const ConnectionId who{static_cast<std::uint32_t>(random.uniformBelow(3) + 1)};
-            const std::uint64_t what = random.uniformBelow(9);
-            if (what < 5) watches.add(who, static_cast<WatchKind>(what), path());
-            if (what == 5) watches.remove(who, path(), static_cast<WatcherType>(random.uniformBelow(5) + 1));
-            if (what == 6) watches.fire({ChangeKind::Created, path(), openAcl(), openAcl()});
-            if (what == 7) watches.fire({ChangeKind::Deleted, path(), openAcl(), openAcl()});
-            if (what < 8) continue;
+            const auto action =
+                test::draw<Action>(random, {{Add, Kinds}, {Remove, 1}, {Create, 1}, {Delete, 1}, {Close, 1}});
+            if (action == Add) watches.add(who, static_cast<WatchKind>(random.uniformBelow(Kinds)), path());
+            if (action == Remove) watches.remove(who, path(), static_cast<WatcherType>(random.uniformBelow(Kinds) + 1));
+            if (action == Create) watches.fire({ChangeKind::Created, path(), openAcl(), openAcl()});
+            if (action == Delete) watches.fire({ChangeKind::Deleted, path(), openAcl(), openAcl()});
+            if (action != Close) continue;
+
             watches.removeConnection(who);
-            for (int i = 0; i < 4; ++i)
+            for (int i = 0; i < Paths; ++i)
                 QVERIFY(!watches.contains(who, "/" + std::to_string(i), WatcherType::AnyWatches));
         }
+
         for (const std::uint32_t each : {1U, 2U, 3U})
             watches.removeConnection(ConnectionId{each});
         watches.sweepStaleWatches(SIZE_MAX);
