@@ -2,6 +2,7 @@
 // them back.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <set>
@@ -75,6 +76,12 @@ public:
         feed(node, ClientSlice{});
         run();
         return true;
+    }
+
+    /// Gives time slices to these servers until none has deferred work. An earlier server in the list has priority.
+    void drainDeferredWork(const std::vector<NodeId>& nodes) {
+        while (std::ranges::any_of(nodes, [this](NodeId node) { return runDeferredWork(node); })) {
+        }
     }
 
     ConnectionId open(NodeId node) {

@@ -34,6 +34,19 @@ inline ReplicaConfig standalone() {
     return config;
 }
 
+/// Returns a request for an empty znode that is open to everyone.
+inline tree::CreateRequest openZnode(const std::string& path, tree::CreateMode mode = tree::CreateMode::Persistent) {
+    return {path, {}, *tree::openAcl(), static_cast<std::int32_t>(mode)};
+}
+
+inline codec::AddWatchRequest persistentWatch(const std::string& path) {
+    return {.path = path, .mode = 0};
+}
+
+inline codec::AddWatchRequest recursiveWatch(const std::string& path) {
+    return {.path = path, .mode = 1};
+}
+
 /// A server whose disk operations are durable immediately, unless the disk is held. It has no reachable peers.
 class Server {
 public:
@@ -66,6 +79,13 @@ public:
         m_replica.step(input, m_now, out);
         take(out);
     }
+    /// Runs all deferred work and returns the number of time slices used.
+    int drainDeferredWork() {
+        int slices = 0;
+        for (; m_replica.hasDeferredWork(); ++slices)
+            feed(ClientSlice{});
+        return slices;
+    }
     ConnectionId open() {
         const ConnectionId id{++m_last};
         feed(ClientOpened{id, true, "10.0.0.7", static_cast<std::uint16_t>(4000 + m_last)});
@@ -85,8 +105,13 @@ public:
         send(id, text);
         return closed(id) ? received(id) : "still open";
     }
+    /// Returns the total number of watches, with which the response to `wchs` ends.
+    int watchCount() {
+        const std::string summary = word("wchs");
+        return std::stoi(summary.substr(summary.rfind(':') + 1));
+    }
     /// Opens a connection and a session on it.
-    ConnectionId client(std::int32_t timeoutMs) {
+    ConnectionId client(std::int32_t timeoutMs = 10000) {
         const ConnectionId id = open();
         codec::ConnectRequest request;
         request.timeoutMs = timeoutMs;

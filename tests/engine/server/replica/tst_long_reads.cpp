@@ -3,6 +3,7 @@
 
 #include "engine/base/rng.h"
 #include "tests/engine/server/replica/single_server.h"
+#include "tests/support/weighted_draw.h"
 
 namespace tst_long_reads {
 
@@ -17,6 +18,7 @@ struct Read {
 namespace {
 
 constexpr std::size_t Budget = 1024;
+constexpr auto GetChildren = static_cast<std::int32_t>(codec::Opcode::GetChildren);
 constexpr int Children = 1000;
 constexpr int MaxZnodesPerStep = 8 * Budget / ZnodeVisitCost;
 const codec::GetChildrenRequest watchedList{"/p", true};
@@ -27,8 +29,8 @@ tree::CreateRequest create(const std::string& path, tree::CreateMode mode = tree
 
 /// A server with the znodes /p/1000 to /p/1999, each with an ephemeral child owned by `reader`.
 struct Listed : Server {
-    ConnectionId reader = client(10000);
-    ConnectionId writer = client(10000);
+    ConnectionId reader = client();
+    ConnectionId writer = client();
 
     explicit Listed(std::size_t budget = Budget, trace::TraceLevel traced = trace::TraceLevel::Off,
                     std::size_t maxFrame = codec::MaxRequestFrameBytes)
@@ -106,7 +108,7 @@ private slots:
         Listed unsliced(SIZE_MAX);
         for (Listed* server : {&sliced, &unsliced}) {
             server->finish(server->reader);
-            server->sendRequest(server->reader, 1, codec::AddWatchRequest{"/p/1999", 0});
+            server->sendRequest(server->reader, 1, persistentWatch("/p/1999"));
             server->finish(server->reader);
             server->begin(read.request);
             server->write(tree::DeleteRequest{"/p/1999/e"});
@@ -188,7 +190,7 @@ private slots:
     /// The second read starts after the write, so it sees the new child and its watch has not fired.
     void buildsOneResponseAtATime() {
         Listed server;
-        const ConnectionId second = server.client(10000);
+        const ConnectionId second = server.client();
         server.finish(server.reader);
         server.sendRequest(server.reader, 2, watchedList);
         server.sendRequest(second, 2, watchedList);
@@ -202,7 +204,7 @@ private slots:
 
     void dropsReadsOfDisconnectedClients() {
         Listed server;
-        const ConnectionId second = server.client(10000);
+        const ConnectionId second = server.client();
         server.finish(server.reader);
         for (const ConnectionId id : {server.reader, second})
             server.sendRequest(id, 2, codec::GetChildrenRequest{"/p"});
@@ -217,15 +219,18 @@ private slots:
         const std::string path = "/" + std::string(10'000, 'x');
         server.write(create(path));
         server.finish(server.reader);
-        server.sendRequest(server.reader, 1, codec::AddWatchRequest{path, 0});
+        server.sendRequest(server.reader, 1, persistentWatch(path));
         server.finish(server.reader);
         server.begin(codec::MultiReadRequest{{100, watchedList}});
+
+        // Events of about 10 KB each queue behind the read, until they exceed ReadPath::MaxBufferedBytes (4 MiB).
         const std::size_t before = server.received(server.reader).size();
         std::size_t writes = 0;
         for (; !server.replica().isPreparingCommit() && writes < 1000; ++writes)
             server.write(tree::SetDataRequest{path, {}});
         QVERIFY(writes > 400);
         QVERIFY(writes < 450);
+
         server.finish(server.reader);
         QVERIFY(server.received(server.reader).size() - before > writes * path.size());
         QVERIFY(!server.closed(server.reader));
@@ -262,7 +267,7 @@ private slots:
         std::vector<ConnectionId> backlog;
         const codec::MultiReadRequest lists{{10, watchedList}};
         for (int i = 0; i < 20; ++i) {
-            server.sendRequest(backlog.emplace_back(server.client(10000)), 1, lists);
+            server.sendRequest(backlog.emplace_back(server.client()), 1, lists);
             server.finish(backlog.back());
         }
         for (const ConnectionId id : backlog)
@@ -279,31 +284,36 @@ private slots:
         server.sendRequest(server.reader, 2, watchedList);
         codec::ReplyBody body;
         body.children = server.replica().tree().children("/p");
-        QCOMPARE(server.traced<trace::ClientReturn>().back().content, codec::contentHash(8, body));
+        QCOMPARE(server.traced<trace::ClientReturn>().back().content, codec::contentHash(GetChildren, body));
     }
 
     /// Each client tracks the number of children through lists and watch events. A list must reflect every event before
     /// it and no event after it.
     void listsAndEventsFollowLogOrder() {
+        enum Action { List, Create, CreateMany, RunClientSlice, RunDeferredWork };
         for (std::uint64_t seed = 1; seed <= 30; ++seed) {
             Rng random(seed);
             Listed server;
             std::vector<ConnectionId> clients;
             for (int i = 0; i < 5; ++i)
-                server.sendRequest(clients.emplace_back(server.client(10000)), 0, codec::AddWatchRequest{"/p", 1});
+                server.sendRequest(clients.emplace_back(server.client()), 0, recursiveWatch("/p"));
             const auto child = create("/p/n", tree::CreateMode::PersistentSequential);
+
             int lists = 0;
             for (int i = 0; i < 300; ++i) {
                 const ConnectionId who = clients[random.uniformBelow(clients.size())];
-                const std::uint64_t what = random.uniformBelow(20);
-                if (what == 0) {
+                const auto action = test::draw<Action>(
+                    random, {{List, 1}, {Create, 1}, {CreateMany, 1}, {RunClientSlice, 7}, {RunDeferredWork, 10}});
+                if (action == List) {
                     server.sendRequest(who, 2, codec::GetChildrenRequest{"/p"});
                     ++lists;
                 }
-                if (what == 1) server.sendRequest(who, 1, child);
-                if (what == 2) server.write(tree::MultiRequest{{random.uniformBelow(30), child}});
-                if (what > 2) server.feed(ClientSlice{what < 10 ? who : ConnectionId{}});
+                if (action == Create) server.sendRequest(who, 1, child);
+                if (action == CreateMany) server.write(tree::MultiRequest{{random.uniformBelow(30), child}});
+                if (action == RunClientSlice) server.feed(ClientSlice{who});
+                if (action == RunDeferredWork) server.feed(ClientSlice{});
             }
+
             for (std::size_t i = 0; i < 100; ++i)  // a commit hides the yieldedConnections() of the previous step
                 server.finish(clients[i % clients.size()]);
             for (const ConnectionId id : clients)
@@ -322,8 +332,8 @@ private:
         int out = 0;
         while (const auto payload = frames.next()) {
             const std::int32_t xid = codec::decodeReplyHeader(*payload)->xid;
-            if (xid == -1) ++children;
-            if (xid == 2 && codec::decodeReplyBody(*payload, 8)->children.size() == children) ++out;
+            if (xid == codec::XidNotification) ++children;
+            if (xid == 2 && codec::decodeReplyBody(*payload, GetChildren)->children.size() == children) ++out;
         }
         return out;
     }

@@ -3,6 +3,7 @@
 
 #include "engine/base/rng.h"
 #include "tests/engine/server/replica/single_server.h"
+#include "tests/support/weighted_draw.h"
 
 namespace tst_pending_watch_events {
 
@@ -11,11 +12,14 @@ using namespace qs::replica;
 
 namespace {
 
+/// The work in one time slice. One unit of work is the time needed to send one byte.
 constexpr std::size_t Budget = 16 * 1024;
+constexpr std::size_t TinyBudget = 1024;
+constexpr std::size_t Unlimited = SIZE_MAX;
 
 /// A server with the znodes /0 to /3.
 struct Watched : Server {
-    ConnectionId writer = client(10000);
+    ConnectionId writer = client();
 
     explicit Watched(std::size_t budget = Budget)
         : Server([budget] {
@@ -24,7 +28,7 @@ struct Watched : Server {
               return config;
           }()) {
         for (int i = 0; i < 4; ++i)
-            write(writer, tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl()});
+            write(writer, openZnode("/" + std::to_string(i)));
     }
 
     /// Runs the client's time slices, but no deferred work.
@@ -45,18 +49,20 @@ struct Watched : Server {
         while (logged().size() == before)
             feed(ClientSlice{});
     }
-    void drainDeferredWork() {
-        while (replica().hasDeferredWork())
-            feed(ClientSlice{});
-    }
     ConnectionId watcher(const std::string& path) {
-        const ConnectionId id = client(10000);
-        read(id, codec::AddWatchRequest{path, 0});
+        const ConnectionId id = client();
+        read(id, persistentWatch(path));
         return id;
     }
     std::size_t events() const { return traced<trace::WatchFired>().size(); }
 };
 
+/// Returns the size of the event for one change of /0.
+std::size_t eventBytes() {
+    return codec::encodeWatcherEvent({tree::WatchEventType::NodeDataChanged, "/0"}).size();
+}
+
+/// Returns a multi that changes /0 `count` times.
 tree::MultiRequest changes(std::size_t count) {
     return {{count, tree::SetDataRequest{"/0", {}}}};
 }
@@ -76,25 +82,31 @@ private slots:
     void boundsEventsPerStep() {
         QFETCH(std::size_t, count);
         QFETCH(std::size_t, watchers);
-        const std::size_t frame = codec::encodeWatcherEvent({tree::WatchEventType::NodeDataChanged, "/0"}).size();
+        constexpr std::size_t SystemCallCost = 1024;  // What WatchManager charges for sending one batch.
+        // All watchers of one change are notified in the same step, even if that exceeds the budget.
+        const std::size_t maxEventsPerStep = Budget / eventBytes() + watchers;
         Watched server;
         ConnectionId last;
         for (std::size_t i = 0; i < watchers; ++i)
             last = server.watcher("/0");
         const std::size_t before = server.received(last).size();
+
         server.write(server.writer, changes(count));
-        QVERIFY(server.events() <= Budget / frame + watchers);
+        QVERIFY(server.events() <= maxEventsPerStep);
         QVERIFY(server.replica().isPreparingCommit());
+
         const std::size_t firstSends = server.sends();
         while (server.replica().hasDeferredWork()) {
             const std::size_t events = server.events();
             const std::size_t sends = server.sends();
             server.feed(ClientSlice{});
-            QVERIFY(server.events() - events <= Budget / frame + watchers);
-            QVERIFY(server.sends() - sends <= Budget / 1024);
+            QVERIFY(server.events() - events <= maxEventsPerStep);
+            QVERIFY(server.sends() - sends <= Budget / SystemCallCost);
         }
+
+        // Each watcher has received all of its events in one batch.
         QCOMPARE(server.sends() - firstSends, watchers);
-        QCOMPARE(server.received(last).size() - before, count * frame);
+        QCOMPARE(server.received(last).size() - before, count * eventBytes());
     }
 
     /// The changes trigger watches of closed connections and free them.
@@ -104,40 +116,42 @@ private slots:
         codec::SetWatchesRequest all;
         for (int i = 0; i < 200; ++i) {
             all.existWatches.push_back("/n" + std::to_string(i));
-            creates.parts.emplace_back(tree::CreateRequest{all.existWatches.back(), {}, *tree::openAcl()});
+            creates.parts.emplace_back(openZnode(all.existWatches.back()));
         }
+
         std::vector<ConnectionId> watchers;
         for (int i = 0; i < 20; ++i)
-            server.read(watchers.emplace_back(server.client(10000)), all);
+            server.read(watchers.emplace_back(server.client()), all);
         server.write(server.writer, creates);
         for (const ConnectionId id : watchers)
             server.feed(ClientClosed{id});
-        const auto watches = [&] {
-            const std::string summary = server.word("wchs");
-            return std::stoi(summary.substr(summary.rfind(':') + 1));
-        };
-        const int before = watches();
+
+        // Most of the 4,000 watches are left, and one time slice frees only a small part of them.
+        const int before = server.watchCount();
         server.feed(ClientSlice{});
         QVERIFY(before > 2000);
-        QVERIFY(before - watches() < 300);
+        QVERIFY(before - server.watchCount() < 300);
     }
 
     void readerWaitsOnlyForOwnEvents() {
+        constexpr std::size_t Changes = 400;
         Watched server;
         for (int i = 0; i < 20; ++i)
             server.watcher("/0");
         const ConnectionId reader = server.watcher("/0");
-        server.write(server.writer, changes(400));
+        server.write(server.writer, changes(Changes));
+
+        // The read completes after the reader's own events. Those of the other watchers stay pending.
         const std::size_t before = server.events();
         server.read(reader, codec::GetDataRequest{"/0"});
         QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
-        QVERIFY(server.events() - before <= 400);
+        QVERIFY(server.events() - before <= Changes);
     }
 
     /// Clients write, read, watch and disconnect while events are pending.
     void timeSlicingDoesNotChangeClientOutput() {
         for (std::uint64_t seed = 1; seed <= 200; ++seed)
-            QVERIFY2(play(seed, 1024) == play(seed, SIZE_MAX), qPrintable(QString::number(seed)));
+            QVERIFY2(play(seed, TinyBudget) == play(seed, Unlimited), qPrintable(QString::number(seed)));
     }
 
     /// A single disk completion commits both writes.
@@ -155,30 +169,32 @@ private slots:
             server.serve(id);
             return server.received(id);
         };
-        QVERIFY(bytes(Budget) == bytes(SIZE_MAX));
+        QVERIFY(bytes(Budget) == bytes(Unlimited));
     }
 
     /// Deferred work serves these connections before the next commit, so they need no time slices themselves.
     void timeSlicesConnectionsWithPendingRequests() {
-        const std::size_t frame = codec::encodeWatcherEvent({tree::WatchEventType::NodeDataChanged, "/0"}).size();
+        constexpr std::size_t Changes = 400;
         Watched server;
         std::vector<ConnectionId> watchers;
         for (int i = 0; i < 20; ++i)
             watchers.push_back(server.watcher("/0"));
         server.holdDisk(true);
-        server.write(server.writer, changes(400));
+        server.write(server.writer, changes(Changes));
         for (const ConnectionId id : watchers)
             for (int i = 0; i < 2; ++i)
                 server.read(id, codec::SyncRequest{"/"});
+
         server.holdDisk(false);
-        QVERIFY(server.events() <= Budget / frame + watchers.size());
+        QVERIFY(server.events() <= Budget / eventBytes() + watchers.size());
+
         server.drainDeferredWork();
-        QCOMPARE(server.events(), 400 * watchers.size());
+        QCOMPARE(server.events(), Changes * watchers.size());
         QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
     }
 
     void eventsDoNotCountAsReadsBeforeAWrite() {
-        Watched server(1024);
+        Watched server(TinyBudget);
         const ConnectionId id = server.watcher("/0");
         server.holdDisk(true);
         server.write(server.writer, changes(4000));
@@ -192,27 +208,33 @@ private slots:
     }
 
     void limitsRecursiveWatchDepth() {
+        constexpr int MaxDepth = 256;  // See tree::isWatchTooDeep().
         Watched server;
         std::string deep;
-        for (int depth = 0; depth < 257; ++depth)
-            server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
+        for (int depth = 0; depth <= MaxDepth; ++depth)
+            server.write(server.writer, openZnode(deep += "/a"));
+
+        // A watch that is one level too deep can be neither restored nor added.
         codec::SetWatchesRequest restored;
         restored.persistentRecursiveWatches = {deep};
         restored.isSetWatches2 = true;
-        server.read(server.client(10000), restored);
-        server.read(server.client(10000), codec::AddWatchRequest{deep, 1});
+        server.read(server.client(), restored);
+        server.read(server.client(), recursiveWatch(deep));
         QVERIFY(server.traced<trace::ClientReturn>().back().error == tree::ErrorCode::BadArguments);
-        server.read(server.client(10000), codec::AddWatchRequest{deep.substr(2), 1});
+
+        // Only the watch on the parent fires.
+        server.read(server.client(), recursiveWatch(deep.substr(2)));
         server.write(server.writer, tree::SetDataRequest{deep, {}});
         QCOMPARE(server.events(), std::size_t{1});
     }
 
+    /// No watch fires, but the search for recursive watches on the ancestors uses up the time slice.
     void ancestorLookupCountsAsWork() {
         Watched server;
         std::string deep;
         for (int depth = 0; depth < 100; ++depth)
-            server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
-        server.read(server.client(10000), codec::AddWatchRequest{deep + "x", 1});
+            server.write(server.writer, openZnode(deep += "/a"));
+        server.read(server.client(), recursiveWatch(deep + "x"));
         server.write(server.writer, tree::MultiRequest{{40, tree::SetDataRequest{deep, {}}}});
         QVERIFY(server.replica().isPreparingCommit());
     }
@@ -220,32 +242,43 @@ private slots:
 private:
     /// Returns the bytes that each client receives in a random run.
     static std::vector<std::string> play(std::uint64_t seed, std::size_t budget) {
+        enum Action { Connect, CloseSession, WatchTree, WatchZnode, RemoveWatches, ReadAndWatch, RunSlice, Write };
+        constexpr auto AnyWatches = static_cast<std::int32_t>(tree::WatcherType::AnyWatches);
         Rng random(seed);
         Watched server(budget);
         std::vector<ConnectionId> clients{server.watcher("/0"), server.watcher("/1"), server.watcher("/2")};
         const auto path = [&] { return "/" + std::to_string(random.uniformBelow(4)); };
         for (int i = 0; i < 100; ++i) {
             const ConnectionId who = clients[random.uniformBelow(clients.size())];
-            const std::uint64_t what = random.uniformBelow(40);
-            if (what == 0) clients.push_back(server.watcher(path()));
+            const auto action = test::draw<Action>(random, {{Connect, 1},
+                                                            {CloseSession, 1},
+                                                            {WatchTree, 1},
+                                                            {WatchZnode, 1},
+                                                            {RemoveWatches, 1},
+                                                            {ReadAndWatch, 15},
+                                                            {RunSlice, 10},
+                                                            {Write, 10}});
+            if (action == Connect) clients.push_back(server.watcher(path()));
             if (server.closed(who)) continue;
+
             server.serve(who);
-            if (what == 1) server.write(who, tree::CloseSessionRequest{});
-            if (what == 2) server.read(who, codec::AddWatchRequest{"/", 1});
-            if (what == 3) server.read(who, codec::AddWatchRequest{path(), 0});
-            if (what == 4) server.read(who, codec::RemoveWatchesRequest{path(), 3});
-            if (what >= 5 && what < 20) server.read(who, codec::GetDataRequest{path(), true});
-            if (what >= 20 && what < 30) server.feed(ClientSlice{});
-            if (what < 30) continue;
-            const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential);
+            if (action == CloseSession) server.write(who, tree::CloseSessionRequest{});
+            if (action == WatchTree) server.read(who, recursiveWatch("/"));
+            if (action == WatchZnode) server.read(who, persistentWatch(path()));
+            if (action == RemoveWatches) server.read(who, codec::RemoveWatchesRequest{path(), AnyWatches});
+            if (action == ReadAndWatch) server.read(who, codec::GetDataRequest{.path = path(), .watch = true});
+            if (action == RunSlice) server.feed(ClientSlice{});
+            if (action != Write) continue;
+
             tree::MultiRequest multi;
             for (std::uint64_t parts = random.uniformBelow(40); parts > 0; --parts) {
                 multi.parts.emplace_back(tree::SetDataRequest{path(), {}});
-                multi.parts.emplace_back(tree::CreateRequest{"/e", {}, *tree::openAcl(), ephemeral});
+                multi.parts.emplace_back(openZnode("/e", tree::CreateMode::EphemeralSequential));
             }
             server.write(who, multi);
             server.serve(who);
         }
+
         server.drainDeferredWork();
         std::vector<std::string> out;
         for (const ConnectionId id : clients)
