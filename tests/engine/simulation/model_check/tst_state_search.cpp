@@ -8,28 +8,55 @@ namespace tst_state_search {
 using namespace qs;
 using namespace qs::model_check;
 
+namespace {
+
+PaxosRules twoProposers() {
+    return PaxosRules::withSeparateRoles(/*proposers=*/2, /*acceptors=*/3, /*learners=*/0);
+}
+
+/// Searches the states in which both proposers propose the same value.
+SearchStats searchWithin(const SearchLimits& limits) {
+    PaxosModel model(twoProposers(), /*values=*/1);
+    return Search<PaxosModel>(model, limits).run();
+}
+
+}  // namespace
+
 class TestStateSearch : public QObject {
     Q_OBJECT
 private slots:
-    void stopsAtDepthAndStateLimits() {
-        PaxosModel model(PaxosRules::withSeparateRoles(2, 3, 0), 1);
-        const auto shallow = Search<PaxosModel>(model, {3, 1'000'000}).run();
-        QCOMPARE(shallow.maxDepthReached, 3U);
-        QVERIFY(!shallow.isComplete);
-        const auto few = Search<PaxosModel>(model, {100, 50}).run();
-        QVERIFY(few.stateCount > 50);
-        QVERIFY(few.stateCount < 100);
-        QVERIFY(!few.isComplete);
-        const auto all = Search<PaxosModel>(model, {16, 1'000'000}).run();
-        QCOMPARE(all.stateCount, 1681U);
+    void stopsAtDepthLimit() {
+        constexpr std::uint32_t MaxDepth = 3;
+        const SearchStats stats = searchWithin({.maxDepth = MaxDepth});
+        QCOMPARE(stats.maxDepthReached, MaxDepth);
+        QVERIFY(!stats.isComplete);
     }
 
+    /// The search visits all successors of a state before it checks the limit, so it overshoots a little.
+    void stopsAtStateLimit() {
+        constexpr std::uint32_t MaxStates = 50;
+        const SearchStats stats = searchWithin({.maxStates = MaxStates});
+        QVERIFY(stats.stateCount > MaxStates);
+        QVERIFY(stats.stateCount < 2 * MaxStates);
+        QVERIFY(!stats.isComplete);
+    }
+
+    /// Both numbers come from TLC. See stateCountsMatchTlc() in tst_paxos_model.cpp.
+    void countsStatesAtTheDepthLimit() {
+        constexpr std::uint32_t EventsToDeepestState = 16;
+        constexpr std::uint64_t StatesPerBallot = 41;
+        QCOMPARE(searchWithin({.maxDepth = EventsToDeepestState}).stateCount, StatesPerBallot * StatesPerBallot);
+    }
+
+    /// If acceptors do not report their votes, two different values can be chosen.
     void pathLeadsToViolation() {
-        PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 0);
+        PaxosRules rules = twoProposers();
         rules.variant = ProtocolVariant::without({Rule::PaxosReportVote});
-        PaxosModel model(rules, 2);
+        PaxosModel model(rules, /*values=*/2);
         const auto result = Search<PaxosModel>(model, {}).run();
         QVERIFY(result.violation);
+
+        // Only the last state of the path violates an invariant.
         PaxosModel::State state = model.initial();
         for (const auto& event : result.path) {
             QVERIFY(!model.violated(state));
