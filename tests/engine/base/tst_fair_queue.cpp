@@ -11,8 +11,9 @@ namespace {
 
 constexpr FairQueue::WorkUnits LightWork = 8'000;
 constexpr FairQueue::WorkUnits HeavyWork = 512'000;
+constexpr int BacklogSize = 100;
 
-/// Connections 1 to 100, which always have work pending.
+/// Connections 1 to BacklogSize, which always have work pending.
 struct Backlog {
     FairQueue queue;
     FairQueue::WorkUnits expected;
@@ -20,7 +21,7 @@ struct Backlog {
 
     Backlog(FairQueue::WorkUnits expectedWork, FairQueue::WorkUnits actualWork)
         : expected(expectedWork), actual(actualWork) {
-        for (std::uint32_t id = 1; id <= 100; ++id)
+        for (std::uint32_t id = 1; id <= BacklogSize; ++id)
             queue.push(ConnectionId{id}, expected);
     }
     ConnectionId serve() {
@@ -50,7 +51,7 @@ private slots:
     void servesEqualConnectionsRoundRobin() {
         Backlog backlog(HeavyWork, HeavyWork);
         for (std::uint32_t slice = 0; slice < 1000; ++slice)
-            QCOMPARE(backlog.serve(), ConnectionId{1 + slice % 100});
+            QCOMPARE(backlog.serve(), ConnectionId{1 + slice % BacklogSize});
     }
 
     void lightConnectionOvertakesHeavyBacklog() {
@@ -61,14 +62,16 @@ private slots:
         }
     }
 
+    /// Each light connection gets about as much work done as the heavy one asks for.
     void heavyConnectionWaitsUntilLightOnesGetEqualShare() {
+        constexpr int Rounds = HeavyWork / LightWork;
         const int slices = Backlog(LightWork, LightWork).slicesBefore(HeavyWork);
-        QVERIFY(slices >= 60 * 100);
-        QVERIFY(slices <= 64 * 100);
+        QVERIFY(slices >= (Rounds - 4) * BacklogSize);
+        QVERIFY(slices <= Rounds * BacklogSize);
     }
 
     void underestimatedWorkGainsNoAdvantage() {
-        QVERIFY(Backlog(LightWork, HeavyWork).slicesBefore(HeavyWork) <= 2 * 100);
+        QVERIFY(Backlog(LightWork, HeavyWork).slicesBefore(HeavyWork) <= 2 * BacklogSize);
     }
 };
 

@@ -23,6 +23,7 @@ struct EnsembleWithWriter : test::DiagnosedEnsemble {
         pass(1s);
     }
 
+    /// Sends `count` requests, and lets `pause` pass after each.
     void write(int count, test::Time pause, const std::string& request = "set /a y") {
         for (int i = 0; i < count; ++i) {
             execute("client ann: " + request);
@@ -35,6 +36,10 @@ struct EnsembleWithWriter : test::DiagnosedEnsemble {
         return all.front();
     }
 };
+
+/// The IDs of two client processes.
+constexpr std::int64_t FirstProcess = 11;
+constexpr std::int64_t SecondProcess = 22;
 
 /// Hand-written records of two servers, for what the simulator's clients never do.
 struct Script : test::ScriptedEnsemble {
@@ -93,14 +98,18 @@ trace::Recording reopen(const trace::Recording& recording) {
     return trace::Recording::open({trace::makeMemoryFile(bytes)}, {}).value();
 }
 
-/// Records a leader's crash and a slow disk in short segments. `store` returns the symptoms for each batch.
+/// Records 70 s in short segments. The leader crashes at 5 s, and the disks are slow from 50 s to 56 s. `store` returns
+/// the symptoms for each batch.
 trace::Recording recordFaults(const std::function<std::optional<std::string>(std::string)>& store) {
+    constexpr int SegmentRecords = 500;
     test::SimulatedEnsemble ensemble({}, 0s);
     simulator::Simulator& simulator = ensemble.simulator;
     trace::Recording out(
         {simulator.ensembleSettings()}, [] { return trace::makeMemoryFile(); }, UINT64_MAX);
-    trace::Recorder recorder(out, 500);
+    trace::Recorder recorder(out, SegmentRecords);
     SymptomDetector detector(simulator.ensembleSettings());
+
+    // The keys are steps of 100 ms. In all remaining steps, the client writes.
     const std::map<int, const char*> commands{{30, "client ann at all"},    {31, "client ann: create /a"},
                                               {50, "kill leader"},          {90, "restart all"},
                                               {500, "disk all slow 600ms"}, {560, "disk all ok"}};
@@ -134,6 +143,7 @@ std::string describeAll(trace::Recording recording) {
 class TstIncidents : public QObject {
     Q_OBJECT
 private slots:
+    /// The leader is frozen for 9 s. That causes an election, expires bob's session, and leaves server 3 behind.
     void groupsConsequencesUnderTheirCause() {
         EnsembleWithWriter ensemble;
         ensemble.execute("client bob at 3");
@@ -157,6 +167,7 @@ private slots:
         QCOMPARE(incident.injectedFaults.front().as<FaultCommand>()->command, std::string("freeze 3"));
     }
 
+    /// The first crash is an incident of its own, and also one of the two causes of the lost quorum.
     void oldFaultContributesButStaysSeparate() {
         EnsembleWithWriter ensemble;
         ensemble.execute("kill 1");
@@ -183,6 +194,7 @@ private slots:
         QCOMPARE(ensemble.onlyIncident().id, id);
     }
 
+    /// The fsync has lasted nearly all of the 12 s since the write.
     void fsyncThatHasNotEndedIsAlreadyTheCause() {
         for (const char* disks : {"all", "leader"}) {
             EnsembleWithWriter ensemble;
@@ -196,9 +208,12 @@ private slots:
         }
     }
 
+    /// The leader sends a snapshot if the follower has missed more writes than its commit log holds.
     void saysHowAFollowerCaughtUp() {
-        for (const auto& [writes, expected] : {std::pair(7, CatchUp::Diff), std::pair(30, CatchUp::Snapshot)}) {
-            EnsembleWithWriter ensemble({.commitLogCount = 20});
+        constexpr int CommitLogCount = 20;
+        for (const auto& [writes, expected] :
+             {std::pair(7, CatchUp::Diff), std::pair(CommitLogCount + 10, CatchUp::Snapshot)}) {
+            EnsembleWithWriter ensemble({.commitLogCount = CommitLogCount});
             ensemble.execute("stop 2");
             ensemble.write(writes, 100ms);
             ensemble.execute("restart 2");
@@ -224,6 +239,7 @@ private slots:
         }
     }
 
+    /// The four causes are the two directions of the links to the two followers.
     void namesEverySlowLinkThatAWriteNeeds() {
         EnsembleWithWriter ensemble;
         ensemble.execute("delay leader<->followers 300ms");
@@ -294,8 +310,9 @@ private slots:
     }
 
     void exhaustedEpochExplainsTheElection() {
-        EnsembleWithWriter ensemble({.zxidCounterAtEpochStart = UINT32_MAX - 20});
-        ensemble.write(25, 100ms);
+        constexpr int ZxidsPerEpoch = 20;
+        EnsembleWithWriter ensemble({.zxidCounterAtEpochStart = UINT32_MAX - ZxidsPerEpoch});
+        ensemble.write(ZxidsPerEpoch + 5, 100ms);
         ensemble.pass(3s);
         QVERIFY(ensemble.onlyIncident().mainEffect().causes.front().kind == CauseKind::EpochExhausted);
     }
@@ -314,15 +331,26 @@ private slots:
         QCOMPARE(incident.mainEffect().symptom.as<Expiry>()->client.name, std::string("ann"));
     }
 
+    /// Each burst of writes saturates the links. Writes count as large from 32 KiB (MinLargeWriteBytes in
+    /// diagnosis.cpp).
     void blamesTheQueueOrTheSizeForABusyCluster() {
-        for (const bool isLarge : {false, true}) {
-            EnsembleWithWriter ensemble({.latency = VirtualTime{200}, .bandwidth = isLarge ? 20'000'000U : 300'000U});
-            ensemble.write(isLarge ? 300 : 6000, 0ms, "set /a " + std::string(isLarge ? 90'000 : 20, 'x'));
+        struct Burst {
+            std::uint32_t bandwidth;
+            int writes;
+            std::size_t bytesPerWrite;
+            CauseKind cause;
+        };
+        const Burst manySmall{.bandwidth = 300'000, .writes = 6000, .bytesPerWrite = 20, .cause = CauseKind::Queue};
+        const Burst fewLarge{
+            .bandwidth = 20'000'000, .writes = 300, .bytesPerWrite = 90'000, .cause = CauseKind::LargeWrites};
+
+        for (const Burst& burst : {manySmall, fewLarge}) {
+            EnsembleWithWriter ensemble({.latency = test::Time(200us), .bandwidth = burst.bandwidth});
+            ensemble.write(burst.writes, 0ms, "set /a " + std::string(burst.bytesPerWrite, 'x'));
             ensemble.pass(10s);
 
-            const std::vector<Cause> causes = ensemble.incidents().at(0).mainEffect().causes;
-            const CauseKind expected = isLarge ? CauseKind::LargeWrites : CauseKind::Queue;
-            QVERIFY2(causes.at(0).kind == expected || causes.at(0).alternative == expected,
+            const Cause cause = ensemble.incidents().at(0).mainEffect().causes.at(0);
+            QVERIFY2(cause.kind == burst.cause || cause.alternative == burst.cause,
                      test::describe(ensemble.incidents()).c_str());
         }
     }
@@ -351,26 +379,27 @@ private slots:
     }
 
     void growthNamesTheProcessThatKeepsAdding() {
+        constexpr std::uint64_t AddedSessions = 20;
         Script script;
         for (int i = 0; i < 40; ++i)
-            script.connectProcess(11);  // A pool that opens all of its sessions at once.
-        for (int i = 0; i < 20; ++i) {
-            script.connectProcess(22);
+            script.connectProcess(FirstProcess);  // A pool that opens all of its sessions at once.
+        for (std::uint64_t i = 0; i < AddedSessions; ++i) {
+            script.connectProcess(SecondProcess);
             script.pass(2s);
         }
 
         const std::vector<Incident> incidents = script.incidents();
         QCOMPARE(incidents.size(), std::size_t{1});
         const Growth growth = *incidents.front().mainEffect().symptom.as<Growth>();
-        QCOMPARE(growth.client.processId, 22);
-        QCOMPARE(growth.total, 20U);
+        QCOMPARE(growth.client.processId, SecondProcess);
+        QCOMPARE(growth.total, AddedSessions);
     }
 
     void incidentsThatBeginTogetherHaveTheirOwnIds() {
         Script script;
         for (int i = 0; i < 20; ++i) {
-            script.connectProcess(11);
-            script.connectProcess(22);
+            script.connectProcess(FirstProcess);
+            script.connectProcess(SecondProcess);
             script.pass(1s);
         }
 
@@ -382,8 +411,8 @@ private slots:
     void znodesGrowOnlyWithoutAConsumer() {
         for (const bool hasConsumer : {true, false}) {
             Script script;
-            const SessionId producer = script.connectProcess(11);
-            const SessionId consumer = script.connectProcess(22);
+            const SessionId producer = script.connectProcess(FirstProcess);
+            const SessionId consumer = script.connectProcess(SecondProcess);
             for (int i = 0; i < 1500; ++i) {
                 const std::string path = fmt::format("/job-{}", i);
                 script.create(path, {}, tree::ZnodeKind::Persistent, producer);
@@ -395,15 +424,20 @@ private slots:
     }
 
     void refusalsCountOnlyIfRepeatedAndTheClientsFault() {
+        constexpr int MinRepeatedRefusals = 3;  // See diagnosis.cpp.
+        const Text serverLags = makeText<Phrase::ClientIsAhead>(Zxid::of(Epoch{1}, 1));
+        // No server has reached this epoch, so the client has seen a different cluster.
+        const Text foreignZxid = makeText<Phrase::ClientIsAhead>(Zxid::of(Epoch{7}, 1));
+
         Script script;
         script.create("/a");
-        for (int i = 0; i < 5; ++i)
-            script.refuse(makeText<Phrase::ClientIsAhead>(Zxid::of(Epoch{1}, 1)));
-        for (int i = 0; i < 2; ++i)
-            script.refuse(makeText<Phrase::ClientIsAhead>(Zxid::of(Epoch{7}, 1)));
+        for (int i = 0; i < MinRepeatedRefusals + 2; ++i)
+            script.refuse(serverLags);
+        for (int i = 0; i < MinRepeatedRefusals - 1; ++i)
+            script.refuse(foreignZxid);
         QCOMPARE(script.incidents().size(), std::size_t{0});
 
-        script.refuse(makeText<Phrase::ClientIsAhead>(Zxid::of(Epoch{7}, 1)));
+        script.refuse(foreignZxid);
         QVERIFY(script.incidents().at(0).mainEffect().symptom.as<Refusals>()->reason == RefusalReason::ForeignZxid);
     }
 
@@ -434,19 +468,22 @@ private slots:
         QVERIFY(incidents.at(1).mainEffect().isInGap);
     }
 
+    /// At 5 s, the wall clock jumps forward. The times that it skips map to the moment of the jump.
     void clockTimesFollowAJump() {
+        constexpr std::int64_t OldOriginMs = 1'000'000;
+        constexpr std::int64_t NewOriginMs = 9'000'000;
         Script script;
-        script.stored.recording.header().startUnixMs = 1'000'000;
+        script.stored.recording.header().startUnixMs = OldOriginMs;
         script.pass(5s);
-        script.add(0, trace::WallClockChanged{9'000'000});
+        script.add(0, trace::WallClockChanged{NewOriginMs});
         script.incidents();
 
         const WallClock& clock = script.log.wallClock();
-        QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(4000)), 1'004'000);
-        QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(6000)), 9'006'000);
-        QCOMPARE(clock.fromUnixMs(1'004'000).ms(), 4000);
-        QCOMPARE(clock.fromUnixMs(5'000'000).ms(), 5000);
-        QCOMPARE(clock.fromUnixMs(9'006'000).ms(), 6000);
+        QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(4000)), OldOriginMs + 4000);
+        QCOMPARE(clock.toUnixMs(VirtualTime::ofMs(6000)), NewOriginMs + 6000);
+        QCOMPARE(clock.fromUnixMs(OldOriginMs + 4000).ms(), 4000);
+        QCOMPARE(clock.fromUnixMs((OldOriginMs + NewOriginMs) / 2).ms(), 5000);
+        QCOMPARE(clock.fromUnixMs(NewOriginMs + 6000).ms(), 6000);
     }
 
     void storedSymptomsEqualThoseOfTheRecords() {
@@ -463,6 +500,7 @@ private slots:
         QVERIFY(describeAll(reopen(recordFaults(ofOtherVersion))) == expected);
     }
 
+    /// The history starts with the segment that contains 45 s, between the leader's crash and the slow disks.
     void historyThatHasDroppedItsBeginningKeepsLaterIncidents() {
         for (const bool isStored : {true, false}) {
             trace::Recording whole =
@@ -481,14 +519,15 @@ private slots:
     }
 
     void rejectsSymptomsThatTheTextsCannotDescribe() {
+        constexpr int Unknown = 99;  // Not a value of any of these enums.
         const auto decodes = [](Symptom::Detail detail) {
             const Symptom symptom{.id = 1, .node = NodeId{1}, .end = {}, .detail = std::move(detail)};
             return decodeObservations(encodeObservations({.symptoms = {symptom}})).has_value();
         };
         QVERIFY(decodes(Lag{}));
-        QVERIFY(!decodes(Lag{.catchUp = CatchUp{99}}));
-        QVERIFY(!decodes(Growth{.resource = Resource{99}}));
-        QVERIFY(!decodes(Refusals{.reason = RefusalReason{99}}));
+        QVERIFY(!decodes(Lag{.catchUp = CatchUp{Unknown}}));
+        QVERIFY(!decodes(Growth{.resource = Resource{Unknown}}));
+        QVERIFY(!decodes(Refusals{.reason = RefusalReason{Unknown}}));
         QVERIFY(!decodes(SlowDisk{.longest = VirtualTime::never()}));
         QVERIFY(!decodes(SlowRequests{.slowest = {.server = NodeId{1}}, .bottleneck = {.kind = StepKind::Fsync}}));
     }

@@ -1,6 +1,10 @@
 // Tests client::Client against a scripted server. Each STEP gives one input and the expected effects. With three
 // servers, both the connect timeout and the delay before the first ping are a third of the session timeout. A client
 // that connects at the instant it dials therefore does not reset its timer.
+//
+// "timer N" sets the timer to N ms after the start. The session timeout is 6000 ms, so the client pings after 2000 ms
+// without sending, and disconnects after 4000 ms without receiving. It waits 100 ms before it dials again. The first
+// arguments of replied() are the xid and the zxid.
 #include <QTest>
 
 #include "tests/engine/client/session/script.h"
@@ -24,6 +28,12 @@ codec::ReplyBody withData(const std::string& data) {
     return body;
 }
 
+/// Returns the frame of a successful response to a getData with xid 1.
+std::string getDataReply() {
+    return codec::encodeReply({.xid = 1, .zxid = Zxid{5}, .error = ErrorCode::Ok},
+                              static_cast<std::int32_t>(Opcode::GetData), withData("d"));
+}
+
 }  // namespace
 
 class TestClient : public QObject {
@@ -32,6 +42,8 @@ class TestClient : public QObject {
 private slots:
     // --- Connecting
 
+    /// The server grants a shorter timeout than requested. The first ping is due a third of that timeout after the
+    /// connect request.
     void connectsAndEstablishesSession() {
         Script script;
         STEP(script.start(), "dial 1; timer 2000");  // a third of the timeout, because there are three servers
@@ -91,7 +103,7 @@ private slots:
         script.bringUp();
         STEP(script.timerAt(2000ms), "send #-2 ping; timer 4000");
         script.at(2001ms);
-        STEP(script.replied(-2, 7, Opcode::Ping), "");
+        STEP(script.replied(codec::XidPing, 7, Opcode::Ping), "");
         STEP(script.timerAt(4000ms), "send #-2 ping; timer 6000");
     }
 
@@ -198,7 +210,7 @@ private slots:
         Script script;
         script.bringUp();
         script.submit(get("/a"));
-        const std::string frame = codec::encodeReply({1, Zxid{5}, ErrorCode::Ok}, 4, withData("d"));
+        const std::string frame = getDataReply();
         for (std::size_t i = 0; i + 1 < frame.size(); ++i)
             STEP(script.received(frame.substr(i, 1)), "");
         STEP(script.received(frame.substr(frame.size() - 1)), "response 1 ok 0:5 data d");
@@ -211,6 +223,7 @@ private slots:
         const std::string data(codec::MaxRequestFrameBytes, 'x');
         QCOMPARE(script.replied(1, 5, Opcode::GetData, withData(data)), "response 1 ok 0:5 data " + data);
 
+        // The names take about 2 MB.
         script.submit(request(Verb::List, "/"));
         codec::ReplyBody many;
         for (int i = 0; i < 70000; ++i)
@@ -234,11 +247,12 @@ private slots:
         STEP(script.replied(1, 5, Opcode::Delete), "close; timer 100");
     }
 
+    /// The frame has a valid length of 20 (0x14) bytes, but ends before the data of the znode.
     void disconnectsOnMalformedReply() {
         Script script;
         script.bringUp();
         script.submit(get("/a"));
-        const std::string frame = codec::encodeReply({1, Zxid{5}, ErrorCode::Ok}, 4, withData("d"));
+        const std::string frame = getDataReply();
         STEP(script.received(std::string("\0\0\0\x14", 4) + frame.substr(4, 20)),
              "close; response 1 connection loss; timer 100");
     }
@@ -253,6 +267,7 @@ private slots:
         QVERIFY(script.machine().session() == Session);
     }
 
+    /// The length is one byte more than the 64 MiB that the client accepts (MaxReplyBytes in client.cpp).
     void disconnectsOnOversizedFrame() {
         Script script;
         script.bringUp();

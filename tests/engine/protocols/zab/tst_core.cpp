@@ -67,15 +67,18 @@ private slots:
         }
     }
 
-    /// Each of these transactions takes at least 1 MiB.
+    /// Each of these transactions takes at least 1 MiB, and so fills 17 slots of the commit log (see slotCount() in
+    /// core.cpp). A window of 500 slots therefore has 30 of them, and the core retains at most two windows.
     void retainsFewLargeTransactions() {
         constexpr std::size_t Long = 1 << 20;
+        constexpr std::size_t MaxRetained = 2 * 30;
         const std::string text(Long, 'x');
         Config config = configOf();
         config.commitLogCount = 500;
         for (const tree::TxnBody& body : std::vector<tree::TxnBody>{
                  tree::SetDataTxn{"/", tree::Data(text), 1},
-                 tree::SetAclTxn{"/", tree::makeAcl({{31, "digest", text}}), 1}, tree::CloseSessionTxn{{"/" + text}},
+                 tree::SetAclTxn{"/", tree::makeAcl({{tree::AllPermissions, "digest", text}}), 1},
+                 tree::CloseSessionTxn{{"/" + text}},
                  tree::MultiTxn{std::vector<tree::TxnPart>(Long / sizeof(tree::TxnPart) + 1, tree::ErrorTxn{})}}) {
             Core delivering(config, {});
             Core catchingUp(config, {});
@@ -89,25 +92,30 @@ private slots:
                 catchingUp.append(next, out);
                 out.clear();
             }
+
             catchingUp.fastForward(Zxid::of(Epoch{1}, 100), true, out);
             for (const Core* core : {&delivering, &catchingUp})
-                QVERIFY2(core->history().log().size() <= 60, std::string(tree::txnTypeName(body)).c_str());
+                QVERIFY2(core->history().log().size() <= MaxRetained, std::string(tree::txnTypeName(body)).c_str());
             out.clear();
             QVERIFY(first.expired());
         }
     }
 
     void retainsUnappliedTransactions() {
+        constexpr std::uint32_t Logged = 100;
+        constexpr std::uint32_t Applied = 40;
+        constexpr std::uint32_t Unapplied = Logged - Applied;
         Core core(configOf(), {});
         Effects out;
-        for (std::uint32_t i = 1; i <= 100; ++i)
+        for (std::uint32_t i = 1; i <= Logged; ++i)
             core.append(txn(i), out);
-        QCOMPARE(core.history().log().size(), 100U);
-        core.fastForward(Zxid::of(Epoch{1}, 40), true, out);
-        QVERIFY(core.history().log().size() >= 60 + Window);
-        QVERIFY(core.history().log().size() <= 60 + 2 * Window);
+        QCOMPARE(core.history().log().size(), Logged);
+
+        core.fastForward(Zxid::of(Epoch{1}, Applied), true, out);
+        QVERIFY(core.history().log().size() >= Unapplied + Window);
+        QVERIFY(core.history().log().size() <= Unapplied + 2 * Window);
         QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());
-        QVERIFY(core.nextToApply()->zxid == Zxid::of(Epoch{1}, 41));
+        QVERIFY(core.nextToApply()->zxid == Zxid::of(Epoch{1}, Applied + 1));
         core.truncate(Zxid::of(Epoch{1}, 50), out);
         QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, 50));
         QVERIFY(core.treeWithLogApplied().find("/50"));

@@ -19,6 +19,12 @@ tree::TxnPtr txnOf(std::uint32_t epoch, std::uint32_t counter) {
     return std::make_shared<const tree::Txn>(std::move(out));
 }
 
+/// What the table must remember about a transaction, even after its eviction.
+struct Place {
+    Zxid zxid;
+    TxnRef previous;
+};
+
 }  // namespace
 
 class TestTables : public QObject {
@@ -27,71 +33,100 @@ private slots:
     /// Leaders propose a sequence of transactions, some of which the next leader discards. A replica holds the newest
     /// ones. Occasionally a replica rejoins with old ones from its disk.
     void oldTransactionsKeepTheirPlaceInTheHistory() {
+        constexpr std::uint32_t Txns = 60'000;  // Several times Interner::MinRetainedTxns, so that most are evicted.
+        constexpr std::uint64_t TxnsPerEpoch = 5000;  // On average.
+        constexpr std::uint64_t MaxDiscarded = 3;
+        constexpr std::size_t HeldByReplica = 100;
+        constexpr std::uint32_t TxnsPerEviction = 50;
         Interner tables;
-        std::vector<std::pair<Zxid, TxnRef>> all{{}};  // zxid and predecessor, by index
+        std::vector<Place> places{{}};  // Indexed like the table, whose entry 0 is reserved.
         std::deque<tree::TxnPtr> held;
         Rng rng(1);
         TxnRef last;
         std::uint32_t epoch = 1;
         std::uint32_t counter = 0;
-        for (int i = 0; i < 60'000; ++i) {
-            if (rng.withProbability(1, 5000)) {
+
+        for (std::uint32_t i = 0; i < Txns; ++i) {
+            // A new leader discards the last few transactions.
+            if (rng.withProbability(1, TxnsPerEpoch)) {
                 ++epoch;
                 counter = 0;
-                for (std::uint64_t discarded = rng.uniformBelow(4); discarded > 0 && last; --discarded)
+                for (std::uint64_t discarded = rng.uniformBelow(MaxDiscarded + 1); discarded > 0 && last; --discarded)
                     last = tables.previous(last);
             }
+
+            // A new transaction gets the next index.
             held.push_back(txnOf(epoch, ++counter));
-            if (held.size() > 100) held.pop_front();
+            if (held.size() > HeldByReplica) held.pop_front();
             const TxnRef ref = tables.intern(held.back(), last);
-            QCOMPARE(std::size_t{ref.index}, all.size());
-            all.emplace_back(held.back()->zxid, last);
+            QCOMPARE(std::size_t{ref.index}, places.size());
+            places.push_back({held.back()->zxid, last});
             last = ref;
-            if (i % 50 != 0) continue;
+            if (i % TxnsPerEviction != 0) continue;
+
+            // Any earlier transaction keeps its place, whether or not it has been evicted.
             tables.evictOldEntries();
-            const auto old = static_cast<std::uint32_t>(1 + rng.uniformBelow(all.size() - 1));
-            QVERIFY(tables.zxid({old}) == all[old].first);
-            QVERIFY(tables.previous({old}) == all[old].second);
-            QVERIFY(tables.find(all[old].first) == TxnRef{old});
-            const tree::TxnPtr again = txnOf(all[old].first.epoch().value, all[old].first.counter());
-            QVERIFY(tables.intern(again, all[old].second) == TxnRef{old});
-            QVERIFY(tables.txn({old})->zxid == again->zxid);
+            const TxnRef old{static_cast<std::uint32_t>(1 + rng.uniformBelow(places.size() - 1))};
+            const auto [zxid, previous] = places[old.index];
+            QVERIFY(tables.zxid(old) == zxid);
+            QVERIFY(tables.previous(old) == previous);
+            QVERIFY(tables.find(zxid) == old);
+
+            // A copy from a replica's disk gets the same entry.
+            const tree::TxnPtr fromDisk = txnOf(zxid.epoch().value, zxid.counter());
+            QVERIFY(tables.intern(fromDisk, previous) == old);
+            QVERIFY(tables.txn(old)->zxid == zxid);
         }
-        QVERIFY(!tables.txn({10}));
-        QVERIFY(tables.txn({static_cast<std::uint32_t>(all.size() - Interner::MinRetainedTxns)}));
+
+        const TxnRef early{10};
+        const TxnRef oldestRetained{static_cast<std::uint32_t>(places.size() - Interner::MinRetainedTxns)};
+        QVERIFY(!tables.txn(early));
+        QVERIFY(tables.txn(oldestRetained));
     }
 
     /// An entry that was just returned to a reader is retained, even if nothing else holds it.
     void reinternedTransactionIsRetainedForReader() {
+        constexpr TxnRef Old{5};
         Interner tables;
         for (std::uint32_t i = 1; i < 2 * Interner::MinRetainedTxns; ++i)
             tables.intern(txnOf(1, i), TxnRef{i - 1});
+
+        // The first call only notes that the old transactions are unreferenced.
         tables.evictOldEntries();
-        QVERIFY(tables.txn({5}));
-        QVERIFY(tables.intern(txnOf(1, 5), {}) == TxnRef{5});
+        QVERIFY(tables.txn(Old));
+
+        // The second call would evict this one, if it had not been interned again.
+        QVERIFY(tables.intern(txnOf(1, Old.index), {}) == Old);
         tables.evictOldEntries();
-        QVERIFY(tables.txn({5}));
+        QVERIFY(tables.txn(Old));
+
+        // Later calls evict it, and keep only its place in the history.
         tables.evictOldEntries();
         tables.evictOldEntries();
-        QVERIFY(!tables.txn({5}));
-        QVERIFY(tables.zxid({5}) == Zxid::of(Epoch{1}, 5));
+        QVERIFY(!tables.txn(Old));
+        QVERIFY(tables.zxid(Old) == Zxid::of(Epoch{1}, Old.index));
     }
 
     /// A recorder holds on to the last transaction of a server that is down.
     void committedTransactionsAreLimitedInBytes() {
         constexpr std::uint32_t Count = 100;
+        constexpr std::uint32_t Committed = Count / 2;
         constexpr std::size_t Bytes = std::size_t{1} << 20U;
+        constexpr std::uint32_t Retained = Interner::MinRetainedTxnBytes / Bytes;
         Interner tables;
         std::vector<tree::TxnPtr> held;
         for (std::uint32_t i = 1; i <= Count; ++i) {
             tree::Txn txn = *txnOf(1, i);
             txn.body = tree::SetDataTxn{"/x", tree::Data(std::string(Bytes, 'x')), 0};
             tables.intern(held.emplace_back(std::make_shared<const tree::Txn>(txn)), TxnRef{i - 1});
-            tables.evictCommitted({std::min(i, Count / 2)});
+            tables.evictCommitted({std::min(i, Committed)});
         }
-        QVERIFY(!tables.txn({Count / 2 - 2 * Interner::MinRetainedTxnBytes / Bytes}));
-        QVERIFY(tables.txn({Count / 2 - Interner::MinRetainedTxnBytes / Bytes / 2}));
-        QVERIFY(tables.txn({Count / 2 + 1}));
+
+        // Eviction starts at one and a half times the limit and stops at the limit, so these checks keep clear of that
+        // range. Uncommitted transactions always stay.
+        QVERIFY(!tables.txn({Committed - 2 * Retained}));
+        QVERIFY(tables.txn({Committed - Retained / 2}));
+        QVERIFY(tables.txn({Committed + 1}));
     }
 
     void evictsOldTextsAfterLastReader() {
@@ -100,18 +135,27 @@ private slots:
         TextRef newest;
         for (std::size_t i = 0; i < Interner::MaxIndexedTexts; ++i)
             newest = tables.intern(Text(std::to_string(i)));
-        QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));  // existing records may refer to it
+
+        // The index has overflowed and dropped the first text. Existing records may still refer to that text, so it
+        // survives one eviction.
+        QCOMPARE(tables.text(first), std::string("first"));
         tables.evictOldEntries();
-        QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));
+        QCOMPARE(tables.text(first), std::string("first"));
+
+        // Interning the text again creates a new entry, which outlives the old one.
         const TextRef again = tables.intern(Text("first"));
         QVERIFY(again != first);
         tables.evictOldEntries();
         QVERIFY(tables.text(first).empty());
-        QCOMPARE(QByteArray(tables.text(again).c_str()), QByteArray("first"));
+        QCOMPARE(tables.text(again), std::string("first"));
+
+        // The newest text is still in the index. Besides the numbers, the table counts the reserved entry 0 and both
+        // entries for "first".
         QVERIFY(tables.intern(Text(std::to_string(Interner::MaxIndexedTexts - 1))) == newest);
         QCOMPARE(tables.textCount(), Interner::MaxIndexedTexts + 3);
     }
 
+    /// Checkers compare Paxos values by their TextRef.
     void neverEvictsPaxosValues() {
         Interner tables;
         tables.setPaxosRoles(PaxosRules::withSeparateRoles(1, 3, 1));
