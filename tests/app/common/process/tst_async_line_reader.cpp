@@ -8,12 +8,12 @@
 #include "app/common/process/async_line_reader.h"
 #include "tests/support/waiting.h"
 
-namespace tst_line_input {
+namespace tst_async_line_reader {
 
 using namespace qs;
 using namespace qs::process;
 
-class LineInputTest : public QObject {
+class TestAsyncLineReader : public QObject {
     Q_OBJECT
 
     int m_pipe[2] = {-1, -1};
@@ -38,8 +38,8 @@ private slots:
     }
 
     void splitsInputIntoLines() {
-        AsyncLineReader input(m_pipe[0]);
-        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        AsyncLineReader reader(m_pipe[0]);
+        QSignalSpy lines(&reader, &AsyncLineReader::lineRead);
         write("kill 1\r\n\nstatus\n");
         EVENTUALLY_COMPARE(lines.size(), 3);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("kill 1"));
@@ -48,8 +48,8 @@ private slots:
     }
 
     void reassemblesFragmentedLine() {
-        AsyncLineReader input(m_pipe[0]);
-        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        AsyncLineReader reader(m_pipe[0]);
+        QSignalSpy lines(&reader, &AsyncLineReader::lineRead);
         write("sta");
         EVENTUALLY_VERIFY(isDrained());
         QVERIFY(lines.isEmpty());
@@ -59,23 +59,23 @@ private slots:
     }
 
     void emitsUnterminatedLastLine() {
-        AsyncLineReader input(m_pipe[0]);
-        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
-        QSignalSpy ended(&input, &AsyncLineReader::inputEnded);
+        AsyncLineReader reader(m_pipe[0]);
+        QSignalSpy lines(&reader, &AsyncLineReader::lineRead);
+        QSignalSpy ended(&reader, &AsyncLineReader::inputEnded);
         write("quit");
         closeWriter();
         EVENTUALLY_COMPARE(ended.size(), 1);
         QCOMPARE(lines.size(), 1);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("quit"));
-        input.setEnabled(true);             // does not emit ended() again
+        reader.setEnabled(true);            // does not emit inputEnded() again
         QCoreApplication::processEvents();  // The pipe is readable, so an enabled reader would run here.
         QCOMPARE(ended.size(), 1);
     }
 
     void skipsAndReportsOverlongLine() {
-        AsyncLineReader input(m_pipe[0]);
-        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
-        QSignalSpy overlong(&input, &AsyncLineReader::lineTooLong);
+        AsyncLineReader reader(m_pipe[0]);
+        QSignalSpy lines(&reader, &AsyncLineReader::lineRead);
+        QSignalSpy overlong(&reader, &AsyncLineReader::lineTooLong);
         const QByteArray piece(AsyncLineReader::MaxLineBytes / 2, 'x');
         for (int i = 0; i < 6; ++i) {
             write(piece);
@@ -87,20 +87,20 @@ private slots:
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("status"));
     }
 
-    void disabledInputWaits() {
-        AsyncLineReader input(m_pipe[0]);
-        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
-        input.setEnabled(false);
+    void disabledReaderWaits() {
+        AsyncLineReader reader(m_pipe[0]);
+        QSignalSpy lines(&reader, &AsyncLineReader::lineRead);
+        reader.setEnabled(false);
         write("status\n");
         QCoreApplication::processEvents();  // The pipe is readable, so an enabled reader would run here.
         QVERIFY(lines.isEmpty());
-        input.setEnabled(true);
+        reader.setEnabled(true);
         EVENTUALLY_COMPARE(lines.size(), 1);
     }
 };
 
-QTEST_GUILESS_MAIN(LineInputTest)
+QTEST_GUILESS_MAIN(TestAsyncLineReader)
 
-}  // namespace tst_line_input
+}  // namespace tst_async_line_reader
 
-#include "tst_line_input.moc"
+#include "tst_async_line_reader.moc"
