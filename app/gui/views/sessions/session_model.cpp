@@ -2,13 +2,25 @@
 
 #include <algorithm>
 #include <set>
-#include <tuple>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/program_name.h"
 
 namespace qs::views {
+
+namespace {
+
+/// Orders the sessions of one program, oldest first. Session IDs alone cannot, because they start with the server's ID.
+struct SessionAge {
+    VirtualTime expiredAt;  ///< Never, if the session is listed.
+    bool isNewest;
+    SessionId id;
+
+    auto operator<=>(const SessionAge&) const = default;
+};
+
+}  // namespace
 
 SessionModel::SessionModel(const model::TraceIndex& index, const model::ClientInfo& clientState, QObject* parent)
     : RowModel(SessionRow::titles(), parent), m_index(index), m_clientState(clientState), m_owners(index) {}
@@ -67,17 +79,18 @@ void SessionModel::addIsolatedClients(std::vector<RunSession>& sessions) const {
     }
 }
 
-/// Sorts the sessions so that a client that reconnects with a new session keeps its position.
-void SessionModel::sortSessions(std::vector<RunSession>& sessions) const {
-    // Sort key: expiry time, whether this is the client's newest session, and session ID.
-    using Age = std::tuple<VirtualTime, bool, SessionId>;
+/// Anchors each row at the first session of its program, and sorts the rows. A client that reconnects with a new
+/// session therefore keeps its position.
+void SessionModel::sortByProgram(std::vector<RunSession>& sessions) const {
     const analysis::RequestTracker& requests = m_clientState.requests;
-    std::map<std::string, Age> firsts;
-    const auto consider = [&](SessionId session, VirtualTime expired) {
+    std::map<std::string, SessionAge> oldestByProgram;
+    const auto consider = [&](SessionId session, VirtualTime expiredAt) {
         const std::string& name = requests.clientNameOf(session);
-        const Age age{expired, analysis::programNameOf(name) == name, session};
-        Age& first = firsts.try_emplace(analysis::programNameOf(name), age).first->second;
-        first = std::min(first, age);
+        const std::string program = analysis::programNameOf(name);
+        // The newest session has the program's name. Older ones have a suffix, as in "ann #1".
+        const SessionAge age{.expiredAt = expiredAt, .isNewest = name == program, .id = session};
+        SessionAge& oldest = oldestByProgram.try_emplace(program, age).first->second;
+        oldest = std::min(oldest, age);
     };
 
     for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
@@ -87,25 +100,27 @@ void SessionModel::sortSessions(std::vector<RunSession>& sessions) const {
 
     for (RunSession& each : sessions) {
         const std::string program = analysis::programNameOf(requests.clientNameOf(each.id));
-        each.firstSessionId = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
+        each.anchorId = program.empty() ? each.id : oldestByProgram.at(program).id;
     }
     std::ranges::sort(sessions, {}, &RunSession::sortKey);
 }
 
-/// Moves the sessions of each process behind its first one. Requires: `sessions` is sorted.
+/// Moves the rows of each process behind its first row. `sessions` must be sorted by program, because that order
+/// decides which row is the first.
 void SessionModel::groupByProcess(std::vector<RunSession>& sessions) const {
     struct Group {
-        SessionId firstSessionId;
+        SessionId anchorId;
         int size = 0;
     };
 
+    // The other rows of a process take the anchor of its first row.
     std::map<std::string, Group> groups;
     for (RunSession& each : sessions) {
         each.owner = m_owners.ownerOf(each.id);
         if (each.owner.processId == 0) continue;
 
-        Group& group = groups.try_emplace(each.owner.key(), Group{each.firstSessionId}).first->second;
-        each.firstSessionId = group.firstSessionId;
+        Group& group = groups.try_emplace(each.owner.key(), Group{each.anchorId}).first->second;
+        each.anchorId = group.anchorId;
         ++group.size;
     }
 
@@ -114,6 +129,7 @@ void SessionModel::groupByProcess(std::vector<RunSession>& sessions) const {
         each.isOneOfMany = each.owner.processId != 0 && groups.at(each.owner.key()).size >= ManySessions;
     std::ranges::sort(sessions, {}, &RunSession::sortKey);
 
+    // Only the first row of a process shows the count, because extract() removes the group.
     for (RunSession& each : sessions)
         if (const auto group = groups.extract(each.owner.key())) each.sessionCountOfProcess = group.mapped().size;
 }
@@ -152,7 +168,7 @@ void SessionModel::refresh(NodeId replica) {
     }
 
     addIsolatedClients(fresh);
-    sortSessions(fresh);
+    sortByProgram(fresh);
     m_owners.update();
     groupByProcess(fresh);
     setRows(std::move(fresh));

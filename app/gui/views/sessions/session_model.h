@@ -20,14 +20,14 @@ struct RunSession : SessionRow {
     std::int32_t timeoutMs = 0;  ///< 0 if the replica no longer has the session.
     model::SessionLifetime lifetime;
     ConnectionId externalConnection;  ///< Null unless an external client is connected.
-    /// The ID of the client's first session. Rows are sorted by this ID so that a reconnecting client keeps its
-    /// position.
-    SessionId firstSessionId;
+    /// The session that determines this row's position. It is the first session of the row's program, so that a
+    /// reconnecting client keeps its position. If the process is known, all of its rows share the earliest such anchor.
+    SessionId anchorId;
     analysis::ClientProcess owner;
     int sessionCountOfProcess = 0;  ///< Set only in the first row of a known process.
     bool isOneOfMany = false;       ///< Such sessions come last, so that a leak does not hide the other programs.
 
-    std::tuple<bool, SessionId, SessionId> sortKey() const { return {isOneOfMany, firstSessionId, id}; }
+    std::tuple<bool, SessionId, SessionId> sortKey() const { return {isOneOfMany, anchorId, id}; }
 };
 
 class SessionModel : public ui::RowModel<RunSession> {
@@ -63,7 +63,7 @@ private:
     RunSession makeSession(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
                            const Connections& connections) const;
     void addIsolatedClients(std::vector<RunSession>& sessions) const;
-    void sortSessions(std::vector<RunSession>& sessions) const;
+    void sortByProgram(std::vector<RunSession>& sessions) const;
     void groupByProcess(std::vector<RunSession>& sessions) const;
     static QString processText(const RunSession& session, int role);
 
