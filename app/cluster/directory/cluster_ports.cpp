@@ -10,27 +10,60 @@ namespace qs::cluster {
 
 namespace {
 
+/// The result of a search that has found no free port.
+constexpr quint16 NoPort = 0;
+
+bool hasExplicitClientPort(const ClusterPlan& plan) {
+    return plan.clientPort != 0;
+}
+
 Error noFreePortsError() {
     return plainError(QCoreApplication::translate("Cluster", "there are no free ports"));
 }
 
-/// Returns the first free and unclaimed port above `after` and claims it, or returns 0 if there is none.
+/// Returns the first free and unclaimed port above `after` and claims it, or returns NoPort if there is none.
 quint16 claimNextPort(int after, PortClaims& claimed) {
     for (int next = after + 1; next <= MaxPort; ++next) {
         const auto port = static_cast<quint16>(next);
         if (claimed.emplace(port, QString()).second && net::probePortBlock(port, 1).busyPort == 0) return port;
     }
-    return 0;
+    return NoPort;
 }
 
-Result<std::vector<backend::ServerPorts>> reserveTemporaryPorts(const ClusterPlan& plan,
-                                                                net::PortReservation& reservation) {
-    std::vector<backend::ServerPorts> out;
+/// Lets the kernel choose every port that the user has not chosen.
+Result<ClusterPorts> reserveTemporaryPorts(const ClusterPlan& plan, net::PortReservation& reservation) {
+    ClusterPorts out;
     for (int i = 0; i < plan.voters + plan.observers; ++i) {
         const auto client =
-            plan.clientPort != 0 ? static_cast<quint16>(plan.clientPort + i) : reservation.reserveFreePort();
+            hasExplicitClientPort(plan) ? static_cast<quint16>(plan.clientPort + i) : reservation.reserveFreePort();
         out.push_back({client, reservation.reserveFreePort(), reservation.reserveFreePort()});
-        if (client == 0 || out.back().quorumPort == 0 || out.back().electionPort == 0) return noFreePortsError();
+        if (client == NoPort || out.back().quorumPort == NoPort || out.back().electionPort == NoPort)
+            return noFreePortsError();
+    }
+    return out;
+}
+
+/// Adds a block of quorum and election ports to the `count` client ports that start at `firstClient`. Fails if
+/// `firstClient` is NoPort.
+Result<ClusterPorts> choosePermanentPorts(quint16 firstClient, int count, PortClaims claimed,
+                                          net::PortReservation& reservation) {
+    constexpr int PeerPortOffset = 100;     // leaves room for the client ports of further clusters
+    constexpr int FallbackPeerPort = 2888;  // ZooKeeper's customary quorum port
+    for (int i = 0; i < count; ++i)
+        claimed.emplace(static_cast<quint16>(firstClient + i), QString());
+
+    // Each server has a quorum port, followed by an election port.
+    const int peerPortCount = 2 * count;
+    quint16 firstPeer = findUnclaimedBlock(peerPortCount, firstClient + PeerPortOffset, claimed, &reservation);
+    if (firstPeer == NoPort) firstPeer = findUnclaimedBlock(peerPortCount, FallbackPeerPort, claimed, &reservation);
+    if (firstClient == NoPort || firstPeer == NoPort)
+        return Error{{}, makeText<Phrase::NoPortsForServers>(peerPortCount, FallbackPeerPort, MaxPort)};
+
+    ClusterPorts out;
+    for (int i = 0; i < count; ++i) {
+        out.push_back({.clientPort = static_cast<quint16>(firstClient + i),
+                       .quorumPort = static_cast<quint16>(firstPeer + 2 * i),
+                       .electionPort = static_cast<quint16>(firstPeer + 2 * i + 1)});
     }
     return out;
 }
@@ -67,22 +100,21 @@ quint16 findUnclaimedBlock(int count, int from, const PortClaims& claimed, net::
         if (isReserved && net::probePortBlock(static_cast<quint16>(first), count, closing).busyPort == 0)
             return static_cast<quint16>(first);
     }
-    return 0;
+    return NoPort;
 }
 
-Result<std::vector<backend::ServerPorts>> choosePorts(const ClusterPlan& plan, net::PortReservation& reservation) {
-    constexpr int PeerPortOffset = 100;  // leaves room for the client ports of further clusters
-    constexpr int FallbackPeerPort = 2888;
+Result<ClusterPorts> choosePorts(const ClusterPlan& plan, net::PortReservation& reservation) {
+    if (plan.isTemporary && !hasExplicitClientPort(plan)) return reserveTemporaryPorts(plan, reservation);
+
+    // The client ports are consecutive, and start at the user's port or at the first free block.
     const int count = plan.voters + plan.observers;
-    if (plan.isTemporary && plan.clientPort == 0) return reserveTemporaryPorts(plan, reservation);
+    const PortClaims claimed = claimedPorts();
+    const quint16 firstClient = hasExplicitClientPort(plan)
+                                    ? plan.clientPort
+                                    : findUnclaimedBlock(count, Cluster::DefaultClientPort, claimed, &reservation);
+    if (const Text error = net::portRangeError(firstClient, count); !error.empty()) return Error{{}, error};
 
-    PortClaims claimed = claimedPorts();
-    const quint16 client = plan.clientPort != 0
-                               ? plan.clientPort
-                               : findUnclaimedBlock(count, Cluster::DefaultClientPort, claimed, &reservation);
-    if (const Text error = net::portRangeError(client, count); !error.empty()) return Error{{}, error};
-
-    const net::PortBlockResult block = net::probePortBlock(client, count);
+    const net::PortBlockResult block = net::probePortBlock(firstClient, count);
     if (plan.checksPorts && block.busyPort != 0) {
         const auto owner = claimed.find(block.busyPort);
         if (owner == claimed.end()) return Error{{}, net::portInUseText(block, count)};
@@ -92,22 +124,7 @@ Result<std::vector<backend::ServerPorts>> choosePorts(const ClusterPlan& plan, n
     }
 
     if (plan.isTemporary) return reserveTemporaryPorts(plan, reservation);
-    for (int i = 0; i < count; ++i)
-        claimed.emplace(static_cast<quint16>(client + i), QString());
-
-    // Each server has a quorum port and an election port.
-    quint16 peers = findUnclaimedBlock(2 * count, client + PeerPortOffset, claimed, &reservation);
-    if (peers == 0) peers = findUnclaimedBlock(2 * count, FallbackPeerPort, claimed, &reservation);
-    if (client == 0 || peers == 0)
-        return Error{{}, makeText<Phrase::NoPortsForServers>(2 * count, FallbackPeerPort, MaxPort)};
-
-    std::vector<backend::ServerPorts> out;
-    out.reserve(static_cast<std::size_t>(count));
-    for (int i = 0; i < count; ++i) {
-        out.push_back({static_cast<quint16>(client + i), static_cast<quint16>(peers + 2 * i),
-                       static_cast<quint16>(peers + 2 * i + 1)});
-    }
-    return out;
+    return choosePermanentPorts(firstClient, count, claimed, reservation);
 }
 
 Result<NewServerConfig> planNewServer(const backend::ServerSet& set, NodeId server, const QString& dataDir,
@@ -129,11 +146,14 @@ Result<NewServerConfig> planNewServer(const backend::ServerSet& set, NodeId serv
         return temporaryPorts ? temporaryPorts->reserveFreePort() : claimNextPort(after, claimed);
     };
 
-    // Consecutive client ports stay consecutive, even in a temporary cluster.
-    const int previous = first.ports.clientPort + server.value - firstId.value - 1;
-    const bool areConsecutive = last.ports.clientPort - first.ports.clientPort == usable.back().value - firstId.value;
+    // If the client ports are consecutive, each is the server's ID plus the same base. They stay consecutive, even in a
+    // temporary cluster. The search starts above `previous`, so its first candidate is the base plus the new ID.
+    const int basePort = first.ports.clientPort - firstId.value;
+    const bool areConsecutive = last.ports.clientPort == basePort + usable.back().value;
+    const int previous = basePort + server.value - 1;
     plan.clientPort = areConsecutive ? claimNextPort(previous, claimed) : nextPort(previous);
 
+    // The new server's line is a copy of the first server's, with its own addresses.
     config::ServerLine& line = plan.members.servers[server] = first.line;
     line.id = server;
     line.isObserver = true;
@@ -145,7 +165,8 @@ Result<NewServerConfig> planNewServer(const backend::ServerSet& set, NodeId serv
         line.clientAddress->port = plan.clientPort;
         plan.clientHost = toQString(line.clientAddress->host);
     }
-    if (plan.clientPort == 0 || line.quorumAddress.port == 0 || line.electionAddress.port == 0)
+
+    if (plan.clientPort == NoPort || line.quorumAddress.port == NoPort || line.electionAddress.port == NoPort)
         return noFreePortsError();
     return plan;
 }
