@@ -48,14 +48,14 @@ Result<std::string> snapshotNameOf(const QString& path, const storage::HistoryRe
 Result<server::UnlockedReader> dataFilesOf(const DirectoryContents& contents,
                                            const storage::HistoryReadOptions& options) {
     server::UnlockedReader files;
-    for (const QString& directory : {contents.snapshotDirectory, contents.logDirectory})
+    for (const QString& directory : {contents.snapshotPath, contents.logDirectory})
         if (!directory.isEmpty()) files.addDirectory(nativePath(directory));
 
-    const bool isSingleSnapshot = QFileInfo(contents.snapshotDirectory).isFile();
+    const bool isSingleSnapshot = QFileInfo(contents.snapshotPath).isFile();
     if (isSingleSnapshot) {
-        const auto name = snapshotNameOf(contents.snapshotDirectory, options);
+        const auto name = snapshotNameOf(contents.snapshotPath, options);
         QS_TRY(name);
-        files.addFile(*name, nativePath(contents.snapshotDirectory));
+        files.addFile(*name, nativePath(contents.snapshotPath));
     }
     return files;
 }
@@ -71,6 +71,16 @@ bool isDataDirectoryPath(const QString& path) {
            startsWith(path, GzipMagic);
 }
 
+/// Stores the directory `found` in `location`. Fails if `location` already names another one, because a server keeps
+/// all files of one kind in one directory.
+Result<void> DirectoryContents::setLocation(QString& location, const QString& found) {
+    if (!location.isEmpty() && QDir(location) != QDir(found))
+        return plainError(tr("%1 and %2 hold the files of different servers. Open one of them.").arg(location, found));
+
+    location = found;
+    return {};
+}
+
 /// Searches level by level, and stops at the first level that has data files.
 Result<void> DirectoryContents::search(const QString& path) {
     const QFileInfo start(path);
@@ -79,24 +89,23 @@ Result<void> DirectoryContents::search(const QString& path) {
 
     bool isFound = false;
     for (qsizetype searched = 0; !isFound && !level.isEmpty() && searched < MaxSearchedDirectories;) {
-        QStringList next;
+        QStringList nextLevel;
         for (const QString& each : level.mid(0, MaxSearchedDirectories - searched)) {
             const QDir directory(each);
-            for (const auto& [found, isMatch] :
-                 {std::pair(&snapshotDirectory, &storage::isSnapshotName), {&logDirectory, &storage::isLogName}}) {
-                if (!hasFile(directory, isMatch)) continue;
-                if (!found->isEmpty() && QDir(*found) != directory)
-                    return plainError(
-                        tr("%1 and %2 hold the files of different servers. Open one of them.").arg(*found, each));
-                *found = each;
+            if (hasFile(directory, storage::isSnapshotName)) {
+                QS_TRY(setLocation(snapshotPath, each));
+                isFound = true;
+            }
+            if (hasFile(directory, storage::isLogName)) {
+                QS_TRY(setLocation(logDirectory, each));
                 isFound = true;
             }
 
             for (const QFileInfo& child : directory.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
-                next << child.filePath();
+                nextLevel << child.filePath();
             ++searched;
         }
-        level = next;
+        level = nextLevel;
     }
 
     if (isFound) return {};
@@ -118,10 +127,11 @@ Result<DirectoryContentsPtr> DirectoryContents::read(const QStringList& paths,
             continue;
         }
 
-        if (!out->snapshotDirectory.isEmpty())
-            return plainError(tr("%1 and %2 hold the files of different servers. Open one of them.")
-                                  .arg(out->snapshotDirectory, path));
-        out->snapshotDirectory = file.absoluteFilePath();
+        // The file is a snapshot that is read alone.
+        if (!out->snapshotPath.isEmpty())
+            return plainError(
+                tr("%1 and %2 hold the files of different servers. Open one of them.").arg(out->snapshotPath, path));
+        out->snapshotPath = file.absoluteFilePath();
     }
 
     const auto files = dataFilesOf(*out, options);

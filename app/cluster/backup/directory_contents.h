@@ -24,12 +24,14 @@ public:
                                                                  const storage::HistoryReadOptions& options,
                                                                  bool readsSiblings = true);
 
-    QString snapshotDirectory;  ///< Empty if no snapshot was found. The file itself if only one snapshot was read.
-    QString logDirectory;       ///< Empty if no transaction log was found.
+    /// The directory of the snapshots, or the file of a snapshot that was read alone. Empty if no snapshot was found.
+    QString snapshotPath;
+    QString logDirectory;  ///< Empty if no transaction log was found.
     storage::DirectoryHistory history;
     trace::Tables tables;  ///< Entry i + 1 is history.txns[i].
 
 private:
+    static Result<void> setLocation(QString& location, const QString& found);
     Result<void> search(const QString& path);
 };
 

@@ -89,7 +89,7 @@ void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& cont
     delete m_body;
     destroyAsync(std::exchange(m_contents, contents));
 
-    QStringList directories{contents->snapshotDirectory, contents->logDirectory};
+    QStringList directories{contents->snapshotPath, contents->logDirectory};
     directories.removeAll(QString());
     directories.removeDuplicates();
     m_summary->setText(tr("%1 (read-only)").arg(directories.join(u", ")));
@@ -97,7 +97,7 @@ void DataDirectoryWindow::showContents(const cluster::DirectoryContentsPtr& cont
 
     QStringList problems;
     const bool lacksLogs = contents->logDirectory.isEmpty();
-    const bool lacksSnapshots = contents->snapshotDirectory.isEmpty();
+    const bool lacksSnapshots = contents->snapshotPath.isEmpty();
     if (lacksLogs) problems << tr("There are no transaction logs here. If the server has a dataLogDir, add it.");
     if (lacksSnapshots) problems << tr("There are no snapshots here. If this is a dataLogDir, add the dataDir.");
     m_addDirectory->setText(lacksLogs ? tr("Add data&LogDir...") : tr("Add dataDi&r..."));
