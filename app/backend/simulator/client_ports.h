@@ -6,17 +6,18 @@
 
 namespace qs::backend {
 
+/// Nullopt if the simulation should execute a command. Otherwise, the ports have handled the command, and this is their
+/// confirmation or their reason for refusing it.
+using Interception = std::optional<Result<Text>>;
+
 class ClientPorts {
 public:
     /// `run` must outlive this object.
     explicit ClientPorts(SimulatorRun& run) : m_run(run) {}
     virtual ~ClientPorts() = default;
 
-    /// Handles a command that affects an external client's socket or name. Returns the result, or nullopt if the
-    /// simulation should execute the command.
-    virtual std::optional<Result<Text>> intercept(const command::Command&, trace::CommandSource) {
-        return std::nullopt;
-    }
+    /// Handles a command that affects an external client's socket or name.
+    virtual Interception intercept(const command::Command&, trace::CommandSource) { return std::nullopt; }
     /// Executes the pending requests of external clients. Returns false if there were none.
     virtual bool executeRequests() { return false; }
     /// Passes renamed clients, node states, partitions and responses from the simulation to the sockets.

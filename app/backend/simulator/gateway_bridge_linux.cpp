@@ -33,7 +33,7 @@ GatewayBridge::GatewayBridge(SimulatorRun& run, const SimulatorBackendOptions& o
     if (options.scenario) m_gateway.reserveConnectionIds(lastExternalConnection(*options.scenario));
 }
 
-Text GatewayBridge::listen(SimulatorBackendOptions& options) {
+Text GatewayBridge::listenAndUpdatePort(SimulatorBackendOptions& options) {
     const simulator::SimulatorConfig& config = configOf(options);
     const bool servesExternalClients = traitsOf(config.protocol).hasZnodes && !config.variant.isBasic();
     if (options.clientPort == 0 || !servesExternalClients) return {};
@@ -42,6 +42,7 @@ Text GatewayBridge::listen(SimulatorBackendOptions& options) {
 
     const int nodes = m_gateway.replicaCount();
     if (Text error = net::portRangeError(options.clientPort, nodes); !error.empty()) return error;
+
     const net::PortBlockResult block = m_gateway.listen(options.clientPort, options.busyPortPolicy);
     options.clientPort = block.firstPort;
     if (block.firstPort == 0) return net::portInUseText(block, nodes);
@@ -52,7 +53,8 @@ Text GatewayBridge::listen(SimulatorBackendOptions& options) {
     return {};
 }
 
-std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& command, trace::CommandSource source) {
+Interception GatewayBridge::intercept(const command::Command& command, trace::CommandSource source) {
+    // The user may reset an external connection, but only its client may open it or send bytes on it.
     if (source == trace::CommandSource::User) {
         if (const auto* close = std::get_if<command::CloseClientConnection>(&command)) {
             if (m_gateway.abortConnection(close->connection)) return makeText<Phrase::ConnectionReset>();
@@ -90,7 +92,18 @@ void GatewayBridge::nameClient(const command::SendClientBytes& handshake) {
     (void)m_run.execute(net::namingCommand(handshake.connection, name, program), trace::CommandSource::ExternalClient);
 }
 
+/// The gateway can advance the run through commandsAvailable(). That can change the members, and it moves the simulator
+/// if the scenario ends, so no step may keep either of them across a call of the gateway.
 void GatewayBridge::propagate() {
+    propagateRenames();
+    propagateNodeStates();
+    m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isClientPartitioned(client); });
+
+    const auto outputs = m_run.simulator().takeClientOutput();
+    if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());
+}
+
+void GatewayBridge::propagateRenames() {
     for (const command::NameClient& named : m_run.takeRenames()) {
         // Find the name that the process had before the rename. The lookup ignores faults, because they have already
         // been transferred to the new name.
@@ -101,13 +114,15 @@ void GatewayBridge::propagate() {
         const qint64 process = m_gateway.programOf(named.connection).processKey;
         m_programs.rename(m_programs.reusableName(process, statusOf), named.name);
     }
+}
 
-    // Each node has a port, which is open while the node is alive.
-    // The gateway can advance the run through commandsAvailable(). That can change the members, and it moves the
-    // simulator if the scenario ends, so neither may be kept across a call of the gateway.
+/// Gives each member a port, which is open while the node is alive.
+void GatewayBridge::propagateNodeStates() {
+    // Every use fetches the members again, for the reason given at propagate().
     const auto members = [this] { return m_run.simulator().membership().allMembers(); };
     while (m_gateway.replicaCount() < members().nodes().back().value)
         m_gateway.addReplica();
+
     for (int id = 1; id <= m_gateway.replicaCount(); ++id) {
         const NodeId node{static_cast<std::uint16_t>(id)};
         if (members().contains(node)) {
@@ -116,10 +131,6 @@ void GatewayBridge::propagate() {
             m_gateway.removeReplica(node);
         }
     }
-
-    m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isClientPartitioned(client); });
-    const auto outputs = m_run.simulator().takeClientOutput();
-    if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());
 }
 
 }  // namespace qs::backend

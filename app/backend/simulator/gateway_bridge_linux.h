@@ -2,8 +2,6 @@
 // are passed back to the sockets. The bridge also names each external client after its program.
 #pragma once
 
-#include <optional>
-
 #include "app/backend/gateway/gateway.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/common/net/program_names.h"
@@ -15,12 +13,13 @@ public:
     /// Forwards the gateway's status signals to `backend`.
     GatewayBridge(SimulatorRun& run, const SimulatorBackendOptions& options, Backend& backend);
 
-    /// Opens the ports that `options` asks for, and stores the first port there for other branches. Returns an error
-    /// message, or an empty text on success.
-    Text listen(SimulatorBackendOptions& options);
+    /// Opens the ports that `options` asks for. If they are busy, sets `options.clientPort` to the first port that it
+    /// opened instead, or to 0 if there is none, so that other branches use the same ports. Returns an error message,
+    /// or an empty text on success.
+    Text listenAndUpdatePort(SimulatorBackendOptions& options);
     Gateway& gateway() { return m_gateway; }
 
-    std::optional<Result<Text>> intercept(const command::Command& command, trace::CommandSource source) override;
+    Interception intercept(const command::Command& command, trace::CommandSource source) override;
     bool executeRequests() override;
     void propagate() override;
     void tick(VirtualTime now) override { m_gateway.tick(now); }
@@ -31,6 +30,8 @@ public:
 
 private:
     void nameClient(const command::SendClientBytes& handshake);
+    void propagateRenames();
+    void propagateNodeStates();
 
     Gateway m_gateway;
     net::ProgramNames m_programs;

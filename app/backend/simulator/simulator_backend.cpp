@@ -134,7 +134,7 @@ bool SimulatorBackend::openPorts() {
     connect(&bridge->gateway(), &Gateway::commandsAvailable, this,
             [this] { guarded([this] { m_pacer.onRequestsPending(); }); });
     bridge->gateway().setPasswordMask(m_passwordMask);
-    error = bridge->listen(m_options);
+    error = bridge->listenAndUpdatePort(m_options);
     m_parts.ports = std::move(bridge);
 #else
     m_parts.ports = std::make_unique<ClientPorts>(*m_parts.run);
