@@ -41,6 +41,7 @@ QStringList timerKinds() {
     return out;
 }
 
+/// Lists the words that can follow the complete words of a line.
 class Completer {
 public:
     Completer(const QStringList& previousWords, const QString& prefix, const CompletionVocabulary& vocabulary)
@@ -56,52 +57,62 @@ public:
     }
 
 private:
-    /// Returns the number of complete words after the verb.
-    qsizetype argumentCount() const { return m_previousWords.size() - 1; }
+    /// Returns whether the word being completed is the given argument. Argument 1 follows the verb.
+    bool isAtArgument(qsizetype number) const { return m_previousWords.size() == number; }
 
     /// Returns the candidates for the commands of the fault table.
     QStringList faultArguments() const {
+        // A fault's keyword is the verb, or the verb and the word after it.
         const std::string twoWords = m_previousWords.mid(0, 2).join(u' ').toStdString() + ' ';
         const auto startsWithBoth = [&](const std::string& usage) { return usage.starts_with(twoWords); };
-        const int keywordLength =
-            argumentCount() > 0 && std::ranges::any_of(command::faultUsages(), startsWithBoth) ? 2 : 1;
-        const QString typed = m_previousWords.mid(0, keywordLength).join(u' ');
+        const bool hasTwoWordKeyword = !isAtArgument(1) && std::ranges::any_of(command::faultUsages(), startsWithBoth);
+        const int keywordLength = hasTwoWordKeyword ? 2 : 1;
+        const QString typedKeyword = m_previousWords.mid(0, keywordLength).join(u' ');
         const QStringList arguments = m_previousWords.mid(keywordLength);
 
         QStringList out;
         for (const FaultType& type : allFaultTypes()) {
             for (const QString& keyword : {toQString(type.syntax.keyword), toQString(type.syntax.clearKeyword)}) {
-                if (keyword == typed) out += faultArguments(type, arguments);
-                if (arguments.isEmpty() && keyword.startsWith(typed + u' ')) out << keyword.section(u' ', 1);
+                if (keyword == typedKeyword) out += faultArguments(type, arguments);
+                if (arguments.isEmpty() && keyword.startsWith(typedKeyword + u' ')) out << keyword.section(u' ', 1);
             }
         }
 
         out.removeAll(QString());
         return out;
     }
-    /// `typed` has the words after the keyword.
+
+    /// Completes `KEYWORD TARGET [WORD] VALUE`, where WORD is fixed by the type. `typed` has the words after the
+    /// keyword.
     QStringList faultArguments(const FaultType& type, const QStringList& typed) const {
         using enum FaultParameter::Type;
-        if (type.parameter.type == Messages) return messages(m_previousWords.first());
+        if (type.parameter.type == Messages) return messageArguments(m_previousWords.first());
 
         if (typed.isEmpty()) {
             if (type.scope == FaultScope::Client) return m_vocabulary.clients;
             return type.scope == FaultScope::Link ? links() : nodes();
         }
 
-        if (type.parameter.type == Nodes) return typed.size() == 1 ? QStringList{u"at"_s} : nodes();
+        const bool followsTarget = typed.size() == 1;
+        if (type.parameter.type == Nodes) return followsTarget ? QStringList{u"at"_s} : nodes();
 
         const QString word = toQString(type.syntax.word);
-        if (!word.isEmpty() && typed.size() == 1) return {word};
+        if (followsTarget && !word.isEmpty()) return {word};
 
-        const bool isAtValue = word.isEmpty() ? typed.size() == 1 : typed.size() == 2 && typed.last() == word;
-        if (isAtValue) return {toQString(type.parameter.example), toQString(type.syntax.clearArgument)};
-        return type.parameter.type == Latency && typed.size() == 2 ? QStringList{u"exp"_s, u"pareto"_s} : QStringList();
+        const bool isSecondAfterTarget = typed.size() == 2;
+        const bool followsWord = isSecondAfterTarget && !word.isEmpty() && typed.last() == word;
+        if (followsTarget || followsWord)
+            return {toQString(type.parameter.example), toQString(type.syntax.clearArgument)};
+
+        // A latency can be followed by its distribution.
+        if (type.parameter.type == Latency && isSecondAfterTarget) return {u"exp"_s, u"pareto"_s};
+        return {};
     }
 
+    /// Returns the candidates for the commands that have their own syntax.
     QStringList otherArguments() const {
         const QString& verb = m_previousWords.first();
-        if (verb == u"recipe") return recipe();
+        if (verb == u"recipe") return recipeArguments();
 
         const bool canTargetClient =
             QStringList{u"kill"_s, u"freeze"_s, u"thaw"_s, u"drop"_s, u"release"_s}.contains(verb);
@@ -113,19 +124,18 @@ private:
         if (verb == u"add-server") return asFirstArgument({u"observer"_s});
         if (QStringList{u"restart"_s, u"stop"_s, u"remove-server"_s, u"poweroff"_s, u"propose"_s}.contains(verb))
             return asFirstArgument(nodes());
-        if (verb == u"disk" && argumentCount() == 1) {
+        if (verb == u"disk" && isAtArgument(2)) {
             return {u"sync"_s,        u"crash"_s, u"poweroff"_s, u"rot"_s,  u"garbage"_s,
                     u"misdirected"_s, u"tail"_s,  u"vanish"_s,   u"wipe"_s, u"swap"_s};
         }
 
-        if (verb == u"fire")
-            return argumentCount() == 0 ? supported(command::KeywordKind::Timer, timerKinds()) : nodes();
-        if (verb == u"reset") return argumentCount() == 0 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
-        if (verb == u"expire")
-            return argumentCount() == 0 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
+        if (verb == u"fire") return isAtArgument(1) ? supported(command::KeywordKind::Timer, timerKinds()) : nodes();
+        if (verb == u"reset") return isAtArgument(1) ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
+        if (verb == u"expire") return isAtArgument(1) ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
 
-        if (QStringList{u"deliver"_s, u"drop"_s, u"duplicate"_s}.contains(verb)) return messages(verb);
-        return verb == u"client" ? client() : QStringList();
+        if (QStringList{u"deliver"_s, u"drop"_s, u"duplicate"_s}.contains(verb)) return messageArguments(verb);
+        if (verb == u"client") return clientArguments();
+        return {};
     }
 
     /// Filters `words` to those that the ensemble's protocol supports.
@@ -140,10 +150,12 @@ private:
     }
 
     /// Returns `words` while the first argument is being completed, and an empty list otherwise.
-    QStringList asFirstArgument(const QStringList& words) const { return argumentCount() == 0 ? words : QStringList(); }
-    QStringList recipe() const {
-        if (argumentCount() == 0) return {u"lock"_s, u"election"_s, u"registry"_s, u"config"_s, u"names"_s};
-        if (argumentCount() == 1) return paths({});
+    QStringList asFirstArgument(const QStringList& words) const { return isAtArgument(1) ? words : QStringList(); }
+
+    /// Completes `recipe NAME PATH OPTION...`.
+    QStringList recipeArguments() const {
+        if (isAtArgument(1)) return {u"lock"_s, u"election"_s, u"registry"_s, u"config"_s, u"names"_s};
+        if (isAtArgument(2)) return paths({});
 
         const QString& name = m_previousWords.at(1);
         QStringList out{u"clients="_s};
@@ -167,8 +179,10 @@ private:
         }
         return out;
     }
-    QStringList messages(const QString& verb) const {
-        if (argumentCount() == 0) {
+
+    /// Completes `VERB [KIND] LINK FILTER...` and `VERB client NAME`.
+    QStringList messageArguments(const QString& verb) const {
+        if (isAtArgument(1)) {
             QStringList out = supported(command::KeywordKind::Message, messageKinds());
             if (verb == u"release") out = QStringList{u"all"_s, u"lock"_s, u"client"_s} + out;
             if (verb == u"drop") out.append(u"client"_s);
@@ -182,18 +196,21 @@ private:
         if (verb != u"hold" && verb != u"release") out.append(u"sent="_s);
         return out;
     }
-    QStringList client() const {
-        if (argumentCount() == 0) {
+
+    /// Completes the start of a client, `client NAME at NODE OPTION...`, and a request, `client NAME: OPERATION ...`.
+    QStringList clientArguments() const {
+        if (isAtArgument(1)) {
             return toStringList(m_vocabulary.clients, [](const QString& name) { return name + u':'; });
         }
 
-        if (!m_previousWords.at(1).endsWith(u':')) {
-            if (argumentCount() == 1) return {u"at"_s};
-            if (argumentCount() == 2) return nodes();
+        const bool isRequest = m_previousWords.at(1).endsWith(u':');
+        if (!isRequest) {
+            if (isAtArgument(2)) return {u"at"_s};
+            if (isAtArgument(3)) return nodes();
             return {u"chroot"_s, u"readonly"_s, u"misbehaving"_s, u"send-timeout"_s};
         }
 
-        if (argumentCount() == 1) {
+        if (isAtArgument(2)) {
             return {u"create"_s,   u"set"_s,           u"get"_s,   u"delete"_s, u"ls"_s,
                     u"exists"_s,   u"sync"_s,          u"multi"_s, u"setacl"_s, u"getacl"_s,
                     u"addwatch"_s, u"removewatches"_s, u"auth"_s,  u"close"_s};
@@ -201,6 +218,7 @@ private:
         if (m_prefix.startsWith(u'-')) return {u"-e"_s, u"-s"_s, u"-c"_s, u"-t"_s, u"-w"_s, u"-r"_s};
         return paths({});
     }
+
     QStringList paths(const QString& pathPrefix) const {
         return toStringList(m_vocabulary.paths, [&](const QString& path) { return pathPrefix + path; });
     }
