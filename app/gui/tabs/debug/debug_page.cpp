@@ -178,7 +178,7 @@ void DebugPage::refresh() {
     m_sessions->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{}));
     m_sessions->setPlaceholderText(noSessionText());
     m_sessions->refresh(m_replica);
-    m_lock->refresh();
+    m_lock->refreshAndSelectLostLock();
     m_requests->refresh();
 
     const int programs = m_sessions->connectedProgramCount();

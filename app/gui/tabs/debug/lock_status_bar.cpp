@@ -56,7 +56,7 @@ QString LockStatusBar::holdersText(const model::LockState& lock) {
 }
 
 /// The status bar stays visible after a lock is released so that the session list above it does not jump.
-void LockStatusBar::refresh() {
+void LockStatusBar::refreshAndSelectLostLock() {
     model::Run& run = m_context.run;
     const VirtualTime now = run.index.now();
 

@@ -25,8 +25,8 @@ public:
                   QWidget* parent = nullptr);
 
     /// Updates the status text. If a client has lost a lock, also selects that lock so that the timeline shows the
-    /// lock's holders.
-    void refresh();
+    /// lock's holders. Otherwise, clears the selected lock.
+    void refreshAndSelectLostLock();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
