@@ -17,6 +17,22 @@ bool hasManualTask(const LessonPage& page) {
     return page.goalOptions && page.goalOptions->isManual;
 }
 
+bool isBeforeFirstPage(const LessonPosition& position) {
+    return position.pageNumber == 0;
+}
+
+/// Returns whether continuing the lesson opens a task in which the student delivers the messages.
+bool leadsToManualTask(const LessonState& state) {
+    // A question is followed by the task on its own page.
+    if (state.position().stage == Stage::Question) return hasManualTask(*state.page());
+
+    // An exercise has no question, so its task opens with its page. Page numbers start at 1, which makes the number of
+    // this page the index of the next one.
+    const std::vector<LessonPage>& pages = state.lesson().pages;
+    const std::size_t nextIndex = state.position().pageNumber;
+    return nextIndex < pages.size() && pages[nextIndex].isExercise() && hasManualTask(pages[nextIndex]);
+}
+
 }  // namespace
 
 LessonController::LessonController(backend::BackendHandle& handle, model::LiveStatus& live, LessonState& lesson,
@@ -35,23 +51,26 @@ LessonController::LessonController(backend::BackendHandle& handle, model::LiveSt
 
 void LessonController::follow(const LessonPosition& position) {
     const LessonPosition before = m_lesson.position();
-    const bool isFirst = before.pageNumber == 0;
+    const bool isOpening = isBeforeFirstPage(before);
     m_lesson.setPosition(position);
     emit advanced();
 
+    // The recap counts as a page, although it has no number of its own.
     const bool reachesRecap = position.stage == Stage::Finished && m_lesson.lesson().hasQuestion();
-    const bool turnsPage = !isFirst && (position.pageNumber != before.pageNumber || reachesRecap);
+    const bool turnsPage = !isOpening && (position.pageNumber != before.pageNumber || reachesRecap);
     if (turnsPage || !m_lesson.page()) emit pageTurned();
     if (m_lesson.hasAttempt()) followAttempt(before);
 
     // A lesson with branches shows the first two side by side with its last explanation.
-    const bool startsAtRecap = isFirst && position.stage == Stage::Finished;
+    const bool startsAtRecap = isOpening && position.stage == Stage::Finished;
     const bool isAtEnd = m_lesson.isOnLastPage() && (position.stage == Stage::Explanation || startsAtRecap);
     if (m_scenario.branches.size() > 1 && isAtEnd) emit m_live.branches().comparisonRequested(1);
 }
 
 void LessonController::followAttempt(const LessonPosition& before) {
     const LessonPosition& position = m_lesson.position();
+
+    // When the solution or the earlier moves have been played, the student delivers the messages again.
     const bool regainsControl = before.attempt == Attempt::Playing && position.attempt != Attempt::Playing;
     if (regainsControl && position.stage == Stage::Task && hasManualTask(*m_lesson.page()))
         emit m_live.manualDeliveryRequested(true);
@@ -60,9 +79,10 @@ void LessonController::followAttempt(const LessonPosition& before) {
     if (!m_lesson.isAtExercise()) return;
 
     const QString& file = m_lesson.lesson().file;
-    if (before.pageNumber == 0) tabs::saveLastOpenedLesson(file);
+    if (isBeforeFirstPage(before)) tabs::saveLastOpenedLesson(file);
     if (position.stage != Stage::Explanation) return;
 
+    // The explanation of an exercise appears at its goal. The page is completed only if the student found the moves.
     if (!m_lesson.attempt().usesSolution) tabs::saveCompletedPageCount(file, static_cast<int>(position.pageNumber));
     emit pauseRequested(true);
     m_isPausedAtGoal = m_lesson.isOnLastPage();
@@ -75,14 +95,8 @@ void LessonController::finishIfResumed() {
 }
 
 void LessonController::continueLesson() {
-    const std::vector<LessonPage>& pages = m_lesson.lesson().pages;
-    const std::size_t next = m_lesson.position().pageNumber;
-    const bool isNextManualExercise = next < pages.size() && pages[next].isExercise() && hasManualTask(pages[next]);
-    const bool leavesQuestion = m_lesson.position().stage == Stage::Question;
-    const bool opensManualTask = leavesQuestion ? hasManualTask(*m_lesson.page()) : isNextManualExercise;
-
     m_isPausedAtGoal = false;
-    if (opensManualTask) {
+    if (leadsToManualTask(m_lesson)) {
         emit m_live.manualDeliveryRequested(true);
     } else {
         emit pauseRequested(false);

@@ -29,7 +29,9 @@ signals:
     void restartRequested(const qs::window::ScenarioFile& file);
 
 private:
+    /// Shows the position that the backend has reached.
     void follow(const LessonPosition& position);
+    /// Adapts the playback and the saved progress to the attempt at a goal. `before` is the previous position.
     void followAttempt(const LessonPosition& before);
     void continueLesson();
     void restart(std::size_t page, const AttemptStart& attempt);
@@ -40,7 +42,7 @@ private:
     model::LiveStatus& m_live;
     LessonState& m_lesson;
     const scenario::Scenario m_scenario;  ///< The lesson with all of its branches and its own rules.
-    bool m_isPausedAtGoal = false;
+    bool m_isPausedAtGoal = false;        ///< The run is paused because the last exercise has reached its goal.
 };
 
 }  // namespace qs::window
