@@ -39,33 +39,18 @@ Cursor displayedMoment(const model::TraceIndex& index) {
 /// The simulator of the run that is shown beside the current branch.
 class BranchController::ComparedRun {
 public:
-    /// Plays another branch a little ahead of the current one. After its last command, the branch continues on its own.
-    ComparedRun(BranchController& owner, std::size_t branch)
-        : m_owner(owner),
-          m_handle(pausedSimulator({.config = {}, .scenario = owner.m_tree.runOf(branch), .speed = {}})),
-          m_comparison(owner.m_run, owner.m_live, branch) {
-        start(&ComparedRun::keepAhead);
-    }
-
-    /// Runs another protocol just behind the current branch, with equivalent commands at the same virtual times.
-    ComparedRun(BranchController& owner, RivalProtocol rival, const backend::SimulatorBackendOptions& options)
-        : m_owner(owner),
-          m_handle(pausedSimulator(options)),
-          m_comparison(owner.m_run, owner.m_live, rival, settingsOf(options)) {
-        connect(&m_handle.backend().timeSignals, &backend::TimeSignals::goalReached, &m_comparison, [this] {
-            m_isRunning = false;
-            mirrorCommands();
-        });
-        connect(&m_handle.backend(), &backend::Backend::commandFinished, &m_comparison,
-                [this](const trace::CommandPtr& command, bool ok) {
-                    if (!ok) m_comparison.noteRefusal(m_commandTime, model::commandText(*command));
-                });
-        start(&ComparedRun::mirrorCommands);
-    }
+    virtual ~ComparedRun() = default;
 
     model::BranchComparison& comparison() { return m_comparison; }
 
-private:
+protected:
+    /// `subject` has the arguments that tell BranchComparison what is compared.
+    ComparedRun(BranchController& owner, const backend::SimulatorBackendOptions& options, const auto&... subject)
+        : m_owner(owner), m_handle(pausedSimulator(options)), m_comparison(owner.m_run, owner.m_live, subject...) {}
+
+    /// Advances the simulator after the current branch has advanced.
+    virtual void follow() = 0;
+
     static std::unique_ptr<backend::Backend> pausedSimulator(backend::SimulatorBackendOptions options) {
         options.clientPort = 0;
         options.speed.paused = true;
@@ -73,7 +58,8 @@ private:
         return std::make_unique<backend::SimulatorBackend>(options);
     }
 
-    void start(void (ComparedRun::*follow)()) {
+    /// Calls follow(), so it must be the last step of the derived constructor.
+    void start() {
         model::Run& run = m_comparison.context().run;
         backend::HistoryPagerOptions options = m_owner.m_pagerOptions;
         options.header.settings = run.index.settings();
@@ -89,30 +75,72 @@ private:
                 [pager = m_pager.get(), cursor = run.viewState.cursor()] { pager->setCursor(cursor); });
         });
 
-        connect(&m_owner.m_run.index, &model::TraceIndex::updated, &m_comparison,
-                [this, follow] { (this->*follow)(); });
+        connect(&m_owner.m_run.index, &model::TraceIndex::updated, &m_comparison, [this] { follow(); });
         m_handle.start();
-        (this->*follow)();
+        follow();
     }
 
-    void keepAhead() {
+    void runToGoal() { m_handle.call(&backend::TimeControl::runUntil, StopCondition{UntilTime{m_goalTime}}); }
+
+    BranchController& m_owner;
+    /// Declared before m_handle, whose destructor stops the pager's thread.
+    std::unique_ptr<backend::HistoryPager> m_pager;
+    backend::BackendHandle m_handle;
+    model::BranchComparison m_comparison;
+    VirtualTime m_goalTime;  ///< The time up to which the simulator has been asked to run.
+};
+
+/// Plays another branch a little ahead of the current one. After its last command, the branch continues on its own.
+class BranchController::ComparedBranch final : public ComparedRun {
+public:
+    ComparedBranch(BranchController& owner, std::size_t branch)
+        : ComparedRun(owner, {.config = {}, .scenario = owner.m_tree.runOf(branch), .speed = {}}, branch) {
+        start();
+    }
+
+private:
+    void follow() override {
         constexpr VirtualTime Lead = VirtualTime::ofMs(1000);
         const VirtualTime end = m_owner.m_run.index.extent().endTime;
         if (m_goalTime >= end + Lead) return;
 
+        // Twice the lead avoids a new request for every update of the current branch.
         m_goalTime = end + Lead + Lead;
-        m_handle.call(&backend::TimeControl::runUntil, StopCondition{UntilTime{m_goalTime}});
+        runToGoal();
+    }
+};
+
+/// Runs another protocol just behind the current branch, with equivalent commands at the same virtual times.
+class BranchController::ComparedRival final : public ComparedRun {
+public:
+    ComparedRival(BranchController& owner, RivalProtocol rival, const backend::SimulatorBackendOptions& options)
+        : ComparedRun(owner, options, rival, settingsOf(options)) {
+        connect(&m_handle.backend().timeSignals, &backend::TimeSignals::goalReached, &m_comparison, [this] {
+            m_phase = Phase::Idle;
+            follow();
+        });
+        connect(&m_handle.backend(), &backend::Backend::commandFinished, &m_comparison,
+                [this](const trace::CommandPtr& command, bool ok) {
+                    if (!ok) m_comparison.noteRefusal(m_commandTime, model::commandText(*command));
+                });
+        start();
     }
 
-    /// Executes the commands that are due, and then runs to the next one.
-    void mirrorCommands() {
-        const model::TraceIndex& index = m_owner.m_run.index;
-        if (m_isRunning || m_owner.m_change) return;
+private:
+    enum class Phase {
+        Idle,       ///< Waiting for the current branch to advance.
+        Running,    ///< Waiting for the simulator to reach m_goalTime.
+        Abandoned,  ///< Waiting to be deleted, because the commands to repeat are no longer in memory.
+    };
 
-        // Commands that are no longer in memory cannot be repeated. The flag blocks further calls until this run is
-        // deleted.
-        m_isRunning = m_nextSeq < index.records().firstSeq();
-        if (m_isRunning) {
+    /// Executes the commands that are due, and then runs to the next one.
+    void follow() override {
+        const model::TraceIndex& index = m_owner.m_run.index;
+        if (m_phase != Phase::Idle || m_owner.m_change) return;
+
+        if (m_nextSeq < index.records().firstSeq()) {
+            // Closing the comparison deletes this object, so it must wait for the event loop.
+            m_phase = Phase::Abandoned;
             return QTimer::singleShot(0, &m_owner, [&owner = m_owner] {
                 owner.show(nullptr);
                 emit owner.m_live.noticePosted(
@@ -132,6 +160,7 @@ private:
                 until = record.at;
                 break;
             }
+
             if (const command::Command* command = index.tables().command(*issued)) {
                 m_handle.call(&backend::SimulatorBackend::repeat, *command, issued->source, m_pattern);
             } else {
@@ -141,21 +170,15 @@ private:
             hasExecuted = true;
         }
 
-        m_isRunning = hasExecuted || until > reached;
+        m_phase = hasExecuted || until > reached ? Phase::Running : Phase::Idle;
         m_goalTime = std::max(until, reached);
-        if (m_isRunning) m_handle.call(&backend::TimeControl::runUntil, StopCondition{UntilTime{m_goalTime}});
+        if (m_phase == Phase::Running) runToGoal();
     }
 
-    BranchController& m_owner;
-    /// Declared before m_handle, whose destructor stops the pager's thread.
-    std::unique_ptr<backend::HistoryPager> m_pager;
-    backend::BackendHandle m_handle;
-    model::BranchComparison m_comparison;
-    VirtualTime m_goalTime;
     backend::FaultPattern m_pattern;  ///< The state of the current branch at m_nextSeq.
-    VirtualTime m_commandTime;        ///< The time of the commands that mirrorCommands() has executed last.
-    std::uint64_t m_nextSeq = 1;      ///< The first record of the current branch that mirrorCommands() has not handled.
-    bool m_isRunning = false;         ///< Whether mirrorCommands() waits for the simulator to reach m_goalTime.
+    VirtualTime m_commandTime;        ///< The time of the commands that follow() has executed last.
+    std::uint64_t m_nextSeq = 1;      ///< The first record of the current branch that follow() has not handled.
+    Phase m_phase = Phase::Idle;
 };
 
 BranchController::BranchController(backend::BackendHandle& handle, model::Run& run, model::LiveStatus& live,
@@ -354,11 +377,11 @@ void BranchController::offerRivalsOf(const simulator::SimulatorConfig& config) {
 }
 
 void BranchController::compareWith(std::optional<std::size_t> index) {
-    show(index ? std::make_unique<ComparedRun>(*this, *index) : nullptr);
+    show(index ? std::make_unique<ComparedBranch>(*this, *index) : nullptr);
 }
 
 void BranchController::compareWithRival(RivalProtocol rival) {
-    show(std::make_unique<ComparedRun>(
+    show(std::make_unique<ComparedRival>(
         *this, rival,
         backend::SimulatorBackendOptions{.config = scenario::withProtocol(m_config, rival), .speed = {}}));
 }

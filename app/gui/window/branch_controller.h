@@ -1,5 +1,11 @@
 // Carries out the requests of BranchState. It keeps the branches that are not running, has the backend replace its run,
 // and runs a second simulator for the branch or protocol that is shown side by side.
+//
+// A change of branch is asynchronous, and m_change holds it from step 2 to step 4:
+// 1. request() asks the user for confirmation if external clients would be disconnected.
+// 2. start() enters the Replaying mode, and asks the backend to replace its run.
+// 3. storePrevious() receives the replaced run, and updates the tree. If the backend refuses, the change ends instead.
+// 4. finishReplay() runs when the new run has caught up. It restores the Ready mode, the comparison and the cursor.
 #pragma once
 
 #include <QObject>
@@ -35,6 +41,8 @@ public:
 
 private:
     class ComparedRun;
+    class ComparedBranch;
+    class ComparedRival;
 
     struct Fork {
         bool isActionPending;  ///< Whether an action of the user waits for the new branch.
