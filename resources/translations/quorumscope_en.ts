@@ -45,6 +45,16 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>BranchDialogText</name>
+    <message numerus="yes">
+        <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
+        <translation>
+            <numerusform>This scenario has %n branch. Do you want to play it?</numerusform>
+            <numerusform>This scenario has %n branches with the same beginning. Which one do you want to play?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CallStrings</name>
     <message numerus="yes">
         <source>%n operation(s)</source>
@@ -516,16 +526,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n znode matched %1 at the time limit, and %2 without faults</numerusform>
             <numerusform>%n znodes matched %1 at the time limit, and %2 without faults</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>FutureChoice</name>
-    <message numerus="yes">
-        <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
-        <translation>
-            <numerusform>This scenario has %n branch. Do you want to play it?</numerusform>
-            <numerusform>This scenario has %n branches with the same beginning. Which one do you want to play?</numerusform>
         </translation>
     </message>
 </context>

@@ -794,6 +794,15 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
+    <name>BranchDialogText</name>
+    <message numerus="yes">
+        <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
+        <translation>
+            <numerusform>此场景有 %n 个分支，开头部分相同。要播放哪个分支？</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>BranchState</name>
     <message>
         <source>%1: %2</source>
@@ -8701,15 +8710,6 @@ is running</source>
     <message>
         <source>children changed</source>
         <translation>子节点已更改</translation>
-    </message>
-</context>
-<context>
-    <name>FutureChoice</name>
-    <message numerus="yes">
-        <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
-        <translation>
-            <numerusform>此场景有 %n 个分支，开头部分相同。要播放哪个分支？</numerusform>
-        </translation>
     </message>
 </context>
 <context>

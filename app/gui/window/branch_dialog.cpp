@@ -15,14 +15,14 @@ namespace qs::window {
 namespace {
 
 struct BranchDialogText {
-    Q_DECLARE_TR_FUNCTIONS(FutureChoice)
+    Q_DECLARE_TR_FUNCTIONS(BranchDialogText)
 };
 
 }  // namespace
 
 void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
                      const std::function<void(std::size_t branch)>& play) {
-    auto* dialog = ui::named(new QDialog(&window), QStringLiteral("chooseFuture"));
+    auto* dialog = ui::named(new QDialog(&window), QStringLiteral("branchDialog"));
     dialog->setWindowTitle(translated(scenario.name));
 
     auto* column = new QVBoxLayout(dialog);

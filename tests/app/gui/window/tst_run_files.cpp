@@ -146,7 +146,7 @@ private slots:
 
         menu.files->openScenarioFile(file, false);
         QCOMPARE(menu.requests.size(), 0);
-        const auto offered = test::child<QDialog>(*menu.window, "chooseFuture").findChildren<PageButton*>();
+        const auto offered = test::child<QDialog>(*menu.window, "branchDialog").findChildren<PageButton*>();
         QCOMPARE(offered.size(), 2);
         QCOMPARE(offered[1]->plainText(), u"frozen"_s);
 
