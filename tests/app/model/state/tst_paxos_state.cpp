@@ -1,5 +1,6 @@
 // Tests the headline and captions that the GUI shows for Paxos runs. They must be accurate at every record, both live
 // and when viewing history.
+#include <QRegularExpression>
 #include <QTest>
 
 #include "app/model/index/caption_causes.h"
@@ -15,9 +16,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// Removes the indentation of a raw string's lines, because a scenario would read it as a block.
+std::string unindented(const std::string& steps) {
+    return QString::fromStdString(steps).replace(QRegularExpression(u"\n +"_s), u"\n"_s).toStdString();
+}
+
 struct PlayedPaxos : test::PlayedScenario {
     explicit PlayedPaxos(const std::string& steps, const std::string& settings = "backoff=none")
-        : PlayedScenario("ensemble paxos " + settings + "\n" + steps + "\n") {}
+        : PlayedScenario("ensemble paxos " + settings + "\n" + unindented(steps) + "\n") {}
 
     QString headline() const { return paxosStatus(index.shownState(), index.tables()).text; }
     /// Returns the run's headlines without consecutive duplicates.
@@ -54,10 +60,25 @@ struct PlayedPaxos : test::PlayedScenario {
     }
 };
 
+/// Plays the steps, and returns the captions of the run.
+QString captionsOf(const std::string& steps, const std::string& settings = "backoff=none") {
+    return PlayedPaxos(steps, settings).captions();
+}
+
 /// After these steps, A1 has accepted tea in ballot 1.1, A2 has accepted coffee in ballot 1.2, and P1 retries.
-constexpr const char* TwoValuesAreAccepted =
-    "hold ACCEPT P1->A2\nhold ACCEPT P1->A3\npropose P1 tea\nwait 100ms\ncut P2<->A1\nhold ACCEPT P2->A3\n"
-    "propose P2 coffee\nwait 100ms\nkill P2\ncut P1<->A3\nrelease ACCEPT P1->A2\nwait 100ms";
+constexpr const char* TwoValuesAreAccepted = R"(
+    hold ACCEPT P1->A2
+    hold ACCEPT P1->A3
+    propose P1 tea
+    wait 100ms
+    cut P2<->A1
+    hold ACCEPT P2->A3
+    propose P2 coffee
+    wait 100ms
+    kill P2
+    cut P1<->A3
+    release ACCEPT P1->A2
+    wait 100ms)";
 
 }  // namespace
 
@@ -65,7 +86,10 @@ class TstPaxosState : public QObject {
     Q_OBJECT
 private slots:
     void headlineIsAccurateAtEveryRecord() {
-        PlayedPaxos played("propose P1 tea\nexpect learned tea on L1\nwait 1s");
+        PlayedPaxos played(R"(
+            propose P1 tea
+            expect learned tea on L1
+            wait 1s)");
         const QStringList headlines = played.headlines();
         QCOMPARE(headlines.first(4),
                  (QStringList{u"No proposals yet: any value can be chosen"_s,
@@ -77,9 +101,12 @@ private slots:
     }
 
     void proposerAdoptsRivalsValue() {
-        const QString captions =
-            PlayedPaxos("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2")
-                .captions();
+        const QString captions = captionsOf(R"(
+            propose P1 tea
+            expect chosen tea
+            kill P1
+            propose P2 coffee
+            expect learned tea on P2)");
         for (const char* sentence : {"Chosen: A1 and A2 accepted tea in ballot 1.1, forming a quorum (2 of 3).",
                                      "They report to P2 that they accepted tea in ballot 1.1.",
                                      "P2 must propose tea: A quorum reported accepting the value in ballot 1.1. "
@@ -90,58 +117,106 @@ private slots:
 
     void captionsFollowWhatTheNodeKnows_data() {
         QTest::addColumn<QString>("settings");
-        QTest::addColumn<QString>("steps");
+        QTest::addColumn<std::string>("steps");
         QTest::addColumn<QString>("expected");
         QTest::addColumn<QString>("forbidden");
-        const QString learned = u"propose P1 tea\nexpect learned tea on L1\nwait 1s\n"_s;
-        const QString onTwo = u"hold ACCEPT P1->A3\n"_s + learned;
+
+        const std::string learnTea = R"(
+            propose P1 tea
+            expect learned tea on L1
+            wait 1s)";
         const QString knows = u"knows that a value is already chosen"_s;
-        QTest::newRow("quorum of promises")
-            << u""_s << learned + u"propose P2 coffee"_s << knows << u"may already be chosen"_s;
+        const QString mayBeChosen = u"may already be chosen"_s;
+        std::string steps;
+
+        steps = learnTea + "\npropose P2 coffee";
+        QTest::newRow("quorum of promises") << u""_s << steps << knows << mayBeChosen;
+
+        steps = "hold ACCEPT P1->A3" + learnTea + R"(
+            cut P2<->A1
+            propose P2 coffee)";
         QTest::newRow("one promise")
-            << u""_s << onTwo + u"cut P2<->A1\npropose P2 coffee"_s
+            << u""_s << steps
             << u"A2's promise reported accepting the value in ballot 1.1. That value may already be"
                u" chosen, so P2 drops its own value, coffee."_s
             << knows;
-        QTest::newRow("learned before") << u""_s
-                                        << u"cut P1<->A3\n"_s + learned +
-                                               u"heal all\ndrop P1->A3\ncut P1<->A1\npropose P1 coffee"_s
-                                        << knows << u"may already be chosen"_s;
-        QTest::newRow("own promise")
-            << u"replicas=3"_s
-            << u"hold ACCEPTED all->all\nhold CHOSEN all->all\npropose 1 tea\nexpect chosen tea\nwait 50ms\nkill "
-               "1\nkill 2\nrestart 2\nkill 3\nrestart 3\nhold ASK all->all\npropose 2 coffee"_s
-            << knows << u"may already be chosen"_s;
-        QTest::newRow("corrupted vote") << u""_s
-                                        << learned + u"kill A1,A2\ndisk A1 rot\nrestart A1\npropose P2 coffee"_s
-                                        << u"A promise does not count"_s << u"P2 can propose once"_s;
-        QTest::newRow("wiped proposer") << u""_s << learned + u"kill P1\ndisk P1 wipe\nrestart P1"_s
-                                        << u"may unsafely reuse a ballot"_s << u"never reuses a ballot"_s;
-        QTest::newRow("lying disk") << u""_s << u"disk A1 lying\n"_s + learned + u"poweroff A1"_s << u"ignores fsync"_s
-                                    << u"accepted values are on disk"_s;
-        QTest::newRow("no retry") << u""_s
-                                  << learned +
-                                         u"propose P2 coffee\nwait 1s\npropose P2 milk\nwait 1s\npropose P1 water"_s
-                                  << u"does not retry"_s << u"P1 retries"_s;
+
+        steps = "cut P1<->A3" + learnTea + R"(
+            heal all
+            drop P1->A3
+            cut P1<->A1
+            propose P1 coffee)";
+        QTest::newRow("learned before") << u""_s << steps << knows << mayBeChosen;
+
+        steps = R"(
+            hold ACCEPTED all->all
+            hold CHOSEN all->all
+            propose 1 tea
+            expect chosen tea
+            wait 50ms
+            kill 1
+            kill 2
+            restart 2
+            kill 3
+            restart 3
+            hold ASK all->all
+            propose 2 coffee)";
+        QTest::newRow("own promise") << u"replicas=3"_s << steps << knows << mayBeChosen;
+
+        steps = learnTea + R"(
+            kill A1,A2
+            disk A1 rot
+            restart A1
+            propose P2 coffee)";
+        QTest::newRow("corrupted vote") << u""_s << steps << u"A promise does not count"_s << u"P2 can propose once"_s;
+
+        steps = learnTea + R"(
+            kill P1
+            disk P1 wipe
+            restart P1)";
+        QTest::newRow("wiped proposer") << u""_s << steps << u"may unsafely reuse a ballot"_s
+                                        << u"never reuses a ballot"_s;
+
+        steps = "disk A1 lying" + learnTea + "\npoweroff A1";
+        QTest::newRow("lying disk") << u""_s << steps << u"ignores fsync"_s << u"accepted values are on disk"_s;
+
+        steps = learnTea + R"(
+            propose P2 coffee
+            wait 1s
+            propose P2 milk
+            wait 1s
+            propose P1 water)";
+        QTest::newRow("no retry") << u""_s << steps << u"does not retry"_s << u"P1 retries"_s;
     }
     void captionsFollowWhatTheNodeKnows() {
         QFETCH(QString, settings);
-        QFETCH(QString, steps);
+        QFETCH(std::string, steps);
         QFETCH(QString, expected);
         QFETCH(QString, forbidden);
-        PlayedPaxos played(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
+        PlayedPaxos played(steps + "\nwait 500ms", "backoff=none " + settings.toStdString());
         const QString captions = played.captions();
-        QVERIFY2(captions.contains(expected) && !captions.contains(forbidden), qPrintable(captions));
+        QVERIFY2(captions.contains(expected), qPrintable(captions));
+        QVERIFY2(!captions.contains(forbidden), qPrintable(captions));
     }
 
     void adoptedValueIsCausedByReportingPromise() {
-        const std::string steps = "propose P1 tea\nexpect chosen tea\nkill P1\n";
-        PlayedPaxos played(steps + "propose P2 coffee\nexpect learned tea on P2");
+        const std::string steps = R"(
+            propose P1 tea
+            expect chosen tea
+            kill P1)";
+        PlayedPaxos played(steps + R"(
+            propose P2 coffee
+            expect learned tea on P2)");
         const auto* promised = trace::as<trace::BallotPromised>(played.causeOfForcedValue());
         QVERIFY(promised);
         QVERIFY(promised->ballot == Ballot::of(1, NodeId{2}));
+
         // The caption for the promises also covers a later promise, so the cause is the message itself.
-        PlayedPaxos late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
+        PlayedPaxos late(steps + R"(
+            delay P2->A3 20ms
+            propose P2 coffee
+            expect learned tea on P2
+            wait 100ms)");
         const auto* sent = trace::as<trace::MessageSent>(late.causeOfForcedValue());
         QVERIFY(sent);
         QVERIFY(sent->kind == MessageKind::Promise);
@@ -150,7 +225,12 @@ private slots:
 
     /// Follows the captions from the end of a ballot back to the command that started it.
     void eachCaptionLinksToItsCause() {
-        PlayedPaxos played("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
+        PlayedPaxos played(R"(
+            propose P1 tea
+            wait 2s
+            propose P2 coffee
+            expect learned tea on P2
+            wait 1s)");
         const CaptionLog& log = played.index.captions();
         const auto isLearned = [](const Caption& each) {
             return trace::as<trace::ValueLearned>(each.record) && each.nodes.contains(NodeId{2});
@@ -171,7 +251,11 @@ private slots:
 
     /// A caption can cover values learned in two ballots. It names the later ballot and links to that one.
     void learnedCaptionLinksToNamedBallot() {
-        PlayedPaxos played("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
+        PlayedPaxos played(R"(
+            propose P1 tea
+            wait 15ms
+            propose P2 coffee
+            wait 3s)");
         const CaptionLog& log = played.index.captions();
         const auto ballotOf = [&](std::uint64_t seq) {
             const auto* learned = trace::as<trace::ValueLearned>(played.index.records().at(seq));
@@ -194,66 +278,102 @@ private slots:
 
     /// A checker reports a violation at the same time.
     void halfQuorumIsAttributedToItsRule() {
-        const std::string half = "acceptors=4 without=majority";
-        const QString few = PlayedPaxos("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions();
+        const std::string steps = R"(
+            cut P1<->A3
+            cut P1<->A4
+            propose P1 tea
+            wait 100ms)";
+        const QString few = captionsOf(steps, "acceptors=4 without=majority");
         QVERIFY2(few.contains(u"P1 proposes tea: Rule 2 is off: Half"_s), qPrintable(few));
     }
 
     void reportsForgottenPromise() {
-        const std::string steps =
-            "propose P1 tea\nhold ACCEPT P1->A2\nwait 100ms\nkill A2\nwait 10ms\nrestart A2\nwait 10ms";
-        const QString forgetful = PlayedPaxos(steps, "without=durable-promise").captions();
+        const std::string steps = R"(
+            propose P1 tea
+            hold ACCEPT P1->A2
+            wait 100ms
+            kill A2
+            wait 10ms
+            restart A2
+            wait 10ms)";
+        const QString forgetful = captionsOf(steps, "without=durable-promise");
         QVERIFY2(forgetful.contains(u"A2 restarted: It forgot its promise for ballot 1.1, so it may accept a lower"_s),
                  qPrintable(forgetful));
-        const QString sound = PlayedPaxos(steps).captions();
+
+        const QString sound = captionsOf(steps);
         QVERIFY2(sound.contains(u"A2 restarted: It restores its promises and votes from disk"_s), qPrintable(sound));
     }
 
     void adoptsValueOfHighestBallot() {
-        const QString captions = PlayedPaxos(TwoValuesAreAccepted).captions();
+        const QString captions = captionsOf(TwoValuesAreAccepted);
         QVERIFY2(
             captions.contains(u"P1 must propose coffee: A2 accepted the value in ballot 1.2, the highest reported."_s),
             qPrintable(captions));
     }
 
     void reportsRejectedValue() {
-        const QString captions = PlayedPaxos(TwoValuesAreAccepted).captions();
+        const QString captions = captionsOf(TwoValuesAreAccepted);
         QVERIFY2(captions.contains(u"A2 rejects tea: It promised ballot 1.2, but tea was sent in ballot 1.1."_s),
                  qPrintable(captions));
     }
 
     /// The topology view shows at the same time that the promise is still being written.
     void unpersistedPromiseIsNotReportedAsGiven() {
-        const QString captions =
-            PlayedPaxos(
-                "propose P1 tea\nhold ACCEPT P1->all\nwait 100ms\ndisk acceptors hold\npropose P2 coffee\nwait "
-                "100ms\nrelease ACCEPT P1->all\nwait 100ms")
-                .captions();
+        const QString captions = captionsOf(R"(
+            propose P1 tea
+            hold ACCEPT P1->all
+            wait 100ms
+            disk acceptors hold
+            propose P2 coffee
+            wait 100ms
+            release ACCEPT P1->all
+            wait 100ms)");
         QVERIFY2(captions.contains(u"reject tea: They are already persisting a promise for a higher ballot"_s),
                  qPrintable(captions));
     }
 
     void doesNotPredictEventsThatCannotHappen() {
-        const QString again = PlayedPaxos(
-                                  "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT "
-                                  "P2->A3\npropose P2 coffee\n"
-                                  "wait 100ms")
-                                  .captions();
+        const QString again = captionsOf(R"(
+            propose P1 tea
+            expect chosen tea
+            kill P1
+            hold ACCEPT P2->A2
+            hold ACCEPT P2->A3
+            propose P2 coffee
+            wait 100ms)");
         QVERIFY2(again.contains(u"The value is already chosen. This ballot only repeats it."_s), qPrintable(again));
         QVERIFY2(!again.contains(u"The value is chosen once"_s), qPrintable(again));
         QVERIFY2(again.contains(u"A quorum has promised. P2 can propose once the promises arrive."_s),
                  qPrintable(again));
-        const QString busy = PlayedPaxos("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1").captions();
+
+        const QString busy = captionsOf(R"(
+            hold PREPARE P1->A1
+            propose P1 tea
+            wait 100ms
+            kill P1)");
         QVERIFY2(busy.contains(u"P1 crashed: Its messages are still in flight."_s), qPrintable(busy));
-        const QString idle = PlayedPaxos("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1").captions();
+
+        const QString idle = captionsOf(R"(
+            propose P1 tea
+            expect learned tea on L1
+            wait 3s
+            kill P1)");
         QVERIFY2(idle.contains(u"P1 crashed: It does not start another ballot."_s), qPrintable(idle));
     }
 
     /// An acceptor that has lost its votes allows a second value to be chosen, which happens in this run.
     void warnsAboutLostDiskBeforeViolation() {
-        PlayedPaxos played(
-            "cut P1<->A3\npropose P1 tea\nexpect learned tea on L1\nkill P1\ncut A1<->all\nkill A2\ndisk A2 wipe\n"
-            "restart A2\npropose P2 coffee\nexpect chosen coffee");
+        PlayedPaxos played(R"(
+            cut P1<->A3
+            propose P1 tea
+            expect learned tea on L1
+            kill P1
+            cut A1<->all
+            kill A2
+            disk A2 wipe
+            restart A2
+            propose P2 coffee
+            expect chosen coffee)");
         const QStringList headlines = played.headlines();
         QVERIFY(headlines.contains(u"tea is chosen, but another value can still be chosen"_s));
         QCOMPARE(headlines.last(), u"tea and coffee are both chosen, which violates agreement"_s);
@@ -262,23 +382,40 @@ private slots:
 
     /// An acceptor rejects lower ballots before its promise is durable, and the state reflects that bound.
     void promiseTakesEffectBeforeItIsDurable() {
-        PlayedPaxos played("disk A1 hold\npropose P2 tea\nwait 100ms");
+        PlayedPaxos played(R"(
+            disk A1 hold
+            propose P2 tea
+            wait 100ms)");
         const PaxosNodeState& acceptor = played.index.shownState().paxos().node(NodeId{3});
         QVERIFY(!acceptor.promisedBallot);
         QVERIFY(acceptor.minAcceptableBallot() == Ballot::of(1, NodeId{2}));
-        PlayedPaxos done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
+
+        PlayedPaxos done(R"(
+            disk A1 hold
+            propose P2 tea
+            wait 100ms
+            disk A1 ok
+            wait 100ms)");
         QVERIFY(!done.index.shownState().paxos().node(NodeId{3}).pendingPromise);
         QVERIFY(done.index.shownState().paxos().node(NodeId{3}).promisedBallot);
     }
 
     void wipedDiskIsEmptyImmediately() {
-        PlayedPaxos played("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
+        PlayedPaxos played(R"(
+            propose P1 tea
+            expect learned tea on L1
+            kill A1
+            disk A1 wipe)");
         QVERIFY(played.index.shownState().paxos().node(NodeId{3}).acceptedValue == trace::TextRef{});
     }
 
     void reportsQueuedValue() {
-        const QString captions =
-            PlayedPaxos("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms").captions();
+        const QString captions = captionsOf(R"(
+            hold all->all
+            propose P1 tea
+            wait 10ms
+            propose P1 coffee
+            wait 10ms)");
         QVERIFY2(captions.contains(u"P1 received coffee: Ballot 1.1 is still in progress, so no new ballot starts. It "
                                    u"will propose coffee unless a promise reports another value."_s),
                  qPrintable(captions));
