@@ -21,16 +21,27 @@ std::size_t maxSizeOf(const std::vector<tree::TxnPtr>& txns) {
     return out;
 }
 
-tree::MultiRequest creates(int first, int count, std::size_t nameSize, const tree::AclList& acl, std::int32_t flags) {
+/// Returns the path of a znode whose name is `number`, padded with zeros to `nameBytes`.
+std::string pathOf(int number, std::size_t nameBytes) {
+    const std::string digits = std::to_string(number);
+    return "/" + std::string(nameBytes - digits.size(), '0') + digits;
+}
+
+/// Znodes that are named after consecutive numbers.
+struct Znodes {
+    int first = 0;
+    int count = 0;
+    std::size_t nameBytes = 8;
+    tree::AclList acl = tree::openAcl();
+    tree::CreateMode mode = tree::CreateMode::Persistent;
+};
+
+tree::MultiRequest createAll(const Znodes& znodes) {
     tree::MultiRequest out;
-    for (int i = first; i < first + count; ++i) {
-        std::string name = std::to_string(i);
-        name.insert(0, nameSize - name.size(), '0');
-        tree::CreateRequest one;
-        one.path = "/" + name;
-        one.acl = *acl;
-        one.flags = flags;
-        out.parts.emplace_back(one);
+    for (int i = znodes.first; i < znodes.first + znodes.count; ++i) {
+        tree::CreateRequest create = openZnode(pathOf(i, znodes.nameBytes), znodes.mode);
+        create.acl = *znodes.acl;
+        out.parts.emplace_back(create);
     }
     return out;
 }
@@ -41,33 +52,55 @@ class TestLongTransactions : public QObject {
     Q_OBJECT
 
 private slots:
+    /// The server expands the ACL scheme "auth" to one entry per identity of the client, so a small request can result
+    /// in a huge transaction.
     void rejectsRequestWithOversizedTransaction() {
+        // An entry takes about 55 bytes, so each znode's ACL takes about 2 KB, and the limit is near 1000 znodes.
+        constexpr int Identities = 40;
+        constexpr int TooManyZnodes = 2000;
+        constexpr int FewZnodes = 200;
         Server server;
-        const ConnectionId client = server.client(10000);
-        for (int i = 0; i < 40; ++i)
-            server.sendRequest(client, -4,
-                               codec::AuthRequest{0, "digest", tree::Data("somebody" + std::to_string(i) + ":secret")});
+        const ConnectionId client = server.client();
+        for (int i = 0; i < Identities; ++i) {
+            const tree::Data credentials("somebody" + std::to_string(i) + ":secret");
+            server.sendRequest(client, codec::XidAuth,
+                               codec::AuthRequest{.scheme = "digest", .credentials = credentials});
+        }
         const tree::AclList mine = tree::makeAcl({{tree::AllPermissions, "auth", ""}});
-        server.sendRequest(client, 1, creates(0, 2000, 8, mine, 0));
+
+        server.sendRequest(client, 1, createAll({.count = TooManyZnodes, .acl = mine}));
         QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         const auto* refused = std::get_if<tree::ErrorTxn>(&server.logged().back()->body);
         QVERIFY(refused);
         QVERIFY(refused->code == tree::ErrorCode::MarshallingError);
-        server.sendRequest(client, 2, creates(0, 200, 8, mine, 0));
-        QCOMPARE(std::get<tree::MultiTxn>(server.logged().back()->body).parts.size(), 200U);
+
+        server.sendRequest(client, 2, createAll({.count = FewZnodes, .acl = mine}));
+        QCOMPARE(std::get<tree::MultiTxn>(server.logged().back()->body).parts.size(), std::size_t{FewZnodes});
     }
 
+    /// The transaction that closes a session normally lists the paths of all its ephemerals.
     void closesSessionWithManyEphemerals() {
+        constexpr int Requests = 9;
+        constexpr int ZnodesPerRequest = 1000;
+        constexpr std::size_t NameBytes = 250;
+        static_assert(NameBytes * ZnodesPerRequest * Requests > MaxTxnBytes);
         Server server;
-        const ConnectionId client = server.client(10000);
-        for (int i = 0; i < 9; ++i)
-            server.sendRequest(client, i + 1, creates(1000 * i, 1000, 250, tree::openAcl(), 1));
-        QVERIFY(server.replica().tree().find("/" + std::string(250, '0')));
-        server.sendRequest(client, 10, tree::CloseSessionRequest{});
+        const ConnectionId client = server.client();
+        std::int32_t xid = 0;
+        for (int i = 0; i < Requests; ++i) {
+            const Znodes ephemerals{.first = i * ZnodesPerRequest,
+                                    .count = ZnodesPerRequest,
+                                    .nameBytes = NameBytes,
+                                    .mode = tree::CreateMode::Ephemeral};
+            server.sendRequest(client, ++xid, createAll(ephemerals));
+        }
+        QVERIFY(server.replica().tree().find(pathOf(0, NameBytes)));
+
+        server.sendRequest(client, ++xid, tree::CloseSessionRequest{});
         QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         QVERIFY(std::holds_alternative<tree::CloseSessionTxn>(server.logged().back()->body));
         QVERIFY(server.closed(client));
-        QVERIFY(!server.replica().tree().find("/" + std::string(250, '0')));
+        QVERIFY(!server.replica().tree().find(pathOf(0, NameBytes)));
     }
 };
 

@@ -22,6 +22,10 @@ using namespace qs::trace;
 
 namespace {
 
+constexpr std::uint64_t NoQuota = UINT64_MAX;
+/// A number of records per segment that no trace in this file reaches.
+constexpr std::size_t SingleSegment = 100'000;
+
 struct Trace {
     EnsembleSettings settings;
     std::vector<Batch> batches;
@@ -84,7 +88,7 @@ std::string contentsOf(const RecordingFilePtr& file) {
 std::string flushedRecordingOf(const Trace& trace, std::size_t segmentRecords) {
     const RecordingFilePtr file = makeMemoryFile();
     Recording recording(
-        {trace.settings}, [file] { return file; }, UINT64_MAX);
+        {trace.settings}, [file] { return file; }, NoQuota);
     Recorder recorder(recording, segmentRecords);
     for (const Batch& batch : trace.batches) {
         recorder.append(batch);
@@ -130,8 +134,9 @@ std::string describeFormat() {
     [&]<std::size_t... I>(std::index_sequence<I...>) {
         for (const Event& event : {Event(std::in_place_index<I>)...}) {
             std::string bytes;
-            Encoder(bytes).event({1, {}, 0, {}, event});
-            events[bytes.at(1)] = event;
+            Encoder(bytes).event({.seq = 1, .at = {}, .node = {}, .event = event});
+            const int number = bytes.at(1);
+            events[number] = event;
         }
     }
     (std::make_index_sequence<std::variant_size_v<Event>>());
@@ -162,7 +167,7 @@ private slots:
     /// Node 1 receives transactions that were defined many segments earlier.
     void roundTrip() {
         const Trace trace = traceOf(150);
-        for (const std::size_t segmentRecords : {1U, 40U, 100'000U}) {
+        for (const std::size_t segmentRecords : std::initializer_list<std::size_t>{1, 40, SingleSegment}) {
             auto opened = openBytes(recordingOf(trace, segmentRecords));
             QVERIFY2(opened.ok(), opened.ok() ? "" : opened.error().message().c_str());
 
@@ -171,19 +176,23 @@ private slots:
             const SegmentSummary& first = recording.summary(0);
             QCOMPARE(first.electionTimes.size(), first.electionCount);
             QCOMPARE(first.faultTimes.size(), first.faultCount);
-            QCOMPARE(recording.lastSegment() > 10, segmentRecords < 100);
+            const bool hasManySegments = recording.lastSegment() > 10;
+            QCOMPARE(hasManySegments, segmentRecords != SingleSegment);
+
             const auto& statuses = (*recording.segment(recording.lastSegment()))->checkerStatuses;
             QCOMPARE(statuses.size(), trace.batches.back().checkerStatuses.size());
             QCOMPARE(statuses.front().evaluationCount, trace.batches.back().checkerStatuses.front().evaluationCount);
-            QVERIFY(dump(recording) == dump(trace.batches));
+            QCOMPARE(dump(recording), dump(trace.batches));
         }
     }
 
     void readsVerdictUnlessDamaged() {
         std::string bytes = recordingOf(traceOf(5), 60);
         QVERIFY(!openBytes(bytes)->verdict());
+
         const std::size_t start = bytes.size() - RecordingEndMarker.size();
-        bytes.insert(start, encodeVerdict({VirtualTime{7}, "failed", {{VirtualTime{3}, "kill 1"}}}));
+        bytes.insert(start, encodeVerdict(
+                                {.time = VirtualTime{7}, .message = "failed", .faults = {{VirtualTime{3}, "kill 1"}}}));
         const auto opened = openBytes(bytes);
         QVERIFY(!opened->problem());
         QCOMPARE(opened->verdict()->faults.at(0).command, "kill 1");
@@ -203,7 +212,13 @@ private slots:
         const std::string bytes = flushedRecordingOf(trace, 60);
         const std::string whole = dump(trace.batches);
         std::size_t longest = 0;
-        for (std::size_t size = 0; size < bytes.size(); size += size + 8 < bytes.size() ? 7 : 1) {
+
+        // Trying every size would be slow, so only the last few are all tried.
+        constexpr std::size_t Stride = 7;
+        const auto nextSize = [&](std::size_t size) {
+            return size + Stride + 1 < bytes.size() ? size + Stride : size + 1;
+        };
+        for (std::size_t size = 0; size < bytes.size(); size = nextSize(size)) {
             const auto opened = openBytes(bytes.substr(0, size));
             QVERIFY((opened ? opened->problem().value() : opened.error()).message().starts_with("byte "));
             const std::string shown = opened ? dump(*opened) : std::string();
@@ -217,9 +232,12 @@ private slots:
     void everyCorruptByteIsDetected() {
         const Trace trace = traceOf(2);
         const std::string bytes = flushedRecordingOf(trace, 100);
-        for (std::size_t at = 0; at < bytes.size(); at += 3) {
+        constexpr std::size_t Stride = 3;  // Trying every byte would be slow.
+        for (std::size_t at = 0; at < bytes.size(); at += Stride) {
             std::string damaged = bytes;
             damaged[at] ^= 0x10;
+
+            // The damage is found either when the file is opened or when its records are read.
             const auto opened = openBytes(damaged);
             std::optional<Error> error = opened ? opened->problem() : opened.error();
             if (!error) {
@@ -235,7 +253,7 @@ private slots:
 
     void newerVersionIsRefused() {
         std::string bytes = recordingOf(traceOf(0), 100);
-        bytes[RecordingMagic.size()] = 6;
+        bytes[RecordingMagic.size()] = 6;  // The version follows the signature.
         QCOMPARE(openBytes(bytes).error().message(),
                  "byte 8: the recording has format version 6, and this build reads version 5");
     }
@@ -274,35 +292,39 @@ private slots:
 
     /// Each file is a recording of its own, and together they are the whole trace, even if the writer is killed.
     void flushedFilesAreRecordings() {
+        constexpr std::uint64_t Quota = 800'000;  // The trace fits, but takes several files.
         const Trace trace = traceOf(150);
         std::vector<RecordingFilePtr> files;
         Recording recording(
-            {trace.settings}, [&files] { return files.emplace_back(makeMemoryFile()); }, 800'000);
+            {trace.settings}, [&files] { return files.emplace_back(makeMemoryFile()); }, Quota);
         Recorder recorder(recording, 200);
         for (const Batch& batch : trace.batches) {
             recorder.append(batch);
             recording.flush();
         }
+
         QVERIFY(files.size() > 2);
         QCOMPARE(recording.firstSegment(), 0U);
         for (const RecordingFilePtr& file : files)
             QCOMPARE(openBytes(contentsOf(file)).value().isUnfinished(), file == files.back());
-        QVERIFY(dump(openRecording(files).value()) == dump(trace.batches));
+        QCOMPARE(dump(openRecording(files).value()), dump(trace.batches));
 
+        // If a file is missing, only the files after the gap are read.
         files.erase(files.end() - 2);
-        QVERIFY(dump(openRecording(files).value()) == dump(openRecording({files.back()}).value()));
+        QCOMPARE(dump(openRecording(files).value()), dump(openRecording({files.back()}).value()));
     }
 
     void blocksReproduceTheRecording() {
         const Trace trace = traceOf(50);
         test::MemoryRecorder source(trace.settings, 70);
         Recording copy(
-            {trace.settings}, [] { return makeMemoryFile(); }, UINT64_MAX, invariants::initialStatuses(Protocol::Zab));
+            {trace.settings}, [] { return makeMemoryFile(); }, NoQuota, invariants::initialStatuses(Protocol::Zab));
         BlockReader reader(source.recording, 0, Compression::None);
         for (Batch batch : trace.batches) {
             batch.violations.push_back({"Z-01", batch.records.back().seq, "text"});
             batch.checkerStatuses.front().isObservable = false;
             source.recorder.append(batch);
+
             std::size_t violations = 0;
             for (auto block = reader.next(); !block->empty(); block = reader.next())
                 violations += copy.appendBlock(*block).value().violations.size();
@@ -310,18 +332,25 @@ private slots:
             QVERIFY(copy.progress().endTime == batch.endTime);
             QVERIFY(!copy.progress().checkerStatuses.front().isObservable);
         }
-        QVERIFY(dump(copy) == dump(trace.batches));
+        QCOMPARE(dump(copy), dump(trace.batches));
     }
 
     /// The producer refers to a text without defining it again, long after its last use.
     void textOutlivesItsSegment() {
-        test::MemoryRecorder memory(EnsembleSettings{Membership::ofSize(3, 0)}, 1, 0);
+        constexpr std::uint64_t LastSeq = 20;
+        const TextRef text{1};
         Batch batch;
         batch.texts = {"remembered"};
-        for (std::uint64_t seq = 1; seq <= 20; ++seq)
-            batch.records.push_back({seq, {}, 0, NodeId{1}, seq % 19 == 1 ? Event(Notice{{1}}) : ServingStopped{}});
+        for (std::uint64_t seq = 1; seq <= LastSeq; ++seq) {
+            const bool usesText = seq == 1 || seq == LastSeq;
+            const Event event = usesText ? Event(Notice{text}) : ServingStopped{};
+            batch.records.push_back({.seq = seq, .at = {}, .node = NodeId{1}, .event = event});
+        }
+
+        // With one record per segment and a quota of 0, the segment that defined the text is dropped.
+        test::MemoryRecorder memory(EnsembleSettings{Membership::ofSize(3, 0)}, 1, 0);
         memory.recorder.append(batch);
-        QCOMPARE(memory.recording.currentSegment().tables.text({1}), "remembered");
+        QCOMPARE(memory.recording.currentSegment().tables.text(text), "remembered");
     }
 
     /// A transaction that is lost with its segment must not take the tree of its successor with it.
@@ -336,7 +365,7 @@ private slots:
             return last.tables.treeAfter(applied, tree::Tree()).digest();
         };
         for (const std::size_t segmentRecords : {100U, 400U, 1000U})
-            QCOMPARE(lastTree(0, segmentRecords), lastTree(UINT64_MAX, segmentRecords));
+            QCOMPARE(lastTree(0, segmentRecords), lastTree(NoQuota, segmentRecords));
     }
 
     /// The transactions between two replicas are smaller than a second tree.
@@ -378,7 +407,7 @@ private slots:
             ensemble.execute(command::SendClientBytes{{connection}, codec::encodeConnectRequest(request)});
             ensemble.pass(500ms);
         };
-        test::MemoryRecorder memory(ensemble.simulator.ensembleSettings(), 100'000, UINT64_MAX);
+        test::MemoryRecorder memory(ensemble.simulator.ensembleSettings(), SingleSegment, NoQuota);
 
         connect(1, {});
         ensemble.execute("name conn 1 python3 process 8812 worker.py");
@@ -401,13 +430,16 @@ private slots:
 
     void oversizedSegmentSparesOlderFiles() {
         const Trace trace = traceOf(100);
-        test::MemoryRecorder memory(trace.settings, 100'000, 2'000);
-        memory.recording.addOlderFile(makeMemoryFile(std::string(500, 'x')));
+        constexpr std::uint64_t Quota = 2'000;  // The older file fits, but the trace's only segment does not.
+        constexpr std::uint64_t OlderFileBytes = 500;
+        test::MemoryRecorder memory(trace.settings, SingleSegment, Quota);
+        memory.recording.addOlderFile(makeMemoryFile(std::string(OlderFileBytes, 'x')));
+
         for (const Batch& batch : trace.batches)
             memory.recorder.append(batch);
         memory.recording.flush();
         QVERIFY(!memory.recording.isStored());
-        QCOMPARE(memory.recording.diskBytes(), 500U);
+        QCOMPARE(memory.recording.diskBytes(), OlderFileBytes);
     }
 
     void writeErrorKeepsTheNewestSegments() {
@@ -417,10 +449,11 @@ private slots:
             [] {
                 return Result<RecordingFilePtr>(Error{"cache", "disk full"});
             },
-            UINT64_MAX);
+            NoQuota);
         Recorder recorder(recording, 100);
         for (const Batch& batch : trace.batches)
             recorder.append(batch);
+
         QCOMPARE(recording.problem().value().message(), "cache: disk full");
         QCOMPARE(recording.lastSegment() - recording.firstSegment(), std::size_t{2});
         const WindowPart part = TraceWindow(recording, recording.firstSegment()).read(SIZE_MAX);
@@ -445,7 +478,8 @@ private slots:
     void opensAfterJumpOfWallClock() {
         Trace trace = traceOf(1);
         std::vector<Record>& records = trace.batches.back().records;
-        records.push_back({records.back().seq + 1, records.back().at, 0, {}, WallClockChanged{1}});
+        records.push_back(
+            {.seq = records.back().seq + 1, .at = records.back().at, .node = {}, .event = WallClockChanged{1}});
 
         Result<Recording> recording = openBytes(recordingOf(trace, 60));
         QVERIFY(recording.ok());
@@ -470,7 +504,7 @@ private:
         for (std::size_t i = recording.firstSegment(); i <= recording.lastSegment(); ++i)
             appendSymptoms(stored, recording.symptoms(i));
         QVERIFY(stored == symptoms);
-        QVERIFY(dump(std::move(recording)) == expected);
+        QCOMPARE(dump(std::move(recording)), expected);
     }
 };
 
