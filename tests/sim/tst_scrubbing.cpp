@@ -17,7 +17,7 @@ using namespace qs;
 using namespace qs::model;
 using namespace Qt::StringLiterals;
 
-class TstScrubbing : public QObject {
+class TestScrubbing : public QObject {
     Q_OBJECT
 
     static QString seen(const TraceIndex& index) {
@@ -58,6 +58,6 @@ private slots:
 
 }  // namespace tst_scrubbing
 
-QTEST_GUILESS_MAIN(tst_scrubbing::TstScrubbing)
+QTEST_GUILESS_MAIN(tst_scrubbing::TestScrubbing)
 
 #include "tst_scrubbing.moc"

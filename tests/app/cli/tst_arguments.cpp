@@ -29,7 +29,7 @@ std::string textOf(const QString& line) {
 
 }  // namespace
 
-class TstArguments : public QObject {
+class TestArguments : public QObject {
     Q_OBJECT
 
 private slots:
@@ -296,7 +296,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstArguments)
+QTEST_APPLESS_MAIN(TestArguments)
 
 }  // namespace tst_arguments
 

@@ -101,7 +101,7 @@ void save(const QString& path, const std::string& bytes) {
 
 #define VERIFY_CONTAINS(text, part) QVERIFY2((text).contains(part), qPrintable(text))
 
-class TstHistory : public QObject {
+class TestHistory : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_home;
@@ -379,7 +379,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstHistory)
+QTEST_GUILESS_MAIN(TestHistory)
 
 }  // namespace tst_history
 

@@ -11,7 +11,7 @@ using namespace qs;
 using namespace qs::client;
 using namespace Qt::StringLiterals;
 
-class TstConnection : public QObject {
+class TestConnection : public QObject {
     Q_OBJECT
 private slots:
     void listsMostRecentFirstAndKeepsNamedEntries() {
@@ -41,7 +41,7 @@ private:
     test::TemporarySettings m_settings;
 };
 
-QTEST_GUILESS_MAIN(TstConnection)
+QTEST_GUILESS_MAIN(TestConnection)
 
 }  // namespace tst_connection
 

@@ -12,7 +12,7 @@ using Status = qs::client::SaslStep::Status;
 const std::string Challenge = "realm=\"zk-sasl-md5\",nonce=\"a+b/c=\",charset=utf-8,algorithm=md5-sess";
 const std::string WrongProof = "rspauth=" + std::string(32, '0');
 
-class TstSasl : public QObject {
+class TestSasl : public QObject {
     Q_OBJECT
 private slots:
     void rejectsServerThatDoesNotKnowThePassword() {
@@ -36,7 +36,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstSasl)
+QTEST_GUILESS_MAIN(TestSasl)
 
 }  // namespace tst_sasl
 

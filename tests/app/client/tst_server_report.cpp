@@ -8,7 +8,7 @@ namespace tst_server_report {
 using namespace qs;
 using namespace qs::client;
 
-class TstServerReport : public QObject {
+class TestServerReport : public QObject {
     Q_OBJECT
 private slots:
     void ignoresAnImpossibleLatency() {
@@ -62,7 +62,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstServerReport)
+QTEST_GUILESS_MAIN(TestServerReport)
 
 }  // namespace tst_server_report
 

@@ -9,7 +9,7 @@ using namespace qs;
 using namespace qs::client;
 using namespace Qt::StringLiterals;
 
-class TstSessionReport : public QObject {
+class TestSessionReport : public QObject {
     Q_OBJECT
 private slots:
     void parsesFourLetterWordResponses() {
@@ -58,7 +58,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstSessionReport)
+QTEST_GUILESS_MAIN(TestSessionReport)
 
 }  // namespace tst_session_report
 

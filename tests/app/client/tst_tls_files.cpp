@@ -49,7 +49,7 @@ PVGFJujaQFF4CpvRkiB0Ri/gqqWE691+sBJcOHFOCWDs2eKgAkrKm51Xg65z+c4=
 
 }  // namespace
 
-class TstTlsFiles : public QObject {
+class TestTlsFiles : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
@@ -119,7 +119,7 @@ private:
     QTemporaryDir m_directory;
 };
 
-QTEST_GUILESS_MAIN(TstTlsFiles)
+QTEST_GUILESS_MAIN(TestTlsFiles)
 
 }  // namespace tst_tls_files
 

@@ -61,7 +61,7 @@ std::clock_t timeForWatches(std::uint32_t connections) {
 
 }  // namespace
 
-class TstClientIndex : public QObject {
+class TestClientIndex : public QObject {
     Q_OBJECT
 
 private slots:
@@ -107,7 +107,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstClientIndex)
+QTEST_APPLESS_MAIN(TestClientIndex)
 
 }  // namespace tst_client_index
 

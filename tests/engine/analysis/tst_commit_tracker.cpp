@@ -28,7 +28,7 @@ struct IndexedEnsemble : test::SimulatedEnsemble {
 
 }  // namespace
 
-class TstCommitTracker : public QObject {
+class TestCommitTracker : public QObject {
     Q_OBJECT
 
 private slots:
@@ -63,7 +63,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstCommitTracker)
+QTEST_APPLESS_MAIN(TestCommitTracker)
 
 }  // namespace tst_commit_tracker
 

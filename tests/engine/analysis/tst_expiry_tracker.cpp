@@ -45,7 +45,7 @@ struct ExpiringSessions : test::AnalyzedEnsemble {
 
 }  // namespace
 
-class TstExpiryTracker : public QObject {
+class TestExpiryTracker : public QObject {
     Q_OBJECT
 
 private slots:
@@ -107,7 +107,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstExpiryTracker)
+QTEST_APPLESS_MAIN(TestExpiryTracker)
 
 }  // namespace tst_expiry_tracker
 

@@ -41,7 +41,7 @@ struct TwoNodes : test::HandwrittenTrace {
 
 }  // namespace
 
-class TstLeadership : public QObject {
+class TestLeadership : public QObject {
     Q_OBJECT
 
 private slots:
@@ -125,7 +125,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstLeadership)
+QTEST_APPLESS_MAIN(TestLeadership)
 
 }  // namespace tst_leadership
 

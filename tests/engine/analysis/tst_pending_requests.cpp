@@ -38,7 +38,7 @@ struct RequestTrace : test::HandwrittenTrace {
 
 }  // namespace
 
-class TstPendingRequests : public QObject {
+class TestPendingRequests : public QObject {
     Q_OBJECT
 
 private slots:
@@ -90,7 +90,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstPendingRequests)
+QTEST_APPLESS_MAIN(TestPendingRequests)
 
 }  // namespace tst_pending_requests
 

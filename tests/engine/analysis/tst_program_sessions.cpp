@@ -29,7 +29,7 @@ struct TrackedProgram : test::ProgramTrace {
     ProgramSessions sessions;
 };
 
-class ProgramSessionsTest : public QObject {
+class TestProgramSessions : public QObject {
     Q_OBJECT
 private slots:
     void ignoresOtherPrograms() {
@@ -123,7 +123,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(ProgramSessionsTest)
+QTEST_GUILESS_MAIN(TestProgramSessions)
 
 }  // namespace tst_program_sessions
 

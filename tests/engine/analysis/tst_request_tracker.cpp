@@ -8,7 +8,7 @@ namespace tst_request_tracker {
 using namespace qs;
 using namespace qs::analysis;
 
-class TstRequestTracker : public QObject {
+class TestRequestTracker : public QObject {
     Q_OBJECT
 
 private slots:
@@ -188,7 +188,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstRequestTracker)
+QTEST_APPLESS_MAIN(TestRequestTracker)
 
 }  // namespace tst_request_tracker
 

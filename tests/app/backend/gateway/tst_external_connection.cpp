@@ -97,7 +97,7 @@ ExternalConnection established() {
 
 }  // namespace
 
-class ExternalConnectionTest : public QObject {
+class TestExternalConnection : public QObject {
     Q_OBJECT
 private slots:
     void opensAfterFirstCompleteFrame() {
@@ -430,7 +430,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(ExternalConnectionTest)
+QTEST_APPLESS_MAIN(TestExternalConnection)
 
 }  // namespace tst_external_connection
 

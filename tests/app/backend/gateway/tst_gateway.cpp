@@ -34,7 +34,7 @@ void connectTo(QTcpSocket& socket, quint16 port) {
 
 }  // namespace
 
-class GatewayTest : public QObject {
+class TestGateway : public QObject {
     Q_OBJECT
 private slots:
     void listensOnConsecutivePorts() {
@@ -254,7 +254,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(GatewayTest)
+QTEST_GUILESS_MAIN(TestGateway)
 
 }  // namespace tst_gateway
 

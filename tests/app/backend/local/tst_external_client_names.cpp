@@ -62,7 +62,7 @@ struct NamedPrograms : test::HandwrittenTrace {
 
 }  // namespace
 
-class TstExternalClientNames : public QObject {
+class TestExternalClientNames : public QObject {
     Q_OBJECT
 private slots:
     void assignsDistinctNames() {
@@ -234,7 +234,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstExternalClientNames)
+QTEST_GUILESS_MAIN(TestExternalClientNames)
 
 }  // namespace tst_external_client_names
 

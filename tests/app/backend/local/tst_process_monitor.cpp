@@ -21,7 +21,7 @@ void burn(std::chrono::milliseconds time) {
 
 }  // namespace
 
-class TstProcessMonitor : public QObject {
+class TestProcessMonitor : public QObject {
     Q_OBJECT
 private slots:
     void parsesProcessNameWithParentheses() {
@@ -67,7 +67,7 @@ private slots:
     void returnsNothingForMissingProcess() { QVERIFY(!ProcessMonitor().sample(0)); }
 };
 
-QTEST_GUILESS_MAIN(TstProcessMonitor)
+QTEST_GUILESS_MAIN(TestProcessMonitor)
 
 }  // namespace tst_process_monitor
 

@@ -29,7 +29,7 @@ struct Responder {
 
 }  // namespace
 
-class TstResponseQueue : public QObject {
+class TestResponseQueue : public QObject {
     Q_OBJECT
 private slots:
     void respondsImmediatelyWhenNothingIsPending() {
@@ -111,7 +111,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstResponseQueue)
+QTEST_APPLESS_MAIN(TestResponseQueue)
 
 }  // namespace tst_response_queue
 

@@ -27,7 +27,7 @@ Result<ServerSet> findServerSet(const QString& directory) {
 
 }  // namespace
 
-class TstServerSet : public QObject {
+class TestServerSet : public QObject {
     Q_OBJECT
 private slots:
     void init() { m_home = std::make_unique<QTemporaryDir>(); }
@@ -181,7 +181,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_home;
 };
 
-QTEST_GUILESS_MAIN(TstServerSet)
+QTEST_GUILESS_MAIN(TestServerSet)
 
 }  // namespace tst_server_set
 

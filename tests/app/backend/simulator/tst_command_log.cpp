@@ -54,7 +54,7 @@ void verifyReplay(LiveRun& live) {
 
 }  // namespace
 
-class TstCommandLog : public QObject {
+class TestCommandLog : public QObject {
     Q_OBJECT
 
 private slots:
@@ -252,7 +252,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstCommandLog)
+QTEST_GUILESS_MAIN(TestCommandLog)
 
 }  // namespace tst_command_log
 

@@ -188,7 +188,7 @@ constexpr std::uint64_t PropertyRuns = 500;
 
 }  // namespace
 
-class TstSavedRuns : public QObject {
+class TestSavedRuns : public QObject {
     Q_OBJECT
 
     /// Saves the run, reopens the file and replays it. Returns the difference, or an empty string if there is none.
@@ -345,7 +345,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstSavedRuns)
+QTEST_GUILESS_MAIN(TestSavedRuns)
 
 }  // namespace tst_saved_runs
 

@@ -187,7 +187,7 @@ public:
 
 }  // namespace
 
-class SimulatorBackendTest : public QObject {
+class TestSimulatorBackend : public QObject {
     Q_OBJECT
 private slots:
     void electsALeaderAndSendsEveryRecordOnce() {
@@ -839,7 +839,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(SimulatorBackendTest)
+QTEST_GUILESS_MAIN(TestSimulatorBackend)
 
 }  // namespace tst_simulator_backend
 

@@ -40,7 +40,7 @@ double secondsUntil(test::SimulatedEnsemble& ensemble, Done done) {
 
 }  // namespace
 
-class SimulatorClockTest : public QObject {
+class TestSimulatorClock : public QObject {
     Q_OBJECT
 private slots:
     void runsAtFixedSpeed() {
@@ -283,7 +283,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(SimulatorClockTest)
+QTEST_APPLESS_MAIN(TestSimulatorClock)
 
 }  // namespace tst_simulator_clock
 

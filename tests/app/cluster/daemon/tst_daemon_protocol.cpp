@@ -61,7 +61,7 @@ const std::vector<daemon_protocol::Message>& examples() {
 
 }  // namespace
 
-class TstDaemonProtocol : public QObject {
+class TestDaemonProtocol : public QObject {
     Q_OBJECT
 private slots:
     void roundTripsInChunks_data() {
@@ -111,7 +111,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstDaemonProtocol)
+QTEST_APPLESS_MAIN(TestDaemonProtocol)
 
 }  // namespace tst_daemon_protocol
 

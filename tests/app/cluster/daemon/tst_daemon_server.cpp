@@ -92,7 +92,7 @@ private:
 
 }  // namespace
 
-class TstDaemonServer : public QObject {
+class TestDaemonServer : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_directory;
@@ -402,7 +402,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstDaemonServer)
+QTEST_GUILESS_MAIN(TestDaemonServer)
 
 }  // namespace tst_daemon_server
 

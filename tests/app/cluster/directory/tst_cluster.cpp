@@ -31,7 +31,7 @@ void append(const QString& path, const QByteArray& bytes) {
 
 }  // namespace
 
-class TstCluster : public QObject {
+class TestCluster : public QObject {
     Q_OBJECT
     std::optional<test::TemporarySettings> m_settings;
 
@@ -189,7 +189,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstCluster)
+QTEST_GUILESS_MAIN(TestCluster)
 
 }  // namespace tst_cluster
 

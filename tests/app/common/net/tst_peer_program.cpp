@@ -10,7 +10,7 @@ namespace tst_peer_program {
 using namespace qs::net;
 using namespace Qt::StringLiterals;
 
-class TstPeerProgram : public QObject {
+class TestPeerProgram : public QObject {
     Q_OBJECT
 private slots:
     void namesProgramOfCommandLine_data() {
@@ -57,7 +57,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstPeerProgram)
+QTEST_GUILESS_MAIN(TestPeerProgram)
 
 }  // namespace tst_peer_program
 

@@ -44,7 +44,7 @@ struct CaptionArea {
 
 }  // namespace
 
-class TstCaptionsFit : public QObject {
+class TestCaptionsFit : public QObject {
     Q_OBJECT
 
 private:
@@ -159,7 +159,7 @@ private:
     }
 };
 
-QTEST_MAIN(TstCaptionsFit)
+QTEST_MAIN(TestCaptionsFit)
 
 }  // namespace tst_captions_fit
 

@@ -14,7 +14,7 @@ using namespace qs::model;
 using namespace qs::window;
 using namespace qs::tabs;
 
-class TstExampleTree : public QObject {
+class TestExampleTree : public QObject {
     Q_OBJECT
 
 private slots:
@@ -92,7 +92,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstExampleTree)
+QTEST_MAIN(TestExampleTree)
 
 }  // namespace tst_example_tree
 

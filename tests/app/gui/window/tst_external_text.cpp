@@ -164,7 +164,7 @@ private:
 
 }  // namespace
 
-class TstExternalText : public QObject, test::AttachDriver {
+class TestExternalText : public QObject, test::AttachDriver {
     Q_OBJECT
 private slots:
     /// `text` is used wherever any bytes are accepted. `name` is used where the product accepts only printable UTF-8.
@@ -390,7 +390,7 @@ private:
     std::optional<Inspector> m_inspector;
 };
 
-QTEST_MAIN(TstExternalText)
+QTEST_MAIN(TestExternalText)
 
 }  // namespace tst_external_text
 

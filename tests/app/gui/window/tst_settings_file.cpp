@@ -13,7 +13,7 @@ using namespace qs;
 using namespace qs::window;
 using namespace Qt::StringLiterals;
 
-class TstSettingsFile : public QObject {
+class TestSettingsFile : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
@@ -61,7 +61,7 @@ private:
     QTemporaryDir m_directory;
 };
 
-QTEST_GUILESS_MAIN(TstSettingsFile)
+QTEST_GUILESS_MAIN(TestSettingsFile)
 
 }  // namespace tst_settings_file
 

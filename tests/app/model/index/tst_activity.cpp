@@ -51,7 +51,7 @@ struct MeasuredRun : test::HandwrittenRun {
 
 }  // namespace
 
-class TstActivity : public QObject {
+class TestActivity : public QObject {
     Q_OBJECT
 
 private slots:
@@ -221,7 +221,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstActivity)
+QTEST_GUILESS_MAIN(TestActivity)
 
 }  // namespace tst_activity
 

@@ -24,7 +24,7 @@ TimeSeries sampled(TimeSeries::Kind kind) {
 
 }  // namespace
 
-class TstTimeSeries : public QObject {
+class TestTimeSeries : public QObject {
     Q_OBJECT
 
 private slots:
@@ -86,7 +86,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstTimeSeries)
+QTEST_APPLESS_MAIN(TestTimeSeries)
 
 }  // namespace tst_time_series
 

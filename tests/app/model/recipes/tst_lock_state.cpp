@@ -83,7 +83,7 @@ QStringList holdersOf(const LockState& lock) {
 
 }  // namespace
 
-class TstLockState : public QObject {
+class TestLockState : public QObject {
     Q_OBJECT
 
 private slots:
@@ -418,7 +418,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstLockState)
+QTEST_GUILESS_MAIN(TestLockState)
 
 }  // namespace tst_lock_state
 

@@ -82,7 +82,7 @@ constexpr const char* TwoValuesAreAccepted = R"(
 
 }  // namespace
 
-class TstPaxosState : public QObject {
+class TestPaxosState : public QObject {
     Q_OBJECT
 private slots:
     void headlineIsAccurateAtEveryRecord() {
@@ -449,7 +449,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstPaxosState)
+QTEST_APPLESS_MAIN(TestPaxosState)
 
 }  // namespace tst_paxos_state
 

@@ -25,7 +25,7 @@ public:
 
 }  // namespace
 
-class TstTranslatedText : public QObject {
+class TestTranslatedText : public QObject {
     Q_OBJECT
 
 private slots:
@@ -49,7 +49,7 @@ private:
     Brackets m_brackets;
 };
 
-QTEST_GUILESS_MAIN(TstTranslatedText)
+QTEST_GUILESS_MAIN(TestTranslatedText)
 
 }  // namespace tst_translated_text
 

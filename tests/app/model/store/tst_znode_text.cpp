@@ -9,7 +9,7 @@ using namespace qs;
 using namespace qs::model;
 using namespace Qt::StringLiterals;
 
-class TstZnodeText : public QObject {
+class TestZnodeText : public QObject {
     Q_OBJECT
 
 private slots:
@@ -82,7 +82,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstZnodeText)
+QTEST_MAIN(TestZnodeText)
 
 }  // namespace tst_znode_text
 

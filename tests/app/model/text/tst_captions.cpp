@@ -137,7 +137,7 @@ struct ServingRun : CaptionedRun {
 
 }  // namespace
 
-class TstCaptions : public QObject {
+class TestCaptions : public QObject {
     Q_OBJECT
 
 private slots:
@@ -887,7 +887,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstCaptions)
+QTEST_APPLESS_MAIN(TestCaptions)
 
 }  // namespace tst_captions
 

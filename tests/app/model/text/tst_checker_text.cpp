@@ -34,7 +34,7 @@ QSet<QString> checkerTexts() {
 
 }  // namespace
 
-class TstCheckerText : public QObject {
+class TestCheckerText : public QObject {
     Q_OBJECT
 
 private slots:
@@ -49,7 +49,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstCheckerText)
+QTEST_APPLESS_MAIN(TestCheckerText)
 
 }  // namespace tst_checker_text
 

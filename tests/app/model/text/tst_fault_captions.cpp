@@ -29,7 +29,7 @@ struct FaultyEnsemble : test::SimulatedRun {
 
 }  // namespace
 
-class TstFaultCaptions : public QObject {
+class TestFaultCaptions : public QObject {
     Q_OBJECT
 private slots:
     void linkRecoversOnlyWhenAllDelaysAreCleared() {
@@ -198,7 +198,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstFaultCaptions)
+QTEST_GUILESS_MAIN(TestFaultCaptions)
 
 }  // namespace tst_fault_captions
 

@@ -374,7 +374,7 @@ public:
 
 }  // namespace
 
-class TstRecordText : public QObject {
+class TestRecordText : public QObject {
     Q_OBJECT
 
 private slots:
@@ -476,7 +476,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstRecordText)
+QTEST_GUILESS_MAIN(TestRecordText)
 
 }  // namespace tst_record_text
 

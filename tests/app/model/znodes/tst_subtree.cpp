@@ -53,7 +53,7 @@ Causes causesOf(const SubtreeImport& copy) {
 
 }  // namespace
 
-class TstSubtree : public QObject {
+class TestSubtree : public QObject {
     Q_OBJECT
 
 private slots:
@@ -227,7 +227,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstSubtree)
+QTEST_MAIN(TestSubtree)
 
 }  // namespace tst_subtree
 

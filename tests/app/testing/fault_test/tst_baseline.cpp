@@ -37,7 +37,7 @@ bool outputDiffers(const QByteArray& usual, const QByteArray& faulty) {
     return differs(printing(usual), printing(usual), printing(faulty));
 }
 
-class BaselineTest : public QObject {
+class TestBaseline : public QObject {
     Q_OBJECT
 private slots:
     void dataOfSharedWorkMayNameAnyInstance() {
@@ -182,7 +182,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(BaselineTest)
+QTEST_GUILESS_MAIN(TestBaseline)
 
 }  // namespace tst_baseline
 

@@ -13,7 +13,7 @@ using namespace qs;
 using namespace qs::testing;
 using namespace Qt::StringLiterals;
 
-class FaultPlanTest : public QObject {
+class TestFaultPlan : public QObject {
     Q_OBJECT
 
     static ProgramEvent request(const std::string& operation, const std::string& path) {
@@ -249,7 +249,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(FaultPlanTest)
+QTEST_GUILESS_MAIN(TestFaultPlan)
 
 }  // namespace tst_fault_plan
 

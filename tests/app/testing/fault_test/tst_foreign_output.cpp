@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 const QString Traceback = u"Traceback (most recent call last):\n  File \"a.py\", line 1\n    run()\n"_s;
 
-class ForeignOutputTest : public QObject {
+class TestForeignOutput : public QObject {
     Q_OBJECT
 private slots:
     void findsError_data() {
@@ -50,7 +50,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(ForeignOutputTest)
+QTEST_GUILESS_MAIN(TestForeignOutput)
 
 }  // namespace tst_foreign_output
 

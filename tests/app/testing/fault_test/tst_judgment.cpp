@@ -118,7 +118,7 @@ public:
     QString translate(const char*, const char*, const char*, int) const override { return u"word"_s; }
 };
 
-class JudgmentTest : public QObject {
+class TestJudgment : public QObject {
     Q_OBJECT
 
     static std::optional<Ending> endingAfter(const scenario::StepAction& failedStep) {
@@ -410,7 +410,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(JudgmentTest)
+QTEST_GUILESS_MAIN(TestJudgment)
 
 }  // namespace tst_judgment
 

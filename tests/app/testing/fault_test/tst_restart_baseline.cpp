@@ -32,7 +32,7 @@ bool accepts(const RestartBaseline& baseline, const FinalData& data) {
     return baseline.compare({{}, data}).matches();
 }
 
-class RestartBaselineTest : public QObject {
+class TestRestartBaseline : public QObject {
     Q_OBJECT
 private slots:
     void acceptsOneOrTwoRunsButNoMixture() {
@@ -67,7 +67,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(RestartBaselineTest)
+QTEST_GUILESS_MAIN(TestRestartBaseline)
 
 }  // namespace tst_restart_baseline
 

@@ -49,7 +49,7 @@ private:
     InstanceTracker m_tracker{Servers, std::nullopt};
 };
 
-class LeaderAnswersTest : public QObject {
+class TestLeaderAnswers : public QObject {
     Q_OBJECT
 private slots:
     void needsThreeAnswers() {
@@ -176,7 +176,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(LeaderAnswersTest)
+QTEST_GUILESS_MAIN(TestLeaderAnswers)
 
 }  // namespace tst_leader_answers
 

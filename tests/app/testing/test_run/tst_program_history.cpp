@@ -42,7 +42,7 @@ private:
     std::string m_inject;
 };
 
-class ProgramHistoryTest : public QObject {
+class TestProgramHistory : public QObject {
     Q_OBJECT
 private slots:
     void findsRequestThatTriggeredFault() {
@@ -154,7 +154,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(ProgramHistoryTest)
+QTEST_GUILESS_MAIN(TestProgramHistory)
 
 }  // namespace tst_program_history
 

@@ -17,7 +17,7 @@ std::string draw(Rng& rng, const std::vector<std::string>& parts) {
     return out;
 }
 
-class ValuePatternTest : public QObject {
+class TestValuePattern : public QObject {
     Q_OBJECT
 private slots:
     void wildcardMatchesOnlyItsType_data() {
@@ -71,7 +71,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(ValuePatternTest)
+QTEST_GUILESS_MAIN(TestValuePattern)
 
 }  // namespace tst_value_pattern
 

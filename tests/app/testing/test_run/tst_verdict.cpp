@@ -65,7 +65,7 @@ struct AuditedProgram : test::ProgramTrace {
     RunState state{.isOver = true};
 };
 
-class VerdictTest : public QObject {
+class TestVerdict : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase_data() {
@@ -390,7 +390,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(VerdictTest)
+QTEST_GUILESS_MAIN(TestVerdict)
 
 }  // namespace tst_verdict
 

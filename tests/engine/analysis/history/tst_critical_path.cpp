@@ -36,7 +36,7 @@ struct EnsembleWithClient : test::DiagnosedEnsemble {
 
 }  // namespace
 
-class TstCriticalPath : public QObject {
+class TestCriticalPath : public QObject {
     Q_OBJECT
 private slots:
     void writeTakesFourMessagesAndOneFsync_data() { test::addProtocolRows(); }
@@ -170,7 +170,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstCriticalPath)
+QTEST_APPLESS_MAIN(TestCriticalPath)
 
 }  // namespace tst_critical_path
 

@@ -286,7 +286,7 @@ std::vector<std::uint64_t> seeds() {
 
 }  // namespace
 
-class TstBlindDiagnosis : public QObject {
+class TestBlindDiagnosis : public QObject {
     Q_OBJECT
 private slots:
     void namesTheFault_data() { test::addProtocolRows(); }
@@ -337,7 +337,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstBlindDiagnosis)
+QTEST_APPLESS_MAIN(TestBlindDiagnosis)
 
 }  // namespace tst_blind_diagnosis
 

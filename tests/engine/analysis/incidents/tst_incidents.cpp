@@ -140,7 +140,7 @@ std::string describeAll(trace::Recording recording) {
 
 }  // namespace
 
-class TstIncidents : public QObject {
+class TestIncidents : public QObject {
     Q_OBJECT
 private slots:
     /// The leader is frozen for 9 s. That causes an election, expires bob's session, and leaves server 3 behind.
@@ -552,7 +552,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstIncidents)
+QTEST_APPLESS_MAIN(TestIncidents)
 
 }  // namespace tst_incidents
 

@@ -31,7 +31,7 @@ int modeOf(const fs::path& path) {
 
 }  // namespace
 
-class TstOutputFile : public QObject {
+class TestOutputFile : public QObject {
     Q_OBJECT
 private slots:
     void init() {
@@ -151,7 +151,7 @@ private:
     fs::path m_file;
 };
 
-QTEST_GUILESS_MAIN(TstOutputFile)
+QTEST_GUILESS_MAIN(TestOutputFile)
 
 }  // namespace tst_output_file
 

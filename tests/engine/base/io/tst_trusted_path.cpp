@@ -21,7 +21,7 @@ std::string errorPath(const std::optional<Error>& error) {
 
 }  // namespace
 
-class TstTrustedPath : public QObject {
+class TestTrustedPath : public QObject {
     Q_OBJECT
 private slots:
     void init() {
@@ -97,7 +97,7 @@ private:
     fs::path m_path;
 };
 
-QTEST_GUILESS_MAIN(TstTrustedPath)
+QTEST_GUILESS_MAIN(TestTrustedPath)
 
 }  // namespace tst_trusted_path
 

@@ -38,7 +38,7 @@ struct Messages {
 
 }  // namespace
 
-class TstChannel : public QObject {
+class TestChannel : public QObject {
     Q_OBJECT
 private slots:
     void parsesStreamSplitAtAnyByte() {
@@ -75,7 +75,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstChannel)
+QTEST_APPLESS_MAIN(TestChannel)
 
 }  // namespace tst_channel
 

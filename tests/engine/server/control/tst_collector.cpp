@@ -155,7 +155,7 @@ const LinkName Link = LinkName::of(One, 40'000);
 
 }  // namespace
 
-class TstCollector : public QObject {
+class TestCollector : public QObject {
     Q_OBJECT
 private slots:
     /// The collector gets the receiver's trace before the sender's. The merged trace must still have the send first.
@@ -851,7 +851,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstCollector)
+QTEST_APPLESS_MAIN(TestCollector)
 
 }  // namespace tst_collector
 

@@ -8,7 +8,7 @@ namespace tst_control_command {
 using namespace qs;
 using namespace qs::control;
 
-class TstControlCommand : public QObject {
+class TestControlCommand : public QObject {
     Q_OBJECT
 private slots:
     void roundTrips() {
@@ -64,7 +64,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstControlCommand)
+QTEST_APPLESS_MAIN(TestControlCommand)
 
 }  // namespace tst_control_command
 

@@ -8,7 +8,7 @@ namespace tst_status {
 using namespace qs;
 using namespace qs::control;
 
-class TstStatus : public QObject {
+class TestStatus : public QObject {
     Q_OBJECT
 private slots:
     void roundTrips() {
@@ -53,7 +53,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstStatus)
+QTEST_MAIN(TestStatus)
 
 }  // namespace tst_status
 

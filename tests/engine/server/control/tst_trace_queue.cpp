@@ -23,7 +23,7 @@ Frames readFrames(TraceQueue& queue, std::size_t enoughBytes = SIZE_MAX) {
 
 }  // namespace
 
-class TstTraceQueue : public QObject {
+class TestTraceQueue : public QObject {
     Q_OBJECT
 private slots:
     void framesOutliveTheirWriter() {
@@ -64,7 +64,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstTraceQueue)
+QTEST_APPLESS_MAIN(TestTraceQueue)
 
 }  // namespace tst_trace_queue
 

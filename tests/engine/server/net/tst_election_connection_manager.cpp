@@ -99,7 +99,7 @@ private:
 
 }  // namespace
 
-class TstElectionConnectionManager : public QObject {
+class TestElectionConnectionManager : public QObject {
     Q_OBJECT
 private slots:
     /// The server with the lower ID is an observer, which the other server never contacts first.
@@ -182,7 +182,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstElectionConnectionManager)
+QTEST_APPLESS_MAIN(TestElectionConnectionManager)
 
 }  // namespace tst_election_connection_manager
 

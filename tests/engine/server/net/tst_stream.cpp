@@ -110,7 +110,7 @@ struct Pair {
 
 }  // namespace
 
-class TstStream : public QObject {
+class TestStream : public QObject {
     Q_OBJECT
 private slots:
     void prefersFirstIpv4Address() {
@@ -357,7 +357,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstStream)
+QTEST_APPLESS_MAIN(TestStream)
 
 }  // namespace tst_stream
 

@@ -24,7 +24,7 @@ void transfer(TraceRecorder& recorder, control::TraceCollector& collector) {
 
 }  // namespace
 
-class TstRecorder : public QObject {
+class TestRecorder : public QObject {
     Q_OBJECT
 private slots:
     void streamRolloverPreservesTrace_data() {
@@ -224,7 +224,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstRecorder)
+QTEST_APPLESS_MAIN(TestRecorder)
 
 }  // namespace tst_recorder
 

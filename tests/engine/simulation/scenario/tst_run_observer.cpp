@@ -7,7 +7,7 @@ namespace tst_run_observer {
 
 using namespace qs;
 
-class RunObserverTest : public QObject {
+class TestRunObserver : public QObject {
     Q_OBJECT
 private slots:
     void forgetsPastEventsButNotPresentState() {
@@ -37,7 +37,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(RunObserverTest)
+QTEST_APPLESS_MAIN(TestRunObserver)
 
 }  // namespace tst_run_observer
 

@@ -21,7 +21,7 @@ std::string exampleOf(const FaultType& type) {
 
 }  // namespace
 
-class TstFaultTable : public QObject {
+class TestFaultTable : public QObject {
     Q_OBJECT
 
 private slots:
@@ -98,7 +98,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstFaultTable)
+QTEST_APPLESS_MAIN(TestFaultTable)
 
 }  // namespace tst_fault_table
 

@@ -124,7 +124,7 @@ QString formatMetrics(const compare::Availability& available, compare::Consisten
 
 }  // namespace
 
-class TstCompare : public QObject {
+class TestCompare : public QObject {
     Q_OBJECT
 
 private slots:
@@ -876,7 +876,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstCompare)
+QTEST_MAIN(TestCompare)
 
 }  // namespace tst_compare
 

@@ -104,7 +104,7 @@ void finishCurrentRun() {
 
 }  // namespace
 
-class TstDeploymentsPage : public QObject {
+class TestDeploymentsPage : public QObject {
     Q_OBJECT
 
 private slots:
@@ -403,7 +403,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstDeploymentsPage)
+QTEST_MAIN(TestDeploymentsPage)
 
 }  // namespace tst_deployments_page
 

@@ -33,7 +33,7 @@ struct ShownConnectString : test::ViewedRun {
 
 }  // namespace
 
-class TstConnectStringBar : public QObject {
+class TestConnectStringBar : public QObject {
     Q_OBJECT
 
 private slots:
@@ -76,7 +76,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstConnectStringBar)
+QTEST_MAIN(TestConnectStringBar)
 
 }  // namespace tst_connect_string_bar
 

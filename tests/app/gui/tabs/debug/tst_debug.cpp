@@ -94,7 +94,7 @@ struct ShownPrograms : test::SimulatedRun {
 
 }  // namespace
 
-class TstDebug : public QObject {
+class TestDebug : public QObject {
     Q_OBJECT
 
 private slots:
@@ -505,7 +505,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstDebug)
+QTEST_MAIN(TestDebug)
 
 }  // namespace tst_debug
 

@@ -37,7 +37,7 @@ QStringList cardsOf(const test::ViewedRun& viewed, bool isPaused = false) {
 
 }  // namespace
 
-class TstExplore : public QObject {
+class TestExplore : public QObject {
     Q_OBJECT
 
 private slots:
@@ -210,7 +210,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstExplore)
+QTEST_MAIN(TestExplore)
 
 }  // namespace tst_explore
 

@@ -20,7 +20,7 @@ qsizetype tickAfter(test::RunWithWriter& ensemble, Time span) {
     return ensemble.submitted.size();
 }
 
-class TstKeepWritingBox : public QObject {
+class TestKeepWritingBox : public QObject {
     Q_OBJECT
 
 private slots:
@@ -69,7 +69,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstKeepWritingBox)
+QTEST_MAIN(TestKeepWritingBox)
 
 }  // namespace tst_keep_writing_box
 

@@ -15,7 +15,7 @@ using namespace qs::backend;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
-class TstConfigExport : public QObject {
+class TestConfigExport : public QObject {
     Q_OBJECT
 private slots:
     void init() { m_home = std::make_unique<QTemporaryDir>(); }
@@ -89,7 +89,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_home;
 };
 
-QTEST_MAIN(TstConfigExport)
+QTEST_MAIN(TestConfigExport)
 
 }  // namespace tst_config_export
 

@@ -11,7 +11,7 @@ using namespace qs;
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
-class TstCaptionBar : public QObject {
+class TestCaptionBar : public QObject {
     Q_OBJECT
 
 private slots:
@@ -58,7 +58,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstCaptionBar)
+QTEST_MAIN(TestCaptionBar)
 
 }  // namespace tst_caption_bar
 

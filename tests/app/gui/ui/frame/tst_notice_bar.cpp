@@ -13,7 +13,7 @@ using namespace qs;
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
-class TstNoticeBar : public QObject {
+class TestNoticeBar : public QObject {
     Q_OBJECT
 
 private slots:
@@ -47,7 +47,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstNoticeBar)
+QTEST_MAIN(TestNoticeBar)
 
 }  // namespace tst_notice_bar
 

@@ -8,7 +8,7 @@ namespace tst_long_text {
 using namespace qs::ui;
 using namespace Qt::StringLiterals;
 
-class TstLongText : public QObject {
+class TestLongText : public QObject {
     Q_OBJECT
 
 private slots:
@@ -36,7 +36,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstLongText)
+QTEST_MAIN(TestLongText)
 
 }  // namespace tst_long_text
 

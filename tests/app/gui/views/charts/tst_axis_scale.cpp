@@ -17,7 +17,7 @@ constexpr TimeSpan between(Time from, Time to) {
 }
 }  // namespace
 
-class TstAxisScale : public QObject {
+class TestAxisScale : public QObject {
     Q_OBJECT
 
 private slots:
@@ -120,7 +120,7 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstAxisScale)
+QTEST_APPLESS_MAIN(TestAxisScale)
 
 }  // namespace tst_axis_scale
 

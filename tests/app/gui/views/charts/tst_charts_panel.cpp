@@ -116,7 +116,7 @@ ChartBand lastBandOf(const ChartContent& chart, qsizetype lane) {
 
 }  // namespace
 
-class TstChartsPanel : public QObject {
+class TestChartsPanel : public QObject {
     Q_OBJECT
 
 private slots:
@@ -389,7 +389,7 @@ private:
     test::TemporarySettings m_settings;
 };
 
-QTEST_MAIN(TstChartsPanel)
+QTEST_MAIN(TestChartsPanel)
 
 }  // namespace tst_charts_panel
 

@@ -41,7 +41,7 @@ struct ShownConsole : test::ViewedRun {
 
 }  // namespace
 
-class TstCommandConsole : public QObject {
+class TestCommandConsole : public QObject {
     Q_OBJECT
 
 private slots:
@@ -235,7 +235,7 @@ private:
     test::TemporarySettings m_settings;
 };
 
-QTEST_MAIN(TstCommandConsole)
+QTEST_MAIN(TestCommandConsole)
 
 }  // namespace tst_command_console
 

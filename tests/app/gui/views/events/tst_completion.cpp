@@ -23,7 +23,7 @@ QStringList at(const QString& line) {
 
 }  // namespace
 
-class TstCompletion : public QObject {
+class TestCompletion : public QObject {
     Q_OBJECT
 
 private slots:
@@ -95,7 +95,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstCompletion)
+QTEST_GUILESS_MAIN(TestCompletion)
 
 }  // namespace tst_completion
 

@@ -87,7 +87,7 @@ struct ShownPalette : test::SimulatedRun {
 
 }  // namespace
 
-class TstFaultPalette : public QObject {
+class TestFaultPalette : public QObject {
     Q_OBJECT
 
 private slots:
@@ -238,7 +238,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstFaultPalette)
+QTEST_MAIN(TestFaultPalette)
 
 }  // namespace tst_fault_palette
 

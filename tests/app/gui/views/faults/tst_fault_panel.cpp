@@ -40,7 +40,7 @@ struct ShownFaultList : test::ViewedRun {
 
 }  // namespace
 
-class TstFaultPanel : public QObject {
+class TestFaultPanel : public QObject {
     Q_OBJECT
 
 private slots:
@@ -242,7 +242,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstFaultPanel)
+QTEST_MAIN(TestFaultPanel)
 
 }  // namespace tst_fault_panel
 

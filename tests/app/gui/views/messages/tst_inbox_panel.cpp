@@ -71,7 +71,7 @@ void toggle(QCheckBox& box) {
 
 }  // namespace
 
-class TstInboxPanel : public QObject {
+class TestInboxPanel : public QObject {
     Q_OBJECT
 
 private slots:
@@ -365,7 +365,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstInboxPanel)
+QTEST_MAIN(TestInboxPanel)
 
 }  // namespace tst_inbox_panel
 

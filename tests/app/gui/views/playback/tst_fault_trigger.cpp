@@ -61,7 +61,7 @@ struct RunWithTrigger : test::RunWithPlayback {
 
 }  // namespace
 
-class TstFaultTrigger : public QObject {
+class TestFaultTrigger : public QObject {
     Q_OBJECT
 
 private slots:
@@ -232,7 +232,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstFaultTrigger)
+QTEST_MAIN(TestFaultTrigger)
 
 }  // namespace tst_fault_trigger
 

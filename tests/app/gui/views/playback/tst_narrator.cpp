@@ -162,7 +162,7 @@ struct NarratedRun : test::HandwrittenRun {
 
 }  // namespace
 
-class TstNarrator : public QObject {
+class TestNarrator : public QObject {
     Q_OBJECT
 
 private slots:
@@ -492,7 +492,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstNarrator)
+QTEST_MAIN(TestNarrator)
 
 }  // namespace tst_narrator
 

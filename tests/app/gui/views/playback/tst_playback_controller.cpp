@@ -53,7 +53,7 @@ struct ShownControls : test::HandwrittenRun {
 
 }  // namespace
 
-class TstPlaybackController : public QObject {
+class TestPlaybackController : public QObject {
     Q_OBJECT
 
 private slots:
@@ -467,7 +467,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstPlaybackController)
+QTEST_MAIN(TestPlaybackController)
 
 }  // namespace tst_playback_controller
 

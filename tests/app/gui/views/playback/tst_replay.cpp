@@ -79,7 +79,7 @@ struct FastCluster : test::SimulatedRun {
     }
 };
 
-class TstReplay : public QObject {
+class TestReplay : public QObject {
     Q_OBJECT
 
     static void addProtocols() {
@@ -239,7 +239,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstReplay)
+QTEST_MAIN(TestReplay)
 
 }  // namespace tst_replay
 

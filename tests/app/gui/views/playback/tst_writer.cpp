@@ -35,7 +35,7 @@ std::string helloOf(const test::ViewedRun& viewed) {
 
 }  // namespace
 
-class TstWriter : public QObject {
+class TestWriter : public QObject {
     Q_OBJECT
 
 private slots:
@@ -352,7 +352,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstWriter)
+QTEST_MAIN(TestWriter)
 
 }  // namespace tst_writer
 

@@ -37,7 +37,7 @@ struct ShownInvariants {
 
 }  // namespace
 
-class TstInvariantList : public QObject {
+class TestInvariantList : public QObject {
     Q_OBJECT
 
 private slots:
@@ -138,7 +138,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstInvariantList)
+QTEST_MAIN(TestInvariantList)
 
 }  // namespace tst_invariant_list
 

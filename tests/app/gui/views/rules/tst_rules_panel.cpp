@@ -84,7 +84,7 @@ std::vector<scenario::Scenario> builtInScenarios() {
 
 }  // namespace
 
-class TstRulesPanel : public QObject {
+class TestRulesPanel : public QObject {
     Q_OBJECT
     using enum RuleRow::Highlight;
 
@@ -316,7 +316,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstRulesPanel)
+QTEST_MAIN(TestRulesPanel)
 
 }  // namespace tst_rules_panel
 

@@ -42,7 +42,7 @@ struct ListedSessions : test::ScriptedRun {
 
 }  // namespace
 
-class TstSessionModel : public QObject {
+class TestSessionModel : public QObject {
     Q_OBJECT
 
 private slots:
@@ -179,7 +179,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstSessionModel)
+QTEST_MAIN(TestSessionModel)
 
 }  // namespace tst_session_model
 

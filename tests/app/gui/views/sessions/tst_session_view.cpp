@@ -46,7 +46,7 @@ struct ShownSessions : test::ScriptedRun {
 
 }  // namespace
 
-class TstSessionView : public QObject {
+class TestSessionView : public QObject {
     Q_OBJECT
 
 private slots:
@@ -120,7 +120,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstSessionView)
+QTEST_MAIN(TestSessionView)
 
 }  // namespace tst_session_view
 

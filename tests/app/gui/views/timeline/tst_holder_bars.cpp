@@ -10,7 +10,7 @@ using namespace qs;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
 
-class TstHolderBars : public QObject {
+class TestHolderBars : public QObject {
     Q_OBJECT
 
 private slots:
@@ -74,7 +74,7 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstHolderBars)
+QTEST_GUILESS_MAIN(TestHolderBars)
 
 }  // namespace tst_holder_bars
 

@@ -56,7 +56,7 @@ std::vector<QRectF> boxesOf(const TopologyLayout& layout) {
 
 }  // namespace
 
-class TstClientCards : public QObject {
+class TestClientCards : public QObject {
     Q_OBJECT
 
 private slots:
@@ -310,7 +310,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstClientCards)
+QTEST_MAIN(TestClientCards)
 
 }  // namespace tst_client_cards
 

@@ -55,7 +55,7 @@ QRectF boxOf(const TopologyLayout& layout, NodeId node) {
 
 }  // namespace
 
-class TstPaxosScene : public QObject {
+class TestPaxosScene : public QObject {
     Q_OBJECT
 private slots:
     void nodesFitWithoutOverlap_data() {
@@ -439,7 +439,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstPaxosScene)
+QTEST_MAIN(TestPaxosScene)
 
 }  // namespace tst_paxos_scene
 

@@ -13,7 +13,7 @@ using namespace qs::model;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
 
-class TstBallotTable : public QObject {
+class TestBallotTable : public QObject {
     Q_OBJECT
 private slots:
     void cellsShowPromisesAndVotes() {
@@ -47,7 +47,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstBallotTable)
+QTEST_MAIN(TestBallotTable)
 
 }  // namespace tst_ballot_table
 

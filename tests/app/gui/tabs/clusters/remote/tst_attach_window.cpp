@@ -50,7 +50,7 @@ std::vector<std::string> numberedNames(int first, int end) {
 
 }  // namespace
 
-class TstAttachWindow : public QObject, test::AttachDriver {
+class TestAttachWindow : public QObject, test::AttachDriver {
     Q_OBJECT
 
 private slots:
@@ -531,7 +531,7 @@ private:
     QList<ReplicaEndpoint> m_endpoints;
 };
 
-QTEST_MAIN(TstAttachWindow)
+QTEST_MAIN(TestAttachWindow)
 
 }  // namespace tst_attach_window
 

@@ -15,7 +15,7 @@ using namespace qs::client;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
-class TstConnectDialog : public QObject {
+class TestConnectDialog : public QObject {
     Q_OBJECT
 private slots:
     void rejectsInvalidAddress() {
@@ -62,7 +62,7 @@ private:
     test::TemporarySettings m_settings;
 };
 
-QTEST_MAIN(TstConnectDialog)
+QTEST_MAIN(TestConnectDialog)
 
 }  // namespace tst_connect_dialog
 

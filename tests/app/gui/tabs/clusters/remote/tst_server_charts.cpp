@@ -13,7 +13,7 @@ using namespace qs::views;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 
-class TstServerCharts : public QObject {
+class TestServerCharts : public QObject {
     Q_OBJECT
 private slots:
     /// A server that was temporarily unreachable appears once in the legend, with its latest value.
@@ -37,7 +37,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstServerCharts)
+QTEST_MAIN(TestServerCharts)
 
 }  // namespace tst_server_charts
 

@@ -96,7 +96,7 @@ struct ShownFaultTest {
 
 }  // namespace
 
-class TstFaultTestPage : public QObject {
+class TestFaultTestPage : public QObject {
     Q_OBJECT
 
     const test::TemporarySettings m_settings;
@@ -285,7 +285,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstFaultTestPage)
+QTEST_MAIN(TestFaultTestPage)
 
 }  // namespace tst_fault_test_page
 

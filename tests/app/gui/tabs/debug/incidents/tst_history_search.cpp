@@ -49,7 +49,7 @@ struct RecordedRun : test::SimulatedEnsemble {
 
 }  // namespace
 
-class TstHistorySearch : public QObject {
+class TestHistorySearch : public QObject {
     Q_OBJECT
 
 private slots:
@@ -141,7 +141,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstHistorySearch)
+QTEST_MAIN(TestHistorySearch)
 
 }  // namespace tst_history_search
 

@@ -65,7 +65,7 @@ struct ShownRecipes : test::SimulatedRun {
 
 }  // namespace
 
-class TstRecipes : public QObject {
+class TestRecipes : public QObject {
     Q_OBJECT
 
 private slots:
@@ -569,7 +569,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstRecipes)
+QTEST_MAIN(TestRecipes)
 
 }  // namespace tst_recipes
 

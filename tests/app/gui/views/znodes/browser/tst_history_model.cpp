@@ -38,7 +38,7 @@ struct ZnodeHistory : test::ScriptedEnsemble {
 
 }  // namespace
 
-class TstHistoryModel : public QObject {
+class TestHistoryModel : public QObject {
     Q_OBJECT
 
 private slots:
@@ -89,7 +89,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstHistoryModel)
+QTEST_MAIN(TestHistoryModel)
 
 }  // namespace tst_history_model
 

@@ -60,7 +60,7 @@ void addProtocols() {
     QTest::newRow("entry") << Protocol::Raft;
 }
 
-class TstLiveTree : public QObject {
+class TestLiveTree : public QObject {
     Q_OBJECT
 
 private slots:
@@ -231,7 +231,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstLiveTree)
+QTEST_MAIN(TestLiveTree)
 
 }  // namespace tst_live_tree
 

@@ -35,7 +35,7 @@ struct SearchedTree : test::ScriptedEnsemble {
 
 }  // namespace
 
-class TstSubtreeSearch : public QObject {
+class TestSubtreeSearch : public QObject {
     Q_OBJECT
 
 private slots:
@@ -92,7 +92,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstSubtreeSearch)
+QTEST_MAIN(TestSubtreeSearch)
 
 }  // namespace tst_subtree_search
 

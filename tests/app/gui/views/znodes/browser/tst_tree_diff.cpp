@@ -23,7 +23,7 @@ tree::CreateTxn create(const std::string& path, const std::string& data) {
 
 }  // namespace
 
-class TstTreeDiff : public QObject {
+class TestTreeDiff : public QObject {
     Q_OBJECT
 
 private slots:
@@ -86,7 +86,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstTreeDiff)
+QTEST_MAIN(TestTreeDiff)
 
 }  // namespace tst_tree_diff
 

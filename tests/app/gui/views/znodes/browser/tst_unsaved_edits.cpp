@@ -367,7 +367,7 @@ std::uint64_t numberFrom(const char* name, std::uint64_t fallback) {
 
 }  // namespace
 
-class TstUnsavedEdits : public QObject {
+class TestUnsavedEdits : public QObject {
     Q_OBJECT
 
 private slots:
@@ -399,7 +399,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstUnsavedEdits)
+QTEST_MAIN(TestUnsavedEdits)
 
 }  // namespace tst_unsaved_edits
 

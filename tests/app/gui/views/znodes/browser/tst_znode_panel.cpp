@@ -126,7 +126,7 @@ struct ShownZnodePanel : test::ScriptedRun {
 
 }  // namespace
 
-class TstZnodePanel : public QObject {
+class TestZnodePanel : public QObject {
     Q_OBJECT
 
 private slots:
@@ -1191,7 +1191,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstZnodePanel)
+QTEST_MAIN(TestZnodePanel)
 
 }  // namespace tst_znode_panel
 

@@ -115,7 +115,7 @@ QStringList names(const ZnodeTreeModel& model, const QModelIndex& parent) {
 
 }  // namespace
 
-class TstZnodeTreeModel : public QObject {
+class TestZnodeTreeModel : public QObject {
     Q_OBJECT
 
     /// Compares the rows under `parent` with those of `wanted`, expanding the same rows in `wanted` as in `model`.
@@ -522,7 +522,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstZnodeTreeModel)
+QTEST_MAIN(TestZnodeTreeModel)
 
 }  // namespace tst_znode_tree_model
 

@@ -11,7 +11,7 @@ using namespace qs;
 using namespace qs::views;
 using namespace Qt::StringLiterals;
 
-class TstDataFormat : public QObject {
+class TestDataFormat : public QObject {
     Q_OBJECT
 
 private slots:
@@ -144,7 +144,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstDataFormat)
+QTEST_MAIN(TestDataFormat)
 
 }  // namespace tst_data_format
 

@@ -68,7 +68,7 @@ struct ShownEditor : ZnodeEditor {
 
 }  // namespace
 
-class TstZnodeEditor : public QObject {
+class TestZnodeEditor : public QObject {
     Q_OBJECT
 
 private slots:
@@ -638,7 +638,7 @@ private slots:
     }
 };
 
-QTEST_MAIN(TstZnodeEditor)
+QTEST_MAIN(TestZnodeEditor)
 
 }  // namespace tst_znode_editor
 
