@@ -4,6 +4,8 @@
 
 #include <QDialog>
 
+#include "app/common/history_extent.h"
+
 class QCheckBox;
 class QComboBox;
 class QSpinBox;

@@ -2,6 +2,7 @@
 
 #include <QCheckBox>
 #include <QDateTime>
+#include <QDir>
 #include <QListWidget>
 #include <QMenu>
 #include <QMessageBox>

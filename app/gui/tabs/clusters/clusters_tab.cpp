@@ -1,5 +1,6 @@
 #include "app/gui/tabs/clusters/clusters_tab.h"
 
+#include <QPushButton>
 #include <QStackedWidget>
 
 #include "app/client/saved_connection.h"

@@ -8,6 +8,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/run_pane/branch_panes.h"
 #include "app/model/store/txn_text.h"
+#include "app/model/text/protocol_presenter.h"
 
 namespace qs::tabs {
 

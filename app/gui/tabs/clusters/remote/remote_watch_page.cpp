@@ -11,6 +11,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/table_model.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::tabs {
