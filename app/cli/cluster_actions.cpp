@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/cli/cluster_queries.h"
+#include "app/cli/settings_input.h"
 #include "app/cluster/backup/backup.h"
 #include "app/cluster/daemon/daemon_connection.h"
 #include "app/cluster/directory/cluster_config.h"
@@ -13,7 +14,6 @@
 #include "app/common/strings/translation.h"
 #include "app/model/store/znode_text.h"
 #include "app/testing/test_run/statement_reader.h"
-#include "engine/base/io/read_file.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -29,20 +29,6 @@ namespace {
 
 int report(const Error& error, int exitCode = process::ExitBadInput) {
     return process::failWith(translated(error).toStdString(), exitCode);
-}
-
-/// Replaces "-" with the lines of standard input, without comments.
-Result<QStringList> withStandardInput(QStringList settings) {
-    if (settings.removeAll(u"-") == 0) return settings;
-    const auto text = io::readStandardInput(io::MaxConfigBytes);
-    QS_TRY(text);
-
-    const qsizetype given = settings.size();
-    for (const QString& line : toQString(*text).split(u'\n'))
-        if (!line.trimmed().isEmpty() && !line.trimmed().startsWith(u'#')) settings << line.trimmed();
-
-    if (settings.size() == given) return Error{"standard input", "expected KEY=VALUE, found no settings"};
-    return settings;
 }
 
 /// Naming something that does not exist is invalid input, as in the other commands.
@@ -356,9 +342,7 @@ int runClusterCommand(ClusterOptions options) {
     auto* config = std::get_if<ConfigureCluster>(&options.action);
     if (create || config) {
         QStringList& settings = create ? create->plan.settings : config->settings;
-        const auto expanded = withStandardInput(settings);
-        if (!expanded) return report(expanded.error());
-        settings = *expanded;
+        if (const auto error = readSettingsFromInput(settings).failure()) return report(*error);
     }
 
     const auto* removal = std::get_if<RemoveCluster>(&options.action);

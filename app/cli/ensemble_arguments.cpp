@@ -80,7 +80,8 @@ void addServerOptions(Command command, QString& apacheHome, QStringList& setting
         .valueOptional()
         .group(EnsembleGroup);
     command
-        .addOption("--set", "KEY=VALUE", "Add a setting to each server's zoo.cfg; may be repeated",
+        .addOption("--set", "KEY=VALUE",
+                   "Add a setting to each server's zoo.cfg, or with - those on standard input; may be repeated",
                    appendedTo(settings))
         .repeatable()
         .group(EnsembleGroup);

@@ -1,6 +1,5 @@
 #include "app/cli/entry_point.h"
 
-#include <algorithm>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
@@ -10,6 +9,7 @@
 #include "app/cli/cluster_actions.h"
 #include "app/cli/history_actions.h"
 #include "app/cli/scenario_argument.h"
+#include "app/cli/settings_input.h"
 #include "app/cli/znode_actions.h"
 #include "app/cluster/daemon/daemon_main.h"
 #include "app/cluster/directory/cluster_config.h"
@@ -37,25 +37,13 @@ void setApplicationInfo() {
 }
 
 /// Overwrites the value of a secret zoo.cfg key in an argument, because any user can read the arguments with ps.
+/// The value is visible until then, so Quorumscope passes settings to its own processes on standard input.
 void maskSecret(char* argument) {
     constexpr std::string_view Prefix = "--set=";
     char* setting = std::string_view(argument).starts_with(Prefix) ? argument + Prefix.size() : argument;
     char* equals = std::strchr(setting, '=');
     if (equals && cluster::isSecretSetting(QString::fromLatin1(setting)))
         std::memset(equals + 1, 'x', std::strlen(equals + 1));
-}
-
-/// The reaper's arguments are those of a program, which is `quorumscope run` for each run of a fault test.
-int runReaperWithMaskedSecrets(int argc, char** argv) {
-    std::vector<std::string> words(argv + 3, argv + argc);
-    std::for_each(argv + 3, argv + argc, maskSecret);
-
-    std::vector<char*> program;
-    program.reserve(words.size() + 1);
-    for (std::string& word : words)
-        program.push_back(word.data());
-    program.push_back(nullptr);
-    return process::runReaper(QByteArray(argv[2]).toInt(), program.data());
 }
 
 /// A parent may have blocked or ignored signals. That would keep this process and its children from stopping, or hide
@@ -110,13 +98,20 @@ struct CommandRunner {
         return options.slidePath.isEmpty() ? runAction(ProgramName, options.printResult) : runInGui();
     }
 
-    int operator()(const testing::RunOptions& options) {
+    int operator()(testing::RunOptions options) {
+        if (auto* plan = std::get_if<cluster::ClusterPlan>(&options.ensemble)) {
+            const SettingsEnd end = options.readsStatements() ? SettingsEnd::EmptyLine : SettingsEnd::EndOfInput;
+            if (const int exitCode = process::exitCodeOf(readSettingsFromInput(plan->settings, end))) return exitCode;
+        }
+
         resetSignals();
         const QCoreApplication application(argc, argv);
         return testing::runHeadless(options, junit);
     }
 
-    int operator()(const testing::FaultTestOptions& options) {
+    int operator()(testing::FaultTestOptions options) {
+        if (const int exitCode = process::exitCodeOf(readSettingsFromInput(options.settings))) return exitCode;
+
         return runTranslated([&] { return testing::runFaultTest(options, junit); });
     }
 
@@ -172,7 +167,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed, DrawingComman
 }  // namespace
 
 int runCommandLine(int argc, char** argv, DrawingCommand draw) {
-    if (argc > 3 && argv[1] == process::ReaperOption) return runReaperWithMaskedSecrets(argc, argv);
+    if (argc > 3 && argv[1] == process::ReaperOption) return process::runReaper(QByteArray(argv[2]).toInt(), argv + 3);
 
     io::prepareStandardStreams();
     process::escapeQtMessages();

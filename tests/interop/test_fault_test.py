@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import secrets
 import shlex
 import signal
 import subprocess
@@ -42,13 +43,28 @@ class Findings(FaultTestCase):
         self.assertIn("accepted.txt:2: expected", self.report(2, "--accepted=accepted.txt", *ONE_FINDING)["error"])
 
     def test_secret_setting_is_hidden(self):
-        look = "--check=cat /proc/[0-9]*/cmdline >>command-lines; true"
-        report = self.report(1, "--set=sessionSecret=correct-horse-battery", look, *ONE_FINDING)
-        self.assertIn("--set=sessionSecret=REPLACE_WITH_SECRET", report["findings"][0]["runs"][0]["reproduce"])
-        self.assertNotIn("correct-horse", json.dumps(report))
+        # Other tests may run at the same time. The marker identifies the processes that have this test's --check option.
+        secret, marker = secrets.token_hex(), secrets.token_hex()
+        look = ("--check=for file in /proc/[0-9]*/cmdline; do cat $file; echo; done >$(mktemp processes.XXXXXX) 2>/dev/null; "
+                'grep -rh --include=zoo.cfg sessionSecret "$QUORUMSCOPE_RUN_DIR/.." >>configured # ' + marker)
+        spy = ["--", "sh", "-c", '{ cat; env; } >>inherited; exec "$@"', "sh", *recipe("counter")[1:]]
+        report = self.report(1, "--set=sessionSecret=" + secret, look, LOST, "--only=setData", *spy)
 
-        command_lines = (self.folder / "command-lines").read_bytes()
-        self.assertTrue(b"--set=sessionSecret=xxx" in command_lines and b"correct-horse" not in command_lines)
+        self.assertIn("--set=sessionSecret=REPLACE_WITH_SECRET", report["findings"][0]["runs"][0]["reproduce"])
+        self.assertNotIn(secret, json.dumps(report), "the report has the secret")
+        self.assertIn("sessionSecret=" + secret, (self.folder / "configured").read_text(), "the servers lack the secret")
+        self.assertFalse(secret in (self.folder / "inherited").read_text(), "the program has inherited the secret")
+
+        lines = {line for path in self.folder.glob("processes.*") for line in path.read_text(errors="replace").split("\n")}
+        self.assertEqual([line for line in lines if secret in line], [], "a command line has the secret")
+        own = [line for line in lines if marker in line]
+        masked = [line for line in own if "\0fault-test\0" in line and "--set=sessionSecret=xxx" in line]
+        self.assertTrue(masked, "the fault test has not masked its own argument: %s" % own)
+
+        # A masked argument was readable for a moment, so a run must not have one.
+        runs = [line for line in own if "\0run\0" in line]
+        self.assertTrue(runs, "no run was seen: %s" % own)
+        self.assertEqual([line for line in runs if "sessionSecret=" in line], [], "a run got the secret as an argument")
 
     def test_errors_can_be_allowed(self):
         self.assertEqual(self.report(0, LOST, "--allow-errors", *python("connect().exists('/')"))["counts"]["error"], 1)

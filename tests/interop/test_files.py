@@ -4,9 +4,12 @@ and created by Quorumscope, and secrets must not be visible to other users."""
 import os
 import pathlib
 import resource
+import secrets
 import signal
 import subprocess
+import sys
 import tempfile
+import textwrap
 import unittest
 
 from harness import PROGRAM, Cluster, free_block, main
@@ -14,7 +17,7 @@ from harness import PROGRAM, Cluster, free_block, main
 REPLICA = os.path.join(os.path.dirname(PROGRAM), "quorumscope-replica")
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
 LESSON = str(RESOURCES / "scenarios" / "two_of_three.scenario")
-SECRET = "correct-horse-battery"
+SECRET = secrets.token_hex()  # Other tests may run at the same time, and command_lines() includes their processes.
 
 
 def fill_disk():
@@ -173,6 +176,21 @@ class Files(unittest.TestCase):
         config = self.cluster / "1" / "zoo.cfg"
         self.assertIn("sessionSecret=" + SECRET, config.read_text())
         self.assertEqual(config.stat().st_mode & 0o777, 0o600)
+
+    def test_python_package_passes_secret_privately(self):
+        program = textwrap.dedent("""
+            import glob, os, quorumscope
+            with quorumscope.ZooKeeperCluster(1, settings={"sessionSecret": input()}, expects_client=False) as cluster:
+                assert cluster.leader == 1
+                [config] = glob.glob(os.environ["TMPDIR"] + "/**/zoo.cfg", recursive=True)
+                print(open(config).read(), cluster._process._process.args, sep="ARGUMENTS")
+            """)
+        environment = {**os.environ, "TMPDIR": str(self.home), "QUORUMSCOPE_PROGRAM": PROGRAM,
+                       "PYTHONPATH": str(RESOURCES.parent / "app/bindings/python/src")}
+        output = subprocess.check_output([sys.executable, "-B", "-c", program], input=SECRET, env=environment, text=True)
+        config, arguments = output.split("ARGUMENTS")
+        self.assertIn("sessionSecret=" + SECRET, config)
+        self.assertNotIn(SECRET, arguments)
 
 
 if __name__ == "__main__":

@@ -129,6 +129,7 @@ Result<void> ProgramProcess::start(const Options& options) {
                    QStringList{toQString(ReaperOption), QString::number(writeEnd)} + options.arguments);
     ::close(writeEnd);
     m_tree.run = m_tree.root = net::processKeyOf(m_reaper.processId());
+    if (!options.input.isEmpty()) m_reaper.write(options.input);
     m_reaper.closeWriteChannel();
     if (!m_reaper.waitForStarted()) return failure(m_reaper.errorString().toStdString());
 

@@ -32,6 +32,7 @@ public:
         QStringList arguments;                          ///< The program and its arguments.
         std::map<std::string, QString> variables = {};  ///< Changes to our environment. A null value removes one.
         bool readsInput = false;                        ///< The program gets this process's standard input.
+        QByteArray input = {};  ///< The program's whole standard input, unless `readsInput` is set.
         Output output = Output::StandardError;
         bool hasOwnSession = true;  ///< Signals to its process group do not reach this process, and vice versa.
     };

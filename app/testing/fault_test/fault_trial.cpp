@@ -39,6 +39,12 @@ QString withoutSecret(const QString& setting) {
     return cluster::isSecretSetting(setting) ? setting.section(u'=', 0, 0) + u"=REPLACE_WITH_SECRET"_s : setting;
 }
 
+/// A run gets its settings on standard input, because every user can read a command line. It consumes the input before
+/// it starts the program.
+QByteArray trialInput(const FaultTestOptions& options) {
+    return options.usesFixture ? QByteArray() : options.settings.join(u'\n').toUtf8();
+}
+
 QString outputFileFor(const QString& trace) {
     return trace + u".stdout"_s;
 }
@@ -73,8 +79,12 @@ QStringList trialCommand(const FaultTestOptions& options, const QString& scenari
     if (options.listenAddress != QHostAddress::LocalHost) add(u"--listen"_s, options.listenAddress.toString());
     if (options.isService() && !options.sessionTimeout)
         add(u"--set"_s, u"maxSessionTimeout=%1"_s.arg(options.maxSessionTimeout().ms()));
-    for (const QString& setting : options.settings)
-        add(u"--set"_s, isForUser ? withoutSecret(setting) : setting);
+    if (isForUser) {
+        for (const QString& setting : options.settings)
+            add(u"--set"_s, withoutSecret(setting));
+    } else if (!trialInput(options).isEmpty()) {
+        add(u"--set"_s, u"-"_s);
+    }
     return out << u"--"_s << options.program;
 }
 
@@ -101,6 +111,7 @@ Result<void> FaultTrial::start(const std::string& steps, VirtualTime limit) {
     if (m_options.usesFixture) m_deadline.setRemainingTime(limit.ms());  // A fixture cannot end its test.
     return m_process.start({.arguments = trialCommand(m_options, scenario, recordingPath()),
                             .variables = {{TemporaryRootEnvVar, m_directory.path()}},
+                            .input = trialInput(m_options),
                             .output = process::ProgramProcess::Output::Captured});
 }
 

@@ -95,8 +95,7 @@ class ZooKeeperCluster:
         :param recording: A file for a recording that is written even if the test passes."""
         path = os.path.abspath(failure_recording or f"{RECORDINGS}/run-{uuid.uuid4().hex[:8]}.qsrec")
         options = [f"--servers={servers}", f"--observers={observers}", f"--protocol={protocol}", "--failure-recording", path]
-        for key, value in (settings or {}).items():
-            options += ["--set", f"{key}={str(value).lower() if isinstance(value, bool) else value}"]
+        lines = [f"{key}={str(value).lower() if isinstance(value, bool) else value}" for key, value in (settings or {}).items()]
         if apache:
             options.append("--apache" if apache is True else f"--apache={os.fspath(apache)}")
         if listen:
@@ -111,7 +110,7 @@ class ZooKeeperCluster:
         self._frozen_clients: dict[int, str] = {}  # By session ID. A process stays frozen after its session has expired.
         self._may_have_pause = False  # inject() has armed or started a pause since the last heal().
         self._is_fault_run = False  # The `fault_test` marker has reserved the only injected fault.
-        self._process = RunProcess(options)
+        self._process = RunProcess(options, lines)
         try:
             self.hosts: str = self._process.exchange()["hosts"]
             """The connect string, which lists the servers in order."""

@@ -28,7 +28,7 @@ class QuorumscopeError(Exception):
 
 
 class RunProcess:
-    def __init__(self, options: Sequence[str]) -> None:
+    def __init__(self, options: Sequence[str], settings: Sequence[str]) -> None:
         self.lock = threading.RLock()
         self.is_stopped = False
         self._owner = os.getpid()
@@ -38,6 +38,10 @@ class RunProcess:
         # Unlike a pipe, a socket has timeouts, and can be shut down although a forked process has inherited it.
         self._socket, peer = socket.socketpair()
         command = [find_program(), "run", "-", "--json", "--owner", str(self._owner), *options]
+        if settings:
+            # Every user can read a command line, and a setting may be secret. The empty line ends the settings.
+            command.append("--set=-")
+            self._socket.sendall(("\n".join(settings) + "\n\n").encode())
         try:
             with peer:
                 os.set_blocking(peer.fileno(), True)

@@ -23,17 +23,22 @@ final class RunProcess {
     private static final int MAX_LOG_LENGTH = 4000;
 
     private final Process process;
+    private final String settingsInput; // Ends with an empty line, unless there are no settings.
     private final BufferedReader output;
     private final StringBuffer log = new StringBuffer();
     private final Thread logReader = daemon(this::readLog);
     // One thread does the blocking I/O, so responses stay in order even if a caller is interrupted.
     private final ExecutorService worker = Executors.newSingleThreadExecutor(RunProcess::daemon);
 
-    RunProcess(List<String> options) {
+    RunProcess(List<String> options, List<String> settings) {
         String program = System.getenv().getOrDefault("QUORUMSCOPE_PROGRAM", "");
         List<String> command = new ArrayList<>(List.of(program.isEmpty() ? "quorumscope" : program, "run", "-", "--json",
                 "--owner", Long.toString(ProcessHandle.current().pid())));
         command.addAll(options);
+        if (!settings.isEmpty()) {
+            command.add("--set=-"); // Every user can read a command line, and a setting may be secret.
+        }
+        settingsInput = settings.isEmpty() ? "" : String.join("\n", settings) + "\n\n";
         try {
             process = new ProcessBuilder(command).start();
         } catch (IOException error) {
@@ -43,9 +48,9 @@ final class RunProcess {
         logReader.start();
     }
 
-    /** Returns a JSON object that is not the response to a statement. */
-    Response receive() {
-        return exchange("", RESPONSE_TIMEOUT);
+    /** Sends the settings, and returns the JSON object that announces the cluster. This must be the first call. */
+    Response awaitCluster() {
+        return exchange(settingsInput, RESPONSE_TIMEOUT);
     }
 
     Response request(String statement) {

@@ -22,7 +22,7 @@ final class RunningCluster implements ExtensionContext.Store.CloseableResource, 
     private boolean hadFaults;
 
     RunningCluster(WithZooKeeper config, ExtensionContext context) {
-        process = new RunProcess(options(config, context));
+        process = new RunProcess(options(config, context), List.of(config.settings()));
         try {
             cluster = new ZooKeeperCluster(process);
         } catch (RuntimeException error) {
@@ -76,9 +76,6 @@ final class RunningCluster implements ExtensionContext.Store.CloseableResource, 
     private static List<String> options(WithZooKeeper config, ExtensionContext context) {
         List<String> options = new ArrayList<>(List.of("--servers=" + config.servers(), "--observers=" + config.observers(),
                 "--protocol=" + config.protocol()));
-        for (String setting : config.settings()) {
-            options.addAll(List.of("--set", setting));
-        }
         if (config.apache() || Boolean.parseBoolean(context.getConfigurationParameter("quorumscope.apache").orElse(""))) {
             options.add("--apache");
         }

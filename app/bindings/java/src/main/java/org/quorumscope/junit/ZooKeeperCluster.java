@@ -39,7 +39,7 @@ public final class ZooKeeperCluster {
     private final FrozenClients frozen;
 
     ZooKeeperCluster(RunProcess process) {
-        this(process, process.receive().get("hosts"), Duration.ofSeconds(30), new FrozenClients());
+        this(process, process.awaitCluster().get("hosts"), Duration.ofSeconds(30), new FrozenClients());
     }
 
     private ZooKeeperCluster(RunProcess process, String hosts, Duration timeout, FrozenClients frozen) {
