@@ -100,9 +100,10 @@ qs_module(testing/fault_test USES engine/base engine/base/io engine/zookeeper/tr
           cluster/directory testing/test_run)
 
 qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/trace/* engine/analysis/*
-          engine/client/session engine/server/control engine/simulation/simulator engine/simulation/cli common/strings
-          common common/net common/process backend/simulator backend/recording_files model/store model/znodes
-          model/diagnostics client cluster/* testing/test_run testing/fault_test)
+          engine/client/session engine/server/control engine/simulation/executor engine/simulation/simulator
+          engine/simulation/cli common/strings common common/net common/process backend/simulator
+          backend/recording_files model/store model/znodes model/diagnostics client cluster/* testing/test_run
+          testing/fault_test)
 
 set(precompiled qt_widgets)
 qs_module(gui/ui/style USES common/strings common/theme LINKS Qt6::Widgets)

@@ -144,7 +144,7 @@ private:
 
         if (const auto* config = std::get_if<ConfigureCluster>(&action)) return configure(lifecycle, *config);
         if (isOneOf<RemoveCluster>(action)) return remove(lifecycle);
-        if (isOneOf<AddServer, RemoveServer>(action)) return resize(lifecycle);
+        if (isOneOf<AddServer, RemoveServer, ResizeCluster>(action)) return resize(lifecycle);
         return stops ? stop(lifecycle) : start(lifecycle);
     }
 
@@ -212,6 +212,8 @@ private:
             const auto added = lifecycle.addServer(add->isObserver);
             if (!added) return refuse(added.error());
             printLine(tr("Added server %1.").arg(added->value));
+        } else if (const auto* wanted = std::get_if<ResizeCluster>(&m_options.action)) {
+            if (const auto error = lifecycle.resize(wanted->voterCount).failure()) return refuse(*error);
         } else {
             if (const auto error = lifecycle.removeServer(m_server).failure()) return refuse(*error);
             printLine(tr("Removed server %1.").arg(m_server.value));

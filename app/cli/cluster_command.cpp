@@ -6,11 +6,13 @@
 #include "app/cli/usage.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/overload.h"
+#include "engine/simulation/executor/membership_manager.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::cli {
 
 using namespace Qt::StringLiterals;
+using executor::MembershipManager;
 
 namespace {
 
@@ -149,6 +151,17 @@ void ClusterParser::addLifecycleActions() {
                                      "  quorumscope cluster remove-server demo 4\n\n"
                                      "At least two voters must remain. Removing the leader causes an election.");
     remove.addOption("SERVER", "", "ID of the server, or leader", serverIdOrLeader()).required();
+
+    const Command resize =
+        addAction(ResizeCluster{}, "resize", ManageGroup, "Add or remove voters until a running cluster has this many",
+                  "  quorumscope cluster resize demo --servers 5\n\n"
+                  "This repeats add-server or remove-server. It removes the servers that are not serving\n"
+                  "first, and then the followers with the highest IDs. Observers stay.");
+    constexpr simulator::Bounds<int> Sizes{MembershipManager::MinVoters, MembershipManager::MaxVoters};
+    resize
+        .addOption("--servers", "N", "Number of replicas that vote, 2 to 9",
+                   integer(std::get<ResizeCluster>(m_actions[resize]).voterCount, Sizes))
+        .required();
 
     const Command config =
         addAction(ConfigureCluster{}, "config", ManageGroup, "Show or change the settings in the zoo.cfg files",

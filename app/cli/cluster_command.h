@@ -29,6 +29,9 @@ struct AddServer {
     bool isObserver = false;
 };
 struct RemoveServer {};
+struct ResizeCluster {
+    int voterCount = 0;
+};
 struct ConfigureCluster {
     QStringList settings;  ///< KEY=VALUE lines to set, keys to show, or "-" for the lines of standard input.
     QStringList removedKeys;
@@ -47,7 +50,7 @@ struct RemoveCluster {
 struct RunDaemon {};
 
 using ClusterAction = std::variant<ListClusters, CreateCluster, ShowStatus, ShowAddress, StartCluster, StopCluster,
-                                   RestartCluster, AddServer, RemoveServer, ConfigureCluster, ShowLogs, ExecuteCommand,
+                                   RestartCluster, AddServer, RemoveServer, ResizeCluster, ConfigureCluster, ShowLogs, ExecuteCommand,
                                    RecordReads, OpenCluster, RemoveCluster, RunDaemon>;
 
 struct ClusterOptions {

@@ -276,6 +276,8 @@ class BadInput(Case):
         self.cluster.ok("stop", 2)
         require(lambda: "no quorum" in self.cluster.ok("list"), "the leader steps down")
         self.refused(1, "needs a leader" if PROTOCOL == "zab" else "only a ZAB cluster", "add-server")
+        self.refused(1, "no quorum" if PROTOCOL == "zab" else "only a ZAB cluster", "resize", "--servers", 3)
+        self.refused(2, "--servers", "resize", "--servers", 1)
         self.assertFalse(os.path.exists(self.cluster.directory + "/3"))
 
     @needs_zab

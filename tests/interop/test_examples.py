@@ -70,6 +70,7 @@ EFFECTS = [
     (r"cluster add-server demo", "", "shows '^4 +serving +following'"),
     (r"cluster add-server demo --observer", "", "shows '^4 +serving +observing'"),
     (r"cluster remove-server demo 4", "q cluster add-server demo", "! shows '^4 '"),
+    (r"cluster resize demo --servers 5", "", "serving 5"),
     (r"cluster remove demo", "", "shows 'no cluster is named'"),
     (r"cluster config demo( tickTime)?", "", "grep -x tickTime=500 out"),
     (r"cluster config demo -", "", "q cluster config demo | grep sessionSecret"),

@@ -19,7 +19,8 @@ from named_cluster import ClusterCase
 # The arguments with which each command runs, in an order that works. The cluster "demo" is running. PORT is free.
 ARGUMENTS = {
     "cluster create": "other --port PORT", "cluster start": "other --owner PID", "cluster restart": "other 1",
-    "cluster add-server": "other", "cluster remove-server": "other 4", "cluster stop": "other", "cluster remove": "other",
+    "cluster add-server": "other", "cluster remove-server": "other 4", "cluster resize": "other --servers 4",
+    "cluster stop": "other", "cluster remove": "other",
     "cluster list": "", "cluster status": "demo", "cluster address": "demo", "cluster config": "demo", "cluster logs": "demo",
     "cluster exec": "demo heal all", "cluster record-reads": "demo on",
     "znode create": "demo /new", "znode set": "demo /new x", "znode get": "demo /new", "znode stat": "demo /new",
@@ -40,7 +41,7 @@ NOT_RUN = {"connect": "opens a window", "cluster open": "opens a window", "expor
 WITHOUT_JSON = {
     **NOT_RUN,
     **dict.fromkeys(["cluster " + name for name in ("create", "start", "stop", "restart", "add-server", "remove-server",
-                                                    "remove", "record-reads")], "makes a change, which `status` reports"),
+                                                    "resize", "remove", "record-reads")], "makes a change, which `status` reports"),
     "cluster exec": "makes a change; `run - --cluster NAME --json` responds in JSON",
     "history record": "writes a file",
     "znode export": "always prints JSON",

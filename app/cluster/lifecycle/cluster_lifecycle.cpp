@@ -7,6 +7,7 @@
 #include <QStorageInfo>
 #include <QThread>
 #include <algorithm>
+#include <tuple>
 
 #include "app/cluster/daemon/daemon_backend.h"
 #include "app/common/process/command_error.h"
@@ -26,6 +27,7 @@ namespace {
 constexpr int PollIntervalMs = 5;
 constexpr int ServingTimeoutMs = 60'000;
 constexpr int RejoinTimeoutMs = 20'000;
+constexpr int ElectionTimeoutMs = 10'000;
 constexpr int DaemonExitTimeoutMs = 20'000;
 /// A file system with less free space counts as full. A server that fails frees the blocks of its temporary files.
 constexpr qint64 FullDiskBytes = qint64{64} << 10;
@@ -43,6 +45,15 @@ bool isUp(const ServerStatus& server) {
 
 bool isRunningMember(const ServerStatus& server) {
     return server.isMember && isUp(server);
+}
+
+/// Returns the voter whose removal disturbs least. One that is not serving has no clients, and removing the leader
+/// would cause an election. Of the others, the newest is in the fewest connect strings.
+NodeId chooseVoterToRemove(const QList<ServerStatus>& voters) {
+    const auto rank = [](const ServerStatus& server) {
+        return std::tuple(!server.isHealthy(), server.role != trace::Role::Leading, server.id);
+    };
+    return std::ranges::max_element(voters, {}, rank)->id;
 }
 
 /// Returns false if the daemon is still running after the timeout.
@@ -320,6 +331,43 @@ Result<void> ClusterLifecycle::removeServer(NodeId server) {
     return plainError(
         tr("the removal of server %1 is incomplete after 60 s; it will continue when the cluster has a quorum")
             .arg(server.value));
+}
+
+Result<void> ClusterLifecycle::resize(int voterCount) {
+    const auto set = m_cluster.servers();
+    QS_TRY(set);
+    if (const Text reason = set->fixedMembershipReason(); !reason.empty()) return Error{{}, reason};
+
+    for (;;) {
+        const auto voters = votersOfQuorum();
+        QS_TRY(voters);
+        if (voters->size() == voterCount) return {};
+
+        if (voters->size() < voterCount) {
+            const auto added = addServer(/*isObserver=*/false);
+            QS_TRY(added);
+            process::printDiagnostic(tr("Added server %1.").arg(added->value));
+        } else {
+            const NodeId leaving = chooseVoterToRemove(*voters);
+            QS_TRY(removeServer(leaving));
+            process::printDiagnostic(tr("Removed server %1.").arg(leaving.value));
+        }
+    }
+}
+
+Result<QList<ServerStatus>> ClusterLifecycle::votersOfQuorum() {
+    QS_TRY(checkConfig());
+
+    for (const QDeadlineTimer deadline(ElectionTimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
+        const auto now = report();
+        QS_TRY(now);
+
+        QList<ServerStatus> out = now->servers;
+        out.removeIf([this](const ServerStatus& s) { return !s.isMember || m_membership.observers.contains(s.id); });
+        if (now->hasQuorum) return out;
+        if (!m_membership.isQuorum(serversWhere(*now, isUp))) break;
+    }
+    return plainError(tr("the cluster has no quorum; restart its crashed servers or heal its faults first"));
 }
 
 Result<void> ClusterLifecycle::launchServers(NodeSet servers) {

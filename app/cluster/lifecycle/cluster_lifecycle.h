@@ -28,6 +28,8 @@ public:
     /// Returns the new server once it is a member and is serving. Removes the server again if it fails to join.
     Result<NodeId> addServer(bool isObserver);
     Result<void> removeServer(NodeId server);
+    /// Adds or removes one voter at a time until there are `voterCount`. An error leaves the completed steps in place.
+    Result<void> resize(int voterCount);
     /// Changes the configuration files, and logs the keys. Returns whether any file has changed.
     Result<bool> configure(const ConfigChange& change);
     /// Stops the cluster and deletes it. Returns the paths that were kept, because they belong to the user.
@@ -40,6 +42,8 @@ public:
 
 private:
     Result<ServersReport> report();
+    /// Returns the voters once a quorum is serving. Waits for an election, but not for servers that are down.
+    Result<QList<ServerStatus>> votersOfQuorum();
     Result<void> execute(const command::Command& command);
     Result<void> launchDaemon();
     /// Returns an error if the configuration files do not allow a server to rejoin the others, or do not allow one of

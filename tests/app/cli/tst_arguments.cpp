@@ -76,7 +76,7 @@ private slots:
     }
 
     void completesSubcommandsAndOptions() {
-        QCOMPARE(textOf(u"--complete cluster re"_s), "restart\nremove-server\nremove\nrecord-reads\n");
+        QCOMPARE(textOf(u"--complete cluster re"_s), "restart\nremove-server\nresize\nremove\nrecord-reads\n");
         QCOMPARE(textOf(u"--complete cluster restart a --r"_s), "--rolling\n");
         QCOMPARE(textOf(u"--complete f"_s), "fault-test\nfuzz\n");
         QCOMPARE(textOf(u"--complete model-check --d"_s), "--depth\n");
