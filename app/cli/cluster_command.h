@@ -50,8 +50,8 @@ struct RemoveCluster {
 struct RunDaemon {};
 
 using ClusterAction = std::variant<ListClusters, CreateCluster, ShowStatus, ShowAddress, StartCluster, StopCluster,
-                                   RestartCluster, AddServer, RemoveServer, ResizeCluster, ConfigureCluster, ShowLogs, ExecuteCommand,
-                                   RecordReads, OpenCluster, RemoveCluster, RunDaemon>;
+                                   RestartCluster, AddServer, RemoveServer, ResizeCluster, ConfigureCluster, ShowLogs,
+                                   ExecuteCommand, RecordReads, OpenCluster, RemoveCluster, RunDaemon>;
 
 struct ClusterOptions {
     ClusterAction action;

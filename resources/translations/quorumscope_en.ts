@@ -291,6 +291,23 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
+    <name>ClusterSwitcher</name>
+    <message numerus="yes">
+        <source>&quot;%1&quot; now has %n voter(s), and has kept its data.</source>
+        <translation>
+            <numerusform>&quot;%1&quot; now has %n voter, and has kept its data.</numerusform>
+            <numerusform>&quot;%1&quot; now has %n voters, and has kept its data.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Resizing &quot;%1&quot; to %n voter(s)...</source>
+        <translation>
+            <numerusform>Resizing &quot;%1&quot; to %n voter...</numerusform>
+            <numerusform>Resizing &quot;%1&quot; to %n voters...</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CompareText</name>
     <message numerus="yes">
         <source>clients read siblings %n time(s), e.g. %1</source>
@@ -420,6 +437,13 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n node</numerusform>
             <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster has kept its size of %n voter(s).</source>
+        <translation>
+            <numerusform>This cluster has kept its size of %n voter.</numerusform>
+            <numerusform>This cluster has kept its size of %n voters.</numerusform>
         </translation>
     </message>
 </context>

@@ -4038,6 +4038,18 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>the cluster daemon has exited before the servers were serving</source>
         <translation>服务器尚未开始提供服务，集群守护进程就已退出</translation>
     </message>
+    <message>
+        <source>Added server %1.</source>
+        <translation>已添加服务器 %1。</translation>
+    </message>
+    <message>
+        <source>Removed server %1.</source>
+        <translation>已移除服务器 %1。</translation>
+    </message>
+    <message>
+        <source>the cluster has no quorum; restart its crashed servers or heal its faults first</source>
+        <translation>集群未形成多数派；请先重启崩溃的服务器或消除故障</translation>
+    </message>
 </context>
 <context>
     <name>ClusterList</name>
@@ -4415,6 +4427,25 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Crash</source>
         <translation>崩溃</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterSwitcher</name>
+    <message numerus="yes">
+        <source>&quot;%1&quot; now has %n voter(s), and has kept its data.</source>
+        <translation>
+            <numerusform>“%1”现在有 %n 个投票节点，数据已保留。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; could not be resized: %2</source>
+        <translation>无法调整“%1”的规模：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Resizing &quot;%1&quot; to %n voter(s)...</source>
+        <translation>
+            <numerusform>正在将“%1”调整为 %n 个投票节点...</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6662,14 +6693,6 @@ is running</source>
 <context>
     <name>EnsembleControls</name>
     <message>
-        <source>Switch to an ensemble with one node fewer</source>
-        <translation>切换到少一个节点的集群</translation>
-    </message>
-    <message>
-        <source>Switch to an ensemble with one more node</source>
-        <translation>切换到多一个节点的集群</translation>
-    </message>
-    <message>
         <source>Simulated</source>
         <translation>模拟</translation>
     </message>
@@ -6712,10 +6735,6 @@ is running</source>
     <message>
         <source>Your previous run was saved under File &gt; Open recent.</source>
         <translation>上一个运行已保存到“文件 &gt; 最近打开”。</translation>
-    </message>
-    <message>
-        <source>The cluster &quot;%1&quot; is still running. You can stop it on the Clusters tab.</source>
-        <translation>集群“%1”仍在运行。可在“集群”标签页中停止它。</translation>
     </message>
     <message>
         <source>A recording cannot be changed. Select Simulated or Real processes first.</source>
@@ -6772,6 +6791,48 @@ is running</source>
     <message>
         <source>%1 without rule %2</source>
         <translation>缺少规则 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>One node fewer</source>
+        <translation>减少一个节点</translation>
+    </message>
+    <message>
+        <source>One more node</source>
+        <translation>增加一个节点</translation>
+    </message>
+    <message>
+        <source>%1 (another cluster)</source>
+        <translation>%1（另一个集群）</translation>
+    </message>
+    <message>
+        <source>Each has its own cluster, with its own data</source>
+        <translation>每一项都有各自的集群和数据</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; keeps its data, and runs until you stop it on the Clusters tab.</source>
+        <translation>“%1”的数据会保留。它会继续运行，直到你在“集群”标签页中停止它。</translation>
+    </message>
+    <message>
+        <source>%1 needs another cluster.</source>
+        <translation>%1 需要另一个集群。</translation>
+    </message>
+    <message>
+        <source>This size needs another cluster: a single server cannot be reconfigured.</source>
+        <translation>此规模需要另一个集群：单台服务器不能重配置。</translation>
+    </message>
+    <message>
+        <source>This size needs another cluster: %1.</source>
+        <translation>此规模需要另一个集群：%1。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; keeps its data.</source>
+        <translation>“%1”的数据会保留。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster has kept its size of %n voter(s).</source>
+        <translation>
+            <numerusform>此集群保持了原有的规模，即 %n 个投票节点。</numerusform>
+        </translation>
     </message>
 </context>
 <context>

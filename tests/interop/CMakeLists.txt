@@ -108,6 +108,10 @@ set(znode_copy ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_znode_copy.py $<TARGET
 qs_add_test(interop_znode_copy interop ${znode_copy} OurServers)
 qs_add_test(interop_apache_znode_copy "interop;zookeeper" ${znode_copy} ApacheServer)
 
+# No range of ports is left to reserve, so this script also claims any free one.
+qs_add_test(interop_window_resize interop ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_window_resize.py
+            $<TARGET_FILE:quorumscope>)
+
 qs_interop_tests("interop;full" quorumscope changed_files changed_files_multipaxos changed_files_raft apache_changed_files
                  apache_settings)
 

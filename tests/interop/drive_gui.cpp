@@ -21,6 +21,7 @@
 #include <QTest>
 
 #include "app/gui/tabs/explore/recipes/recipe_canvas.h"
+#include "app/gui/ui/frame/notice_bar.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/playback/playback_controller.h"
 #include "app/gui/window/live_window_linux.h"
@@ -97,6 +98,7 @@ void enterPath(const QString& path) {
 
 void show() {
     QJsonObject out{{u"title"_s, mainWindow().windowTitle()},
+                    {u"notice"_s, mainWindow().findChild<ui::NoticeBar*>()->notice()},
                     {u"speed"_s, speedLabel(mainWindow().playbackController().speedSetting())}};
     for (const QWidget* each : mainWindow().findChildren<QWidget*>()) {
         if (!each->isVisible() || each->objectName().isEmpty()) continue;

@@ -154,21 +154,25 @@ class Subcommands(Case):
         self.assertFalse(os.path.exists(demo.directory))
 
     def test_header_switches_clusters_and_loses_no_data(self):
-        address = self.create().strip()
+        address = self.create("--servers", 2).strip()
         self.znode("create", "/kept", "mine")
         window = Window(self, self.cluster.environment, "cluster", "open", "demo")
         window.shows("exploreAddress", address)
 
-        five = Cluster(self.home, "default-%s-5" % PROTOCOL)
-        self.addCleanup(five, "stop")
-        window.send("@click moreNodes", "@click moreNodes")
-        window.shows("title", five.name)
-        require(lambda: five("status").returncode == 0, "five servers serve")
-        self.assertEqual(len(five.servers()), 5)
+        # A ZAB cluster is resized, except to a single server. test_window_resize.py tests that.
+        size, away, back = (1, "fewerNodes", "moreNodes") if PROTOCOL == "zab" else (3, "moreNodes", "fewerNodes")
+        other = Cluster(self.home, "default-%s-%d" % (PROTOCOL, size))
+        self.addCleanup(other, "stop")
+        window.send("@click " + away)
+        window.shows("title", other.name)
+        window.shows("notice", "This size needs another cluster")
+        window.shows("notice", '"demo" keeps its data')
+        require(lambda: other("status").returncode == 0, "the other cluster serves")
+        self.assertEqual(len(other.servers()), size)
 
-        window.send("@click fewerNodes", "@click fewerNodes")
+        window.send("@click " + back)
         window.shows("exploreAddress", address)
-        require(lambda: not os.path.exists(five.directory + "/socket"), "the default cluster stops")
+        require(lambda: not os.path.exists(other.directory + "/socket"), "the default cluster stops")
 
         window.send("@click simulated")
         window.shows("sideBySideChooser", "Side by side")

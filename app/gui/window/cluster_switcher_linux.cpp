@@ -4,6 +4,7 @@
 #include <QTimer>
 
 #include "app/cluster/daemon/daemon_connection.h"
+#include "app/cluster/directory/file_lock.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/tabs/clusters/cluster_process.h"
@@ -16,29 +17,47 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// How often a change checks whether the commands before it have ended.
+constexpr int ClusterRetryMs = 50;
+
 Result<backend::ServerSet> serversOfCluster(const QString& name) {
     const auto cluster = cluster::Cluster::open(name);
     return cluster ? cluster->servers() : cluster.error();
 }
 
+/// Returns true if a cluster for this choice is one that can be resized.
+bool isResizable(const EnsembleChoice& choice) {
+    return traitsOf(choice.protocol.protocol).hasReconfiguration && choice.voterCount > 1;
+}
+
+/// A resizable cluster matches whatever its size is, because the user expects to find its data again.
 bool clusterMatches(const QString& name, const EnsembleChoice& choice) {
     const auto servers = serversOfCluster(name);
-    if (!servers) return false;
+    if (!servers || servers->protocol != choice.protocol.protocol || servers->isApache() != choice.usesApache())
+        return false;
 
     const Membership& members = servers->membership;
-    const bool hasSize = members.voters.size() == choice.voterCount && members.observers.size() == choice.observerCount;
-    return hasSize && servers->protocol == choice.protocol.protocol && servers->isApache() == choice.usesApache();
+    const bool hasObservers = members.observers.size() == choice.observerCount;
+    if (isResizable(choice) && servers->fixedMembershipReason().empty())
+        return hasObservers || choice.observerCount == 0;
+    return hasObservers && members.voters.size() == choice.voterCount;
 }
 
 QString defaultClusterNameFor(const EnsembleChoice& choice) {
-    if (choice == EnsembleChoice{.nodes = EnsembleChoice::Nodes::Processes}) return DefaultClusterName;
+    if (isResizable(choice) && !choice.usesApache()) return DefaultClusterName;
 
     const QString kind = choice.usesApache() ? u"apache"_s : toQString(choice.protocol.protocol);
-    return u"%1-%2-%3"_s.arg(DefaultClusterName, kind).arg(choice.voterCount + choice.observerCount);
+    const QString name = u"%1-%2"_s.arg(DefaultClusterName, kind);
+    return isResizable(choice) ? name : u"%1-%2"_s.arg(name).arg(choice.voterCount + choice.observerCount);
+}
+
+/// Returns true while a command starts, stops or changes the cluster. A second one would be refused.
+bool isBusy(const cluster::Cluster& cluster) {
+    return cluster::FileLock::holderOf(cluster.commandLockPath()).has_value();
 }
 
 bool isGeneratedClusterName(const QString& name) {
-    static const QRegularExpression pattern(uR"(^%1(?:-([a-z-]+)-\d+)?(?:-\d+)?$)"_s.arg(DefaultClusterName));
+    static const QRegularExpression pattern(uR"(^%1(?:-([a-z]+))?(?:-\d+){0,2}$)"_s.arg(DefaultClusterName));
     const QRegularExpressionMatch match = pattern.match(name);
     const QString kind = match.captured(1);
     return match.hasMatch() && (kind.isEmpty() || kind == u"apache" || parseProtocol(kind.toStdString()));
@@ -51,6 +70,8 @@ ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
     if (const QString& shown = window.info().clusterName; !shown.isEmpty()) {
         m_state->shownClusters.removeAll(shown);
         m_state->shownClusters.prepend(shown);
+        if (const auto servers = serversOfCluster(shown))
+            window.ensembleControls().setFixedSizeReason(translated(servers->fixedMembershipReason()));
     }
 
     window.ensembleControls().offerApache([this] {
@@ -58,19 +79,51 @@ ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
         return installation ? QString() : translated(installation.error());
     });
     connect(&window.ensembleControls(), &EnsembleControls::processesRequested, this, &ClusterSwitcher::switchTo);
+    connect(&window.ensembleControls(), &EnsembleControls::resizeRequested, this, &ClusterSwitcher::resize);
     connect(&window.runFiles(), &RunFiles::openRequested, this, &ClusterSwitcher::stopReplacedClusters);
 }
 
+void ClusterSwitcher::resize() {
+    EnsembleControls& controls = m_window.ensembleControls();
+    const std::optional<int> target = controls.resizeTarget();
+    if (!target || m_isResizing) return;
+
+    // The window already shows why a cluster has failed.
+    model::LiveStatus& live = m_window.context().live;
+    const QString& name = m_window.info().clusterName;
+    const auto cluster = cluster::Cluster::open(name);
+    if (!cluster || live.hasClusterStopped()) return controls.endResize();
+
+    const bool isStarting = cluster->state() != cluster::Cluster::State::Running;
+    if (isStarting || isBusy(*cluster)) return m_resizeTimer.start(ClusterRetryMs);
+
+    const auto onDone = [this, &controls, &live, name, target](bool ok, const QString& message) {
+        m_isResizing = false;
+        if (controls.resizeTarget() != target) return resize();
+
+        controls.endResize();
+        emit live.noticePosted(ok ? tr("\"%1\" now has %n voter(s), and has kept its data.", nullptr, *target).arg(name)
+                                  : tr("\"%1\" could not be resized: %2").arg(name, message));
+    };
+
+    m_isResizing = true;
+    emit live.noticePosted(tr("Resizing \"%1\" to %n voter(s)...", nullptr, *target).arg(name));
+    tabs::runClusterProcess({u"resize"_s, name, u"--servers"_s, QString::number(*target)}, this, onDone);
+}
+
 void ClusterSwitcher::switchTo(const EnsembleChoice& choice) {
-    const EnsembleControls& controls = m_window.ensembleControls();
+    EnsembleControls& controls = m_window.ensembleControls();
     const bool isStillWanted = controls.isSwitching() && controls.choice() == choice;
     if (!isStillWanted) return;
 
-    constexpr int RetryMs = 50;
     const QString name = clusterNameFor(choice);
     if (m_isCreating || m_state->stoppingClusters.contains(name))
-        return QTimer::singleShot(RetryMs, this, [this, choice] { switchTo(choice); });
-    if (cluster::Cluster::names().contains(name)) return m_launcher.openCluster(name, {}, IfStopped::Start);
+        return QTimer::singleShot(ClusterRetryMs, this, [this, choice] { switchTo(choice); });
+
+    if (const auto servers = serversOfCluster(name)) {
+        controls.setNextClusterSize(servers->membership.voters.size());
+        return m_launcher.openCluster(name, {}, IfStopped::Start);
+    }
 
     m_isCreating = true;
     m_launcher.createCluster(name, choice, apacheHome(), [this, choice, name](bool ok) {
@@ -84,7 +137,7 @@ QString ClusterSwitcher::clusterNameFor(const EnsembleChoice& choice) const {
     for (const QString& shown : std::as_const(m_state->shownClusters))
         if (clusterMatches(shown, choice)) return shown;
 
-    // The user may have added a server to a default cluster, or used its name for another one.
+    // The user may have used the name of a default cluster for another one.
     const QStringList taken = cluster::Cluster::names();
     QString name = defaultClusterNameFor(choice);
     for (int number = 2; taken.contains(name) && !clusterMatches(name, choice); ++number)
@@ -127,7 +180,8 @@ void ClusterSwitcher::stopIfUnused(const QString& name) {
 
     const auto cluster = cluster::Cluster::open(name);
     if (!cluster || cluster->owner() != QCoreApplication::applicationPid()) return;
-    if (cluster->state() != cluster::Cluster::State::Running || mayHaveExternalClients(*cluster)) return;
+    if (cluster->state() != cluster::Cluster::State::Running || isBusy(*cluster)) return;
+    if (mayHaveExternalClients(*cluster)) return;
 
     if (name == m_window.info().clusterName)
         m_window.ensembleControls().setHandoverNotice(

@@ -1,8 +1,9 @@
-// Provides the real processes that the header's controls select. It returns to a matching cluster that the window has
-// shown before, or else uses a default cluster such as "default-raft-5", which it creates on first use. It never
-// changes or deletes a cluster.
+// Provides the real processes that the header's controls select. It resizes the shown cluster if possible. Otherwise,
+// it returns to a matching cluster that the window has shown before, or uses a default cluster such as
+// "default-raft-5", which it creates on first use. It never deletes a cluster.
 #pragma once
 
+#include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/gui/window/cluster_launcher_linux.h"
 #include "app/gui/window/main_window.h"
 
@@ -13,11 +14,14 @@ class Cluster;
 namespace qs::window {
 
 class ClusterSwitcher : public QObject {
+    Q_DECLARE_TR_FUNCTIONS(ClusterSwitcher)
 public:
     /// `window` owns this object.
     ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher);
 
 private:
+    /// Runs one `cluster resize` at a time, until the cluster has the latest target of the controls or one has failed.
+    void resize();
     void switchTo(const EnsembleChoice& choice);
     /// Returns the name of a cluster that matches `choice`, or an unused name for one.
     QString clusterNameFor(const EnsembleChoice& choice) const;
@@ -31,6 +35,8 @@ private:
     ClusterLauncher& m_launcher;
     const std::shared_ptr<DesktopState> m_state;
     bool m_isCreating = false;
+    bool m_isResizing = false;
+    ui::SingleShotTimer m_resizeTimer{this, &ClusterSwitcher::resize};
 };
 
 }  // namespace qs::window

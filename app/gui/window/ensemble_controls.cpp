@@ -2,6 +2,7 @@
 
 #include <QMenu>
 #include <QTimer>
+#include <utility>
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
@@ -82,10 +83,9 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewCont
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
 
     connect(&files, &RunFiles::openCanceled, this, &EnsembleControls::showRunningChoice);
-    // A reconfiguration changes the node count, but must not undo the user's choice.
-    connect(&context.run.index, &model::TraceIndex::membershipChanged, this, [this] {
-        if (!m_isSwitching && !hasPendingChoice()) showRunningChoice();
-    });
+    connect(&context.run.index, &model::TraceIndex::membershipChanged, this, &EnsembleControls::followMembership);
+    connect(&context.run.index, &model::TraceIndex::updated, this, &EnsembleControls::followMembership);
+    m_running = runningChoice();
     showRunningChoice();
 }
 
@@ -93,8 +93,8 @@ QLayout* EnsembleControls::createStepper() {
     m_fewer = new StepperButton(u"fewerNodes"_s, u"−"_s, Qt::RightEdge);
     m_count = new StepperButton(u"nodeCount"_s, {}, Qt::LeftEdge | Qt::RightEdge);
     m_more = new StepperButton(u"moreNodes"_s, u"+"_s, Qt::LeftEdge);
-    m_fewer->setAccessibleName(tr("Switch to an ensemble with one node fewer"));
-    m_more->setAccessibleName(tr("Switch to an ensemble with one more node"));
+    m_fewer->setAccessibleName(tr("One node fewer"));
+    m_more->setAccessibleName(tr("One more node"));
 
     // A press counts at once, because the window may be replaced before the release.
     connect(m_fewer, &QPushButton::pressed, this, [this] { choose(m_choice.withMoreVoters(-1), StepperDelayMs); });
@@ -106,9 +106,11 @@ QLayout* EnsembleControls::createStepper() {
         menu->clear();
         for (int count = 1; count <= simulator::bounds::VoterCountRange.max; ++count) {
             const EnsembleChoice other = m_choice.withMoreVoters(count - m_choice.voterCount);
-            QAction* action = ui::addCheckableAction(*menu, QString::number(count), other == m_choice,
-                                                     [this, other] { choose(other); });
-            setAvailability(*action, other.unavailableReason());
+            const QString warning = otherClusterWarning(other);
+            const QString text = warning.isEmpty() ? QString::number(count) : tr("%1 (another cluster)").arg(count);
+
+            QAction* action = ui::addCheckableAction(*menu, text, other == m_choice, [this, other] { choose(other); });
+            setAvailability(*action, other.unavailableReason(), warning);
         }
         menu->popup(m_count->mapToGlobal(m_count->rect().bottomLeft()));
     });
@@ -153,6 +155,11 @@ void EnsembleControls::fillProtocolMenu() {
     };
 
     menu.clear();
+    if (showsCluster()) {
+        menu.addAction(tr("Each has its own cluster, with its own data"))->setEnabled(false);
+        menu.addSeparator();
+    }
+
     for (const tabs::ProtocolChoice& each : tabs::protocolChoices())
         add({each.protocol}, each.summary);
 
@@ -182,8 +189,11 @@ void EnsembleControls::addApacheTo(QMenu& menu) {
 }
 
 EnsembleChoice EnsembleControls::runningChoice() const {
-    const trace::EnsembleSettings& settings = m_context.run.index.settings();
-    const Membership& members = m_context.run.index.membership();
+    const model::TraceIndex& index = m_context.run.index;
+    const trace::EnsembleSettings& settings = index.settings();
+
+    // A change applies to a cluster as it is now, even while the views replay its past.
+    const Membership& members = showsCluster() ? index.liveState().membershipTracker().committed() : index.membership();
     EnsembleChoice out{.protocol = {settings.protocol, settings.variant}, .voterCount = members.voters.size()};
     if (traitsOf(settings.protocol).hasLeader) out.observerCount = members.observers.size();
     if (!m_info.capabilities.isInMemory) out.nodes = EnsembleChoice::Nodes::Processes;
@@ -195,7 +205,17 @@ void EnsembleControls::showRunningChoice() {
     m_applyTimer.stop();
     m_isSwitching = false;
     m_choice = runningChoice();
+    m_choice.voterCount = m_resizeTarget.value_or(m_choice.voterCount);
     refresh();
+}
+
+/// A reconfiguration changes the node count, but must not undo the user's choice.
+void EnsembleControls::followMembership() {
+    const EnsembleChoice running = runningChoice();
+    if (std::exchange(m_running, running) == running) return;
+
+    if (m_isSwitching || hasPendingChoice()) return refresh();
+    showRunningChoice();
 }
 
 void EnsembleControls::choose(const EnsembleChoice& choice, int delayMs) {
@@ -207,7 +227,7 @@ void EnsembleControls::choose(const EnsembleChoice& choice, int delayMs) {
 void EnsembleControls::apply() {
     // A recording or a failed ensemble is replaced even if the choice is the same.
     const bool isRunning = !m_info.capabilities.isReadOnly && m_context.live.failureReason().isEmpty();
-    if (isRunning && m_choice == runningChoice()) return showRunningChoice();
+    if (isRunning && !m_resizeTarget && m_choice == runningChoice()) return showRunningChoice();
 
     // A recording or an adopted cluster can have a size that the controls do not offer.
     if (const QString reason = m_choice.unavailableReason(); !reason.isEmpty()) {
@@ -215,13 +235,21 @@ void EnsembleControls::apply() {
         return showRunningChoice();
     }
 
+    const QString warning = otherClusterWarning(m_choice);
+    const bool staysInCluster = isRunning && showsCluster() && !m_choice.isSimulated() && warning.isEmpty();
+    if (staysInCluster) {
+        if (m_resizeTarget || isClusterSizeChanging()) return beginResize(m_choice.voterCount);
+        return showRunningChoice();
+    }
+
     m_isSwitching = true;
+    m_nextClusterSize.reset();
+    if (!warning.isEmpty()) emit m_context.live.noticePosted(warning);
 
     // If both notices apply, the one about the cluster wins.
     if (m_files.hasUnsaved()) m_notice = tr("Your previous run was saved under File > Open recent.");
-    if (isRunning && !m_info.clusterName.isEmpty())
-        m_notice =
-            tr("The cluster \"%1\" is still running. You can stop it on the Clusters tab.").arg(m_info.clusterName);
+    if (isRunning && showsCluster())
+        m_notice = tr("\"%1\" keeps its data, and runs until you stop it on the Clusters tab.").arg(m_info.clusterName);
 
     if (!m_choice.isSimulated()) return emit processesRequested(m_choice);
 
@@ -231,11 +259,64 @@ void EnsembleControls::apply() {
     m_files.startSimulator(m_choice.simulatorConfig(previous));
 }
 
+void EnsembleControls::beginResize(int voterCount) {
+    m_resizeTarget = voterCount;
+    showRunningChoice();
+    emit resizeRequested();
+}
+
+void EnsembleControls::endResize() {
+    m_resizeTarget.reset();
+    if (m_isSwitching || hasPendingChoice()) return;
+
+    showRunningChoice();
+}
+
+void EnsembleControls::setFixedSizeReason(const QString& reason) {
+    m_fixedSizeReason = reason;
+    refresh();
+}
+
+QString EnsembleControls::otherClusterReason(const EnsembleChoice& choice) const {
+    if (!showsCluster() || choice.isSimulated()) return {};
+
+    const EnsembleChoice running = runningChoice();
+    if (choice.protocol != running.protocol || choice.nodes != running.nodes) {
+        const QString name = choice.usesApache() ? tr("Apache ZooKeeper") : model::BranchState::nameOf(choice.protocol);
+        return tr("%1 needs another cluster.").arg(name);
+    }
+
+    if (choice.voterCount == running.voterCount) return {};
+
+    const bool isStandalone = running.voterCount + running.observerCount == 1;
+    if (isStandalone || choice.voterCount == 1)
+        return tr("This size needs another cluster: a single server cannot be reconfigured.");
+    if (m_fixedSizeReason.isEmpty()) return {};
+    return tr("This size needs another cluster: %1.").arg(m_fixedSizeReason);
+}
+
+QString EnsembleControls::otherClusterWarning(const EnsembleChoice& choice) const {
+    const QString reason = otherClusterReason(choice);
+    if (reason.isEmpty()) return {};
+    return reason + u' ' + tr("\"%1\" keeps its data.").arg(m_info.clusterName);
+}
+
 EnsembleControls::Handover EnsembleControls::handover() const {
     Handover out;
     if (!m_isSwitching) return out;
 
-    out.notice = m_notice;
+    QStringList sentences{otherClusterReason(m_choice), m_notice};
+
+    // A cluster is resized only if the user has asked for a size while looking at real processes.
+    if (!hasPendingChoice() && m_nextClusterSize.value_or(m_choice.voterCount) != m_choice.voterCount) {
+        if (isClusterSizeChanging()) {
+            out.resizeTarget = m_choice.voterCount;
+        } else {
+            sentences << tr("This cluster has kept its size of %n voter(s).", nullptr, *m_nextClusterSize);
+        }
+    }
+
+    out.notice = sentences.join(u' ').simplified();
     out.replaysActions = m_context.live.speedSetting().replaysActions;
     if (hasPendingChoice()) out.pendingChoice = m_choice;
     if (const QWidget* focused = window()->focusWidget(); isAncestorOf(focused))
@@ -250,6 +331,7 @@ void EnsembleControls::continueFrom(const Handover& previous) {
 
     if (previous.pendingChoice) choose(*previous.pendingChoice, StepperDelayMs);
     if (!previous.notice.isEmpty()) postStartupNotice(m_context.live, previous.notice);
+    if (previous.resizeTarget) beginResize(*previous.resizeTarget);
     if (previous.focusedControl.isEmpty()) return;
 
     if (auto* control = findChild<QWidget*>(previous.focusedControl)) control->setFocus(Qt::TabFocusReason);
@@ -261,12 +343,16 @@ void EnsembleControls::refresh() {
         isRecording ? tr("A recording cannot be changed. Select Simulated or Real processes first.") : QString();
     m_protocol->setText(protocolText());
     m_protocol->setEnabled(!isRecording);
+    // The buttons must stay under the pointer between two clicks.
+    m_count->setMinimumWidth(isClusterSizeChanging() ? m_count->width() : 0);
     m_count->setText(nodeCountText());
     setAvailability(*m_count, recordingReason, tr("Select the number of voters"));
 
     for (const auto& [button, step] : {std::pair(m_fewer, -1), std::pair(m_more, 1)}) {
-        const QString reason = isRecording ? recordingReason : m_choice.withMoreVoters(step).unavailableReason();
-        setAvailability(*button, reason, button->accessibleName());
+        const EnsembleChoice other = m_choice.withMoreVoters(step);
+        const QString warning = otherClusterWarning(other);
+        setAvailability(*button, isRecording ? recordingReason : other.unavailableReason(),
+                        warning.isEmpty() ? button->accessibleName() : warning);
     }
 
     const NodeSegment segment = m_choice.isSimulated() ? SimulatedSegment : ProcessesSegment;
@@ -294,7 +380,13 @@ QString EnsembleControls::protocolText() const {
     return model::BranchState::nameOf(m_choice.protocol);
 }
 
+bool EnsembleControls::isClusterSizeChanging() const {
+    return showsCluster() && m_choice.voterCount != runningChoice().voterCount;
+}
+
 QString EnsembleControls::nodeCountText() const {
+    if (isClusterSizeChanging()) return u"%1 → %2"_s.arg(runningChoice().voterCount).arg(m_choice.voterCount);
+
     // If Paxos has separate proposers and learners, the stepper changes only the acceptors. Other protocols have no
     // roles.
     const PaxosRules& roles = m_context.run.index.settings().paxosRules;
