@@ -16246,10 +16246,6 @@ token (czxid) %4</source>
         <translation>%1 使用令牌 %2 写入，而共享资源此前已收到过令牌 %3。</translation>
     </message>
     <message>
-        <source>Both clients believe they hold the lock. Fencing would reject the old token.</source>
-        <translation>两个客户端都认为自己持有锁。启用 Fencing 即可拒绝旧令牌。</translation>
-    </message>
-    <message>
         <source>%1 is frozen</source>
         <comment>a client</comment>
         <translation>%1 已冻结</translation>
@@ -16344,6 +16340,26 @@ token (czxid) %4</source>
     <message>
         <source>Its links to the nodes are back to normal.</source>
         <translation>该客户端与各节点之间的通信已恢复正常。</translation>
+    </message>
+    <message>
+        <source>Both clients believed they held the lock. Fencing would have rejected the old token.</source>
+        <translation>两个客户端当时都认为自己持有锁。若启用 Fencing，旧令牌就会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Fencing is on</source>
+        <translation>Fencing 已启用</translation>
+    </message>
+    <message>
+        <source>The shared resource rejects writes with stale tokens.</source>
+        <translation>共享资源会拒绝带有过期令牌的写入。</translation>
+    </message>
+    <message>
+        <source>Fencing is off</source>
+        <translation>Fencing 已关闭</translation>
+    </message>
+    <message>
+        <source>The shared resource accepts writes with any token.</source>
+        <translation>共享资源会接受带有任何令牌的写入。</translation>
     </message>
 </context>
 <context>

@@ -308,7 +308,7 @@ void MainWindow::openLessonTab() {
 
 void MainWindow::followPage() {
     const QString page = currentPage();
-    findChild<views::TimeBand*>()->setShowLockHolders(page == u"recipes" || page == u"debug");
+    findChild<views::TimeBand*>()->setShowLockHolders(page == u"recipes" || page == u"debug" || page == u"learn");
     m_playback->setAnimationVisible(page == u"explore");
     m_frame->setOverlaysAllowed(u"explore"_s, !m_run.viewState.areRecipesShown());
 

@@ -89,15 +89,13 @@ bool isLinkIntact(NodeId one, NodeId other, const ClusterState& state) {
 }
 
 /// The events that never get a caption.
-using UncaptionedEvents =
-    trace::EventFamily<trace::CommandIssued, trace::MessageSent, trace::MessageHeld, trace::MessageReleased,
-                       trace::ConnectionOpened, trace::ConnectionClosed, trace::TimerSet, trace::TimerFired,
-                       trace::TxnLogged, trace::Persisted, trace::EpochProposed, trace::ProposalAcked, trace::Applied,
-                       trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode,
-                       trace::WatchSet, trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed,
-                       trace::RecipeChanged, trace::Notice, trace::DiskRead, trace::SnapshotStarted,
-                       trace::PacketRejected, trace::Authenticated, trace::WatchRestored, trace::WallClockChanged,
-                       trace::SitesChanged, trace::RuleApplied>;
+using UncaptionedEvents = trace::EventFamily<
+    trace::CommandIssued, trace::MessageSent, trace::MessageHeld, trace::MessageReleased, trace::ConnectionOpened,
+    trace::ConnectionClosed, trace::TimerSet, trace::TimerFired, trace::TxnLogged, trace::Persisted,
+    trace::EpochProposed, trace::ProposalAcked, trace::Applied, trace::TreeReset, trace::ServingStopped,
+    trace::ClientCall, trace::UnsupportedOpcode, trace::WatchSet, trace::WatchRemoved, trace::ResponseReceived,
+    trace::SessionNamed, trace::Notice, trace::DiskRead, trace::SnapshotStarted, trace::PacketRejected,
+    trace::Authenticated, trace::WatchRestored, trace::WallClockChanged, trace::SitesChanged, trace::RuleApplied>;
 
 /// Collects the details for the caption of one record. Each function returns nullopt if the record gets no caption.
 class CaptionBuilder {
@@ -172,6 +170,7 @@ private:
             [](const OneOf<trace::ClientLearned, trace::ClientChanged> auto&) { return caption::RecipeStep(); },
             [](const trace::ClientLockChanged& e) { return captionIf(e.token != Zxid{}, caption::RecipeStep()); },
             [&](const trace::ResourceWritten& e) { return captionIf(hasLostLock(e), caption::RecipeStep()); },
+            [&](const trace::RecipeChanged& e) { return captionIf(togglesFencing(e), caption::RecipeStep()); },
 
             [](const trace::InFamily<UncaptionedEvents> auto&) { return std::nullopt; },
             [](const trace::InFamily<trace::SlotEvents> auto&) { return std::nullopt; },
@@ -480,6 +479,11 @@ private:
         if (!m_before.node(server).isAlive) return ExpiryCause::NodeDown;
         if (m_before.node(server).isFrozen) return ExpiryCause::NodeFrozen;
         return isLinkIntact(m_node, server, m_before) ? ExpiryCause::ClientSilent : ExpiryCause::NodePartitioned;
+    }
+
+    bool togglesFencing(const trace::RecipeChanged& e) const {
+        const trace::RecipeChanged* before = m_before.recipes().recipeConfig(e.recipe);
+        return before && before->usesFencing != e.usesFencing;
     }
 
     bool hasLostLock(const trace::ResourceWritten& e) const {

@@ -67,7 +67,13 @@ public:
         return {
             tr("Newer data overwritten"),
             tr("%1 wrote with token %2 after the resource had seen token %3.", "a client").arg(client, token, highest),
-            tr("Both clients believe they hold the lock. Fencing would reject the old token.")};
+            tr("Both clients believed they held the lock. Fencing would have rejected the old token.")};
+    }
+
+    static CaptionText format(const trace::RecipeChanged& e) {
+        if (e.usesFencing)
+            return {tr("Fencing is on"), tr("The shared resource rejects writes with stale tokens."), {}};
+        return {tr("Fencing is off"), tr("The shared resource accepts writes with any token."), {}};
     }
 
     static CaptionText format(const trace::ClientChanged& e, const QString& client, bool isLeaderless) {
@@ -131,6 +137,7 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
         return RecipeCaptions::format(*lock, nameOf(*lock), hasExpired, presenterOf(index).txnNotation());
     }
 
+    if (const auto* group = trace::as<trace::RecipeChanged>(caption.record)) return RecipeCaptions::format(*group);
     if (const auto* written = trace::as<trace::ResourceWritten>(caption.record))
         return RecipeCaptions::format(*written, nameOf(*written), presenterOf(index).txnNotation());
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))

@@ -117,6 +117,9 @@ void LessonView::showLock() {
     ui::vbox(m_lock, ui::NoMargins, {{clients, 1}, buttons})->setSpacing(0);
 
     delete m_player->layout()->replaceWidget(m_mainView, m_lock);
+
+    // Hiding the focused widget would act like the Tab key, and draw a focus ring.
+    if (m_mainView->isAncestorOf(focusWidget())) clients->setFocus();
     m_mainView->hide();
     setFocusProxy(m_lock);
 }

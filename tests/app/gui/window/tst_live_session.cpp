@@ -5,6 +5,7 @@
 #include <QTreeView>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/gui/views/timeline/time_band.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/windows.h"
@@ -81,6 +82,17 @@ private slots:
             EVENTUALLY_VERIFY2(isShown() && app.index().records().lastSeq() > 0, qPrintable(each.file));
             QVERIFY(!app.window().grab().isNull());
         }
+    }
+
+    void lockLessonShowsHolderOnTimeline() {
+        test::LiveWindow app(RealTime);
+        app.options.scenario = readScenario(builtInScenarioFile(u"lock_held_twice"_s)).value();
+        app.options.lessonPage = 1;
+        app.start();
+        test::showWindow(app.host());
+
+        EVENTUALLY_COMPARE(app.child<views::TimeBand>().holderBars().size(), std::size_t{1});
+        QCOMPARE(app.frame().currentTab().name, u"learn"_s);
     }
 
     void ensembleStartsLazily_data() {

@@ -39,7 +39,16 @@ struct Dimensions {
         holderTop = isVeryLow ? 60 : 72;
         resourceHeight = isLow ? 96 : 116;
         margin = size.width() < 900 ? 24 : 32;
+        if (!isNarrow()) return;
+
+        holderCardSize.setWidth(168);
+        waiterCardSize.setWidth(140);
+        gap = 39;
+        staleHolderCardWidth = 232;
+        margin = 12;
     }
+    /// Returns true if the normal sizes leave no room for three clients, or for the labels of a late write.
+    bool isNarrow() const { return size.width() < 800; }
     QRectF scaledRect(qreal x, qreal y, QSizeF of) const { return {QPointF(x, y) * scale, of * scale}; }
     QLineF scaledLine(qreal x1, qreal y1, qreal x2, qreal y2) const {
         return {QPointF(x1, y1) * scale, QPointF(x2, y2) * scale};
@@ -50,13 +59,14 @@ struct Dimensions {
         return std::min(holderTop + holderCardSize.height() + 128, size.height() - resourceHeight - 16);
     }
 
-    static constexpr qreal Gap = 64;            ///< Between two cards, wide enough for an arrow.
     static constexpr qreal OverflowWidth = 52;  ///< Width of the "+N" marker for cards that do not fit.
     qreal scale;
     QSizeF size;
     qreal holderTop = 0;  ///< Top of the holder's card.
     QSizeF holderCardSize;
     QSizeF waiterCardSize;
+    qreal gap = 64;  ///< Between two cards, wide enough for an arrow.
+    qreal staleHolderCardWidth = 272;
     qreal resourceHeight = 0;
     qreal margin = 0;
 };
@@ -131,9 +141,10 @@ private:
     /// Returns the number of cards that fit in the queue row, including the lock holder's card.
     std::size_t visibleCardCount() const {
         const qreal available = m_dimensions.right() - m_dimensions.margin - m_dimensions.holderCardSize.width();
-        const qreal each = Dimensions::Gap + m_dimensions.waiterCardSize.width();
+        const qreal each = m_dimensions.gap + m_dimensions.waiterCardSize.width();
         const auto all = static_cast<std::size_t>(std::max(0.0, available / each)) + 1;
         if (all >= m_lock.queueLength) return m_lock.queueLength;
+        if (m_dimensions.isNarrow()) return all;
         return static_cast<std::size_t>(std::max(0.0, (available - Dimensions::OverflowWidth - 16) / each)) + 1;
     }
 
@@ -159,14 +170,20 @@ private:
             const QSizeF size = i == 0 ? m_dimensions.holderCardSize : m_dimensions.waiterCardSize;
             const qreal y = m_dimensions.holderTop + (m_dimensions.holderCardSize.height() - size.height()) / 2;
             m_out.cards.push_back(cardOf(m_positions[i], m_dimensions.scaledRect(x, y, size)));
-            x += size.width() + Dimensions::Gap;
+            x += size.width() + m_dimensions.gap;
         }
 
         if (shown == m_lock.queueLength) return;
-        const qreal left = x - Dimensions::Gap + 16;
-        const QRectF rest = m_dimensions.scaledRect(left, m_dimensions.holderTop,
-                                                    {Dimensions::OverflowWidth, m_dimensions.holderCardSize.height()});
-        m_out.overflowMarkers.push_back({rest, m_lock.queueLength - shown});
+        m_out.overflowMarkers.push_back({overflowBox(x - m_dimensions.gap), m_lock.queueLength - shown});
+    }
+
+    /// The marker follows the last card. In a narrow scene it is below that card, where it displaces no client.
+    QRectF overflowBox(qreal endOfRow) const {
+        constexpr qreal Width = Dimensions::OverflowWidth;
+        const qreal rowHeight = m_dimensions.holderCardSize.height();
+        if (m_dimensions.isNarrow())
+            return m_dimensions.scaledRect(endOfRow - Width, m_dimensions.holderTop + rowHeight + 1, {Width, 22});
+        return m_dimensions.scaledRect(endOfRow + 16, m_dimensions.holderTop, {Width, rowHeight});
     }
 
     RecipeCard cardOf(std::size_t i, const QRectF& box) const {
@@ -301,8 +318,8 @@ private:
 
     bool hasResource() const { return m_isBuiltIn && !isElection(); }
     qreal resourceWidth() const {
-        const qreal available = m_dimensions.right() - m_dimensions.margin - StaleHolderCardWidth;
-        if (hasResource()) return std::clamp(available - WriteArrowWidth, 272.0, 472.0);
+        const qreal available = m_dimensions.right() - m_dimensions.margin - m_dimensions.staleHolderCardWidth;
+        if (hasResource()) return std::clamp(available - WriteArrowWidth, m_dimensions.staleHolderCardWidth, 472.0);
         return std::min(m_lock.recentLosses.empty() ? WideTokenNoteWidth : TokenNoteWidth, available - 24);
     }
 
@@ -387,19 +404,15 @@ private:
     /// Adds a card for a client that wrongly believes it holds the lock, or whose last write arrived after it lost the
     /// lock.
     void addStaleHolder() {
-        const QRectF box =
-            m_dimensions.scaledRect(m_dimensions.right() - StaleHolderCardWidth, m_dimensions.resourceTop(),
-                                    {StaleHolderCardWidth, m_dimensions.resourceHeight});
+        const QRectF box = m_dimensions.scaledRect(m_dimensions.right() - m_dimensions.staleHolderCardWidth,
+                                                   m_dimensions.resourceTop(),
+                                                   {m_dimensions.staleHolderCardWidth, m_dimensions.resourceHeight});
 
         const Zxid currentToken = m_lock.queue.front().token;
-        const auto& late = m_tracker.lastStaleWrite();
-        const bool isNewest =
-            late && (m_lock.recentLosses.empty() || late->writtenAt > m_lock.recentLosses.front().lostAt);
-        const bool showsLateWrite =
-            isNewest && late->token < currentToken && m_index.now() - late->writtenAt < LateWriteDisplayTime;
-        if (hasResource() && showsLateWrite) {
-            addFormerHolderCard(box, toQString(late->client), late->token, lateWriteText(*late));
-            return addLateWrite(*late, box);
+        if (hasResource() && showsLateWrite()) {
+            const model::ResourceWrite& late = *m_tracker.lastStaleWrite();
+            addFormerHolderCard(box, toQString(late.client), late.token, lateWriteText(late));
+            return addLateWrite(late, box);
         }
 
         const auto staleHolder = std::ranges::find_if(m_tracker.clients(), [&](const auto& client) {
@@ -410,6 +423,21 @@ private:
             return addFormerHolderCard(box, toQString(staleHolder->first), staleHolder->second.token,
                                        staleHolderText(staleHolder->second));
         addFormerHolders(m_dimensions.margin + resourceWidth() + 24, m_dimensions.resourceTop());
+    }
+
+    /// A late write is shown for a while, unless it would hide a newer loss or contradict the fencing check box.
+    bool showsLateWrite() const {
+        const auto& late = m_tracker.lastStaleWrite();
+        const Zxid currentToken = m_lock.queue.front().token;
+        if (!late || late->token >= currentToken) return false;
+        if (m_index.now() - late->writtenAt >= LateWriteDisplayTime) return false;
+        if (late->isRejected && !m_group->usesFencing) return false;
+        if (!m_lock.recentLosses.empty() && m_lock.recentLosses.front().lostAt >= late->writtenAt) return false;
+
+        return std::ranges::none_of(m_tracker.clients(), [&](const auto& each) {
+            const model::RecipeClient& client = each.second;
+            return client.recipe == m_recipe && late->token < client.token && client.token < currentToken;
+        });
     }
 
     static QString lateWriteText(const model::ResourceWrite& late) {
@@ -438,20 +466,20 @@ private:
 
     void addLateWrite(const model::ResourceWrite& late, const QRectF& card) {
         const qreal y = card.center().y();
-        const QString text = lateWriteResultText(late);
-        m_out.arrows.push_back({late.isRejected ? RecipeArrow::Style::RejectedWrite : RecipeArrow::Style::StaleWrite,
-                                {card.left(), y, m_out.resource->box.right(), y},
-                                tr("write, token %1").arg(tokenText(late.token)),
-                                text});
+        RecipeArrow arrow{.style = late.isRejected ? RecipeArrow::Style::RejectedWrite : RecipeArrow::Style::StaleWrite,
+                          .line = {card.left(), y, m_out.resource->box.right(), y},
+                          .boxedLabel = tr("write, token %1").arg(tokenText(late.token)),
+                          .label = lateWriteResultText(late)};
 
-        if (RecipeArrow& arrow = m_out.arrows.back(); arrow.line.length() + 8 < WriteArrowWidth * m_dimensions.scale) {
-            m_out.cards.back().stateText = std::exchange(arrow.label, {});  // The arrow is too short for labels.
-            arrow.boxedLabel.clear();
+        // A short arrow has no room for labels. The card has the token, and the result goes above it.
+        if (m_dimensions.isNarrow()) {
+            arrow.boxedLabel = std::exchange(arrow.label, {});
+            arrow.boxedLabelCorner = QPointF(arrow.line.center().x(), card.top() - 4 * m_dimensions.scale);
         }
+        m_out.arrows.push_back(arrow);
     }
 
     static constexpr qreal ArrowLabelHeight = 34;  ///< Space needed for the label on the arrow to the resource.
-    static constexpr qreal StaleHolderCardWidth = 272;
     static constexpr qreal TokenNoteWidth = 328;
     static constexpr qreal WideTokenNoteWidth = 420;
     static constexpr qreal FormerHolderCardWidth = 380;  ///< Normal width of a former holder's card.

@@ -41,19 +41,24 @@ void RecipeCanvas::showScene(SceneFactory factory, const QString& fencingDisable
     refresh();
 }
 
+void RecipeCanvas::setPresenting(bool on) {
+    if (std::exchange(m_isPresenting, on) == on) return;
+
+    refresh();
+    update();
+}
+
 qreal RecipeCanvas::zoom() const {
-    constexpr qreal MinWidth = 800;  // fits the shared resource, a write arrow and the former lock holder's card
-    // The smallest font scale, relative to the normal font size. If the view is still too narrow, it shows fewer
-    // clients.
-    constexpr qreal MinFontScale = 0.9;
-    constexpr QSizeF FullSize(1020, 480);  // fits four clients with cards of the normal size
+    constexpr QSizeF FullSize(1020, 480);                        // fits four clients with cards of the normal size
+    constexpr QSizeF PresentedSize(RecipeScene::MinWidth, 400);  // leaves room for the labels between the two rows
+    constexpr qreal MinZoom = 0.5;
+    const auto zoomToFit = [this](QSizeF scene) {
+        return std::min(width() / scene.width(), height() / scene.height()) / ui::fontScale();
+    };
 
-    const qreal growth = std::min(width() / FullSize.width(), height() / FullSize.height()) / ui::fontScale();
+    const qreal growth = zoomToFit(m_isPresenting ? PresentedSize : FullSize);
     if (growth > 1) return growth;
-
-    const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
-    const qreal byHeight = height() / RecipeScene::MinHeight;
-    return std::clamp(std::min(byHeight, byWidth) / ui::fontScale(), 0.5, 1.0);
+    return std::clamp(zoomToFit({RecipeScene::MinWidth, RecipeScene::MinHeight}), MinZoom, 1.0);
 }
 
 QSizeF RecipeCanvas::sceneSize() const {

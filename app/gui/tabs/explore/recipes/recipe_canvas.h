@@ -24,6 +24,8 @@ public:
     /// Shows the scene that `factory` builds, and rebuilds it on every resize. `fencingDisabledReason` explains why the
     /// fencing check box is disabled, or is empty if it is enabled.
     void showScene(SceneFactory factory, const QString& fencingDisabledReason);
+    /// While presenting, the scene shows fewer clients, so that each can be as large as possible.
+    void setPresenting(bool on);
     const RecipeScene& scene() const { return m_scene; }
     /// Returns the size of the scene, before it is scaled to the canvas and centered.
     QSizeF sceneSize() const;
@@ -53,6 +55,7 @@ private:
     QCheckBox* m_fencing;
     QPushButton* m_resume;
     QPushButton* m_start;
+    bool m_isPresenting = false;
     bool m_showsFocusRing = false;  ///< True if the canvas received focus from the Tab key.
 };
 

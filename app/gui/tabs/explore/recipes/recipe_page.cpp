@@ -98,6 +98,10 @@ RecipePage::RecipePage(const model::ViewContext& context, std::shared_ptr<Recipe
     connect(&index, &model::TraceIndex::restarted, this, [this] { m_paths.rewind(); });
     connect(&index, &model::TraceIndex::updated, this, &RecipePage::refreshLater);
     connect(&index, &model::TraceIndex::cursorChanged, this, &RecipePage::refresh);
+    connect(&context.run.viewState, &model::ViewState::mainViewChanged, this, [this] {
+        updateHeaderVisibility();
+        refresh();
+    });
     connect(&context.live, &model::LiveStatus::refreshRequested, this, &RecipePage::refresh);
     connect(&context.live, &model::LiveStatus::playbackChanged, this, [this] {
         const bool isPaused = m_context.live.speedSetting().paused;
@@ -169,6 +173,15 @@ void RecipePage::fitHeader() {
     }
 
     row->setDirection(QBoxLayout::TopToBottom);
+}
+
+/// On a projector, the scene takes the header's space if it would otherwise shrink, as it does below an exercise.
+void RecipePage::updateHeaderVisibility() {
+    if (m_header->isHidden() && !m_hasDroppedHeader) return;
+
+    const bool isShort = height() - m_header->sizeHint().height() < RecipeScene::MinHeight;
+    m_hasDroppedHeader = isShort && m_context.run.viewState.isPresenting();
+    m_header->setHidden(m_hasDroppedHeader);
 }
 
 void RecipePage::showPath(Recipe recipe, const std::string& path) {
@@ -347,6 +360,7 @@ void RecipePage::refresh() {
         if (out.showsResumeButton) message = tr("Paused. %n client(s) still connecting.", nullptr, count);
         return out;
     };
+    m_canvas->setPresenting(m_context.run.viewState.isPresenting());
     m_canvas->showScene(scene, m_context.sink.disabledReason(command::RunRecipe{Recipe::Lock, m_shown->path}));
 
     m_nextRefresh.setRemainingTime(work.elapsed() * RecipeIdleFactor);
@@ -421,6 +435,7 @@ bool RecipePage::canStart() const {
 void RecipePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     fitHeader();
+    updateHeaderVisibility();
     updateSidePanel();
 }
 

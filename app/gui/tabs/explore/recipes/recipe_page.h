@@ -50,6 +50,7 @@ protected:
 private:
     QWidget* createHeader();
     void fitHeader();
+    void updateHeaderVisibility();
     void selectRecipe(command::Recipe recipe);
     void refreshLater();
     void refresh();
@@ -79,7 +80,8 @@ private:
     const model::ViewContext m_context;
     const std::shared_ptr<RecipeSelection> m_shown;
     const RecipeHooks m_hooks;
-    bool m_wasPaused = false;  ///< The last observed pause state.
+    bool m_hasDroppedHeader = false;  ///< False if the header is shown, or if a lesson has hidden it.
+    bool m_wasPaused = false;         ///< The last observed pause state.
     model::RecipePaths m_paths;
     std::map<command::Recipe, std::string> m_selectedPaths;
     /// A recipe button with its full and short labels.

@@ -51,6 +51,8 @@ struct RecipeArrow {
     QLineF line;
     QString boxedLabel;  ///< Text in a box next to the arrow. May be empty.
     QString label;       ///< Text below a horizontal arrow or beside a vertical one. May be empty.
+    /// The bottom left corner of `boxedLabel`, if the arrow is too short to carry it.
+    std::optional<QPointF> boxedLabelCorner = {};
     bool operator==(const RecipeArrow&) const = default;
 };
 
@@ -83,6 +85,7 @@ struct RecipeOverflowMarker {
 };
 
 struct RecipeScene {
+    static constexpr qreal MinWidth = 552;   ///< Fits three clients of a lock, in unscaled pixels.
     static constexpr qreal MinHeight = 320;  ///< Every scene fits in this height, in unscaled pixels.
 
     QString path;

@@ -27,8 +27,13 @@ public:
 
         constexpr int StartButtonSpace = 150;
         line.setRight(bounds.right() - ui::scaled(scene.showsStartButton ? StartButtonSpace : 16));
-        drawTextLine(line, scene.subtitle, ui::uiFont(ui::FontSize::Body, scene.isSubtitleWarning),
-                     scene.isSubtitleWarning ? m_theme.statusError : m_theme.mutedText);
+
+        // Two lines fit. Wrapping leaves a part of the first one unused.
+        constexpr qreal UsableLines = 1.7;
+        const QFont font = ui::uiFont(ui::FontSize::Body, scene.isSubtitleWarning);
+        ui::drawText(m_p, font, scene.isSubtitleWarning ? m_theme.statusError : m_theme.mutedText,
+                     line.adjusted(0, -line.height() / 2, 0, line.height() / 2), Qt::AlignVCenter | Qt::TextWordWrap,
+                     ui::elideWords(scene.subtitle, font, UsableLines * line.width()));
     }
 
     void drawFrame(const RecipeFrame& frame) {
@@ -251,9 +256,9 @@ private:
         const int side = ui::scaled(16);
         const qreal width = QFontMetricsF(font).horizontalAdvance(arrow.boxedLabel) + side + ui::scaled(30);
         const qreal height = ui::scaled(32);
-        const QRectF box = isVertical
-                               ? QRectF(middle.x() + ui::scaled(14), middle.y() - height / 2, width, height)
-                               : QRectF(middle.x() - width / 2, middle.y() - height - ui::scaled(8), width, height);
+        QRectF box = isVertical ? QRectF(middle.x() + ui::scaled(14), middle.y() - height / 2, width, height)
+                                : QRectF(middle.x() - width / 2, middle.y() - height - ui::scaled(8), width, height);
+        if (arrow.boxedLabelCorner) box.moveBottomLeft(*arrow.boxedLabelCorner);
 
         ui::drawRoundedRect(m_p, QPen(color, 1.5), m_theme.surface, box, Radius);
         drawTextLine(box.adjusted(ui::scaled(10), 0, 0, 0), arrow.boxedLabel, font, m_theme.text);

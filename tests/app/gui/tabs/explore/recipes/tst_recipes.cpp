@@ -9,6 +9,7 @@
 #include "app/gui/tabs/explore/recipes/recipe_button_row.h"
 #include "app/gui/tabs/explore/recipes/recipe_canvas.h"
 #include "app/gui/tabs/explore/recipes/recipe_page.h"
+#include "app/gui/ui/style/fonts.h"
 #include "app/model/text/caption_text.h"
 #include "tests/support/runs.h"
 #include "tests/support/widgets.h"
@@ -60,6 +61,15 @@ struct ShownRecipes : test::SimulatedRun {
         QVERIFY2(button, name.constData());
         QVERIFY2(button->isEnabled(), name.constData());
         button->click();
+    }
+    /// Lets bob take the lock from the frozen ada, which then writes and rejoins the queue behind cem.
+    void rejectWriteOfThawedHolder() {
+        execute("recipe lock /lock clients=3");
+        after(2s);
+        press("lockFreeze");
+        after(8s);
+        press("lockFreeze");
+        QCOMPARE(arrowCount(after(1s), RecipeArrow::Style::RejectedWrite), 1);
     }
 };
 
@@ -188,6 +198,62 @@ private slots:
 
         recipes.press("lockFence");
         QCOMPARE(recipes.submitted.last(), u"recipe lock /lock fence=on"_s);
+    }
+
+    void turningFencingOffReplacesRejectedWrite() {
+        ShownRecipes recipes;
+        recipes.rejectWriteOfThawedHolder();
+
+        recipes.press("lockFence");
+        QCOMPARE(arrowCount(recipes.after(100ms), RecipeArrow::Style::RejectedWrite), 0);
+        const Caption* latest = recipes.index.captions().captionAt(recipes.index.shownState().seq());
+        QCOMPARE(captionText(*latest, recipes.index, recipes.run.clients.requests).title, u"Fencing is off"_s);
+    }
+
+    void nextFrozenHolderReplacesEarlierLateWrite() {
+        ShownRecipes recipes;
+        recipes.rejectWriteOfThawedHolder();
+
+        recipes.press("lockFreeze");
+        QVERIFY(recipes.cardsAfter(8s).last().startsWith(u"bob: Frozen"_s));
+    }
+
+    void presentedLockFillsSpaceBesideLesson_data() {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<qreal>("fontScale");
+        QTest::newRow("720p") << QSize(725, 540) << 1.25;
+        QTest::newRow("1080p") << QSize(1260, 860) << 1.5;
+    }
+    void presentedLockFillsSpaceBesideLesson() {
+        QFETCH(QSize, size);
+        QFETCH(qreal, fontScale);
+        ShownRecipes recipes;
+        recipes.rejectWriteOfThawedHolder();
+
+        const ui::ScopedFontScale largeFont(fontScale);
+        recipes.viewState.setPresenting(true);
+        test::child<QWidget>(recipes.page, "recipeHead").hide();
+        recipes.page.setFixedSize(size);
+        const auto& canvas = test::child<RecipeCanvas>(recipes.page);
+        EVENTUALLY_COMPARE(canvas.size(), size);
+
+        // The scene is not scaled down, and three clients span it.
+        const RecipeScene& scene = canvas.scene();
+        QVERIFY(canvas.width() >= canvas.sceneSize().width());
+        QCOMPARE(cardsOf(scene).mid(1, 2), (QStringList{u"cem: waiting"_s, u"ada: waiting"_s}));
+        QVERIFY(scene.cards[2].box.right() > 0.9 * canvas.sceneSize().width());
+        QVERIFY(scene.arrows.back().boxedLabel.startsWith(u"rejected"_s));
+    }
+
+    void shortPageDropsHeaderOnlyWhilePresenting() {
+        ShownRecipes recipes;
+        recipes.page.setFixedSize(1280, 320);
+        const auto& header = test::child<QWidget>(recipes.page, "recipeHead");
+
+        recipes.viewState.setPresenting(true);
+        EVENTUALLY_VERIFY(header.isHidden());
+        recipes.viewState.setPresenting(false);
+        QVERIFY(header.isVisible());
     }
 
     /// A client that releases the lock or crashes is drawn as the holder until its znode is deleted.
