@@ -903,10 +903,10 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>ReplicaBar</name>
     <message numerus="yes">
-        <source>%n znode(s) differ between the two nodes</source>
+        <source>%n difference(s) from node %1</source>
         <translation>
-            <numerusform>%n znode differs between the two nodes</numerusform>
-            <numerusform>%n znodes differ between the two nodes</numerusform>
+            <numerusform>%n difference from node %1</numerusform>
+            <numerusform>%n differences from node %1</numerusform>
         </translation>
     </message>
 </context>

@@ -238,25 +238,6 @@
     </message>
 </context>
 <context>
-    <name>ActiveWatchModel</name>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>%1, on node %2</source>
-        <translation>%1，在节点 %2</translation>
-    </message>
-    <message>
-        <source>Znode</source>
-        <translation>znode</translation>
-    </message>
-</context>
-<context>
     <name>ActivityCharts</name>
     <message>
         <source>serving</source>
@@ -5849,8 +5830,8 @@ is running</source>
         <translation>创建(&amp;C)</translation>
     </message>
     <message>
-        <source>Close this dialog for now. To reopen it, click the path after &quot;Not saved&quot;.</source>
-        <translation>暂时关闭此对话框。单击“未保存”后面的路径可重新打开。</translation>
+        <source>Close this dialog for now. To reopen it, click its path under the tree.</source>
+        <translation>暂时关闭此对话框。单击树下方的路径可重新打开。</translation>
     </message>
     <message>
         <source>&amp;Name</source>
@@ -8736,41 +8717,6 @@ is running</source>
     <message>
         <source>Close (Esc)</source>
         <translation>关闭（Esc）</translation>
-    </message>
-</context>
-<context>
-    <name>FiredWatchModel</name>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Znode</source>
-        <translation>Znode</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>created</source>
-        <translation>已创建</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <translation>已删除</translation>
-    </message>
-    <message>
-        <source>data changed</source>
-        <translation>数据已更改</translation>
-    </message>
-    <message>
-        <source>children changed</source>
-        <translation>子节点已更改</translation>
     </message>
 </context>
 <context>
@@ -16911,26 +16857,6 @@ token (czxid) %4</source>
         <translation>下一处差异（F8）</translation>
     </message>
     <message>
-        <source>Node to show</source>
-        <translation>要显示的节点</translation>
-    </message>
-    <message>
-        <source>Node to compare with</source>
-        <translation>用于比较的节点</translation>
-    </message>
-    <message>
-        <source>Node to compare with the one above</source>
-        <translation>选择要与上方节点比较的节点</translation>
-    </message>
-    <message>
-        <source>Previous difference</source>
-        <translation>上一处差异</translation>
-    </message>
-    <message>
-        <source>Next difference</source>
-        <translation>下一处差异</translation>
-    </message>
-    <message>
         <source>Node %1 (leader)</source>
         <translation>节点 %1（Leader）</translation>
     </message>
@@ -16943,50 +16869,46 @@ token (czxid) %4</source>
         <translation>节点 %1（Observer）</translation>
     </message>
     <message>
-        <source>Compare with...</source>
-        <translation>比较对象...</translation>
-    </message>
-    <message>
-        <source>Leader (node %1)</source>
-        <translation>Leader（节点 %1）</translation>
-    </message>
-    <message>
-        <source>Leader (none)</source>
-        <translation>Leader（暂无）</translation>
-    </message>
-    <message>
-        <source>comparing...</source>
-        <translation>正在比较...</translation>
-    </message>
-    <message>
-        <source>= same</source>
-        <translation>= 相同</translation>
-    </message>
-    <message>
-        <source>Both nodes have identical znodes</source>
-        <translation>两个节点上的 znode 完全相同</translation>
-    </message>
-    <message>
-        <source>≠ %1 of %2</source>
-        <translation>≠ %1（共 %2）</translation>
-    </message>
-    <message>
-        <source>≠ %1</source>
-        <translation>≠ %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) differ between the two nodes</source>
-        <translation>
-            <numerusform>两个节点之间有 %n 个 znode 存在差异</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Node %1 (no leader)</source>
         <translation>节点 %1（无 Leader）</translation>
     </message>
     <message>
         <source>Node %1 (down)</source>
         <translation>节点 %1（已停机）</translation>
+    </message>
+    <message>
+        <source>Compare with an&amp;other node</source>
+        <translation>与其他节点比较(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Stop comparing</source>
+        <translation>停止比较</translation>
+    </message>
+    <message>
+        <source>On the leader</source>
+        <translation>Leader 上的数据</translation>
+    </message>
+    <message>
+        <source>On node %1 (no leader)</source>
+        <translation>节点 %1 上的数据（无 Leader）</translation>
+    </message>
+    <message>
+        <source>Comparing with node %1...</source>
+        <translation>正在与节点 %1 比较...</translation>
+    </message>
+    <message>
+        <source>Same as on node %1</source>
+        <translation>与节点 %1 相同</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n difference(s) from node %1</source>
+        <translation>
+            <numerusform>与节点 %1 有 %n 处差异</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node %1: difference %2 of %3</source>
+        <translation>节点 %1：第 %2 处差异（共 %3）</translation>
     </message>
 </context>
 <context>
@@ -22950,12 +22872,8 @@ token (czxid) %4</source>
         <translation>临时节点</translation>
     </message>
     <message>
-        <source>ephemeral: %1</source>
-        <translation>临时：%1</translation>
-    </message>
-    <message>
-        <source>watched by %1</source>
-        <translation>监听者：%1</translation>
+        <source>owner: %1</source>
+        <translation>所有者：%1</translation>
     </message>
 </context>
 <context>
@@ -23167,6 +23085,10 @@ token (czxid) %4</source>
         <source>Not saved: %1</source>
         <translation>未保存：%1</translation>
     </message>
+    <message>
+        <source>Saving: %1</source>
+        <translation>正在保存：%1</translation>
+    </message>
 </context>
 <context>
     <name>VerdictBar</name>
@@ -23224,26 +23146,105 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>WatchModel</name>
+    <message>
+        <source>Znode</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>已断开</translation>
+    </message>
+    <message>
+        <source>not restored</source>
+        <translation>未恢复</translation>
+    </message>
+    <message>
+        <source>fired</source>
+        <translation>已触发</translation>
+    </message>
+    <message>
+        <source>fired at %1</source>
+        <translation>触发于 %1</translation>
+    </message>
+    <message>
+        <source>persistent</source>
+        <translation>持久</translation>
+    </message>
+    <message>
+        <source>recursive</source>
+        <translation>递归</translation>
+    </message>
+    <message>
+        <source>one time, children</source>
+        <translation>一次性：子节点</translation>
+    </message>
+    <message>
+        <source>one time</source>
+        <translation>一次性</translation>
+    </message>
+    <message>
+        <source>%1 set a %2 watch on node %3.</source>
+        <translation>%1 在节点 %3 上设置了 Watch（%2）。</translation>
+    </message>
+    <message>
+        <source>Last event: %1 on %2, at %3.</source>
+        <translation>最近的事件：%2 上的 %1，时间为 %3。</translation>
+    </message>
+    <message>
+        <source>The watch cannot fire while its client is disconnected. The client can restore it when it reconnects.</source>
+        <translation>客户端断开连接期间，Watch 不会触发。客户端可以在重新连接时恢复它。</translation>
+    </message>
+    <message>
+        <source>The client has reconnected without this watch.</source>
+        <translation>客户端已重新连接，但没有恢复此 Watch。</translation>
+    </message>
+</context>
+<context>
     <name>WatchView</name>
     <message>
         <source>Add watch</source>
         <translation>添加 Watch</translation>
     </message>
     <message>
-        <source>Active watches</source>
-        <translation>生效中的 Watch</translation>
+        <source>Add</source>
+        <translation>添加</translation>
     </message>
     <message>
-        <source>Select a znode and click Add watch.</source>
-        <translation>选择一个 znode，然后单击“添加 Watch”。</translation>
+        <source>Watches</source>
+        <translation>Watch</translation>
     </message>
     <message>
-        <source>Fired watches</source>
-        <translation>已触发的 Watch</translation>
+        <source>A watch notifies a client when a znode changes.</source>
+        <translation>znode 发生变更时，Watch 会通知客户端。</translation>
     </message>
     <message>
-        <source>A watch fires when its znode changes.</source>
-        <translation>znode 发生变更时会触发 Watch。</translation>
+        <source>Show the watches</source>
+        <translation>显示 Watch</translation>
+    </message>
+    <message>
+        <source>Hide the watches</source>
+        <translation>隐藏 Watch</translation>
+    </message>
+    <message>
+        <source>Watches (%1 of %2)</source>
+        <translation>Watch（%1，共 %2）</translation>
+    </message>
+    <message>
+        <source>Watches that fired earlier are listed only in the Events panel.</source>
+        <translation>较早触发的 Watch 只在“事件”面板中列出。</translation>
+    </message>
+    <message>
+        <source>Watches (%1)</source>
+        <translation>Watch（%1）</translation>
     </message>
 </context>
 <context>
@@ -23944,10 +23945,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>搜索所有 znode(&amp;R)</translation>
     </message>
     <message>
-        <source>Compare with an&amp;other node</source>
-        <translation>与其他节点比较(&amp;O)</translation>
-    </message>
-    <message>
         <source>&amp;Watch</source>
         <translation>Watch(&amp;W)</translation>
     </message>
@@ -24011,36 +24008,28 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 <context>
     <name>ZnodeAnnotations</name>
     <message>
-        <source>nodes %1 differ</source>
-        <translation>节点 %1 的值不同</translation>
-    </message>
-    <message>
-        <source>not on node %1</source>
-        <translation>节点 %1 上没有</translation>
-    </message>
-    <message>
-        <source>not on nodes %1</source>
-        <translation>节点 %1 上没有</translation>
-    </message>
-    <message>
-        <source>node %1 has %2</source>
-        <translation>节点 %1 上为 %2</translation>
-    </message>
-    <message>
-        <source>nodes %1 have %2</source>
-        <translation>节点 %1 上为 %2</translation>
-    </message>
-    <message>
-        <source>≠ node %1</source>
-        <translation>≠ 节点 %1</translation>
-    </message>
-    <message>
-        <source>≠ %1 nodes</source>
-        <translation>≠ %1 个节点</translation>
-    </message>
-    <message>
         <source>%1 clients</source>
         <translation>%1 个客户端</translation>
+    </message>
+    <message>
+        <source>Node %1 has %2.</source>
+        <translation>节点 %1 上为 %2。</translation>
+    </message>
+    <message>
+        <source>Node %1 does not have this znode.</source>
+        <translation>节点 %1 上没有此 znode。</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>%1 个落后</translation>
+    </message>
+    <message>
+        <source>%1 different</source>
+        <translation>%1 个不同</translation>
+    </message>
+    <message>
+        <source>Watched by %1.</source>
+        <translation>监听者：%1。</translation>
     </message>
 </context>
 <context>
@@ -24219,10 +24208,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>暂无写入。</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <translation>%1%2</translation>
-    </message>
-    <message>
         <source>Node %1: znode does not exist</source>
         <translation>节点 %1：znode 不存在</translation>
     </message>
@@ -24263,10 +24248,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>Watch 已触发：%2 上发生 %1 事件。</translation>
     </message>
     <message>
-        <source>%1 (right-click the znode and select ACL to sign in)</source>
-        <translation>%1（右键单击该 znode 并选择 ACL 即可登录）</translation>
-    </message>
-    <message>
         <source>Edit</source>
         <translation>编辑</translation>
     </message>
@@ -24289,6 +24270,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Node %1 is down. Showing its last state.</source>
         <translation>节点 %1 已停机，当前显示的是停机前的状态。</translation>
+    </message>
+    <message>
+        <source>%1 (to sign in, select ACL in the znode&apos;s menu)</source>
+        <translation>%1（在该 znode 的菜单中选择 ACL 即可登录）</translation>
     </message>
 </context>
 <context>

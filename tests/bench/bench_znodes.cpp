@@ -16,6 +16,7 @@
 
 #include "app/gui/tabs/clusters/remote/remote_znodes.h"
 #include "app/gui/views/znodes/actions/znode_actions.h"
+#include "app/gui/views/znodes/browser/replica_bar.h"
 #include "app/gui/views/znodes/browser/tree_page.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "app/gui/views/znodes/editor/side_by_side.h"
@@ -430,26 +431,23 @@ private slots:
         znodes.followed = false;
         Typist typist(znodes.panel, &znodes);
         const TraceZnodeSource* source = &child<TreePage>(znodes.panel).source();
-        const auto choose = [&](const char* title, const char* name, int node) {
-            auto* box = &child<QComboBox>(znodes.panel, name);
-            const auto action = [box, node] {
-                box->setCurrentIndex(box->findData(node));
-                emit box->activated(box->currentIndex());
-            };
+        ReplicaBar* replicas = &child<ReplicaBar>(znodes.panel);
+        const auto choose = [&](const char* title, void (ReplicaBar::*select)(NodeId), std::uint8_t node) {
+            const auto action = [=] { (replicas->*select)(NodeId::fromByte(node)); };
             typist.act(title, action, [source] { return !source->isComparing() || source->comparison().hasResult(); });
         };
         typist.press("expanding the znode", znodes.view, {Key_Right});
-        choose("comparing with a lagging node", "znodeOther", 2);
+        choose("comparing with a lagging node", &ReplicaBar::compareWith, 2);
         // The writes continue while the comparison runs, and leave between 10 and 20 new znodes at any time.
         const auto differences = source->comparison().diff().differenceCountBelow("/folder");
         QVERIFY2(differences >= 10 && differences <= 20, QByteArray::number(static_cast<qint64>(differences)));
         typist.press("stepping through differences", znodes.view, {Key_F8, Key_F8, Key_End, Key_F8});
-        choose("comparing with an empty node", "znodeOther", 3);
+        choose("comparing with an empty node", &ReplicaBar::compareWith, 3);
         QVERIFY(source->comparison().diff().differenceCountBelow("/folder") >= 300'000);
         typist.press("stepping through differences", znodes.view, {Key_F8, Key_F8, Key_End, Key_F8});
-        choose("ending the comparison", "znodeOther", 0);
-        choose("showing another node", "znodeReplica", 2);
-        choose("showing the empty node", "znodeReplica", 3);
+        choose("ending the comparison", &ReplicaBar::compareWith, 0);
+        choose("showing another node", &ReplicaBar::selectReplica, 2);
+        choose("showing the empty node", &ReplicaBar::selectReplica, 3);
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 };

@@ -11,6 +11,7 @@
 #include "app/gui/views/common/message_style.h"
 #include "app/gui/views/playback/quick_write_controller.h"
 #include "app/gui/views/topology/topology_canvas.h"
+#include "app/gui/views/znodes/browser/watch_model.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/session_switcher.h"
 #include "app/model/store/replay.h"
@@ -247,25 +248,25 @@ class PointerTour : public QObject {
         return znode ? znode->mzxid : Zxid{};
     }
 
-    /// Returns whether the list under the tree names the client that the Watch button of `node` starts.
-    bool listsWatcherOf(const char* list, NodeId node) {
-        const QAbstractItemModel& model = *find<QAbstractItemView>(list)->model();
+    /// Returns what the list under the tree says about the watch of the client that the Watch button of `node` starts.
+    QString watchStatusOf(NodeId node) {
+        const QAbstractItemModel& model = *find<QAbstractItemView>("watchList")->model();
         const QString client = QString::fromStdString(pinnedClientName(node, 1));
         for (int row = 0; row < model.rowCount(); ++row)
-            for (int column = 0; column < model.columnCount(); ++column)
-                if (model.index(row, column).data().toString().contains(client)) return true;
-        return false;
+            if (model.index(row, views::WatchModel::Client).data().toString() == client)
+                return model.index(row, views::WatchModel::Status).data().toString();
+        return {};
     }
 
     void writeAndFireWatch(NodeId watcher) {
         STEP(clickOnNode(watcher, "watchNode"));
-        AWAIT(listsWatcherOf("activeWatches", watcher) && isAtRest(5));
-        QVERIFY(!listsWatcherOf("firedWatches", watcher));
+        AWAIT(!watchStatusOf(watcher).isEmpty() && isAtRest(5));
+        QVERIFY(!watchStatusOf(watcher).startsWith(u"fired"));
 
         const FrameLog frames(canvas(), index());
         const Zxid before = lastWriteOn(watcher);
         STEP(click("largeWrite"));
-        AWAIT(lastWriteOn(watcher) > before && listsWatcherOf("firedWatches", watcher) && isAtRest(5));
+        AWAIT(lastWriteOn(watcher) > before && watchStatusOf(watcher).startsWith(u"fired") && isAtRest(5));
         verifyWrite(frames, lastWriteOn(watcher), 5);
     }
 

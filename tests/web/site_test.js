@@ -200,6 +200,8 @@ test("menus, lists and detached panels work", async () => {
     await tab.page.keyboard.press("Escape");
     return (await tab.findAll("QMenu")).length === 0;
   });
+  const rows = await tab.find("znodeTree");
+  await tab.page.mouse.click(rows.x + 60, rows.y + 35);
   await tab.click("znodeEdit");
   const [tree, editor, caption] = [await tab.find("znodeTree"), await tab.find("znodeData"), await tab.find("sentenceBar")];
   assert.ok(editor.y + 20 < caption.y);

@@ -4,6 +4,7 @@
 
 #include "app/backend/simulator/example_tree.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/gui/views/znodes/browser/watch_model.h"
 #include "tests/support/windows.h"
 
 namespace tst_example_tree {
@@ -37,10 +38,11 @@ private slots:
         test::LiveWindow app;
         app.open(backendOptionsFor(wanted, last));
 
-        const auto& active = app.child<QTableView>("activeWatches");
-        EVENTUALLY_COMPARE(active.model()->rowCount(), 3);
-        QVERIFY(active.isVisible());
-        QCOMPARE(app.child<QTableView>("firedWatches").model()->rowCount(), 0);
+        const auto& watches = app.child<QTableView>("watchList");
+        EVENTUALLY_COMPARE(watches.model()->rowCount(), 3);
+        QVERIFY(watches.isVisible());
+        const QModelIndex firstStatus = watches.model()->index(0, views::WatchModel::Status);
+        QVERIFY(watches.model()->match(firstStatus, Qt::DisplayRole, QStringLiteral("fired")).isEmpty());
         QCOMPARE(app.index().clients().size(), 2U);
         QVERIFY(!app.run().hasUnsavedChanges());
     }

@@ -231,7 +231,6 @@ wait 1s
         QCOMPARE(rows.size(), 1);
 
         tree.setCurrentIndex(rows.first());
-        m_inspector->inspectPage(window);  // The editor will replace the watches.
         test::child<QAction>(window, "znodeEditAction").trigger();
         for (const char* action : {"znodeCreate", "znodeAcl", "znodeDelete"})
             QVERIFY2(m_inspector->inspectPopups([&] { test::child<QAction>(window, action).trigger(); }) > 0, action);

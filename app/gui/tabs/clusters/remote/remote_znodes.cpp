@@ -419,7 +419,7 @@ void RemoteZnodePanel::selectWithoutRow(const std::string& path) {
 void RemoteZnodePanel::updateUnsavedList() {
     std::vector<std::string> elsewhere = m_editor->unsavedPaths();
     if (m_editor->path() == m_path) std::erase(elsewhere, m_path);
-    m_unsaved->setPaths(views::unionOfPaths(std::move(elsewhere), m_dialogs.paths()));
+    m_unsaved->setPaths(elsewhere, m_dialogs);
 }
 
 QString RemoteZnodePanel::pendingReason() const {

@@ -46,7 +46,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     auto* buttons = ui::makeDialogButtons(this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);
-    m_later->setToolTip(tr("Close this dialog for now. To reopen it, click the path after \"Not saved\"."));
+    m_later->setToolTip(tr("Close this dialog for now. To reopen it, click its path under the tree."));
     buttons->addButton(m_later, QDialogButtonBox::ActionRole);
     m_later->hide();
     connect(m_later, &QPushButton::clicked, this, &QWidget::hide);

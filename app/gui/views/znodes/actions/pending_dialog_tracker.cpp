@@ -57,6 +57,7 @@ const PendingDialogTracker::Entry* PendingDialogTracker::markAnswered(const comm
     if (entry == m_entries.end()) return nullptr;
 
     entry->hasResponse = true;
+    emit pathsChanged();
     return &*entry;
 }
 
@@ -93,6 +94,11 @@ std::vector<std::string> PendingDialogTracker::paths() const {
     for (const Entry& entry : m_entries)
         out.push_back(entry.sent.path);
     return out;
+}
+
+bool PendingDialogTracker::isWaiting(const std::string& path) const {
+    return std::ranges::any_of(m_entries,
+                               [&path](const Entry& each) { return each.sent.path == path && !each.hasResponse; });
 }
 
 bool PendingDialogTracker::reopen(const std::string& path) {

@@ -50,6 +50,8 @@ public:
 
     /// Returns the znode paths of the dialogs that are waiting for a response or for the user.
     std::vector<std::string> paths() const;
+    /// Returns true if the dialog for `path` is waiting for a response.
+    bool isWaiting(const std::string& path) const;
     /// Reopens the dialog for `path` even if its response is pending, because the response may never arrive. Returns
     /// false if there is no such dialog.
     bool reopen(const std::string& path);
@@ -58,7 +60,7 @@ signals:
     /// Emitted when a dialog is accepted and its request should be sent.
     void submitted(const qs::views::RequestDialog& dialog);
     void succeeded(const qs::views::RequestDialog& dialog);
-    /// Emitted when paths() changes.
+    /// Emitted when paths() or isWaiting() changes.
     void pathsChanged();
 
 private:

@@ -53,7 +53,6 @@ void ZnodeActions::makeActions() {
     add(tr("&Go to path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit goToPathRequested(); });
     add(tr("Sea&rch all znodes"), u"znodeSearchAll"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F,
         [this] { emit searchRequested(); });
-    add(tr("Compare with an&other node"), u"znodeCompare"_s, {}, [this] { emit comparisonRequested(); });
 }
 
 void ZnodeActions::makeWatchMenu() {

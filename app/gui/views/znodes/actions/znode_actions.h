@@ -40,7 +40,6 @@ signals:
     void historyRequested();
     void goToPathRequested();
     void searchRequested();
-    void comparisonRequested();
     void recipeRequested(qs::command::Recipe recipe, const std::string& path);
 
 private:

@@ -1,135 +1,128 @@
 #include "app/gui/views/znodes/browser/replica_bar.h"
 
-#include <QAbstractItemView>
-#include <QComboBox>
 #include <QToolButton>
+#include <functional>
 
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/gui/ui/widgets/label.h"
+#include "app/gui/ui/widgets/elided_label.h"
 
 namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// Returns the node that an item stands for. Requires: it is not the first item.
-NodeId nodeOfItem(const QVariant& data) {
-    return NodeId{static_cast<std::uint8_t>(data.toInt())};
-}
-
-}  // namespace
-
 ReplicaBar::ReplicaBar(const model::TraceIndex& index, QWidget* parent)
     : QWidget(parent),
       m_index(index),
-      m_replica(ui::named(new QComboBox(this), u"znodeReplica"_s)),
-      m_other(ui::named(new QComboBox(this), u"znodeOther"_s)),
-      m_count(ui::named(new ui::Label(this), u"znodeDifferences"_s)),
-      m_previous(
-          ui::makeToolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
-      m_next(ui::makeToolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
-      m_topRow(ui::hbox({m_replica})) {
-    m_replica->setAccessibleName(tr("Node to show"));
-    m_replica->setToolTip(tr("Node to show"));
-    m_other->setAccessibleName(tr("Node to compare with"));
-    m_other->setToolTip(tr("Node to compare with the one above"));
-    for (QComboBox* box : {m_replica, m_other})
-        box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    // Set a small minimum width, so that a long difference count cannot widen the panel.
-    m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);
+      m_source(ui::makeToolButton(u"znodeReplica"_s, {}, {}, this)),
+      m_topRow(ui::hbox({m_source, ui::Stretch{1}})),
+      m_comparison(new QWidget(this)),
+      m_count(ui::named(new ui::ElidedLabel(m_comparison), u"znodeDifferences"_s)) {
+    m_source->setAutoRaise(true);
+    m_source->setMenu(&m_menu);
+    ui::openMenuOnPress(*m_source);
+    m_compareMenu.setTitle(tr("Compare with an&other node"));
+    connect(&m_menu, &QMenu::aboutToShow, this, &ReplicaBar::fillMenu);
 
-    m_previous->setAccessibleName(tr("Previous difference"));
-    m_next->setAccessibleName(tr("Next difference"));
-    m_other->hide();
-    m_topRow->setSpacing(8);
-    ui::vbox(this, ui::NoMargins, {m_topRow, ui::hbox({{m_other, 1}, m_count, m_previous, m_next})})->setSpacing(8);
+    QHBoxLayout* row = ui::hbox(m_comparison, {6, 0, 0, 0}, {{m_count, 1}});
+    const auto addButton = [&](const QString& name, ui::Icon icon, const QString& text, const auto& onClicked) {
+        QToolButton* button = ui::makeToolButton(name, {}, text, m_comparison);
+        button->setAccessibleName(text);
+        button->setIcon(ui::lineIcon(icon));
+        button->setAutoRaise(true);
+        connect(button, &QToolButton::clicked, this, onClicked);
+        row->addWidget(button);
+    };
+    addButton(u"znodePreviousDifference"_s, ui::Icon::Back, tr("Previous difference (Shift+F8)"),
+              [this] { emit differenceRequested(false); });
+    addButton(u"znodeNextDifference"_s, ui::Icon::Forward, tr("Next difference (F8)"),
+              [this] { emit differenceRequested(true); });
+    addButton(u"znodeStopComparing"_s, ui::Icon::Close, tr("Stop comparing"), [this] { compareWith({}); });
 
-    connect(m_replica, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
-    connect(m_other, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
-    connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextDifferenceRequested);
-    connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousDifferenceRequested);
-
-    refresh();
-    setDifferenceCounter(0, 0);
+    ui::vbox(this, {8, 6, 8, 6}, {m_topRow, m_comparison})->setSpacing(4);
 }
 
-QString ReplicaBar::replicaLabel(const model::NodeState& node) const {
+void ReplicaBar::addTools(QWidget* first, QWidget* second) {
+    m_topRow->addWidget(first);
+    m_topRow->addWidget(second);
+    setTabOrder(m_source, first);
+    setTabOrder(first, second);
+}
+
+QString ReplicaBar::replicaLabel(NodeId id) const {
+    const model::NodeState& node = m_index.node(id);
     switch (node.isAlive ? node.role : trace::Role::Down) {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:
-            return tr("Node %1 (no leader)").arg(toQString(node.id));
+            return tr("Node %1 (no leader)").arg(toQString(id));
         case trace::Role::Leading:
-            return tr("Node %1 (leader)").arg(toQString(node.id));
+            return tr("Node %1 (leader)").arg(toQString(id));
         case trace::Role::Following:
-            return tr("Node %1 (follower)").arg(toQString(node.id));
+            return tr("Node %1 (follower)").arg(toQString(id));
         case trace::Role::Observing:
-            return tr("Node %1 (observer)").arg(toQString(node.id));
+            return tr("Node %1 (observer)").arg(toQString(id));
     }
-    return tr("Node %1 (down)").arg(toQString(node.id));
+    return tr("Node %1 (down)").arg(toQString(id));
 }
 
-void ReplicaBar::refresh() {
-    for (QComboBox* box : {m_replica, m_other}) {
-        if (box->count() == 0) box->addItem(box == m_other ? tr("Compare with...") : QString(), 0);
+void ReplicaBar::fillMenu() {
+    m_menu.clear();
+    m_compareMenu.clear();
+    m_menu.addAction(m_source->toolTip())->setEnabled(false);
+    ui::addCheckableAction(m_menu, tr("On the leader"), !m_index.node(m_selected).id, [this] { selectReplica({}); });
 
-        // Remove the nodes that have left the ensemble, and insert those that have joined it.
-        for (int i = box->count() - 1; i > 0; --i) {
-            if (m_index.nodes().contains(nodeOfItem(box->itemData(i)))) continue;
-            if (box->currentIndex() == i) box->setCurrentIndex(0);
-            box->removeItem(i);
-        }
-
-        int row = 0;
-        for (const auto& [id, node] : m_index.nodes())
-            if (box->itemData(++row).toInt() != id.value) box->insertItem(row, QString(), int(id.value));
+    for (const auto& [id, node] : m_index.nodes()) {
+        const QString label = replicaLabel(id);
+        const NodeId toggled = id == m_compared ? NodeId{} : id;
+        ui::addCheckableAction(m_menu, label, id == m_selected, std::bind_front(&ReplicaBar::selectReplica, this, id));
+        ui::addCheckableAction(m_compareMenu, label, id == m_compared, [this, toggled] { compareWith(toggled); });
     }
 
-    const NodeId leader = m_index.leader();
-    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(toQString(leader)) : tr("Leader (none)"));
-    for (int i = 1; i < m_replica->count(); ++i) {
-        const model::NodeState& node = m_index.node(nodeOfItem(m_replica->itemData(i)));
-        m_replica->setItemText(i, replicaLabel(node));
-        m_other->setItemText(i, replicaLabel(node));
-    }
+    for (QAction* choice : m_menu.actions().mid(1))
+        m_choices.addAction(choice);
+    m_menu.addSeparator();
+    m_menu.addMenu(&m_compareMenu);
+}
+
+void ReplicaBar::selectReplica(NodeId id) {
+    m_selected = id;
+    emit selectionChanged();
+}
+
+void ReplicaBar::compareWith(NodeId id) {
+    m_compared = id;
+    emit selectionChanged();
 }
 
 NodeId ReplicaBar::selectedReplica() const {
-    return m_replica->currentData().toInt() == 0 ? m_index.leader() : nodeOfItem(m_replica->currentData());
+    return m_index.node(m_selected).id ? m_selected : m_index.leader();
 }
 
-NodeId ReplicaBar::comparedReplica() const {
-    return NodeId::fromByte(static_cast<std::uint8_t>(m_other->currentData().toInt()));
-}
-
-void ReplicaBar::openComparison() {
-    m_other->show();
-    m_other->setFocus();
-    m_other->showPopup();
+void ReplicaBar::setShown(NodeId shown, const QString& position) {
+    m_source->setToolTip(position);
+    if (m_index.node(m_selected).id) {
+        m_source->setText(replicaLabel(m_selected));
+    } else if (shown && !m_index.leader()) {
+        m_source->setText(tr("On node %1 (no leader)").arg(toQString(shown)));
+    } else {
+        m_source->setText(tr("On the leader"));
+    }
 }
 
 void ReplicaBar::setDifferenceCounter(std::optional<int> found, int current) {
-    const int count = found.value_or(0);
-    const bool comparing = comparedReplica() != NodeId{};
-    if (comparing || !m_other->view()->isVisible()) m_other->setVisible(comparing);
+    m_comparison->setVisible(comparedReplica() != NodeId{});
 
-    m_count->setVisible(comparing);
-    m_previous->setVisible(comparing);
-    m_next->setVisible(comparing);
-    m_previous->setEnabled(count > 0);
-    m_next->setEnabled(count > 0);
-
+    const QString other = toQString(m_compared);
     if (!found) {
-        m_count->setText(tr("comparing..."));
-        m_count->setToolTip({});
-    } else if (count == 0) {
-        m_count->setText(tr("= same"));
-        m_count->setToolTip(tr("Both nodes have identical znodes"));
+        m_count->setText(tr("Comparing with node %1...").arg(other));
+    } else if (*found == 0) {
+        m_count->setText(tr("Same as on node %1").arg(other));
+    } else if (current == 0) {
+        m_count->setText(tr("%n difference(s) from node %1", nullptr, *found).arg(other));
     } else {
-        m_count->setText(current > 0 ? tr("\u2260 %1 of %2").arg(current).arg(count) : tr("\u2260 %1").arg(count));
-        m_count->setToolTip(tr("%n znode(s) differ between the two nodes", nullptr, count));
+        m_count->setText(tr("Node %1: difference %2 of %3").arg(other).arg(current).arg(*found));
     }
 }
 

@@ -1,14 +1,14 @@
-// Selects the replica whose tree is shown and, optionally, a second replica to compare it with. Also shows the number
-// of differences and buttons to step through them.
+// The top of the Znodes panel. One button says whose tree is shown, and its menu selects another node or a node to
+// compare with. During a comparison, a second row counts the differences and steps through them.
 #pragma once
 
+#include <QActionGroup>
 #include <QHBoxLayout>
-#include <QWidget>
+#include <QMenu>
 #include <optional>
 
 #include "app/model/index/trace_index.h"
 
-class QComboBox;
 class QLabel;
 class QToolButton;
 
@@ -19,36 +19,42 @@ class ReplicaBar : public QWidget {
 public:
     explicit ReplicaBar(const model::TraceIndex& index, QWidget* parent = nullptr);
 
-    /// Updates the item labels with the replicas' current roles.
-    void refresh();
-    /// Returns the selected replica. For the "Leader" item, returns the current leader, or an unset ID if there is
-    /// none.
+    /// Adds two buttons to the end of the first row.
+    void addTools(QWidget* first, QWidget* second);
+
+    /// Selects a replica. An unset ID follows the leader.
+    void selectReplica(NodeId id);
+    /// Selects the replica to compare with. An unset ID ends the comparison.
+    void compareWith(NodeId id);
+    /// Returns the selected replica, or else the current leader, or an unset ID if there is none.
     NodeId selectedReplica() const;
     /// Returns the replica to compare with, or an unset ID if comparison is off.
-    NodeId comparedReplica() const;
+    NodeId comparedReplica() const { return m_index.node(m_compared).id; }
+
+    /// Names the replica whose tree is `shown`, which is unset if there is no tree. `position` says how recent it is.
+    void setShown(NodeId shown, const QString& position);
     /// `found` is the number of differences, or nullopt if it is not known yet. `current` is the 1-based index of the
     /// selected difference, or 0 if none is selected.
     void setDifferenceCounter(std::optional<int> found, int current);
-    /// Opens the combo box for choosing the replica to compare with. The combo box is hidden while comparison is off.
-    void openComparison();
-    /// Adds a widget next to the replica selector.
-    void addTrailingWidget(QWidget* widget) { m_topRow->addWidget(widget, 1); }
 
 signals:
     void selectionChanged();
-    void nextDifferenceRequested();
-    void previousDifferenceRequested();
+    void differenceRequested(bool forward);
 
 private:
-    QString replicaLabel(const model::NodeState& node) const;
+    void fillMenu();
+    QString replicaLabel(NodeId id) const;
 
     const model::TraceIndex& m_index;
-    QComboBox* m_replica;
-    QComboBox* m_other;
-    QLabel* m_count;
-    QToolButton* m_previous;
-    QToolButton* m_next;
+    NodeId m_selected;  ///< This node and the compared one may have left the ensemble.
+    NodeId m_compared;
+    QActionGroup m_choices{this};
+    QMenu m_menu;
+    QMenu m_compareMenu;
+    QToolButton* m_source;
     QHBoxLayout* m_topRow;
+    QWidget* m_comparison;
+    QLabel* m_count;
 };
 
 }  // namespace qs::views

@@ -15,6 +15,8 @@
 
 namespace qs::views {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Combines the two replicas' versions of a znode. One of `a` and `b` may be null.
@@ -214,7 +216,7 @@ QList<ZnodeBadge> TraceZnodeSource::lifetimeBadges(const tree::Znode& znode) con
             return badge(tr("TTL"), tr("TTL"));
         case tree::ZnodeKind::Ephemeral:
             if (!m_annotations) return badge(tr("ephemeral"), tr("ephemeral"));
-            return badge(tr("ephemeral: %1").arg(m_annotations->ownerOf(znode)), m_annotations->ownerOf(znode));
+            return badge(tr("owner: %1").arg(m_annotations->ownerOf(znode)), m_annotations->ownerOf(znode));
     }
     return {};
 }
@@ -225,7 +227,7 @@ QString TraceZnodeSource::describe(const std::string& path, const tree::Znode& z
     QStringList lines{isProtected(znode) ? tr("%1  (protected)").arg(pathToolTip(path)) : pathToolTip(path)};
     if (!row.value.isEmpty()) lines << row.value;
     for (const ZnodeBadge& badge : row.badges)
-        lines << (badge.kind == ZnodeBadge::Kind::Watch ? tr("watched by %1").arg(badge.text) : badge.text);
+        lines << (badge.details.isEmpty() ? badge.text : badge.details);
     return lines.join(u'\n');
 }
 
@@ -249,9 +251,10 @@ QString TraceZnodeSource::markText(const std::string& path) const {
 }
 
 QString TraceZnodeSource::preview(const std::string& path, const tree::Znode& znode) const {
+    const QString here = dataPreviewText(znode.data, u"\""_s);
     const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
-    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return dataPreviewText(znode.data);
-    return tr("%1 | %2").arg(dataPreviewText(znode.data), dataPreviewText(there->data));
+    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return here;
+    return tr("%1 | %2").arg(here, dataPreviewText(there->data, u"\""_s));
 }
 
 }  // namespace qs::views

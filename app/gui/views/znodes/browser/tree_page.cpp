@@ -2,6 +2,7 @@
 
 #include <QAction>
 #include <QHeaderView>
+#include <QPainter>
 #include <QResizeEvent>
 #include <QScrollBar>
 #include <QStackedWidget>
@@ -10,7 +11,9 @@
 #include <functional>
 
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/editor/find_bar.h"
 #include "app/model/znodes/subtree.h"
@@ -32,10 +35,11 @@ constexpr int MaxSelectedRows = 1000;
 class ZnodeTreeView : public QTreeView {
 public:
     explicit ZnodeTreeView(std::function<void()> onLimitExceeded) : m_onLimitExceeded(std::move(onLimitExceeded)) {
-        constexpr int Indentation = 16;
+        constexpr int Indentation = 18;
         setItemDelegate(new ZnodeRowDelegate(this));
         setIndentation(ui::scaled(Indentation));
         setExpandsOnDoubleClick(false);
+        setRootIsDecorated(false);
         setHeaderHidden(true);
         header()->setStretchLastSection(false);
         header()->setResizeContentsPrecision(0);  // Measures only the visible rows.
@@ -53,6 +57,25 @@ public:
     }
 
 protected:
+    void drawRow(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const Theme theme = ui::themeOf(palette());
+        const bool isChanged = index.data(ZnodeRow::Role).value<ZnodeRow>().isChanged;
+        if (isChanged) painter->fillRect(0, option.rect.y(), width(), option.rect.height(), theme.okTint);
+
+        // The values and badges would be illegible on the accent color.
+        QStyleOptionViewItem tinted = option;
+        tinted.palette.setColor(QPalette::Highlight, theme.selectionBackground);
+        tinted.palette.setColor(QPalette::HighlightedText, theme.text);
+        QTreeView::drawRow(painter, tinted, index);
+    }
+
+    /// Only the selection shows where the keyboard focus is.
+    void focusInEvent(QFocusEvent* event) override {
+        QTreeView::focusInEvent(event);
+        const bool isByTab = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
+        if (isByTab) selectionModel()->select(currentIndex(), QItemSelectionModel::Select);
+    }
+
     void updateGeometries() override {
         fitColumn();
         QTreeView::updateGeometries();
@@ -121,7 +144,47 @@ TreePage::TreePage(QWidget* parent)
         if (m_keepCurrentVisible) scrollToCurrent();
         showFilterCount();
     });
-    connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_keepCurrentVisible = false; });
+    connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
+        m_keepCurrentVisible = false;
+        noteBrowsing();
+    });
+    ui::onEvent(m_view, QEvent::KeyPress, [this] { noteBrowsing(); });
+    ui::onEvent(m_view->viewport(), QEvent::MouseButtonPress, [this] { noteBrowsing(); });
+
+    connect(m_view, &QTreeView::expanded, this,
+            [this](const QModelIndex& row) { m_collapsed.erase(m_model->pathOf(row)); });
+    connect(m_view, &QTreeView::collapsed, this, [this](const QModelIndex& row) {
+        m_collapsed.insert(m_model->pathOf(row));
+        if (!row.parent().isValid()) m_view->expand(row);  // The root has no arrow that would expand it again.
+    });
+}
+
+void TreePage::noteBrowsing() {
+    constexpr int BrowsingMs = 10'000;  // How long after the last input the user counts as browsing.
+    m_standStill.setRemainingTime(BrowsingMs);
+}
+
+void TreePage::revealChange(std::string_view path) {
+    constexpr int MaxExpandedChildren = 1000;  // Listing more children is slow, and pushes everything else far away.
+    constexpr int ReadingMs = 2000;            // Under load, the tree would otherwise never stand still.
+    if (m_view->underMouse() || m_find->isVisible() || !m_standStill.hasExpired()) return;
+
+    QModelIndex row = m_model->indexOf("/");
+    for (std::size_t depth = 1; row.isValid() && depth <= tree::pathDepth(path); ++depth) {
+        const std::string parent = m_model->pathOf(row);
+        const std::string child(tree::ancestorAtDepth(path, depth));
+        if (!source().find(child)) break;
+
+        const bool mayExpand =
+            !m_collapsed.contains(parent) && source().find(parent)->childCount <= MaxExpandedChildren;
+        if (!m_view->isExpanded(row) && !mayExpand) break;
+        row = m_model->loadPath(child);
+    }
+    if (!row.parent().isValid()) return;
+
+    const int position = m_view->verticalScrollBar()->value();
+    m_view->scrollTo(row);  // Also expands the ancestors.
+    if (m_view->verticalScrollBar()->value() != position) m_standStill.setRemainingTime(ReadingMs);
 }
 
 void TreePage::reportSelectionLimit() {
@@ -137,19 +200,23 @@ void TreePage::resizeEvent(QResizeEvent* event) {
     if (wasVisible) m_view->scrollTo(m_view->currentIndex());
 }
 
-/// Expands each znode of a small tree when it gets children. A znode that the user has collapsed stays collapsed.
+/// Expands all znodes of a small tree, except those that the user has collapsed.
 void TreePage::expandSmallTree() {
     constexpr std::size_t MaxZnodes = 30;  // About one screen of rows.
     if (source().tree().size() > MaxZnodes) return;
 
-    std::set<std::string> parents;
-    source().tree().forEachFrom("/", [&parents](std::string_view path, const tree::Znode& znode) {
-        if (znode.childCount > 0 && !model::isReservedPath(std::string(path))) parents.emplace(path);
+    source().tree().forEachFrom("/", [this](std::string_view name, const tree::Znode& znode) {
+        const std::string path(name);
+        const bool isWanted = znode.childCount > 0 && !model::isReservedPath(path) && !m_collapsed.contains(path);
+        if (isWanted) m_view->expand(m_model->loadPath(path));
         return true;
     });
-    for (const std::string& path : parents)
-        if (!m_parents.contains(path)) m_view->expand(m_model->loadPath(path));
-    m_parents = std::move(parents);
+}
+
+void TreePage::removeFrames() {
+    m_view->setFrameShape(QFrame::NoFrame);
+    m_results->setFrameShape(QFrame::NoFrame);
+    m_find->setContentsMargins(12, 0, 12, 0);
 }
 
 void TreePage::addContextActions(const QList<QAction*>& actions) {
@@ -169,7 +236,6 @@ void TreePage::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>&
 
 void TreePage::clear(const QString& message) {
     source().clear();
-    m_parents.clear();
     m_empty->setText(message);
     m_stack->setCurrentWidget(m_empty);
 }
@@ -206,6 +272,7 @@ bool TreePage::goToPath(const std::string& path) {
 
     m_view->setCurrentIndex(index);
     scrollToCurrent();
+    noteBrowsing();
     return true;
 }
 
@@ -218,6 +285,10 @@ void TreePage::selectIfVisible(const std::string& path) {
     if (path.empty() || path == currentPath()) return;
     const QModelIndex index = m_model->loadPath(path);
     if (index.isValid()) m_view->setCurrentIndex(index);
+}
+
+void TreePage::makeRootCurrent() {
+    m_view->selectionModel()->setCurrentIndex(m_model->index(0, 0), QItemSelectionModel::NoUpdate);
 }
 
 void TreePage::focusTree() {

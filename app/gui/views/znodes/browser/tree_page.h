@@ -2,6 +2,7 @@
 // navigation between the differences of two replicas.
 #pragma once
 
+#include <QDeadlineTimer>
 #include <set>
 #include <string>
 #include <vector>
@@ -22,6 +23,8 @@ public:
     void setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other);
     /// Removes all rows and shows `message` instead.
     void clear(const QString& message);
+    /// Lets the rows extend to the edges of the page.
+    void removeFrames();
     /// Adds the actions to the view's context menu, with their shortcuts.
     void addContextActions(const QList<QAction*>& actions);
 
@@ -35,6 +38,11 @@ public:
     bool goToPath(const std::string& path);
     /// Selects the row of `path` unless the filter hides it. Does not close the filter or the search.
     void selectIfVisible(const std::string& path);
+    /// Makes the root the current row without selecting it.
+    void makeRootCurrent();
+    /// Scrolls to a znode that has changed, or to its closest ancestor if it was deleted or a collapsed row hides it.
+    /// Does nothing while the user is browsing the tree.
+    void revealChange(std::string_view path);
     void openFilter();
     void goToDifference(bool forward);
     void repaintRows() { m_view->viewport()->update(); }
@@ -54,6 +62,7 @@ protected:
 private:
     void reportSelectionLimit();
     void expandSmallTree();
+    void noteBrowsing();
     bool isFiltering() const;
     void applyFilter();
     void showFilterCount();
@@ -63,7 +72,8 @@ private:
     std::string folder() const;
 
     QLabel* m_empty;
-    std::set<std::string> m_parents;    ///< The znodes that expandSmallTree() has expanded.
+    std::set<std::string> m_collapsed;  ///< The znodes that the user has collapsed.
+    QDeadlineTimer m_standStill;        ///< revealChange() does nothing until this has expired.
     std::string m_folder;               ///< The znode whose children are filtered.
     bool m_keepCurrentVisible = false;  ///< Keep the current row in view while the model loads rows above it.
 };

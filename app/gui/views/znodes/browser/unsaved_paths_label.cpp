@@ -7,6 +7,7 @@
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 
 namespace qs::views {
 
@@ -47,18 +48,23 @@ UnsavedPathsLabel::UnsavedPathsLabel(QWidget* parent) : QLabel(parent) {
     hide();
 }
 
-void UnsavedPathsLabel::setPaths(const std::vector<std::string>& paths) {
-    if (paths == m_paths) return;
-    m_paths = paths;
-    setToolTip(formatPathList(paths));
+void UnsavedPathsLabel::setPaths(const std::vector<std::string>& drafts, const PendingDialogTracker& dialogs) {
+    m_unsaved = drafts;
+    m_saving.clear();
+    for (const std::string& path : dialogs.paths()) {
+        std::vector<std::string>& list = dialogs.isWaiting(path) ? m_saving : m_unsaved;
+        list = unionOfPaths(list, {path});
+    }
+
+    setToolTip(formatPathList(unionOfPaths(m_unsaved, m_saving)));
     showPaths();
-    setVisible(!paths.empty());
+    setVisible(!text().isEmpty());
 }
 
 void UnsavedPathsLabel::showAllPathsMenu() {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const std::string& path : m_paths)
+    for (const std::string& path : unionOfPaths(m_unsaved, m_saving))
         menu->addAction(toButtonText(toQString(path)), this, [this, path] { emit pathClicked(path); });
     menu->popup(mapToGlobal(rect().topLeft()));
 }
@@ -68,16 +74,20 @@ void UnsavedPathsLabel::resizeEvent(QResizeEvent* event) {
     if (event->size().width() != event->oldSize().width()) showPaths();
 }
 
-/// Elides long paths in the middle so that they share the width equally.
 void UnsavedPathsLabel::showPaths() {
-    constexpr std::size_t MaxListed = 3;
-    const std::size_t count = std::min(m_paths.size(), MaxListed);
-    if (count == 0) return clear();
+    QStringList lines;
+    if (!m_unsaved.empty()) lines << withLinks(tr("Not saved: %1"), m_unsaved);
+    if (!m_saving.empty()) lines << withLinks(tr("Saving: %1"), m_saving);
+    setText(lines.join(u"<br>"_s));
+}
 
-    const QString line = tr("Not saved: %1");
-    const int more = static_cast<int>(m_paths.size() - count);
+/// Elides long paths in the middle so that they share the width equally.
+QString UnsavedPathsLabel::withLinks(const QString& line, const std::vector<std::string>& paths) const {
+    constexpr std::size_t MaxListed = 3;
+    const std::size_t count = std::min(paths.size(), MaxListed);
+    const int more = static_cast<int>(paths.size() - count);
     const QString rest = more > 0 ? tr("%n more", nullptr, more) : QString();
-    const int available = width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);
+    const int available = contentsRect().width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);
     const int share = available / static_cast<int>(count) - fontMetrics().horizontalAdvance(u", "_s);
 
     const auto link = [](const QString& target, const QString& label) {
@@ -85,13 +95,13 @@ void UnsavedPathsLabel::showPaths() {
     };
     QStringList links;
     for (std::size_t i = 0; i < count; ++i) {
-        const QString path = toQString(m_paths[i]);
+        const QString path = toQString(paths[i]);
         const QString label = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
         links << link(path, label);
     }
 
     if (more > 0) links << link(MoreLink, rest);
-    setText(line.arg(links.join(u", "_s)));
+    return line.arg(links.join(u", "_s));
 }
 
 }  // namespace qs::views

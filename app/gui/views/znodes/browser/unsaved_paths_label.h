@@ -7,6 +7,8 @@
 
 namespace qs::views {
 
+class PendingDialogTracker;
+
 /// Returns the paths in `first`, followed by those in `more` that are not already included.
 std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std::vector<std::string>& more);
 /// Formats up to five paths as "/a, /b", followed by the number of remaining paths.
@@ -18,8 +20,9 @@ class UnsavedPathsLabel : public QLabel {
 public:
     explicit UnsavedPathsLabel(QWidget* parent = nullptr);
 
-    /// An empty list hides the label.
-    void setPaths(const std::vector<std::string>& paths);
+    /// Lists the `drafts` of the editor and the paths of the `dialogs`. A dialog that waits for its response is listed
+    /// as being saved. The label is hidden if there are no paths.
+    void setPaths(const std::vector<std::string>& drafts, const PendingDialogTracker& dialogs);
 
 signals:
     void pathClicked(const std::string& path);
@@ -29,9 +32,12 @@ protected:
 
 private:
     void showPaths();
+    /// Returns `line` with links to the `paths`, which must not be empty.
+    QString withLinks(const QString& line, const std::vector<std::string>& paths) const;
     void showAllPathsMenu();
 
-    std::vector<std::string> m_paths;
+    std::vector<std::string> m_unsaved;
+    std::vector<std::string> m_saving;
 };
 
 }  // namespace qs::views

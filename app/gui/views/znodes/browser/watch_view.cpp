@@ -2,144 +2,111 @@
 
 #include <QHeaderView>
 #include <QMenu>
-#include <QScrollBar>
 #include <QTableView>
 #include <QToolButton>
 #include <algorithm>
 
-#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 
 namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// A table without headers that shows a note while it is empty. Its first column is a path.
-class WatchTable : public QTableView {
-public:
-    WatchTable(QAbstractItemModel& watches, const QString& title, const QString& emptyText)
-        : m_title(new ui::Label(title)) {
-        setAccessibleName(title);
-        setModel(&watches);
-        ui::setUpPlainTable(*this, SingleSelection);
-        setSelectionBehavior(SelectRows);
-        setTextElideMode(Qt::ElideLeft);  // Paths differ mostly at the end.
-        setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-        setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        horizontalHeader()->hide();
-        applyFont();
-        ui::onFontChange(this, [this] { applyFont(); });
-
-        ui::Label* note = ui::muted(ui::wrappingLabel(emptyText, viewport()));
-        note->setAlignment(Qt::AlignCenter);
-        ui::vbox(viewport(), {8, 0, 8, 0}, {note});
-        const auto refresh = [this, note] {
-            note->setVisible(model()->rowCount() == 0);
-            fitColumns();
-        };
-        connect(&watches, &QAbstractItemModel::rowsInserted, this, refresh);
-        connect(&watches, &QAbstractItemModel::rowsRemoved, this, refresh);
-        connect(&watches, &QAbstractItemModel::dataChanged, this, refresh);
-        connect(&watches, &QAbstractItemModel::modelReset, this, refresh);
-        connect(verticalScrollBar(), &QScrollBar::valueChanged, this, refresh);
+WatchView::WatchView(WatchModel& watches, model::ViewState& state, QMenu& addMenu, QWidget* parent)
+    : QWidget(parent),
+      m_watches(watches),
+      m_heading(ui::makeToolButton(u"watchHeading"_s, {}, {}, this)),
+      m_add(ui::makeToolButton(u"addWatch"_s, tr("Add"), {}, this)),
+      m_list(ui::named(new QTableView(this), u"watchList"_s)) {
+    for (QToolButton* button : {m_heading, m_add}) {
+        button->setAutoRaise(true);
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     }
 
-    /// Returns the heading, which the caller must add to a layout.
-    ui::Label* title() const { return m_title; }
-
-protected:
-    void resizeEvent(QResizeEvent* event) override {
-        QTableView::resizeEvent(event);
-        fitColumns();
-    }
-
-private:
-    void applyFont() {
-        constexpr int RowHeight = 22;
-        constexpr int MinVisibleRows = 2;
-        m_title->setFont(ui::boldFont(ui::FontSize::Table));
-        verticalHeader()->setMinimumSectionSize(ui::scaled(RowHeight));
-        verticalHeader()->setDefaultSectionSize(ui::scaled(RowHeight));
-        setMinimumHeight(MinVisibleRows * ui::scaled(RowHeight) + 2 * frameWidth());
-    }
-
-    /// Returns the width that the visible cells of a column need.
-    int textWidth(int column) const {
-        constexpr int CellMargins = 14;
-        const int first = std::max(rowAt(0), 0);
-        const int end = std::min(model()->rowCount(), first + height() / verticalHeader()->defaultSectionSize() + 1);
-        int widest = 0;
-        for (int row = first; row < end; ++row)
-            widest = std::max(
-                widest, fontMetrics().horizontalAdvance(abbreviated(model()->index(row, column).data().toString())));
-        return widest + CellMargins;
-    }
-
-    /// Gives the paths up to a third of the width, and whatever remains. Drops a column that does not fit whole.
-    void fitColumns() {
-        const int pathWidth = std::min(textWidth(0), viewport()->width() / 3);
-        int remaining = viewport()->width() - pathWidth;
-        // Who watches matters more than the type of the watch or the time.
-        for (const int column : {2, 1, 3}) {
-            if (column >= model()->columnCount()) break;
-            const int needed = textWidth(column);
-            setColumnHidden(column, needed > remaining);
-            if (needed > remaining) continue;
-
-            setColumnWidth(column, needed);
-            remaining -= needed;
-        }
-        setColumnWidth(0, pathWidth + remaining);
-    }
-
-    ui::Label* m_title;
-};
-
-}  // namespace
-
-WatchView::WatchView(ActiveWatchModel& active, FiredWatchModel& fired, model::ViewState& state, QMenu& addMenu,
-                     QWidget* parent)
-    : QWidget(parent) {
-    auto* add = ui::makeToolButton(u"addWatch"_s, tr("Add watch"), {}, this);
-    add->setMenu(&addMenu);
-    ui::openMenuOnPress(*add);
-    const auto updateButton = [add, action = addMenu.menuAction()] {
-        add->setEnabled(action->isEnabled());
-        add->setToolTip(action->toolTip());
+    m_add->setIcon(ui::lineIcon(ui::Icon::Add));
+    m_add->setAccessibleName(tr("Add watch"));
+    m_add->setMenu(&addMenu);
+    ui::openMenuOnPress(*m_add);
+    const auto updateButton = [this, action = addMenu.menuAction()] {
+        m_add->setEnabled(action->isEnabled());
+        m_add->setToolTip(action->toolTip());
     };
-    connect(addMenu.menuAction(), &QAction::changed, add, updateButton);
+    connect(addMenu.menuAction(), &QAction::changed, this, updateButton);
     updateButton();
 
-    auto* activeTable = ui::named(
-        new WatchTable(active, tr("Active watches"), tr("Select a znode and click Add watch.")), u"activeWatches"_s);
-    auto* firedTable = ui::named(
-        new WatchTable(fired, tr("Fired watches"), tr("A watch fires when its znode changes.")), u"firedWatches"_s);
-    auto* column =
-        ui::vbox(this, ui::NoMargins,
-                 {ui::hbox({{activeTable->title(), 1}, add}), {activeTable, 1}, firedTable->title(), {firedTable, 1}});
-    column->setSpacing(4);
+    m_list->setAccessibleName(tr("Watches"));
+    m_list->setModel(&watches);
+    ui::setUpPlainTable(*m_list, QTableView::SingleSelection);
+    m_list->setSelectionBehavior(QTableView::SelectRows);
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setTextElideMode(Qt::ElideMiddle);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->horizontalHeader()->hide();
+    m_list->horizontalHeader()->setSectionResizeMode(WatchModel::Path, QHeaderView::Stretch);
 
-    const auto shrinkIfEmpty = [column, activeTable, &fired] {
-        constexpr int DominantStretch = 4;
-        column->setStretchFactor(activeTable, fired.rowCount() == 0 ? DominantStretch : 1);
-        column->activate();
-    };
-    connect(&fired, &QAbstractItemModel::rowsInserted, this, shrinkIfEmpty);
-    connect(&fired, &QAbstractItemModel::rowsRemoved, this, shrinkIfEmpty);
-    connect(&fired, &QAbstractItemModel::modelReset, this, shrinkIfEmpty);
-    shrinkIfEmpty();
+    auto* note = ui::muted(ui::wrappingLabel(tr("A watch notifies a client when a znode changes."), this));
+    ui::vbox(m_list->viewport(), {6, 0, 6, 0}, {{note, 0, Qt::AlignTop}});
 
-    connect(activeTable, &QTableView::activated, this,
-            [&state, &active](const QModelIndex& row) { state.selectRecord(active.recordSeqAt(row.row())); });
-    connect(firedTable, &QTableView::activated, this,
-            [&state, &fired](const QModelIndex& row) { state.selectRecord(fired.eventAt(row.row()).seq); });
-    for (const WatchTable* table : {activeTable, firedTable})
-        connect(table, &QTableView::clicked, this, [this](const QModelIndex& row) {
-            emit znodeClicked(row.siblingAtColumn(0).data().toString().toStdString());
-        });
+    auto* line = new QFrame(this);
+    line->setFrameStyle(QFrame::HLine | QFrame::Plain);
+    line->setForegroundRole(QPalette::Mid);
+    auto* content = ui::vbox(nullptr, {8, 0, 8, 4}, {ui::hbox({m_heading, ui::Stretch{1}, m_add}), m_list});
+    ui::vbox(this, ui::NoMargins, {line, content})->setSpacing(2);
+
+    connect(m_heading, &QToolButton::clicked, this, [this] {
+        m_list->setVisible(m_list->isHidden());
+        updateHeading();
+    });
+    connect(&watches, &WatchModel::refreshed, this, [this, note](const QModelIndex& newest) {
+        note->setVisible(m_watches.rowCount() == 0);
+        updateHeading();
+
+        const bool isBrowsing = m_list->underMouse() || m_list->hasFocus();
+        if (newest.isValid() && !isBrowsing) m_list->scrollTo(newest);
+    });
+    connect(m_list, &QTableView::activated, this,
+            [this, &state](const QModelIndex& row) { state.selectRecord(m_watches.rowAt(row)->lastSeq); });
+    connect(m_list, &QTableView::clicked, this,
+            [this](const QModelIndex& row) { emit znodeClicked(m_watches.pathOf(*m_watches.rowAt(row))); });
+}
+
+/// The columns have fixed widths, so that they stay in place when a watch changes its state.
+void WatchView::fitTo(QSize panel) {
+    constexpr int RowHeight = 26;
+    constexpr int StatusWidth = 120;
+    constexpr int PanelHeightPerRow = 140;
+    constexpr int MaxVisibleRows = 8;
+
+    const int rowHeight = ui::scaled(RowHeight);
+    m_visibleRows = std::clamp(panel.height() / ui::scaled(PanelHeightPerRow), 1, MaxVisibleRows);
+    m_list->verticalHeader()->setDefaultSectionSize(rowHeight);
+    m_list->setMinimumHeight(rowHeight);
+    m_list->setMaximumHeight(m_visibleRows * rowHeight);
+    m_list->setColumnWidth(WatchModel::Client, panel.width() / 4);
+    m_list->setColumnWidth(WatchModel::Status, ui::scaled(StatusWidth));
+
+    m_heading->setFont(ui::boldFont(ui::FontSize::Table));
+    updateHeading();
+}
+
+/// The heading counts the watches if some are out of sight.
+void WatchView::updateHeading() {
+    const bool isCollapsed = m_list->isHidden();
+    m_heading->setIcon(ui::lineIcon(isCollapsed ? ui::Icon::Forward : ui::Icon::DropDown));
+    m_heading->setToolTip(isCollapsed ? tr("Show the watches") : tr("Hide the watches"));
+
+    const int listed = m_watches.rowCount();
+    const auto total = static_cast<int>(m_watches.totalCount());
+    if (listed < total) {
+        m_heading->setText(tr("Watches (%1 of %2)").arg(listed).arg(total));
+        m_heading->setToolTip(tr("Watches that fired earlier are listed only in the Events panel."));
+    } else if (isCollapsed || listed > m_visibleRows) {
+        m_heading->setText(tr("Watches (%1)").arg(listed));
+    } else {
+        m_heading->setText(tr("Watches"));
+    }
 }
 
 }  // namespace qs::views

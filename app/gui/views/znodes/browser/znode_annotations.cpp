@@ -22,6 +22,7 @@ std::optional<Zxid> ZnodeAnnotations::recentWrite() const {
 
 bool ZnodeAnnotations::refresh(NodeId shown, const tree::Tree& tree) {
     m_shown = shown;
+    m_shownZxid = tree.lastZxid();
     std::map<NodeId, tree::Tree> others;
     for (const auto& [id, node] : m_index.nodes()) {
         // A restarted node has its data on disk, but applies its log only after it has joined a leader.
@@ -53,32 +54,27 @@ QString ZnodeAnnotations::ownerOf(const tree::Znode& znode) const {
 }
 
 QList<ZnodeBadge> ZnodeAnnotations::replicaBadges(const std::string& path, const tree::Znode& znode) const {
-    QStringList nodes;
-    std::vector<std::optional<tree::Data>> values;  // A missing znode has no value.
+    QStringList lines;
+    bool areAllBehind = true;
     for (const auto& [id, tree] : m_otherTrees) {
         const tree::Znode* other = tree.find(path);
         if (other && other->data == znode.data) continue;
 
-        nodes << toQString(id);
-        values.push_back(other ? std::optional(other->data) : std::nullopt);
+        areAllBehind &= tree.lastZxid() < m_shownZxid;
+        lines << (other ? tr("Node %1 has %2.").arg(toQString(id), model::TxnText::describeData(other->data))
+                        : tr("Node %1 does not have this znode.").arg(toQString(id)));
     }
-    if (nodes.isEmpty()) return {};
+    if (lines.isEmpty()) return {};
 
-    const bool isOne = nodes.size() == 1;
-    QString text = tr("nodes %1 differ").arg(nodes.join(u", "_s));
-    if (std::ranges::count(values, values.front()) == nodes.size()) {
-        const QString missing = isOne ? tr("not on node %1") : tr("not on nodes %1");
-        const QString other = isOne ? tr("node %1 has %2") : tr("nodes %1 have %2");
-        const QString list = nodes.join(u", "_s);
-        text = values.front() ? other.arg(list, model::TxnText::describeData(*values.front())) : missing.arg(list);
-    }
-
-    const QString shortText = isOne ? tr("\u2260 node %1").arg(nodes.first()) : tr("\u2260 %1 nodes").arg(nodes.size());
-    return {{.kind = ZnodeBadge::Kind::Difference, .text = text, .shortText = shortText}};
+    const QString count = QString::number(lines.size());
+    return {{.kind = ZnodeBadge::Kind::Difference,
+             .text = (areAllBehind ? tr("%1 behind") : tr("%1 different")).arg(count),
+             .shortText = u'\u2260' + count,
+             .details = lines.join(u'\n')}};
 }
 
 QList<ZnodeBadge> ZnodeAnnotations::watchBadges(const std::string& path) const {
-    constexpr std::size_t MaxNames = 3;
+    constexpr std::size_t MaxNames = 5;
     const std::set<SessionId> sessions = m_watches.watchersOf(path);
     if (sessions.empty()) return {};
 
@@ -86,9 +82,12 @@ QList<ZnodeBadge> ZnodeAnnotations::watchBadges(const std::string& path) const {
         return abbreviated(model::clientListName(session, m_clients.requests));
     };
     const QString count = QString::number(sessions.size());
-    const QString text =
+    const QString names =
         sessions.size() > MaxNames ? tr("%1 clients").arg(count) : toStringList(sessions, nameOf).join(u", "_s);
-    return {{.kind = ZnodeBadge::Kind::Watch, .text = text, .shortText = count}};
+    return {{.kind = ZnodeBadge::Kind::Watch,
+             .text = count,
+             .shortText = count,
+             .details = tr("Watched by %1.").arg(names)}};
 }
 
 }  // namespace qs::views

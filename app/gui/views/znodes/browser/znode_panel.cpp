@@ -1,7 +1,6 @@
 #include "app/gui/views/znodes/browser/znode_panel.h"
 
 #include <QAction>
-#include <QComboBox>
 #include <QElapsedTimer>
 #include <QKeyEvent>
 #include <QSplitter>
@@ -38,7 +37,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int ScrollBarWidth = 10;  ///< The part of the panel's right margin used by the details' scroll bar.
+constexpr QMargins SideMargins{12, 0, 12, 0};  ///< For everything but the rows of the tree and of the watches.
 constexpr int DataTab = 0;
 constexpr int StatTab = 1;
 constexpr int HistoryTab = 2;
@@ -88,10 +87,7 @@ bool isPanelKey(const QKeyEvent& event) {
         case Qt::Key_F:
             return modifiers == Qt::ControlModifier || modifiers == (Qt::ControlModifier | Qt::ShiftModifier);
         case Qt::Key_L:
-        case Qt::Key_R:
             return modifiers == Qt::ControlModifier;
-        case Qt::Key_F5:
-            return modifiers == Qt::NoModifier;
         case Qt::Key_F8:
             return modifiers == Qt::NoModifier || modifiers == Qt::ShiftModifier;
         default:
@@ -111,8 +107,9 @@ ZnodePanel::ZnodePanel(const model::TraceIndex& index, model::ViewState& state, 
       m_client(sink, m_clients.requests),
       m_batch(m_client),
       m_replicas(new ReplicaBar(index, this)),
-      m_position(ui::muted(ui::named(ui::wrappingLabel(this), u"znodePosition"_s))),
       m_tree(new TreePage(this)),
+      m_readOnlyNote(ui::muted(ui::named(ui::wrappingLabel(this), u"znodeReadOnly"_s))),
+      m_selectionBar(new QWidget(this)),
       m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
       m_unsaved(new UnsavedPathsLabel(this)),
       m_editor(new ZnodeEditor(this)),
@@ -120,27 +117,30 @@ ZnodePanel::ZnodePanel(const model::TraceIndex& index, model::ViewState& state, 
       m_history(new HistoryView(index, m_clients, state, this)),
       m_actions(new ZnodeActions(
           m_client, m_clients.requests, m_batch, [this]() -> const tree::Tree& { return writableTree(); }, this)),
-      m_watches(new WatchView(m_annotations.watches(), m_firedWatches, state, m_actions->watchMenu(), this)),
+      m_watches(new WatchView(m_annotations.watches(), state, m_actions->watchMenu(), this)),
       m_editButton(ui::makeToolButton(u"znodeEdit"_s, tr("Edit"),
                                       tr("Show or hide the data, stat and history of the selected znode (Enter)"),
                                       this)) {
     if (index.settings().variant.isBasic())
         m_actions->disableWatches(tr("Basic Raft has no watches. To use them, select Raft in the protocol menu."));
     m_tree->source().setAnnotations(m_annotations);
-    m_replicas->addTrailingWidget(m_position);
+    m_tree->removeFrames();
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
 
-    auto* column = ui::vbox(this, {16, 0, 16 - ScrollBarWidth, 8},
-                            {m_replicas, makeTools(), {makeTree(), 2}, m_unsaved, {m_watches, 3}});
-    column->setSpacing(6);
+    makeTools();
+    makeSelectionBar();
     auto* strip = new BatchProgressBar(m_batch, this);
-    column->addWidget(strip);
+    ui::vbox(this, ui::NoMargins, {m_replicas, {makeTree(), 1}, m_readOnlyNote, m_unsaved, strip, m_watches})
+        ->setSpacing(2);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_editor, m_readOnlyNote, m_unsaved, strip})
+        part->setContentsMargins(SideMargins);
+    m_history->setContentsMargins(SideMargins / 2);  // Its three buttons need the width.
 
     // Repeat status messages in a floating panel, because the panel may cover the main window's status line.
     connect(this, &ZnodePanel::statusMessage, strip, [this, strip](const QString& message) {
         if (window()->parentWidget()) strip->showResult(message);
     });
-    for (QWidget* part : std::initializer_list<QWidget*>{m_replicas, m_tree, m_editor, m_watches})
-        part->setContentsMargins(0, 0, ScrollBarWidth, 0);
 
     connectTree();
     connectDetails();
@@ -158,14 +158,18 @@ ZnodePanel::ZnodePanel(const model::TraceIndex& index, model::ViewState& state, 
     setReadOnly(sink.disabledReason(command::ClientRequest{}));
     updateLayout();
     ui::onEvent(this, QEvent::Resize, [this] { updateLayout(); });
+    ui::onFontChange(this, [this] { updateLayout(); });
     ui::onEvent(this, QEvent::Show, [this] { refreshNow(); });
 }
 
 QWidget* ZnodePanel::makeTree() {
+    auto* browser = new QWidget(this);
+    ui::vbox(browser, ui::NoMargins, {{m_tree, 1}, m_selectionBar})->setSpacing(0);
+
     m_splitter = ui::named(new QSplitter(Qt::Vertical, this), u"znodeSplitter"_s);
-    ui::addPanes(*m_splitter, {{m_tree, 1}, {makeDetails(), 1}});
-    m_splitter->setHandleWidth(8);
-    m_splitter->setSizes({1000, 2000});
+    ui::addPanes(*m_splitter, {{browser, 1}, {makeDetails(), 1}});
+    m_splitter->setHandleWidth(4);
+    m_splitter->setSizes({2000, 3000});
     // The panel's scroll area would otherwise insist on the preferred height, and push the editor out of sight.
     m_splitter->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     return m_splitter;
@@ -182,7 +186,6 @@ QTabWidget* ZnodePanel::makeDetails() {
     // The history scrolls if the panel is short, so that the tree keeps its space.
     auto* area = new ui::StableScrollArea;
     area->setMinimumHeight(MinDetailsLines * fontMetrics().height());
-    area->setMinimumWidth(m_history->minimumSizeHint().width() + ScrollBarWidth);
     area->setWidget(m_history);
     m_details->addTab(area, tr("Histor&y"));
     m_stat->setMinimumHeight(MinDetailsLines * fontMetrics().height());
@@ -194,22 +197,35 @@ void ZnodePanel::openDetails(int tab) {
     m_editButton->setChecked(true);
 }
 
-/// Creates the toolbar with the selected znode's path and its actions.
-QHBoxLayout* ZnodePanel::makeTools() {
-    m_tree->addContextActions(m_actions->allActions());
-    addActions({m_actions->createAction()});
+void ZnodePanel::editData() {
+    openDetails(DataTab);
+    m_editor->focusText();
+    showSelectedZnode();  // During a replay, a focused editor shows the live value.
+}
 
-    auto* create = new QToolButton(this);
-    create->setDefaultAction(m_actions->createAction());
-    create->setFocusPolicy(Qt::TabFocus);
+void ZnodePanel::makeTools() {
+    m_tree->addContextActions(m_actions->allActions());
+    addAction(createAction());
+    createAction()->setIcon(ui::lineIcon(ui::Icon::Add));
+
+    auto* create = ui::makeToolButton(u"znodeNew"_s, {}, {}, this);
+    create->setDefaultAction(createAction());
+    create->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    create->setAutoRaise(true);
 
     auto* search = ui::makeToolButton(
         u"znodeSearch"_s, {}, tr("Search all znodes (Ctrl+Shift+F) or filter one znode's children (Ctrl+F)"), this);
     search->setIcon(ui::lineIcon(ui::Icon::Search));
     search->setAccessibleName(tr("Search all znodes"));
+    search->setAutoRaise(true);
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
 
-    auto* more = ui::makeToolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
+    m_replicas->addTools(search, create);
+}
+
+/// Creates the row with the selected znode's path and its actions.
+void ZnodePanel::makeSelectionBar() {
+    auto* more = ui::makeToolButton(u"znodeMore"_s, u"\u22ef"_s, tr("Znode actions"), this);
     more->setAccessibleName(more->toolTip());
     ui::openMenuOnPress(*more);
     auto* menu = new QMenu(more);
@@ -218,18 +234,10 @@ QHBoxLayout* ZnodePanel::makeTools() {
     more->setMenu(menu);
 
     m_editButton->setCheckable(true);
-    setTabOrder(m_path, search);
-    setTabOrder(search, create);
-    setTabOrder(create, m_editButton);
+    ui::hbox(m_selectionBar, {12, 4, 12, 4}, {{m_path, 1}, m_editButton, more})->setSpacing(4);
+    setTabOrder(m_path, m_editButton);
     setTabOrder(m_editButton, more);
-    auto* line = ui::hbox({{m_path, 1}, search, create, m_editButton, more});
-    line->setSpacing(4);
-    line->setContentsMargins(0, 0, ScrollBarWidth, 0);
-
-    // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
-    for (QComboBox* box : findChildren<QComboBox*>())
-        box->installEventFilter(this);
-    return line;
+    m_selectionBar->hide();
 }
 
 void ZnodePanel::connectTree() {
@@ -243,8 +251,7 @@ void ZnodePanel::connectTree() {
             [this] { m_tree->selectIfVisible(m_state.selectedZnode().toStdString()); });
     connect(m_watches, &WatchView::znodeClicked, this, &ZnodePanel::revealZnode);
     connect(m_replicas, &ReplicaBar::selectionChanged, this, &ZnodePanel::refreshNow);
-    connect(m_replicas, &ReplicaBar::nextDifferenceRequested, this, [this] { m_tree->goToDifference(true); });
-    connect(m_replicas, &ReplicaBar::previousDifferenceRequested, this, [this] { m_tree->goToDifference(false); });
+    connect(m_replicas, &ReplicaBar::differenceRequested, m_tree, &TreePage::goToDifference);
     connect(&m_tree->source().comparison(), &TreeComparison::changed, this, &ZnodePanel::showDifferences);
     connect(m_tree, &TreePage::currentPathChanged, this, &ZnodePanel::showSelectedZnode);
     connect(m_tree, &TreePage::activated, this, &ZnodePanel::activateZnode);
@@ -262,6 +269,9 @@ void ZnodePanel::connectDetails() {
     connect(m_editButton, &QToolButton::toggled, this, [this] {
         updateLayout();
         showSelectedZnode();
+    });
+    connect(m_editButton, &QToolButton::clicked, this, [this](bool isOpen) {
+        if (isOpen && m_details->currentIndex() == DataTab) editData();
     });
     connect(m_details, &QTabWidget::currentChanged, this, &ZnodePanel::showDetails);
     connect(m_actions, &ZnodeActions::saveRequested, m_editor, &ZnodeEditor::save);
@@ -311,9 +321,8 @@ void ZnodePanel::connectDetails() {
 /// Connects the menu actions that bring the user to this panel. These actions work regardless of which widget has
 /// focus.
 void ZnodePanel::connectNavigationActions() {
-    for (const auto signal :
-         {&ZnodeActions::editorRequested, &ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
-          &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
+    for (const auto signal : {&ZnodeActions::editorRequested, &ZnodeActions::historyRequested,
+                              &ZnodeActions::goToPathRequested, &ZnodeActions::searchRequested}) {
         connect(m_actions, signal, this, [this] {
             if (isVisible()) return activateWindow();
             emit showRequested();
@@ -321,10 +330,9 @@ void ZnodePanel::connectNavigationActions() {
     }
 
     connect(m_actions, &ZnodeActions::historyRequested, this, [this] { openDetails(HistoryTab); });
-    connect(m_actions, &ZnodeActions::editorRequested, this, [this] { openDetails(DataTab); });
+    connect(m_actions, &ZnodeActions::editorRequested, this, &ZnodePanel::editData);
     connect(m_actions, &ZnodeActions::goToPathRequested, this, &ZnodePanel::focusPathBar);
     connect(m_actions, &ZnodeActions::searchRequested, m_tree, &TreePage::openSearch);
-    connect(m_actions, &ZnodeActions::comparisonRequested, m_replicas, &ReplicaBar::openComparison);
 }
 
 QAction* ZnodePanel::createAction() const {
@@ -345,6 +353,7 @@ QString ZnodePanel::unsavedChangesText() const {
 
 void ZnodePanel::setReadOnly(const QString& reason) {
     m_readOnly = reason;
+    m_readOnlyNote->setText(reason.isEmpty() ? reason : asSentence(reason));
     m_actions->setReadOnly(reason);
     m_editor->setReadOnly(reason);
     refreshNow();
@@ -352,27 +361,8 @@ void ZnodePanel::setReadOnly(const QString& reason) {
 
 // --- Keyboard and layout --------------------------------------------------------------------------------------------
 
-bool ZnodePanel::handleKey(const QKeyEvent& event) {
-    if (!isPanelKey(event)) return false;
-
-    const bool shift = (event.modifiers() & Qt::ShiftModifier) != 0;
-    if (isUndoKey(event)) {
-        emit statusMessage(tr("Znode writes cannot be undone. See the History tab for earlier values."));
-    } else if (event.key() == Qt::Key_F5 || event.key() == Qt::Key_R) {
-        refreshNow();
-    } else if (event.key() == Qt::Key_F8) {
-        m_tree->goToDifference(!shift);
-    } else if (event.key() == Qt::Key_L) {
-        focusPathBar();
-    } else if (shift) {
-        m_tree->openSearch();
-    } else {
-        m_tree->openFilter();
-    }
-    return true;
-}
-
 void ZnodePanel::focusPathBar() {
+    m_selectionBar->show();
     m_path->selectAll();
     m_path->setFocus(Qt::ShortcutFocusReason);
 }
@@ -387,22 +377,26 @@ bool ZnodePanel::event(QEvent* event) {
 }
 
 void ZnodePanel::keyPressEvent(QKeyEvent* event) {
-    if (!handleKey(*event)) QWidget::keyPressEvent(event);
+    if (!isPanelKey(*event)) return QWidget::keyPressEvent(event);
+
+    const bool shift = event->modifiers().testFlag(Qt::ShiftModifier);
+    if (isUndoKey(*event)) {
+        emit statusMessage(tr("Znode writes cannot be undone. See the History tab for earlier values."));
+    } else if (event->key() == Qt::Key_F8) {
+        m_tree->goToDifference(!shift);
+    } else if (event->key() == Qt::Key_L) {
+        focusPathBar();
+    } else if (shift) {
+        m_tree->openSearch();
+    } else {
+        m_tree->openFilter();
+    }
 }
 
-bool ZnodePanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::KeyPress && handleKey(*static_cast<QKeyEvent*>(event))) return true;
-    return QWidget::eventFilter(watched, event);
-}
-
-/// In a short panel, the details take the place of the watches.
 void ZnodePanel::updateLayout() {
-    constexpr int MinHeightForBoth = 720;
-    constexpr int MaxWatchesHeight = 270;
-    const bool isEditing = m_editButton->isChecked();
-    m_details->setVisible(isEditing);
-    m_watches->setVisible(!isEditing || height() >= ui::scaled(MinHeightForBoth));
-    m_watches->setMaximumHeight(ui::scaled(MaxWatchesHeight));
+    if (m_editButton->isChecked()) m_selectionBar->show();
+    m_details->setVisible(m_editButton->isChecked());
+    m_watches->fitTo(size());
 
     const bool wide = width() > fontMetrics().averageCharWidth() * WideInCharacters;
     m_splitter->setOrientation(wide ? Qt::Horizontal : Qt::Vertical);
@@ -435,10 +429,14 @@ void ZnodePanel::refreshNow() {
     m_shownSeq = m_index.shownState().seq();
     m_wasLive = m_index.isLive();
 
-    m_replicas->refresh();
+    const NodeId previousNode = m_shown;
+    const trace::TxnRef previousTxn = m_shownTxn;
     refreshTrees();
     if (m_annotations.refresh(m_shown, m_tree->source().tree())) m_tree->repaintRows();
-    m_firedWatches.refresh();
+
+    // Switching replicas must not scroll the tree. While the details are open, the tree stays with their znode.
+    const bool followsChanges = m_shown == previousNode && !m_editButton->isChecked();
+    if (followsChanges) revealChangeSince(previousTxn);
 
     showPosition();
     m_tree->selectIfVisible(m_state.selectedZnode().toStdString());
@@ -484,15 +482,28 @@ void ZnodePanel::refreshTrees() {
     m_tree->source().setReplicaNames(toQString(m_shown), toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
-    if (isFirst) m_tree->selectIfVisible(edited.empty() ? "/" : edited);
+    if (isFirst && edited.empty()) m_tree->makeRootCurrent();
+    if (isFirst) m_tree->selectIfVisible(edited);
     if (!edited.empty() && !m_tree->source().find(edited) && m_tree->currentPath() != edited)
         showDraftOfDeletedZnode(edited);
+}
+
+void ZnodePanel::revealChangeSince(trace::TxnRef previous) {
+    constexpr int MaxSkippedTxns = 8;  // The newest transactions may only open and close sessions.
+    trace::TxnRef txn = m_shownTxn;
+    for (int skipped = 0; m_index.tables().txn(txn) && txn != previous && skipped <= MaxSkippedTxns; ++skipped) {
+        const std::vector<std::string_view> paths = tree::pathsOf(m_index.tables().txn(txn)->body);
+        if (!paths.empty()) return m_tree->revealChange(paths.back());
+        txn = m_index.tables().previous(txn);
+    }
 }
 
 void ZnodePanel::showPosition() {
     const NodeId wanted = m_replicas->selectedReplica();
     QString position;
-    if (!wanted) {
+    if (!m_shown) {
+        position = tr("No writes yet.");
+    } else if (!wanted) {
         position = tr("No leader. Showing the last state of node %1.").arg(toQString(m_shown));
     } else if (!m_index.node(wanted).isAlive) {
         position = tr("Node %1 is down. Showing its last state.").arg(toQString(m_shown));
@@ -504,11 +515,10 @@ void ZnodePanel::showPosition() {
                                 : format.arg(model::txnIdPhrase(at, model::presenterOf(m_index).txnNotation()));
     }
 
-    // In history, the control bar has the read-only notice. Here it would push the tree down.
-    const QString notice = m_index.isLive() ? m_readOnly : QString();
-    if (!notice.isEmpty()) position = tr("%1 %2").arg(position, asSentence(notice));
-    // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.
-    m_position->setText(m_shown ? position : notice);
+    m_replicas->setShown(m_shown, position);
+
+    // In history, the player has the read-only notice. Here it would take rows from the tree.
+    m_readOnlyNote->setVisible(m_index.isLive() && !m_readOnly.isEmpty());
     showDifferences();
 }
 
@@ -543,7 +553,7 @@ void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
 void ZnodePanel::showUnsaved() {
     std::vector<std::string> elsewhere = m_editor->unsavedPaths();
     if (m_editButton->isChecked()) std::erase(elsewhere, m_editor->path());
-    m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_actions->pendingDialogs().paths()));
+    m_unsaved->setPaths(elsewhere, m_actions->pendingDialogs());
 }
 
 /// If the selected znode differs between the two replicas, shows both side by side: the data if it differs, or else the
@@ -552,7 +562,7 @@ void ZnodePanel::activateZnode() {
     const std::string path = m_tree->currentPath();
     const NodeId other = m_replicas->comparedReplica();
     const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
-    if (!other || kind == DifferenceKind::None) return openDetails(DataTab);
+    if (!other || kind == DifferenceKind::None) return editData();
 
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledZnodeData {
         if (!znode) return {tr("Node %1: znode does not exist").arg(toQString(node)), {}};
@@ -595,9 +605,13 @@ void ZnodePanel::showSelectedZnode() {
         }
     }
 
+    // The bar stays once it has appeared, so that the tree keeps its height.
+    const std::vector<std::string> selected = m_tree->selectedPaths();
+    if (!selected.empty()) m_selectionBar->show();
+
     m_path->showPath(toQString(edited));
     showUnsaved();
-    m_actions->setSelection(path, m_tree->selectedPaths());
+    m_actions->setSelection(path, selected);
     showDifferences();
     showDetails();
 }
@@ -641,7 +655,7 @@ void ZnodePanel::onResponse(const analysis::RequestOutcome& response) {
     if (refused) reason = model::rejectionReason(response.request, response.error);
     if (!response.isOutcomeKnown) reason = tr("the connection was lost");
     if (refused && response.error == tree::ErrorCode::NoAuth)
-        reason = tr("%1 (right-click the znode and select ACL to sign in)").arg(reason);
+        reason = tr("%1 (to sign in, select ACL in the znode's menu)").arg(reason);
 
     const std::string& path = response.request.path;
     if (isSave || response.request.verb == command::ClientVerb::Create)

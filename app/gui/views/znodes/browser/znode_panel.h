@@ -1,6 +1,6 @@
-// The Znodes panel shows one replica's znode tree or compares two, with the watches below it. The data, stat and
-// history of a znode open on demand. It reads from the trace, and writes by sending ordinary requests from the GUI's
-// client.
+// The Znodes panel shows one replica's znode tree or compares two, with the watches below it. The path and the actions
+// of a znode appear when the user first selects one, and its data, stat and history open on demand. The panel reads
+// from the trace, and writes by sending ordinary requests from the GUI's client.
 #pragma once
 
 #include <QWidget>
@@ -15,7 +15,6 @@
 #include "app/model/store/view_state.h"
 
 class QAction;
-class QHBoxLayout;
 class QLabel;
 class QSplitter;
 class QTabWidget;
@@ -67,22 +66,20 @@ signals:
 protected:
     bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     QWidget* makeTree();
     QTabWidget* makeDetails();
     void openDetails(int tab);
+    void editData();
     void updateLayout();
-    QHBoxLayout* makeTools();
+    void makeTools();
+    void makeSelectionBar();
     void connectTree();
     void connectDetails();
     void connectNavigationActions();
     void focusPathBar();
     void activateZnode();
-
-    /// Handles the panel's shortcuts. Returns false for any other key.
-    bool handleKey(const QKeyEvent& event);
 
     /// Returns the tree that a write would change. While a real cluster is replayed, it is ahead of the displayed one.
     const tree::Tree& writableTree() const;
@@ -90,6 +87,8 @@ private:
     void followCursor();
     void refreshIfStale();
     void refreshTrees();
+    /// Scrolls to the znode that the newest of the transactions after `previous` has changed.
+    void revealChangeSince(trace::TxnRef previous);
     void showPosition();
     void showDifferences();
     void showSelectedZnode();
@@ -108,10 +107,10 @@ private:
     model::GuiClient m_client;
     WriteBatch m_batch;
     ZnodeAnnotations m_annotations{m_index, m_clients};
-    FiredWatchModel m_firedWatches{m_index, m_clients};
     ReplicaBar* m_replicas;
-    QLabel* m_position;
     TreePage* m_tree;
+    QLabel* m_readOnlyNote;
+    QWidget* m_selectionBar;
     PathBar* m_path;
     QSplitter* m_splitter = nullptr;
     QTabWidget* m_details = nullptr;

@@ -17,6 +17,7 @@ constexpr int BadgeHeight = 18;
 constexpr int BadgePadding = 5;
 constexpr int BadgeGap = 4;
 constexpr int BadgeIconSize = 13;
+constexpr int RightMargin = 10;
 constexpr int MinValueWidth = 48;  ///< A shorter part of a value would say nothing.
 
 int iconWidthOf(const ZnodeBadge& badge) {
@@ -79,25 +80,23 @@ void ZnodeRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
 }
 
 QSize ZnodeRowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-    constexpr int RowHeight = 24;
+    constexpr int RowHeight = 28;
     return {QStyledItemDelegate::sizeHint(option, index).width() + 2, ui::scaled(RowHeight)};
 }
 
 void ZnodeRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const auto row = index.data(ZnodeRow::Role).value<ZnodeRow>();
     const Theme theme = ui::themeOf(option.palette);
-    if (row.isChanged) painter->fillRect(option.rect, theme.okTint);
     QStyledItemDelegate::paint(painter, option, index);
 
     // A long name in another row can make the column wider than the view.
     const int viewWidth = static_cast<const QAbstractScrollArea*>(option.widget)->viewport()->width();
     QRect free = option.rect.adjusted(sizeHint(option, index).width() - ui::scaled(BadgeGap), 0, 0, 0);
-    free.setRight(viewWidth - ui::scaled(BadgeGap));
+    free.setRight(viewWidth - ui::scaled(RightMargin));
 
-    const QString value = row.value.isEmpty() ? QString() : QStringLiteral("= ") + row.value;
     QFont font = ui::monospaceFont(ui::uiFont(ui::FontSize::Small));
     font.setBold(row.isChanged);
-    const int valueWidth = std::min(QFontMetrics(font).horizontalAdvance(value) + 1, ui::scaled(MinValueWidth));
+    const int valueWidth = std::min(QFontMetrics(font).horizontalAdvance(row.value) + 1, ui::scaled(MinValueWidth));
     QList<ZnodeBadge> badges = fitBadges(row.badges, free.width() - valueWidth);
     if (badges.size() < row.badges.size()) badges = fitBadges(row.badges, free.width());
     free.setWidth(free.width() - totalWidth(badges));
@@ -106,7 +105,7 @@ void ZnodeRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setFont(font);
     painter->setPen(row.isChanged ? theme.statusOk : theme.mutedText);
-    if (free.width() >= valueWidth) ui::drawTextLine(*painter, free, value, Qt::ElideRight);
+    ui::drawTextLine(*painter, free, ui::elideCell(row.value, font, free.width(), Qt::ElideRight), Qt::ElideNone);
 
     int left = free.right() + ui::scaled(BadgeGap);
     const int top = free.top() + (free.height() - ui::scaled(BadgeHeight)) / 2;

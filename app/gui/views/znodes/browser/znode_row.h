@@ -12,7 +12,8 @@ struct ZnodeBadge {
 
     Kind kind = Kind::Difference;
     QString text;
-    QString shortText;  ///< Replaces `text` in a crowded row.
+    QString shortText;     ///< Replaces `text` in a crowded row.
+    QString details = {};  ///< Replaces `text` in the tooltip, unless it is empty.
 };
 
 struct ZnodeRow {

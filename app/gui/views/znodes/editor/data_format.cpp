@@ -71,13 +71,14 @@ bool isEditableText(const std::string& bytes) {
     return !hasMixedLineEndings && model::isPlainText(withLfLineEndings(bytes));
 }
 
-QString dataPreviewText(const tree::Data& data) {
+QString dataPreviewText(const tree::Data& data, const QString& quote) {
     constexpr std::size_t SampleBytes = 4096;
     std::string head(utf8Prefix(*data, SampleBytes));
     if (head.size() < data.size() && head.ends_with('\r')) head.pop_back();
 
     head = withLfLineEndings(head);
-    return model::contentPreview(model::isPlainText(head) ? tree::Data(head) : data);
+    if (head.empty() || !model::isPlainText(head)) return model::contentPreview(data);
+    return quote + model::contentPreview(tree::Data(head)) + quote;
 }
 
 bool isSingleLine(const std::string& bytes) {

@@ -33,8 +33,8 @@ struct DataDraft {
 /// from their line endings, which must be all LF or all CRLF.
 bool isEditableText(const std::string& bytes);
 /// Like contentPreview() (see znode_text.h), but reads only the start of the data, so it is fast for large values.
-/// Accepts CRLF line endings.
-QString dataPreviewText(const tree::Data& data);
+/// Accepts CRLF line endings. Puts `quote` around text, but not around the size of binary data.
+QString dataPreviewText(const tree::Data& data, const QString& quote = {});
 /// Returns true if the bytes form a single line, ignoring leading and trailing whitespace.
 bool isSingleLine(const std::string& bytes);
 /// Returns true if the bytes are single-line JSON, which can be pretty-printed.

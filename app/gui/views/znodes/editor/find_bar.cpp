@@ -82,7 +82,7 @@ void FindBar::open(Mode mode, const QString& folder) {
     updatePlaceholder();
     m_data->setVisible(mode == Mode::Search || mode == Mode::Subtree);
     m_start->setVisible(mode == Mode::Subtree);
-    m_state->setWordWrap(mode == Mode::Subtree);
+    m_state->setWordWrap(mode == Mode::Search || mode == Mode::Subtree);
 
     show();
     m_edit->selectAll();

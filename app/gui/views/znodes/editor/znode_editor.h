@@ -47,6 +47,8 @@ public:
     /// Selects the first match of these terms in the data that is loaded next.
     void setSearchTerms(const QStringList& terms) { m_pane->setSearchTerms(terms); }
 
+    void focusText() { m_text.setFocus(); }
+
     const std::string& path() const { return m_document.path(); }
     /// Returns true if the text differs from the data that was loaded.
     bool isDirty() const;

@@ -1,10 +1,8 @@
-// Tests the session and watch models on a scripted ensemble: the state, connection, ephemerals and watches of each
-// session.
+// Tests the session model on a scripted ensemble: the state, connection, ephemerals and watches of each session.
 #include <QAbstractItemModelTester>
 #include <QTest>
 
 #include "app/gui/views/sessions/session_model.h"
-#include "app/gui/views/znodes/browser/watch_models.h"
 #include "tests/support/scripted_run.h"
 
 namespace tst_session_model {
@@ -16,19 +14,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// An ensemble with the models of its sessions and watches.
+/// An ensemble with the model of its sessions.
 struct ListedSessions : test::ScriptedRun {
     SessionModel model{index, run.clients};
-    ActiveWatchModel activeWatches{index, run.clients};
-    FiredWatchModel firedWatches{index, run.clients};
     QAbstractItemModelTester tester{&model};
-    QAbstractItemModelTester firedTester{&firedWatches};
 
     void refresh() {
         flush();
         model.refresh(Leader);
-        activeWatches.refresh();
-        firedWatches.refresh();
     }
     /// Returns the server, the ephemerals and the watches of a session.
     QString details(int session) const {
@@ -58,51 +51,14 @@ private slots:
         QVERIFY(!ensemble.model.index(0, SessionRow::StateColumn).data(SessionModel::TimeoutFractionRole).isValid());
     }
 
-    void firedWatchMovesFromSessionToFiredList() {
+    void firedWatchLeavesSession() {
         ListedSessions ensemble;
         ensemble.execute("client ada: create /a x");
         ensemble.execute("client ada: get -w /a");
-        ensemble.refresh();
-        QCOMPARE(ensemble.activeWatches.rowCount(), 1);
-        QCOMPARE(ensemble.firedWatches.rowCount(), 0);
-
         ensemble.pass(10ms);
         ensemble.execute("client bob: set /a y");
         ensemble.refresh();
         QCOMPARE(ensemble.details(0), u"node 1||"_s);
-        QCOMPARE(ensemble.activeWatches.rowCount(), 0);
-        QCOMPARE(ensemble.firedWatches.rowCount(), 1);
-        QCOMPARE(ensemble.firedWatches.index(0, FiredWatchModel::Event).data(Qt::ToolTipRole).toString(),
-                 u"NodeDataChanged"_s);
-        QVERIFY(ensemble.firedWatches.index(0, FiredWatchModel::Client).data().toString().contains(u"ada"_s));
-
-        ensemble.index.seekToRecord(ensemble.firedWatches.eventAt(0).seq - 1);
-        ensemble.firedWatches.refresh();
-        QCOMPARE(ensemble.firedWatches.rowCount(), 0);
-    }
-
-    void oneTimeWatchLeavesPersistentWatch() {
-        ListedSessions ensemble;
-        ensemble.execute("client ada: create /a x");
-        ensemble.execute("client ada: addwatch /a");
-        ensemble.execute("client ada: get -w /a");
-        ensemble.refresh();
-        QCOMPARE(ensemble.activeWatches.rowCount(), 2);
-
-        ensemble.pass(10ms);
-        ensemble.execute("client bob: set /a y");
-        ensemble.refresh();
-        QCOMPARE(ensemble.activeWatches.rowCount(), 1);
-        QCOMPARE(ensemble.activeWatches.index(0, ActiveWatchModel::Kind).data().toString(), u"persistent"_s);
-    }
-
-    void recursiveWatchCoversDescendants() {
-        ListedSessions ensemble;
-        ensemble.execute("client ada: create /a x");
-        ensemble.execute("client ada: addwatch -r /a");
-        ensemble.refresh();
-        QCOMPARE(ensemble.activeWatches.watchersOf("/a/b/c").size(), 1U);
-        QVERIFY(ensemble.activeWatches.watchersOf("/ab").empty());
     }
 
     /// A cut link delays a connection attempt until the client abandons it. After the link heals, the server sees that

@@ -1,9 +1,12 @@
-// Tests the tree of a simulated ensemble: badges, highlights, whole names, the lists of watches, and repainting.
+// Tests the tree of a simulated ensemble: badges, highlights, whole names, scrolling, the list of watches, and
+// repainting.
 #include <QAction>
 #include <QDialog>
 #include <QLabel>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QTabWidget>
 #include <QTableView>
 #include <QTest>
@@ -13,6 +16,7 @@
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/views/znodes/browser/tree_page.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
+#include "tests/support/clipped_text.h"
 #include "tests/support/runs.h"
 #include "tests/support/widgets.h"
 
@@ -25,14 +29,17 @@ using namespace qs::views;
 using namespace Qt::StringLiterals;
 using test::child;
 
+constexpr QSize PanelSize{312, 518};  ///< The space in a window of 1280x720.
+
 /// The panel on an ensemble in which the client "ada" has created /a and watches it.
 struct LiveTree : test::SimulatedRun {
     ZnodePanel panel{index, viewState, run.clients, *this};
     QTreeView& view = child<QTreeView>(panel, "znodeTree");
+    QTableView& watchList = child<QTableView>(panel, "watchList");
     bool isRealCluster = false;
 
     explicit LiveTree(Protocol protocol = Protocol::Zab) : SimulatedRun({.protocol = protocol}, 13s) {
-        test::showWindow(panel, {380, 440});  // The space in a window of 1280x720.
+        test::showWindow(panel, PanelSize);
         play({"client ada at leader", "client ada: create /a old", "client ada: get -w /a"});
     }
     bool isReplayingLiveCluster() const override { return isRealCluster && !index.isLive(); }
@@ -50,7 +57,33 @@ struct LiveTree : test::SimulatedRun {
     QString badges(const std::string& path) const {
         return toStringList(row(path).badges, &ZnodeBadge::text).join(u'|');
     }
-    int rowCount(const char* table) const { return child<QTableView>(panel, table).model()->rowCount(); }
+    bool isInView(const std::string& path) const {
+        return view.viewport()->rect().intersects(view.visualRect(indexOf(path)));
+    }
+    int rowsInView() const { return view.viewport()->height() / view.visualRect(indexOf("/")).height(); }
+    QString text(const char* button) const { return child<QToolButton>(panel, button).text(); }
+
+    /// Returns the rows of the list of watches, such as "/a ada one time".
+    QStringList watches() const {
+        const QAbstractItemModel& model = *watchList.model();
+        QStringList rows;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            const auto cell = [&](int column) { return model.index(row, column).data().toString(); };
+            rows << cell(WatchModel::Path) + u' ' + cell(WatchModel::Client) + u' ' + cell(WatchModel::Status);
+        }
+        return rows;
+    }
+    /// Returns the state of a watch that the last write to `path` has fired.
+    QString firedBy(const std::string& path) const {
+        return u"fired at "_s + toQString(index.node(index.leader()).tree.find(path)->mzxid);
+    }
+    /// Creates more children of the root than fit in the view, and `/z/deep/leaf` after them.
+    void createLongTree() {
+        std::string multi = "client ada: multi create /z x; create /z/deep x; create /z/deep/leaf x";
+        for (int i = 0; i < 40; ++i)
+            multi += "; create /n" + std::to_string(i) + " x";
+        play({multi + "; set /n0 y"});
+    }
 };
 
 void addProtocols() {
@@ -70,23 +103,24 @@ private slots:
         LiveTree znodes(protocol);
         znodes.pass(2s);
         EVENTUALLY_VERIFY(!znodes.row("/a").isChanged);
-        QCOMPARE(znodes.badges("/a"), u"ada"_s);
+        QCOMPARE(znodes.badges("/a"), u"1"_s);
+        QVERIFY(znodes.indexOf("/a").data(Qt::ToolTipRole).toString().endsWith(u"Watched by ada."));
         const VirtualTime before = znodes.index.now();
 
         const int stale = znodes.index.leader() == NodeId{1} ? 2 : 1;
         znodes.play({"freeze " + std::to_string(stale), "client ada: set /a new"});
         QVERIFY(znodes.row("/a").isChanged);
         QVERIFY(!znodes.row("/zookeeper").isChanged);
-        QCOMPARE(znodes.badges("/a"), u"node %1 has \"old\""_s.arg(stale));
-        QCOMPARE(znodes.rowCount("activeWatches"), 0);
-        QCOMPARE(znodes.rowCount("firedWatches"), 1);
+        QCOMPARE(znodes.badges("/a"), u"1 behind"_s);
+        QVERIFY(znodes.indexOf("/a").data(Qt::ToolTipRole).toString().endsWith(u"Node %1 has \"old\"."_s.arg(stale)));
+        QCOMPARE(znodes.watches().size(), 1);
+        QVERIFY(znodes.watches().first().startsWith(u"/a ada fired at "));
 
         znodes.index.seekToTime(before);
-        QCOMPARE(znodes.row("/a").value, u"old"_s);
-        QCOMPARE(znodes.rowCount("activeWatches"), 1);
-        QCOMPARE(znodes.rowCount("firedWatches"), 0);
+        QCOMPARE(znodes.row("/a").value, u"\"old\""_s);
+        QCOMPARE(znodes.watches(), QStringList{u"/a ada one time"_s});
         znodes.index.seekToTime(before + VirtualTime::ofMs(200));
-        EVENTUALLY_COMPARE(znodes.row("/a").value, u"new"_s);
+        EVENTUALLY_COMPARE(znodes.row("/a").value, u"\"new\""_s);
     }
 
     void identifiesTransactionsInTheTermsOfTheProtocol_data() { addProtocols(); }
@@ -98,8 +132,8 @@ private slots:
         child<QToolButton>(znodes.panel, "znodeEdit").click();
         child<QTabWidget>(znodes.panel, "znodeDetails").setCurrentIndex(1);
         const QString word = QLatin1String(QTest::currentDataTag());
-        for (const char* label : {"znodePosition", "stat1"})
-            QVERIFY2(child<QLabel>(znodes.panel, label).text().contains(word + u' '), label);
+        QVERIFY(child<QLabel>(znodes.panel, "stat1").text().contains(word + u' '));
+        QVERIFY(child(znodes.panel, "znodeReplica").toolTip().contains(word + u' '));
         QCOMPARE(
             child<QTreeView>(znodes.panel, "znodeHistory").model()->headerData(0, Qt::Horizontal).toString().toLower(),
             word);
@@ -120,17 +154,158 @@ private slots:
         znodes.play({"kill 1", "cut 1<->2,3"});
         znodes.play({"restart 1"});
         QVERIFY(!znodes.index.node(NodeId{1}).tree.find("/a"));
-        QCOMPARE(znodes.badges("/a"), u"ada"_s);
+        QCOMPARE(znodes.badges("/a"), u"1"_s);  // Only the watcher.
     }
 
     void showsWholeNamesAndOwners() {
         LiveTree znodes;
         const std::string path = "/a/_c_0f8fad5b-d9cb-469f-a165-70867728950e-lock-0000000000";
         znodes.play({"client ada: create -e " + path});
-        QCOMPARE(znodes.badges(path), u"ephemeral: ada"_s);
+        QCOMPARE(znodes.badges(path), u"owner: ada"_s);
         const int needed = znodes.view.sizeHintForIndex(znodes.indexOf(path)).width();
         QVERIFY(needed > znodes.view.width());
         EVENTUALLY_VERIFY(znodes.view.visualRect(znodes.indexOf(path)).width() >= needed);
+    }
+
+    void opensWithFewControlsAndRoomForElevenRows() {
+        LiveTree znodes;
+        QStringList buttons;
+        for (const QAbstractButton* button : znodes.panel.findChildren<QAbstractButton*>())
+            if (button->isVisible()) buttons << button->objectName();
+        buttons.sort();
+        QCOMPARE(buttons.join(u' '), u"addWatch watchHeading znodeNew znodeReplica znodeSearch"_s);
+        QVERIFY(znodes.watchList.isVisible());
+        QVERIFY(znodes.rowsInView() >= 11);
+
+        test::click(*znodes.view.viewport(), znodes.view.visualRect(znodes.indexOf("/a")).center());
+        QVERIFY(child(znodes.panel, "znodeMore").isVisible());
+        QCoreApplication::processEvents();
+        const int rowsWithWatches = znodes.rowsInView();
+        QVERIFY(rowsWithWatches >= 11);
+        QCOMPARE(znodes.panel.size(), PanelSize);
+
+        test::click(child(znodes.panel, "watchHeading"));
+        EVENTUALLY_VERIFY(znodes.rowsInView() > rowsWithWatches);
+        QCOMPARE(znodes.text("watchHeading"), u"Watches (1)"_s);
+    }
+
+    void revealsAZnodeThatChanges() {
+        LiveTree znodes;
+        znodes.createLongTree();
+        QVERIFY(!znodes.isInView("/z/deep/leaf"));
+
+        znodes.play({"client ada: set /z/deep/leaf y"});
+        QVERIFY(znodes.isInView("/z/deep/leaf"));
+        QCOMPARE(znodes.viewState.selectedZnode(), u"/"_s);
+    }
+
+    void standsStillWhileTheUserIsBrowsing() {
+        LiveTree znodes;
+        znodes.createLongTree();
+        QTest::keyClick(&znodes.view, Qt::Key_Down);
+
+        znodes.play({"client ada: set /z/deep/leaf y"});
+        QCOMPARE(znodes.view.verticalScrollBar()->value(), 0);
+        QVERIFY(!znodes.view.isExpanded(znodes.indexOf("/z")));
+    }
+
+    void watchKeepsItsRowWhenItFiresAndIsSetAgain() {
+        LiveTree znodes;
+        znodes.play({"client ada: addwatch /a", "client ada: addwatch -r /", "client ada: ls -w /a"});
+        const QStringList waiting{u"/ ada recursive"_s, u"/a ada one time, children"_s, u"/a ada one time"_s,
+                                  u"/a ada persistent"_s};
+        QCOMPARE(znodes.watches(), waiting);
+
+        znodes.play({"client ada: set /a new"});
+        const QString fired = u" ada "_s + znodes.firedBy("/a");
+        QCOMPARE(znodes.watches(), (QStringList{u"/"_s + fired, waiting[1], u"/a"_s + fired, u"/a"_s + fired}));
+
+        znodes.pass(2s);
+        EVENTUALLY_COMPARE(znodes.watches(), (QStringList{waiting[0], waiting[1], u"/a"_s + fired, waiting[3]}));
+        znodes.play({"client ada: get -w /a"});
+        QCOMPARE(znodes.watches(), waiting);
+    }
+
+    void recursiveWatchCoversDescendants() {
+        LiveTree znodes;
+        znodes.play({"client ada: create /a/b x", "client ada: create /ab x", "client ada: addwatch -r /a"});
+        QCOMPARE(znodes.badges("/a/b"), u"1"_s);
+        QCOMPARE(znodes.badges("/ab"), QString());
+    }
+
+    void watchEndsWhenItIsRemovedOrItsSessionCloses() {
+        LiveTree znodes;
+        znodes.play({"client bob at leader", "client bob: addwatch /a"});
+        QCOMPARE(znodes.watches().size(), 2);
+        znodes.play({"client ada: removewatches /a"});
+        QCOMPARE(znodes.watches(), QStringList{u"/a bob persistent"_s});
+        znodes.play({"client bob: close"});
+        QCOMPARE(znodes.watches(), QStringList());
+    }
+
+    void treeAndWatchesStayDuringAnElection_data() { addProtocols(); }
+    void treeAndWatchesStayDuringAnElection() {
+        QFETCH(Protocol, protocol);
+        LiveTree znodes(protocol);
+        const QString leader = toQString(znodes.index.leader());
+        const QPersistentModelIndex row = znodes.indexOf("/a");
+        const QRect place = znodes.view.visualRect(row);
+        QCOMPARE(znodes.text("znodeReplica"), u"On the leader"_s);
+
+        znodes.execute("kill leader");
+        znodes.pass(1ms);
+        znodes.panel.refreshNow();
+        QCoreApplication::processEvents();
+        QCOMPARE(znodes.watches(), QStringList{u"/a ada disconnected"_s});
+        QVERIFY(znodes.text("znodeReplica").endsWith(u"(no leader)"));
+        QCOMPARE(znodes.view.visualRect(row), place);
+
+        znodes.execute("restart " + leader.toStdString());
+        znodes.pass(5s);
+        EVENTUALLY_COMPARE(znodes.watches(), QStringList{u"/a ada one time"_s});
+        QCOMPARE(znodes.view.visualRect(row), place);
+    }
+
+    void menuSelectsTheNodeToShow() {
+        LiveTree znodes;
+        const NodeId stale{znodes.index.leader() == NodeId{1} ? std::uint8_t{2} : std::uint8_t{1}};
+        znodes.play({"freeze " + toString(stale), "client ada: set /a new"});
+
+        auto& source = child<QToolButton>(znodes.panel, "znodeReplica");
+        test::click(source);
+        const QString label = u"Node %1 (follower)"_s.arg(toQString(stale));
+        for (QAction* action : source.menu()->actions())
+            if (action->text() == label) action->trigger();
+        source.menu()->close();
+        QCOMPARE(source.text(), label);
+        QCOMPARE(znodes.row("/a").value, u"\"old\""_s);
+        QCOMPARE(znodes.badges("/a"), u"2 different"_s);
+    }
+
+    void hugeInputFitsAShortPanelAndIsCounted() {
+        constexpr QSize ShortPanel{312, 290};  // The space in a window of 800x500.
+        LiveTree znodes;
+        const std::string path = "/<b>" + std::string(5000, 'n');
+        znodes.play({"client ada: create \"" + path + "\" " + std::string(1'000'000, 'v')});
+        znodes.play({"client ada: addwatch \"" + path + '"'});
+        for (int i = 0; i < 500; ++i) {
+            znodes.execute("client c" + std::to_string(i) + " at all");
+            znodes.execute("client c" + std::to_string(i) + ": get -w /a");
+        }
+        znodes.pass(1s);
+        EVENTUALLY_COMPARE(znodes.text("watchHeading"), u"Watches (502)"_s);
+        QCOMPARE(znodes.badges("/a"), u"501"_s);
+        QVERIFY(znodes.row(path).value.endsWith(u"v…\""));
+
+        znodes.play({"client ada: set /a new"});
+        QCOMPARE(znodes.text("watchHeading"), u"Watches (51 of 502)"_s);
+
+        znodes.panel.revealZnode(path);
+        znodes.panel.resize(ShortPanel);
+        QCoreApplication::processEvents();
+        QCOMPARE(znodes.panel.size(), ShortPanel);
+        QVERIFY(znodes.rowsInView() >= 3);
+        QCOMPARE(test::clippedTexts(znodes.panel), QStringList());
     }
 
     void shortensBadgesBeforeDroppingThem() {
@@ -143,14 +318,14 @@ private slots:
     void editorOpensOnDemandAndKeepsItsTextWhenClosed() {
         LiveTree znodes;
         auto& text = child<QPlainTextEdit>(znodes.panel, "znodeData");
-        const auto& fired = child<QTableView>(znodes.panel, "firedWatches");
         znodes.play({"client ada: set /a new"});
         znodes.panel.revealZnode("/a");
         QVERIFY(!text.isVisible());
-        QVERIFY(fired.viewport()->visibleRegion().boundingRect().height() >= 3 * fired.rowHeight(0));
 
         QTest::keyClick(&znodes.view, Qt::Key_Return);
-        QVERIFY(text.isVisible());
+        QVERIFY(text.hasFocus());
+        EVENTUALLY_COMPARE(znodes.watchList.viewport()->visibleRegion().boundingRect().height(),
+                           3 * znodes.watchList.rowHeight(0));
         QTest::keyClicks(&text, u"my "_s);
         child<QToolButton>(znodes.panel, "znodeEdit").click();
         QVERIFY(child<QLabel>(znodes.panel, "znodeUnsaved").isVisible());
@@ -176,7 +351,7 @@ private slots:
         znodes.panel.refreshNow();
         QTest::keyClicks(&text, u"my "_s);
         QCOMPARE(text.toPlainText(), u"my new"_s);
-        QCOMPARE(znodes.row("/a").value, u"old"_s);
+        QCOMPARE(znodes.row("/a").value, u"\"old\""_s);
     }
 
     void deletesTheLiveVersionWhileARealClusterIsReplayed() {
@@ -204,11 +379,11 @@ private slots:
         znodes.play({"kill leader"});
         znodes.pass(10s);
         znodes.play({"client bob at leader", "client bob: set /a new"});
-        QCOMPARE(znodes.row("/a").value, u"new"_s);
+        QCOMPARE(znodes.row("/a").value, u"\"new\""_s);
 
         znodes.index.seekToTime(leaderless);
         QVERIFY(!znodes.index.leader());
-        QCOMPARE(znodes.row("/a").value, u"old"_s);
+        QCOMPARE(znodes.row("/a").value, u"\"old\""_s);
         znodes.index.seekToTime(VirtualTime::ofMs(1));
         EVENTUALLY_VERIFY(!znodes.view.isVisible());
     }

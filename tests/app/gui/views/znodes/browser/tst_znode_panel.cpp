@@ -58,6 +58,14 @@ void press(const QWidget& parent, const char* name) {
     child<QAbstractButton>(parent, name).click();
 }
 
+/// Selects a node in the last submenu of the button that names the shown node.
+void compareWith(const ZnodePanel& panel, const QString& node) {
+    QMenu& menu = *child<QToolButton>(panel, "znodeReplica").menu();
+    emit menu.aboutToShow();
+    for (QAction* action : menu.actions().last()->menu()->actions())
+        if (action->text() == node) action->trigger();
+}
+
 void type(const QWidget& parent, const char* name, const QString& keys) {
     QTest::keyClicks(&child(parent, name), keys);
 }
@@ -138,11 +146,7 @@ private slots:
         const auto holders = [](ZnodePanel& panel) {
             panel.revealZnode("/a");
             panel.refreshNow();
-            return child<QTableView>(panel, "activeWatches")
-                .model()
-                ->index(0, ActiveWatchModel::Client)
-                .data()
-                .toString();
+            return child<QTableView>(panel, "watchList").model()->index(0, WatchModel::Client).data().toString();
         };
         ZnodePanel late = panelOf(znodes);
         QVERIFY(holders(late).contains(u"ada"_s));
@@ -248,6 +252,31 @@ private slots:
 
         znodes.settle();
         QCOMPARE(znodes.panel.unsavedChangesText(), QString());
+    }
+
+    void pendingAclIsListedAsBeingSaved() {
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a");
+
+        znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
+            typeAcl(dialog, u"world:anyone:cdra"_s);
+            znodes.apply(tree::SetAclTxn{"/a", tree::openAcl(), 1});  // Another client is faster.
+            press(dialog, "aclSave");
+        });
+        QVERIFY(labelText(znodes.panel, "znodeUnsaved").startsWith(u"Saving: "));
+
+        znodes.settle();
+        QVERIFY(labelText(znodes.panel, "znodeUnsaved").startsWith(u"Not saved: "));
+    }
+
+    void editDataFocusesEditor() {
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a", "x");
+        press(znodes.panel, "znodeEdit");
+        znodes.treeView.setFocus();
+
+        znodes.trigger("znodeEditAction");
+        QVERIFY(znodes.dataEdit.hasFocus());
     }
 
     void aclIsNotAppliedToRecreatedZnode() {
@@ -483,7 +512,7 @@ private slots:
         ZnodePanel next = panelOf(ensemble);
         next.takeUnsavedEditsFrom(before);
         next.refreshNow();
-        QCOMPARE(labelText(next, "znodePosition"), u"No leader. Showing the last state of node 1."_s);
+        QCOMPARE(child(next, "znodeReplica").toolTip(), u"No leader. Showing the last state of node 1."_s);
 
         auto& path = child<QLineEdit>(next, "znodePath");
         path.setText(u"/a"_s);
@@ -517,15 +546,12 @@ private slots:
         znodes.create("/deep");
         znodes.create("/deep/er");
         znodes.settle();
-        auto& other = child<QComboBox>(znodes.panel, "znodeOther");
         auto& count = child<QLabel>(znodes.panel, "znodeDifferences");
         QVERIFY(!count.isVisible());
 
-        other.setFocus();
-        QTest::keyClick(&other, Qt::Key_Down);
-        QTest::keyClick(&other, Qt::Key_Down);
+        compareWith(znodes.panel, u"Node 2 (follower)"_s);
         QVERIFY(count.isVisible());
-        QVERIFY2(count.text().contains(u'2'), qPrintable(count.text()));
+        QCOMPARE(count.text(), u"2 difference(s) from node 2"_s);
 
         znodes.treeView.setFocus();
         QTest::keyClick(&znodes.treeView, Qt::Key_F8);
@@ -537,6 +563,9 @@ private slots:
 
         QTest::keyClick(&znodes.treeView, Qt::Key_F8, Qt::ShiftModifier);
         QCOMPARE(znodes.viewState.selectedZnode(), u"/deep"_s);
+
+        press(znodes.panel, "znodeStopComparing");
+        QVERIFY(!count.isVisible());
     }
 
     void comparesWithLastStateOfCrashedNode() {
@@ -549,12 +578,8 @@ private slots:
 
         ZnodePanel panel = panelOf(ensemble);
         panel.refreshNow();
-        auto& other = child<QComboBox>(panel, "znodeOther");
-        QTest::keyClick(&other, Qt::Key_Down);
-        QTest::keyClick(&other, Qt::Key_Down);
-        QCOMPARE(other.currentText(), u"Node 2 (down)"_s);
-        panel.refreshNow();
-        QCOMPARE(labelText(panel, "znodeDifferences"), u"≠ 1"_s);
+        compareWith(panel, u"Node 2 (down)"_s);
+        QCOMPARE(labelText(panel, "znodeDifferences"), u"1 difference(s) from node 2"_s);
     }
 
     void enterShowsDataOfTwoNodesSideBySide() {
@@ -563,8 +588,7 @@ private slots:
         znodes.followed = false;
         znodes.set("/a", "new");
         znodes.settle();
-        QTest::keyClick(&child<QComboBox>(znodes.panel, "znodeOther"), Qt::Key_Down);
-        QTest::keyClick(&child<QComboBox>(znodes.panel, "znodeOther"), Qt::Key_Down);
+        compareWith(znodes.panel, u"Node 2 (follower)"_s);
         znodes.select("/a");
 
         QTest::keyClick(&znodes.treeView, Qt::Key_Return);
@@ -910,7 +934,7 @@ private slots:
         znodes.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "bob:x"}}), 2});
         znodes.settle();
         QVERIFY(znodes.treeView.currentIndex().data(Qt::DecorationRole).isValid());
-        QCOMPARE(znodes.treeView.currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)\nx"_s);
+        QCOMPARE(znodes.treeView.currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)\n\"x\""_s);
     }
 
     void undoShortcutsDoNotReachWindow() {
@@ -1017,20 +1041,20 @@ private slots:
         child<QToolButton>(znodes.panel, "addWatch").menu()->actions().at(1)->trigger();
         QCOMPARE(znodes.lastCommand(), u"client you: get -w /a"_s);
         znodes.settle();
-        auto& holders = child<QTableView>(znodes.panel, "activeWatches");
+        auto& holders = child<QTableView>(znodes.panel, "watchList");
         QVERIFY(holders.isVisible());
-        QVERIFY(holders.model()->index(0, ActiveWatchModel::Client).data().toString().contains(u"you"_s));
+        QVERIFY(holders.model()->index(0, WatchModel::Client).data().toString().contains(u"you"_s));
 
         znodes.execute("client other: set /a y");
         znodes.settle();
         QVERIFY2(znodes.lastNotice().contains(u"NodeDataChanged"_s), qPrintable(znodes.lastNotice()));
-        auto& fired = child<QTableView>(znodes.panel, "firedWatches");
-        QCOMPARE(fired.model()->rowCount(), 1);
+        QCOMPARE(holders.model()->rowCount(), 1);
+        QVERIFY(holders.model()->index(0, WatchModel::Status).data().toString().startsWith(u"fired"));
 
-        fired.setCurrentIndex(fired.model()->index(0, 0));
-        fired.setFocus();
-        QTest::keyClick(&fired, Qt::Key_Return);
-        QVERIFY(znodes.viewState.selectedRecord() != 0);
+        holders.setCurrentIndex(holders.model()->index(0, 0));
+        holders.setFocus();
+        QTest::keyClick(&holders, Qt::Key_Return);
+        QVERIFY(trace::as<trace::WatchFired>(znodes.index.records().at(znodes.viewState.selectedRecord())));
     }
 
     void historyEntryJumpsToProposal() {
@@ -1169,14 +1193,17 @@ private slots:
         QVERIFY(znodes.action("znodeCreate").isEnabled());
     }
 
-    void noteStaysShortInHistory() {
+    void readOnlyNoteTakesNoRowsInHistory() {
         ShownZnodePanel znodes;
         znodes.create("/a", "x");
         znodes.settle();
+        znodes.panel.setReadOnly(u"The cluster has stopped."_s);
+        QVERIFY(child(znodes.panel, "znodeReadOnly").isVisible());
+
         znodes.index.seekToRecord(1);
         znodes.panel.setReadOnly(u"You are viewing history."_s);
         znodes.panel.refreshNow();
-        QVERIFY(!labelText(znodes.panel, "znodePosition").contains(u"history"_s));
+        QVERIFY(!child(znodes.panel, "znodeReadOnly").isVisible());
     }
 
     void layoutAdaptsToWidth() {

@@ -237,7 +237,7 @@ private slots:
         source.setTrees(builder.tree());
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed.first().first().toModelIndex(), a);
-        QCOMPARE(a.data(ZnodeRow::Role).value<ZnodeRow>().value, u"new"_s);
+        QCOMPARE(a.data(ZnodeRow::Role).value<ZnodeRow>().value, u"\"new\""_s);
     }
 
     void unchangedTreeEmitsNothing() {
@@ -373,7 +373,7 @@ private slots:
         QVERIFY(mark("/here").contains(u"only on 1"_s));
         QVERIFY(mark("/there").contains(u"only on 2"_s));
         QVERIFY(mark("/").contains(u'4'));
-        QCOMPARE(model.loadPath("/both").data(ZnodeRow::Role).value<ZnodeRow>().value, u"x | y"_s);
+        QCOMPARE(model.loadPath("/both").data(ZnodeRow::Role).value<ZnodeRow>().value, u"\"x\" | \"y\""_s);
         QVERIFY(model.loadPath("/there/below").isValid());
 
         source.setTrees(here.tree());
@@ -403,7 +403,7 @@ private slots:
         source.setTrees(here.tree(), there.tree());
         const QPersistentModelIndex data = model.loadPath(path(0));
         connect(&source.comparison(), &TreeComparison::changed, &model,
-                [data] { QCOMPARE(data.data(ZnodeRow::Role).value<ZnodeRow>().value, u"x"_s); });
+                [data] { QCOMPARE(data.data(ZnodeRow::Role).value<ZnodeRow>().value, u"\"x\""_s); });
         EVENTUALLY_COMPARE(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyLeft);
         QCOMPARE(source.comparison().diff().differenceCountBelow("/"), Count / 2 + 1);
         EVENTUALLY_VERIFY(!model.isLoadingPages());
