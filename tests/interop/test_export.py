@@ -56,7 +56,7 @@ class Export(unittest.TestCase):
         self.assertRegex(output_of("pdfinfo", pdf), r"Pages: +1\n(.|\n)*960 x 540 pts")
         for text in output_of("pdftotext", pdf, "-"), self.svg_text(self.export("a.svg", "--at", "2s")):
             self.assertIn("The leader, node 3, crashed.", text)
-            self.assertIn("Transaction log", text)
+            self.assertIn("Logs", text)
 
     def test_window_has_the_requested_size(self):
         window = self.export("a.png", "--window", "--at", "2.000 s", "--size", "1280x720")

@@ -54,28 +54,4 @@ QString roleText(const NodeState& node, const StoreRules& store) {
     return RoleText::text(node, store);
 }
 
-QStringList allRoleLabels() {
-    using enum trace::Role;
-    NodeState node;
-    QStringList out{roleText(node)};
-
-    node.hasStarted = true;
-    for (const auto exit : {trace::ExitKind::Crash, trace::ExitKind::PowerFailure, trace::ExitKind::Shutdown}) {
-        node.exitKind = exit;
-        out << roleText(node);
-    }
-
-    node.isAlive = true;
-    for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {
-        node.role = role;
-        out << roleText(node);
-    }
-
-    node.role = Leading;
-    node.isServing = true;
-    out << roleText(node);
-    node.isFrozen = true;
-    return out << roleText(node);
-}
-
 }  // namespace qs::model

@@ -10,7 +10,5 @@ namespace qs::model {
 /// Returns the node's role, such as "LEADING", or its state if it is not running, such as "Crashed". A leader that is
 /// not serving yet is a "Prospective leader". `store` is the configuration of an AP store.
 QString roleText(const NodeState& node, const StoreRules& store = {});
-/// Returns every label that roleText() can return.
-QStringList allRoleLabels();
 
 }  // namespace qs::model

@@ -1,7 +1,6 @@
 #include "app/gui/views/run_pane/run_pane.h"
 
 #include "app/gui/ui/style/event_watcher.h"
-#include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/sequence/sequence_diagram.h"
 #include "app/gui/views/topology/topology_canvas.h"
@@ -12,10 +11,6 @@ namespace qs::views {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr qreal MaxLogHeightRatio = 0.44;
-constexpr int MinLogHeight = 110;  ///< The title, the epoch headings and four rows.
-constexpr int PreferredTopologyHeight = 380;
 
 std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
     constexpr double Mebi = 1 << 20;
@@ -71,13 +66,6 @@ TopologyCanvas* createTopologyView(const model::ViewContext& context) {
     return canvas;
 }
 
-/// The log merges its rows rather than take the space that the topology needs.
-void limitLogHeight(LogPane& log, int paneHeight) {
-    const int limit =
-        std::min(paneHeight - ui::scaled(PreferredTopologyHeight), static_cast<int>(paneHeight * MaxLogHeightRatio));
-    log.setMaximumHeight(std::max({ui::scaled(MinLogHeight), log.minimumSizeHint().height(), limit}));
-}
-
 }  // namespace
 
 RunPane::RunPane(const model::ViewContext& context, QWidget* parent)
@@ -87,14 +75,13 @@ RunPane::RunPane(const model::ViewContext& context, QWidget* parent)
       m_sequence(new SequenceDiagram(context.run.index, context.run.clients, context.run.viewState)) {
     QVBoxLayout* column = ui::vbox(this, ui::NoMargins, {{m_topology, 1}, {m_sequence, 1}});
     column->setSpacing(0);
-    // The log gets its preferred height first.
+    // The topology gets the height that the log leaves.
     m_topology->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
 
     if (traitsOf(context.run.index.settings().protocol).hasZnodes) {
         m_log = new LogPane(context.run.index, context.run.viewState, this);
         column->addWidget(m_log);
-        for (const auto type : {QEvent::Resize, QEvent::LayoutRequest})
-            ui::onEvent(this, type, [this] { limitLogHeight(*m_log, height()); });
+        ui::onEvent(this, QEvent::Resize, [this] { m_log->setSharedHeight(height()); });
     }
 
     connect(&m_state, &model::ViewState::mainViewChanged, this, &RunPane::showMode);

@@ -16,17 +16,16 @@ struct GridCell {
     bool operator==(const GridCell&) const = default;
 };
 
-/// The width of row headers that show only the node IDs, at a font scale of 1.
-inline constexpr int BadgeOnlyHeaderWidth = 40;
-
-/// Lengths that depend on the font, the zoom and the width of the view.
+/// Lengths that depend on the font, the zoom, the number of nodes and the size of the view.
 struct GridMetrics {
-    int rowHeaderWidth = 110;  ///< Width of the row headers, which show replica IDs and roles.
-    int headerHeight = 40;     ///< Height of the column headers, which show epochs.
-    int statusWidth = 0;       ///< Width reserved on the right for the status of each row.
-    int rowHeight = 26;
+    int rowHeaderWidth = 46;  ///< Width of the row headers, which show the badges of the nodes.
+    int statusWidth = 0;      ///< Width reserved on the right for the status of each row.
+    int rowHeight = 18;
     int cellWidth = 84;
     int narrowCellWidth = 84;  ///< Width of the columns that only open a session.
+    int textSize = 0;          ///< The pixel size of the text in a row, or 0 if the rows are too thin for text.
+    /// The badges of thin rows are taller than their rows, so they alternate among this many lanes.
+    int badgeLaneCount = 1;
 };
 
 struct GridGeometry {
@@ -35,7 +34,6 @@ struct GridGeometry {
     std::size_t rowCount = 0;
     std::size_t columnCount = 0;
     int scrollX = 0;
-    int scrollY = 0;
     std::span<const std::size_t> narrowColumns = {};  ///< In ascending order.
 
     /// The part of the viewport that shows cells.
@@ -48,7 +46,6 @@ struct GridGeometry {
     /// Returns the scroll position that shows the columns up to `end`, without a partial column on the left.
     int scrollToShowUpTo(std::size_t end) const;
     int maxScrollX() const { return scrollToShowUpTo(columnCount); }
-    int maxScrollY() const;
     /// Returns the cell's rectangle in viewport coordinates. It may be outside bodyRect().
     QRect cellRect(GridCell cell) const;
     /// Returns the cell at a viewport position, or nullopt if the position is outside bodyRect() or past the last row
@@ -56,10 +53,8 @@ struct GridGeometry {
     std::optional<GridCell> cellAt(QPoint point) const;
     /// Returns the half-open range of columns that are at least partly visible.
     std::pair<std::size_t, std::size_t> visibleColumns() const;
-    /// Returns the visible part of the header above the columns [first, last). The range must not be empty.
-    QRect headerRect(std::size_t first, std::size_t last) const;
-    /// Returns the nearest scroll position at which the whole cell is visible.
-    QPoint scrollPositionFor(GridCell cell) const;
+    /// Returns the nearest scroll position at which the whole column is visible.
+    int scrollPositionFor(std::size_t column) const;
 };
 
 /// Returns the horizontal scroll position that keeps the content at viewport coordinate `x` in place when the cell

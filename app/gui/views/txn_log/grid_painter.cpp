@@ -1,6 +1,7 @@
 #include "app/gui/views/txn_log/grid_painter.h"
 
 #include <QStaticText>
+#include <QtMath>
 #include <algorithm>
 #include <array>
 
@@ -10,7 +11,6 @@
 #include "app/gui/ui/style/paint_cache.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/views/common/message_style.h"
-#include "app/model/text/role_text.h"
 
 namespace qs::views {
 
@@ -18,6 +18,19 @@ namespace {
 
 constexpr int CellPadding = 5;
 constexpr int MinLabeledCellWidth = 24;  ///< Narrower cells are plain bars.
+constexpr int MinRoomyRowHeight = 16;    ///< Thinner rows are one pixel apart instead of two.
+// The following lengths are in pixels at a font scale of 1.
+constexpr int RowBadgeSize = 16;
+constexpr int LaneBadgeHeight = 14;
+constexpr int LaneBadgeTextSize = 10;
+constexpr int ProgressMarkSize = 7;
+
+/// A row without text still has a badge.
+QFont rowFont(const GridMetrics& metrics, bool isBold) {
+    QFont out = ui::uiFont(ui::FontSize::Small, isBold);
+    out.setPixelSize(std::max(metrics.textSize, ui::scaled(LaneBadgeTextSize)));
+    return out;
+}
 
 QStaticText plainStaticText(const QString& text, const QFont& font) {
     QStaticText out(text);
@@ -26,18 +39,10 @@ QStaticText plainStaticText(const QString& text, const QFont& font) {
     return out;
 }
 
-/// Consecutive terms get hues that are far apart, and none is red like an error. Returns an invalid color for term 0.
+/// Consecutive terms get hues that are far apart, and none is red like an error or green like a commit.
 QColor termColor(std::uint32_t term, const Theme& theme) {
-    constexpr std::array Hues{55, 212, 140, 280, 28, 182, 325};
-    const int hue = Hues[term % Hues.size()];
-    const int lightness = theme.surface.lightness() < 128 ? 175 : 80;
-    return term == 0 ? QColor() : QColor::fromHsl(hue, 200, lightness);
-}
-
-QColor cellBarColor(CellState state, const Theme& theme) {
-    if (state == CellState::Committed) return theme.commit;
-    if (state == CellState::Truncated) return theme.statusError;
-    return theme.proposal;
+    constexpr std::array Hues{55, 212, 300, 186, 28, 255, 330};
+    return QColor::fromHsl(Hues[term % Hues.size()], 200, theme.isDark() ? 175 : 70);
 }
 
 QColor cellFrameColor(CellState state, const Theme& theme) {
@@ -60,11 +65,11 @@ QColor rowBadgeColor(const model::NodeState& node, const Theme& theme) {
 }
 
 /// In a narrow cell, the height of the bar tells the states apart.
-void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme, const QColor& hue) {
+void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme) {
     if (state == CellState::Gap) return;
     if (state == CellState::Truncated) box.adjust(0, box.height() * 0.4, 0, -box.height() * 0.4);
     if (state < CellState::Committed) box.setTop(box.bottom() - box.height() * static_cast<int>(state) / 4);
-    p.fillRect(box, hue.isValid() ? hue : cellBarColor(state, theme));
+    p.fillRect(box, cellFrameColor(state, theme));
 }
 
 /// A path that cannot be elided between words keeps only its last name.
@@ -84,237 +89,218 @@ bool showsEndNote(const LogFrame::Row& row) {
 
 }  // namespace
 
-QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme, const QColor& hue) {
-    const QColor color = hue.isValid() ? hue : cellFrameColor(state, theme);
-    ui::paintCached(p, box, qHashMulti(0, static_cast<int>(state), color.rgba()),
-                    [&](QPainter& cache, const QRectF& at) {
-                        QPen outline(color, state == CellState::Truncated ? 1 : 1.3);
-                        if (state == CellState::InFlight || state == CellState::Unsynced)
-                            outline.setDashPattern({3, 2});
-                        if (state == CellState::Gap) outline.setDashPattern({1, 3});
-                        cache.setPen(state == CellState::Committed ? QPen(Qt::NoPen) : outline);
-                        QColor fill = color;
-                        fill.setAlpha(cellFillAlpha(state));
-                        cache.setBrush(fill.alpha() == 0 ? QBrush() : QBrush(fill));
-                        cache.drawRoundedRect(at, 3, 3);
-                        if (state == CellState::Truncated)
-                            cache.drawLine(QLineF(at.left(), at.center().y(), at.right(), at.center().y()));
-                    });
+QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme) {
+    const QColor color = cellFrameColor(state, theme);
+    const auto paint = [&](QPainter& cache, const QRectF& at) {
+        const qreal radius = std::min(3.0, at.height() / 4);
+        QColor fill = color;
+        fill.setAlpha(cellFillAlpha(state));
+        if (state == CellState::Committed) return ui::drawRoundedRect(cache, Qt::NoPen, fill, at, radius);
+
+        QPen outline(color, 1);
+        if (state == CellState::InFlight || state == CellState::Unsynced) outline.setDashPattern({4, 3});
+        if (state == CellState::Gap) outline.setDashPattern({1, 3});
+        ui::drawRoundedRect(cache, outline, fill, at.adjusted(0.5, 0.5, -0.5, -0.5), radius);
+        if (state == CellState::Truncated)
+            cache.drawLine(QLineF(at.left() + 1, at.center().y(), at.right() - 1, at.center().y()));
+    };
+
+    ui::paintCached(p, box, qHashMulti(0, static_cast<int>(state), color.rgba()), paint);
     return state == CellState::Committed ? theme.text : color;
 }
 
-void paintCommitMark(QPainter& p, const QRectF& cell, const Theme& theme) {
-    const QPointF top(cell.right(), cell.top() + 1);
-    p.fillRect(QRectF(top.x() - 1, top.y(), 2, cell.height() - 2), theme.text);
-    paintArrowhead(p, top + QPointF(0, 2.5), M_PI_2, 5, theme.text);
+bool hasLabeledCells(const GridGeometry& grid) {
+    return grid.metrics.cellWidth >= MinLabeledCellWidth;
 }
 
-QString mergedRowLabel(NodeSet nodes) {
-    const std::vector<NodeId> ids = nodes.nodes();
-    QStringList ranges;
-    for (std::size_t first = 0, last = 0; first < ids.size(); first = ++last) {
-        while (last + 1 < ids.size() && ids[last + 1].value == ids[last].value + 1)
-            ++last;
-        if (last == first + 1) last = first;
-        ranges << toQString(ids[first]) + (last == first ? QString() : u'–' + toQString(ids[last]));
-    }
-    return (ids.size() == 1 ? GridPainter::tr("Node %1") : GridPainter::tr("Nodes %1")).arg(ranges.join(u", "));
+LogFrame visibleFrame(const LogContent& content, const GridGeometry& grid) {
+    const auto [first, last] = grid.visibleColumns();
+    return content.frame(first, last, hasLabeledCells(grid));
 }
 
-GridPainter::GridPainter(const model::TraceIndex& index, const LogContent& content, const GridRows& rows,
+GridPainter::GridPainter(const model::TraceIndex& index, const LogContent& content, const LogFrame& frame,
                          const GridGeometry& grid, const Theme& theme)
     : m_index(index),
       m_content(content),
-      m_rows(rows),
+      m_frame(frame),
       m_grid(grid),
-      m_frame(content.frame(grid.visibleColumns().first, grid.visibleColumns().second,
-                            grid.metrics.cellWidth >= MinLabeledCellWidth)),
       m_theme(theme),
-      m_font(ui::uiFont(ui::FontSize::Small)),
-      m_boldFont(ui::uiFont(ui::FontSize::Small, true)) {}
+      m_hasText(grid.metrics.textSize > 0),
+      m_font(rowFont(grid.metrics, false)),
+      m_boldFont(rowFont(grid.metrics, true)) {}
 
-std::vector<ColumnHeader> GridPainter::headers() const {
-    const QFontMetrics metrics(m_font);
-    std::vector<ColumnHeader> out;
-    for (const auto& [begin, end, labels] : m_frame.headings) {
-        ColumnHeader head{m_grid.headerRect(begin, end), {}};
-        int available = head.rect.width();
-        if (end >= m_content.shownColumnCount()) {
-            // The last label may extend to the heading of the status column.
-            const int statusWidth = metrics.horizontalAdvance(m_frame.shortStatusHeading);
-            const int untilEdge = m_grid.viewport.width() - head.rect.x();
-            available = std::max(std::min(available, untilEdge), untilEdge - statusWidth);
-        }
-        const auto label = std::ranges::find_if(labels, [&](const QString& each) {
-            return metrics.horizontalAdvance(each) + 2 * CellPadding <= available;
-        });
-        if (label != labels.end()) head.label = *label;
-        out.push_back(head);
-    }
-    return out;
+QRectF GridPainter::boxOf(GridCell cell) const {
+    const int bottomMargin = m_grid.metrics.rowHeight >= MinRoomyRowHeight ? 1 : 0;
+    if (!hasLabeledCells(m_grid)) return m_grid.cellRect(cell).adjusted(0, 1, -1, -bottomMargin);
+    return m_grid.cellRect(cell).adjusted(CellMargin, 1, -CellMargin, -bottomMargin);
 }
 
 void GridPainter::paintColumns(QPainter& p) const {
     p.fillRect(QRect({}, m_grid.viewport), m_theme.surface);
-    p.setFont(m_font);
-    p.setPen(m_theme.mutedText);
-    for (const ColumnHeader& head : headers()) {
-        p.drawText(head.rect.adjusted(3, 0, 0, -1), Qt::AlignVCenter | Qt::TextDontClip, head.label);
-        p.fillRect(QRect(head.rect.x() + 3, head.rect.bottom() - 1, std::max(0, head.rect.width() - 6), 1),
-                   m_theme.controlBorder);
-    }
-    p.setClipRect(m_grid.bodyRect().adjusted(0, 0, CellPadding, 0));
     p.setRenderHint(QPainter::Antialiasing);
+
+    p.setClipRect(m_grid.bodyRect().adjusted(0, 0, CellPadding, 0));
     const auto [first, last] = m_grid.visibleColumns();
     for (std::size_t column = first; column < last; ++column)
         paintColumn(p, column);
-    p.setClipRect(m_grid.bodyRect().adjusted(0, 0, 3 * CellPadding, 0));
-    for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        const LogFrame::Row& marks = m_frame.rows[m_rows[row].front()];
-        if (showsEndNote(marks)) continue;
 
-        const auto cellAt = [&](std::size_t column) { return QRectF(m_grid.cellRect({row, column})); };
-        const qreal size = ui::scaled(7);
-        if (marks.commitColumn) paintCommitMark(p, cellAt(*marks.commitColumn), m_theme);
-        // The marks stay clear of the term and of the commit mark. The column after the last one is not fully visible.
-        const auto markAt = [&](std::size_t column) {
-            const QRectF cell = cellAt(column);
-            const bool isPastEnd = column >= m_content.shownColumnCount();
-            return QRectF(isPastEnd ? cell.left() + 4 : std::max(cell.left(), cell.right() - size - 6),
-                          cell.center().y() - size / 2, size, size);
-        };
-        if (marks.matchColumn) ui::drawEllipse(p, Qt::NoPen, m_theme.text, markAt(*marks.matchColumn));
-        if (marks.nextColumn) paintArrowhead(p, markAt(*marks.nextColumn).center(), -M_PI_2, size, m_theme.text);
-    }
+    p.setClipRect(m_grid.bodyRect().adjusted(0, 0, 3 * CellPadding, 0));
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row)
+        if (!showsEndNote(m_frame.rows[row])) paintProgressMarks(p, row);
 }
 
 /// The cells of a column usually have the same text, which is then laid out only once.
 void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
-    const bool isLabeled = m_grid.metrics.cellWidth >= MinLabeledCellWidth;
     const std::size_t offset = column - m_grid.visibleColumns().first;
     const int columnWidth = m_grid.cellRect({0, column}).width();
     const bool isNarrow = columnWidth < m_grid.metrics.cellWidth;
+    const QFontMetrics bold(m_boldFont);
+
     const LogFrame::Cell* laidOut = nullptr;
     QStaticText heading;
     QStaticText content;
+    int headingEnd = 0;
     int contentX = 0;
     const auto layOut = [&](const LogFrame::Cell& cell) {
-        const int width = columnWidth - 2 * CellPadding - 5;
-        const QFontMetrics bold(m_boldFont);
+        // A cell with a term has a patch behind its heading, and leaves room for a progress mark.
+        const bool hasTerm = cell.term != 0;
+        const int width = columnWidth - 2 * (CellMargin + CellPadding);
         heading = plainStaticText(bold.elidedText(cell.heading, Qt::ElideLeft, width), m_boldFont);
-        contentX = bold.horizontalAdvance(heading.text()) + CellPadding;
-        const bool fits = width - contentX > 2 * MinLabeledCellWidth;
-        content =
-            fits ? plainStaticText(shortenedContent(cell.content, m_font, width - contentX), m_font) : QStaticText();
+        headingEnd = bold.horizontalAdvance(heading.text()) + 2 * CellPadding;
+        contentX = headingEnd + (hasTerm ? CellPadding : 0);
+
+        const int contentWidth = CellPadding + width - contentX - (hasTerm ? ui::scaled(ProgressMarkSize) : 0);
+        const bool fits = contentWidth > 2 * MinLabeledCellWidth;
+        content = fits ? plainStaticText(shortenedContent(cell.content, m_font, contentWidth), m_font) : QStaticText();
         laidOut = &cell;
     };
+
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        const LogFrame::Cell& entry = m_frame.rows[m_rows[row].front()].cells[offset];
-        const CellState state = entry.state;
-        if (state == CellState::Absent) continue;
-        const QRectF cell = m_grid.cellRect({row, column});
-        if (!isLabeled) {
-            paintCellBar(p, state, cell.adjusted(0, 2, -1, -2), m_theme, termColor(entry.term, m_theme));
+        const LogFrame::Cell& cell = m_frame.rows[row].cells[offset];
+        if (cell.state == CellState::Absent) continue;
+
+        const QRectF box = boxOf({row, column});
+        if (!hasLabeledCells(m_grid)) {
+            paintCellBar(p, cell.state, box, m_theme);
             continue;
         }
-        if (!laidOut || laidOut->heading != entry.heading || laidOut->content != entry.content) layOut(entry);
-        const QRectF box = cell.adjusted(3.5, 1.5, -3.5, -1.5);
-        p.setPen(paintCellFrame(p, state, box, m_theme, termColor(entry.term, m_theme)));
-        p.setFont(m_boldFont);
-        const QPointF start(box.left() + CellPadding, box.center().y());
-        p.drawStaticText(start - QPointF(0, heading.size().height() / 2), heading);
-        p.setFont(m_font);
-        p.drawStaticText(start + QPointF(contentX, -content.size().height() / 2), content);
-        const QRectF icon(start + QPointF(contentX, -ui::scaled(6)), QSizeF(ui::scaled(12), ui::scaled(12)));
+
+        if (!laidOut || laidOut->heading != cell.heading || laidOut->content != cell.content) layOut(cell);
+        const QColor ink = paintCellFrame(p, cell.state, box, m_theme);
+        const bool hasTermPatch = cell.term != 0 && cell.state != CellState::InFlight;
+        if (hasTermPatch) {
+            const QRectF patch(box.topLeft(), QSizeF(headingEnd, box.height()));
+            ui::drawRoundedRect(p, Qt::NoPen, termColor(cell.term, m_theme), patch, 3);
+        }
+        if (!m_hasText) continue;
+
+        const auto write = [&](const QStaticText& text, const QFont& font, const QColor& color, int x) {
+            p.setFont(font);
+            p.setPen(color);
+            p.drawStaticText(QPointF(box.left() + x, box.center().y() - text.size().height() / 2), text);
+        };
+        write(heading, m_boldFont, hasTermPatch ? m_theme.surface : ink, CellPadding);
+        write(content, m_font, ink, contentX);
+
+        const qreal side = m_grid.metrics.textSize;
+        const QRectF icon(box.left() + contentX, box.center().y() - side / 2, side, side);
         if (isNarrow && content.text().isEmpty() && icon.right() < box.right())
             ui::paintIcon(p, ui::Icon::Client, icon, m_theme.mutedText);
     }
 }
 
+void GridPainter::paintProgressMarks(QPainter& p, std::size_t row) const {
+    const qreal size = std::min(ui::scaled(ProgressMarkSize), m_grid.metrics.rowHeight - 2);
+    // The marks stay clear of the term. The column after the last one is not fully visible.
+    const auto centerIn = [&](std::size_t column) {
+        const QRectF box = boxOf({row, column});
+        const bool isPastEnd = column >= m_content.shownColumnCount();
+        const qreal left = isPastEnd ? box.left() + CellMargin : std::max(box.left(), box.right() - size - CellPadding);
+        return QPointF(left + size / 2, box.center().y());
+    };
+
+    const LogFrame::Row& marks = m_frame.rows[row];
+    if (marks.matchColumn) ui::drawCircle(p, Qt::NoPen, m_theme.text, centerIn(*marks.matchColumn), size / 2);
+    if (marks.nextColumn) paintArrowhead(p, centerIn(*marks.nextColumn), -M_PI_2, size, m_theme.text);
+}
+
 void GridPainter::paintSubject(QPainter& p, std::size_t column) const {
-    const QRect cells = m_grid.cellRect({0, column}) | m_grid.cellRect({m_grid.rowCount - 1, column});
-    const QRectF visible = cells & m_grid.bodyRect();
-    if (visible.isEmpty()) return;
-
-    p.save();
-    p.setClipping(false);
-    QColor tint = m_theme.accent;
-    tint.setAlpha(48);
-    ui::drawRoundedRect(p, Qt::NoPen, tint, QRectF(visible.left(), 1, visible.width() - 1, visible.top()), 4);
-    ui::drawRoundedRect(p, QPen(m_theme.accent, 2), Qt::NoBrush, visible.adjusted(1, -1, -2, 0), 4);
-    p.restore();
-
-    // The frame must not cover the commit marks on its edges.
-    for (std::size_t row = 0; row < m_grid.rowCount; ++row)
-        if (const auto commit = m_frame.rows[m_rows[row].front()].commitColumn)
-            paintCommitMark(p, m_grid.cellRect({row, *commit}), m_theme);
+    const QRectF cells = m_grid.cellRect({0, column}) | m_grid.cellRect({m_grid.rowCount - 1, column});
+    ui::drawRoundedRect(p, QPen(m_theme.accent, 1), Qt::NoBrush, cells.adjusted(0.5, 0.5, -0.5, -0.5), 4);
 }
 
 void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const {
-    ui::drawRoundedRect(p, QPen(m_theme.accent, hasFocus ? 2 : 1), Qt::NoBrush,
-                        QRectF(m_grid.cellRect(current)).adjusted(1.5, 0.5, -1.5, -0.5), 4);
+    const qreal width = hasFocus ? 2 : 1;
+    const QRectF box = boxOf(current).adjusted(width / 2, width / 2, -width / 2, -width / 2);
+    ui::drawRoundedRect(p, QPen(m_theme.accent, width), Qt::NoBrush, box, 3);
 }
 
 void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
-    const QRect body = m_grid.bodyRect();
     // An SVG file is not clipped, so cover the cells that have scrolled out of view.
-    p.fillRect(QRect(0, body.y(), body.x(), body.height()), m_theme.surface);
-    p.setClipRect(QRect(0, body.y(), m_grid.viewport.width(), body.height()));
-    const int statusX = body.x() +
-                        std::min(body.width(), m_grid.offsetOf(m_content.shownColumnCount()) - m_grid.scrollX) +
-                        3 * CellPadding;
-    const int statusWidth = m_grid.viewport.width() - statusX;
-    const auto fits = [&](const QString& text) { return QFontMetrics(m_font).horizontalAdvance(text) < statusWidth; };
-    bool showsShortStatus = false;
-    for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        const model::NodeState& node = m_index.node(m_content.replicas()[m_rows[row].front()]);
-        const LogFrame::Row& content = m_frame.rows[m_rows[row].front()];
-        NodeSet nodes;
-        bool hasOneStatus = true;
-        for (const std::size_t replica : m_rows[row]) {
-            nodes.insert(m_content.replicas()[replica]);
-            hasOneStatus = hasOneStatus && m_frame.rows[replica].status == content.status;
-        }
-        const QRect cell = m_grid.cellRect({row, 0});
-        const QRect box(0, cell.y(), body.x(), cell.height());
-        if (selected && nodes.contains(selected)) p.fillRect(box, m_theme.selectionBackground);
-        const QColor color = rowBadgeColor(node, m_theme);
-        const QRect badge(ui::scaled(16), box.y() + 1, box.height() - 2, box.height() - 2);
-        p.setFont(m_boldFont);
-        p.setPen(color);
-        if (nodes.size() > 1) {
-            ui::drawTextLine(p, box.adjusted(badge.left(), 0, 0, 0), mergedRowLabel(nodes), Qt::ElideRight);
-        } else {
-            paintNodeBadge(p, badge, QString::number(node.id.value), color, m_theme);
-            if (box.width() > ui::scaled(BadgeOnlyHeaderWidth))
-                ui::drawTextLine(p, box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), model::roleText(node),
-                                 Qt::ElideNone);
-        }
-        const QRect status(statusX, cell.y(), statusWidth, cell.height());
-        p.setFont(m_font);
-        p.setPen(m_theme.mutedText);
-        if (showsEndNote(content))
-            p.drawText(QRect(body.x() + CellPadding, cell.y(), body.width(), cell.height()), Qt::AlignVCenter,
-                       content.endNote);
-        const QString& text = fits(content.status) ? content.status : content.shortStatus;
-        if (!hasOneStatus || !fits(text)) continue;
-
-        ui::drawTextLine(p, status, text, Qt::ElideNone);
-        showsShortStatus = showsShortStatus || (text != content.status && content.nextColumn);
-    }
     p.setClipping(false);
+    const int headerWidth = m_grid.metrics.rowHeaderWidth;
+    p.fillRect(0, 0, headerWidth, m_grid.viewport.height(), m_theme.surface);
 
-    if (showsShortStatus) {
-        // The heading is wider than the values, so it may start above the free end of the last column.
-        const int width = p.fontMetrics().horizontalAdvance(m_frame.shortStatusHeading) + 1;
-        const int left = std::min(statusX, m_grid.viewport.width() - width - CellPadding);
-        const QRect heading(left, 0, width, body.y() - 1);
-        p.fillRect(heading, m_theme.surface);
-        ui::drawTextLine(p, heading, m_frame.shortStatusHeading, Qt::ElideNone);
+    // The badge of a thin row extends into other rows, so all badges come last.
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
+        const QRect header(0, m_grid.cellRect({row, 0}).y(), headerWidth, m_grid.metrics.rowHeight);
+        if (m_content.replicas()[row] == selected) p.fillRect(header, m_theme.selectionBackground);
+        paintNotes(p, row);
     }
-    if (const int hidden = static_cast<int>(m_rows.size()) - body.height() / m_grid.metrics.rowHeight; hidden > 0)
-        ui::drawTextLine(p, QRect(ui::scaled(16), 0, body.x(), body.y()), tr("%n more row(s)", nullptr, hidden),
-                         Qt::ElideNone);
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row)
+        paintBadge(p, row);
+}
+
+void GridPainter::paintBadge(QPainter& p, std::size_t row) const {
+    const model::NodeState& node = m_index.node(m_content.replicas()[row]);
+    const QColor color = rowBadgeColor(node, m_theme);
+    const QRectF cell = boxOf({row, 0});
+    const int laneCount = m_grid.metrics.badgeLaneCount;
+    const qreal width = ui::scaled(RowBadgeSize);
+    const qreal height = m_hasText ? std::min(width, cell.height()) : ui::scaled(LaneBadgeHeight);
+
+    // The lanes are centered in the row header, and the badges stay inside the grid.
+    const qreal lane = static_cast<int>(row) % laneCount - (laneCount - 1) / 2.0;
+    const qreal left = (m_grid.metrics.rowHeaderWidth - width) / 2 + lane * (width + 1) - CellMargin;
+    const qreal top = std::max(0.0, std::min(cell.center().y() - height / 2, m_grid.contentHeight() - height));
+    const QRectF badge(left, top, width, height);
+
+    if (laneCount > 1) {
+        p.setPen(QPen(color, 1));
+        p.drawLine(QLineF(badge.center().x(), cell.center().y(), m_grid.metrics.rowHeaderWidth, cell.center().y()));
+    }
+
+    const QString name = toQString(node.id);
+    const auto paint = [&](QPainter& cache, const QRectF& at) {
+        ui::drawRoundedRect(cache, Qt::NoPen, color, at, height / 2);
+        ui::drawText(cache, m_boldFont, m_theme.surface, at, Qt::AlignCenter | Qt::TextDontClip, name);
+    };
+    ui::paintCached(p, badge, qHashMulti(0, name, m_boldFont, color.rgba(), m_theme.surface.rgba()), paint);
+}
+
+void GridPainter::paintNotes(QPainter& p, std::size_t row) const {
+    const LogFrame::Row& notes = m_frame.rows[row];
+    const QRect body = m_grid.bodyRect();
+    QRectF line = boxOf({row, 0});
+    line.moveLeft(body.x() + CellPadding);
+
+    if (!m_hasText) {
+        const QPointF start(line.left() + CellPadding, line.center().y());
+        if (showsEndNote(notes)) paintArrowhead(p, start, M_PI, line.height(), m_theme.mutedText);
+        return;
+    }
+
+    p.setFont(m_font);
+    p.setPen(m_theme.mutedText);
+    if (showsEndNote(notes)) ui::drawTextLine(p, line, notes.endNote, Qt::ElideNone);
+
+    const int columnsWidth = std::min(body.width(), m_grid.offsetOf(m_content.shownColumnCount()) - m_grid.scrollX);
+    line.moveLeft(body.x() + columnsWidth + 3 * CellPadding);
+    const auto fits = [&](const QString& text) {
+        return line.left() + p.fontMetrics().horizontalAdvance(text) < m_grid.viewport.width();
+    };
+    const QString& status = fits(notes.status) ? notes.status : notes.shortStatus;
+    if (fits(status)) ui::drawTextLine(p, line, status, Qt::ElideNone);
 }
 
 }  // namespace qs::views

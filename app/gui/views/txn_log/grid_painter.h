@@ -1,4 +1,4 @@
-// Paints one frame of the log grid.
+// Paints one frame of the log grid. The look of a cell depends only on its state, and never on the protocol.
 #pragma once
 
 #include <QCoreApplication>
@@ -11,52 +11,46 @@ class QPainter;
 
 namespace qs::views {
 
-/// The heading of an epoch or a slot.
-struct ColumnHeader {
-    QRect rect;
-    /// The heading text, such as "Epoch 2, led by node 3". Shortened or left empty if space is tight. The last heading
-    /// may extend past its columns.
-    QString label;
-};
+/// Paints the fill and the outline that identify a cell's state inside `box`, and returns the color for its text.
+QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme);
 
-/// Paints the fill and the outline that identify a cell's state, and returns the color for its text.
-/// A valid `hue` replaces the color of the state.
-QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme, const QColor& hue = {});
-/// Paints the mark of a commit point along the right edge of `cell`.
-void paintCommitMark(QPainter& p, const QRectF& cell, const Theme& theme);
-
-/// Returns the header of a row that several nodes share, such as "Nodes 1–3, 5".
-QString mergedRowLabel(NodeSet nodes);
-
-/// For each row of the grid, the indexes in LogContent::replicas() of the nodes that it shows.
-using GridRows = std::vector<std::vector<std::size_t>>;
+/// Returns false if the cells are so narrow that they are plain bars.
+bool hasLabeledCells(const GridGeometry& grid);
+LogFrame visibleFrame(const LogContent& content, const GridGeometry& grid);
 
 class GridPainter {
     Q_DECLARE_TR_FUNCTIONS(GridPainter)
 
 public:
-    GridPainter(const model::TraceIndex& index, const LogContent& content, const GridRows& rows,
+    static constexpr int CellMargin = 2;  ///< The space between a cell and each side of its column.
+
+    /// Keeps references to all arguments. `frame` is the result of visibleFrame().
+    GridPainter(const model::TraceIndex& index, const LogContent& content, const LogFrame& frame,
                 const GridGeometry& grid, const Theme& theme);
 
-    /// Returns the headings of the visible columns that existed at the displayed time.
-    std::vector<ColumnHeader> headers() const;
-    /// Paints the background, the headings and the cells, and leaves the painter clipped to the cells.
+    /// Paints the background and the cells, and leaves the painter clipped to the cells.
     void paintColumns(QPainter& p) const;
     /// Frames the column that the caption discusses.
     void paintSubject(QPainter& p, std::size_t column) const;
     void paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const;
-    /// Paints the ID and role of each replica to the left of its row, and its status to the right.
+    /// Paints the badge of each node to the left of its row, and its status to the right.
     void paintRowLabels(QPainter& p, NodeId selected) const;
 
 private:
+    /// Returns the rectangle of a cell without its margins.
+    QRectF boxOf(GridCell cell) const;
     void paintColumn(QPainter& p, std::size_t column) const;
+    /// Paints the matchIndex and the nextIndex of a Raft follower.
+    void paintProgressMarks(QPainter& p, std::size_t row) const;
+    void paintBadge(QPainter& p, std::size_t row) const;
+    void paintNotes(QPainter& p, std::size_t row) const;
 
     const model::TraceIndex& m_index;
     const LogContent& m_content;
-    const GridRows& m_rows;
-    const GridGeometry m_grid;
-    const LogFrame m_frame;  ///< The visible columns.
-    const Theme m_theme;
+    const LogFrame& m_frame;
+    const GridGeometry& m_grid;
+    const Theme& m_theme;
+    const bool m_hasText;
     const QFont m_font;
     const QFont m_boldFont;
 };

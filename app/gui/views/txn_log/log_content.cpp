@@ -2,6 +2,7 @@
 
 #include "app/gui/views/txn_log/raft_log_content.h"
 #include "app/gui/views/txn_log/slot_log_content.h"
+#include "app/gui/views/txn_log/version_log_content.h"
 #include "app/gui/views/txn_log/zab_log_content.h"
 
 namespace qs::views {
@@ -12,9 +13,10 @@ std::unique_ptr<LogContent> makeLogContent(const model::TraceIndex& index) {
             return std::make_unique<SlotLogContent>(index);
         case Protocol::Raft:
             return std::make_unique<RaftLogContent>(index);
-        case Protocol::Zab:
-        case Protocol::Paxos:  // These two have no log, and show other grids instead.
         case Protocol::Eventual:
+            return std::make_unique<VersionLogContent>(index);
+        case Protocol::Zab:
+        case Protocol::Paxos:  // Paxos has no log, and shows a BallotGrid instead.
             break;
     }
     return std::make_unique<ZabLogContent>(index);

@@ -1,7 +1,9 @@
-// What LogGrid shows at the cursor. A column is a ZAB transaction, a Multi-Paxos slot or a Raft index.
+// What LogGrid shows at the cursor. A column is a ZAB transaction, a Multi-Paxos slot, a Raft index or a
+// write to an AP store.
 #pragma once
 
-#include <QStringList>
+#include <QList>
+#include <QString>
 #include <memory>
 
 #include "app/gui/views/txn_log/grid_geometry.h"
@@ -13,17 +15,15 @@ namespace qs::views {
 struct LogFrame {
     struct Cell {
         CellState state = CellState::Absent;
-        QString heading = {};  ///< The zxid, the ballot or the term.
+        QString heading = {};  ///< The zxid, the ballot, the term or the timestamp.
         QString content = {};
-        std::uint32_t term = 0;  ///< Selects the color, unless it is 0.
-        bool operator==(const Cell&) const = default;
+        std::uint32_t term = 0;  ///< Selects the color behind the heading, unless it is 0.
     };
     struct Row {
-        std::vector<Cell> cells;                  ///< One for each column of the range.
-        std::optional<std::size_t> commitColumn;  ///< The last column that the node has committed or executed.
-        QString status;                           ///< What the node's log is waiting for. May be empty.
-        QString endNote;                          ///< Set if the node's log ends before the range.
-        QString shortStatus = {};                 ///< Replaces a status that does not fit.
+        std::vector<Cell> cells;   ///< One for each column of the range.
+        QString status = {};       ///< What the node's log is waiting for. May be empty.
+        QString endNote = {};      ///< Set if the node's log ends before the range.
+        QString shortStatus = {};  ///< Replaces a status that does not fit.
         /// The leader's matchIndex and nextIndex for this node. The latter may be just past the last column.
         std::optional<std::size_t> matchColumn = {};
         std::optional<std::size_t> nextColumn = {};
@@ -32,12 +32,14 @@ struct LogFrame {
     struct Heading {
         std::size_t begin = 0;
         std::size_t end = 0;
-        QStringList labels;  ///< Alternatives, longest first.
+        QString label;
+        QString shortLabel;  ///< Replaces a label that does not fit.
     };
 
     std::vector<Heading> headings;
     std::vector<Row> rows;
-    QString shortStatusHeading = {};  ///< Explains the symbols in Row::shortStatus. May be empty.
+    /// True if the cells name their position in the log. All cells of a column then have the same text.
+    bool arePositionsInCells = false;
 };
 
 /// One event in the history of a cell, and the sequence number of its record.
@@ -53,21 +55,19 @@ struct LogCellDetails {
     std::uint64_t recordSeq = 0;    ///< The last record that changed the cell, or 0 if there is none.
 };
 
-/// The entries of the legend, the most important first. CellState::Absent stands for the commit mark.
-using LogLegend = std::vector<std::pair<CellState, QString>>;
-
 class LogContent {
 public:
     virtual ~LogContent() = default;
 
-    /// Whether colors stand for terms instead of states. Such cells are narrower, so that their pattern shows.
-    virtual bool isColoredByTerm() const { return false; }
-    virtual LogLegend legend() const = 0;
+    /// Returns the width that fits the usual text of a cell, in pixels at a font scale of 1.
+    virtual int preferredCellWidth() const { return 133; }
+    /// Returns the protocol's word for a state.
+    virtual QString stateName(CellState state) const { return LogSnapshot::stateName(state); }
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     virtual bool readNewRecords() = 0;
     /// Returns the sequence number of the last record read, ignoring heartbeats and timers.
     virtual std::uint64_t lastActivitySeq() const = 0;
-    /// Returns the replicas in row order: voters first, then observers.
+    /// Returns the node of each row, ordered by ID.
     virtual const std::vector<NodeId>& replicas() const = 0;
     virtual std::size_t columnCount() const = 0;
     /// Returns how many leading columns existed at the cursor.

@@ -9,14 +9,18 @@
 #include <QToolTip>
 #include <QWheelEvent>
 #include <algorithm>
-#include <cmath>
+#include <utility>
 
 #include "app/common/slow_motion.h"
 #include "app/common/strings/plain_text.h"
+#include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
 #include "app/gui/views/common/catching_up.h"
+#include "app/gui/views/txn_log/grid_painter.h"
 #include "app/model/store/replay.h"
+#include "app/model/text/role_text.h"
 
 namespace qs::views {
 
@@ -48,7 +52,8 @@ LogGrid::LogGrid(const model::TraceIndex& index, model::ViewState& state, QWidge
     : QAbstractScrollArea(parent), m_index(index), m_state(state), m_content(makeLogContent(index)) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
-    setAccessibleName(tr("Transaction log"));
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setAccessibleName(index.liveState().isLeaderless() ? title() : tr("Transaction log"));
     setAccessibleDescription(
         tr("Rows are nodes, and columns are transactions. Use the arrow keys to select a cell, Enter to go to its "
            "event, and + or - to zoom."));
@@ -78,34 +83,45 @@ LogGrid::LogGrid(const model::TraceIndex& index, model::ViewState& state, QWidge
         ui::onEvent(this, type, [area = viewport()] { area->update(); });
 }
 
-LogLegend LogGrid::legend() const {
-    LogLegend out = m_content->legend();
-    if (isCatchingUp()) return out;
-    const auto [first, last] = gridGeometry().visibleColumns();
-    const LogFrame shown = m_content->frame(first, last, false);
-    std::stable_partition(out.begin(), out.end(), [&shown](const auto& entry) {
-        return entry.first != CellState::Absent && std::ranges::any_of(shown.rows, [&entry](const LogFrame::Row& row) {
-                   return std::ranges::count(row.cells, entry.first, &LogFrame::Cell::state) > 0;
-               });
-    });
-    return out;
+QString LogGrid::title() const {
+    if (m_index.liveState().isLeaderless()) return tr("Stored writes, in timestamp order");
+    return m_index.settings().coverage.disk == trace::Evidence::Inferred ? tr("Logs (inferred)") : tr("Logs");
+}
+
+bool LogGrid::isFarBehind() const {
+    return isCatchingUp() && m_content->lastActivitySeq() + MaxRecordsBehind < m_index.shownState().seq();
+}
+
+LogHeader LogGrid::header() const {
+    const GridGeometry grid = gridGeometry();
+    const bool showsColumns = isVisible() && !isFarBehind();
+    return layOutHeader(title(), showsColumns ? visibleFrame(*m_content, grid) : LogFrame(), grid);
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
     const Theme theme = ui::themeOf(palette());
     QPainter p(viewport());
-    m_showsPlaceholder = m_catchUpTimer.isActive() && m_content->lastActivitySeq() + MaxRecordsBehind < shownSeq();
+    m_showsPlaceholder = isFarBehind();
     if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), theme);
-    const GridPainter painter = gridPainter();
+
+    const GridGeometry grid = gridGeometry();
+    const LogFrame frame = visibleFrame(*m_content, grid);
+    const LogHeader newHeader = layOutHeader(title(), frame, grid);
+    if (std::exchange(m_paintedHeader, newHeader) != newHeader) emit headerChanged();
+
+    const GridPainter painter(m_index, *m_content, frame, grid, theme);
     painter.paintColumns(p);
     if (const auto subject = subjectColumn()) painter.paintSubject(p, *subject);
-    if (const auto current = currentCell()) painter.paintCurrentCell(p, m_layout.gridCellOf(*current), hasFocus());
+    if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
     painter.paintRowLabels(p, m_state.selectedNode());
+
     // A leader of basic Raft has no entry at first, and the rows then show its matchIndex and nextIndex.
     if (m_content->shownColumnCount() > 0 || m_index.settings().variant.isBasic()) return;
+
+    p.setFont(ui::uiFont(ui::FontSize::Small));
     p.setPen(theme.mutedText);
     constexpr int TextInset = 8;
-    p.drawText(gridGeometry().bodyRect().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
+    p.drawText(grid.bodyRect().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
                tr("No transactions yet. Each one will appear as a column."));
 }
 
@@ -113,18 +129,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
 
 void LogGrid::updateMetrics() {
     updateScrollBars();
-    updateGeometry();
     viewport()->update();
-}
-
-void LogGrid::updateRows() {
-    m_layout.updateRows();
-
-    const int capacity = m_layout.rowCapacity();
-    const int rowHeight = gridGeometry().metrics.rowHeight;
-    verticalScrollBar()->setRange(0, std::max(0, static_cast<int>(rows().size()) - capacity) * rowHeight);
-    verticalScrollBar()->setPageStep(capacity * rowHeight);
-    verticalScrollBar()->setSingleStep(rowHeight);
 }
 
 void LogGrid::updateScrollBars() {
@@ -135,7 +140,6 @@ void LogGrid::updateScrollBars() {
     horizontalScrollBar()->setPageStep(std::max(1, grid.bodyRect().width()));
     horizontalScrollBar()->setSingleStep(std::max(16, grid.metrics.cellWidth));
     if (m_follow) followLatest();
-    updateRows();
 }
 
 std::optional<std::size_t> LogGrid::subjectColumn() const {
@@ -166,9 +170,8 @@ void LogGrid::zoomBy(int steps, int x) {
     if (followed) followLatest();
 }
 
-void LogGrid::scrollContentsBy(int dx, int) {
+void LogGrid::scrollContentsBy(int, int) {
     m_follow = horizontalScrollBar()->value() >= followedScrollX();
-    if (dx != 0) updateRows();
     viewport()->update();
 }
 
@@ -191,7 +194,6 @@ void LogGrid::onUpdated() {
 
 void LogGrid::onCursorMoved() {
     if (m_follow || !m_index.isLive()) followLatest();
-    updateRows();
     viewport()->update();
 }
 
@@ -223,9 +225,7 @@ std::optional<GridCell> LogGrid::currentCell() const {
 void LogGrid::setCurrent(GridCell cell) {
     m_row = cell.row;
     m_columnKey = m_content->keyOf(cell.column);
-    const QPoint scroll = gridGeometry().scrollPositionFor(m_layout.gridCellOf(cell));
-    horizontalScrollBar()->setValue(scroll.x());
-    if (hasFocus()) verticalScrollBar()->setValue(scroll.y());  // A selection in another view must not hide the leader.
+    horizontalScrollBar()->setValue(gridGeometry().scrollPositionFor(cell.column));
     setAccessibleDescription(m_content->details(cell).toolTip);
     viewport()->update();
 }
@@ -261,23 +261,23 @@ void LogGrid::goTo(std::uint64_t seq) {
 }
 
 void LogGrid::mousePressEvent(QMouseEvent* event) {
-    const auto cell = m_layout.contentCellAt(event->position().toPoint());
+    const auto cell = gridGeometry().cellAt(event->position().toPoint());
     if (!cell) return;
     setCurrent(*cell);
     if (event->button() == Qt::LeftButton) selectCurrent();
 }
 
 void LogGrid::mouseDoubleClickEvent(QMouseEvent* event) {
-    const auto cell = m_layout.contentCellAt(event->position().toPoint());
+    const auto cell = gridGeometry().cellAt(event->position().toPoint());
     if (cell) goTo(m_content->details(*cell).recordSeq);
 }
 
-/// The vertical wheel scrolls horizontally if all rows fit in the view.
+/// The vertical wheel scrolls horizontally, because all rows fit in the view.
 void LogGrid::wheelEvent(QWheelEvent* event) {
     const QPoint delta = event->angleDelta();
     if (event->modifiers().testFlag(Qt::ControlModifier)) {
         zoomBy(delta.y() > 0 ? 1 : -1, static_cast<int>(event->position().x()));
-    } else if (delta.x() == 0 && verticalScrollBar()->maximum() == 0) {
+    } else if (delta.x() == 0) {
         horizontalScrollBar()->setValue(horizontalScrollBar()->value() - delta.y());
     } else {
         QAbstractScrollArea::wheelEvent(event);
@@ -327,26 +327,34 @@ void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
 void LogGrid::contextMenuEvent(QContextMenuEvent* event) {
     const GridGeometry grid = gridGeometry();
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const auto cell = byKey ? currentCell() : m_layout.contentCellAt(event->pos());
+    const auto cell = byKey ? currentCell() : grid.cellAt(event->pos());
     if (!cell) return;
     setCurrent(*cell);
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     fillMenu(*menu, *cell);
-    menu->popup(byKey ? viewport()->mapToGlobal(grid.cellRect(m_layout.gridCellOf(*cell)).center())
-                      : event->globalPos());
+    menu->popup(byKey ? viewport()->mapToGlobal(grid.cellRect(*cell).center()) : event->globalPos());
+}
+
+/// Describes a cell, or the node of a row header. Returns an empty string elsewhere.
+QString LogGrid::toolTipAt(QPoint point) const {
+    const GridGeometry grid = gridGeometry();
+    if (const auto cell = grid.cellAt(point)) return m_content->details(*cell).toolTip;
+
+    const auto row = static_cast<std::size_t>(point.y() / grid.metrics.rowHeight);
+    if (point.x() >= grid.metrics.rowHeaderWidth || row >= grid.rowCount) return {};
+
+    const model::NodeState& node = m_index.node(m_content->replicas()[row]);
+    return tr("Node %1: %2").arg(toQString(node.id), model::roleText(node, m_index.shownState().storeRules()));
 }
 
 bool LogGrid::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     const GridGeometry grid = gridGeometry();
-    if (const auto cell = m_layout.contentCellAt(help->pos())) {
-        QToolTip::showText(help->globalPos(), m_content->details(*cell).toolTip, viewport(),
-                           grid.cellRect(m_layout.gridCellOf(*cell)));
-    } else {
-        QToolTip::hideText();
-    }
+    const auto cell = grid.cellAt(help->pos());
+    QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), viewport(), cell ? grid.cellRect(*cell) : QRect());
     return true;
 }
 

@@ -1,14 +1,14 @@
-// Shows the transaction logs of all replicas at the cursor, with one row per replica and one column per transaction or
-// slot. If the rows do not fit, equal ones are merged, and the leader comes first. Only visible cells are painted, so
-// painting does not slow down as the logs grow.
+// Shows the logs of all nodes at the cursor, with one column per transaction or slot. Each node has one row, in the
+// order of the IDs, and the rows share the height of the view. Only visible cells are painted, so painting does not
+// slow down as the logs grow.
 #pragma once
 
 #include <QAbstractScrollArea>
 #include <memory>
 
-#include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/gui/views/txn_log/log_grid_layout.h"
+#include "app/gui/views/txn_log/log_header.h"
 #include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 
@@ -24,23 +24,21 @@ public:
     const LogContent& content() const { return *m_content; }
     bool isCatchingUp() const { return m_catchUpTimer.isActive(); }
     GridGeometry gridGeometry() const { return m_layout.geometry(); }
-    const GridRows& rows() const { return m_layout.rows(); }
     /// Returns true if the grid scrolls automatically to the latest transaction at the cursor.
     bool isFollowing() const { return m_follow; }
     /// Makes the cells wider (+1) or narrower (-1), keeping the content at viewport coordinate `x` in place. If
     /// isFollowing() is true, keeps the latest transaction in view instead.
     void zoomBy(int steps, int x);
-    /// Returns the legend, starting with the states that occur in the visible columns.
-    LogLegend legend() const;
-    std::vector<ColumnHeader> headers() const { return gridPainter().headers(); }
+    /// Returns the line above the visible columns. A hidden grid has only a title.
+    LogHeader header() const;
     /// Returns the cell with keyboard focus, or nullopt if none has been selected.
     std::optional<GridCell> currentCell() const;
     /// Returns the column that the caption discusses, if any. The grid frames it and keeps it in view.
     std::optional<std::size_t> subjectColumn() const;
 
-    /// The preferred height fits all rows.
-    QSize sizeHint() const override { return {700, m_layout.heightFor(m_content->replicas().size())}; }
-    QSize minimumSizeHint() const override { return m_layout.minimumSize(); }
+signals:
+    /// Emitted when the grid has painted columns that have a different header().
+    void headerChanged();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -59,7 +57,6 @@ private:
     void syncSelection();
     void updateMetrics();
     void updateScrollBars();
-    void updateRows();
     /// Returns the scroll position that shows the latest transactions, but does not hide the subject.
     int followedScrollX() const;
     void followLatest();
@@ -68,8 +65,9 @@ private:
     void selectCurrent();
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
-    std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
-    GridPainter gridPainter() const { return {m_index, *m_content, rows(), gridGeometry(), ui::themeOf(palette())}; }
+    QString title() const;
+    QString toolTipAt(QPoint point) const;
+    bool isFarBehind() const;
 
     const model::TraceIndex& m_index;
     model::ViewState& m_state;
@@ -77,6 +75,7 @@ private:
     /// Calls onUpdated() again while there are records left to index.
     ui::SingleShotTimer m_catchUpTimer{this, &LogGrid::onUpdated};
     LogGridLayout m_layout{m_index, *m_content, *this};
+    LogHeader m_paintedHeader;
     bool m_follow = true;
     bool m_showsPlaceholder = false;  ///< Whether the last frame said "Catching up".
     std::size_t m_row = 0;

@@ -1,40 +1,52 @@
 #include "app/gui/views/txn_log/log_grid_layout.h"
 
 #include <QAbstractScrollArea>
+#include <QApplication>
 #include <QScrollBar>
+#include <QStyle>
 #include <algorithm>
-#include <array>
-#include <tuple>
 #include <utility>
 
 #include "app/gui/ui/style/fonts.h"
-#include "app/model/text/role_text.h"
 
 namespace qs::views {
 
 namespace {
 
-/// Cell width for each zoom level, in unscaled pixels: a bar, the zxid, and the zxid with short or long content.
-constexpr std::array<int, 4> CellWidths{6, 64, 150, 280};
-constexpr int TermCellWidth = 90;     ///< Replaces the third width if LogContent::isColoredByTerm().
-constexpr int MinTermCellWidth = 44;  ///< It fits a term and the marks.
-constexpr int MaxRowHeight = 20;
-constexpr int MinRowHeight = 16;
-constexpr int RowStatusWidth = 210;
-constexpr int ShortRowStatusWidth = 84;
-constexpr int MinWidthForRowStatus = 900;
-constexpr int MinWidthForRoles = 560;
+// The following lengths are in pixels at a font scale of 1.
+constexpr int BarCellWidth = 6;
+constexpr int ZxidCellWidth = 64;
+constexpr int LongContentCellWidth = 280;
 constexpr int MinContentCellWidth = 112;
+constexpr int MinTermCellWidth = 40;  ///< It fits a term and the marks.
 
-int widthOfRoleHeaders() {
-    const QFontMetrics metrics(ui::uiFont(ui::FontSize::Small, true));
-    int out = 0;
-    for (const QString& role : model::allRoleLabels())
-        out = std::max(out, metrics.horizontalAdvance(role) + ui::scaled(46));
-    return out;
+constexpr int MaxRowHeight = 20;
+constexpr int MinRowHeight = 6;  ///< It fits an outline with a fill.
+constexpr int MinRowTextSize = 10;
+constexpr int BadgePitch = 18;  ///< The distance between two badges in a lane, and between two lanes.
+constexpr int MinRowHeaderWidth = 46;
+
+constexpr int RowStatusWidth = 210;
+constexpr int ShortRowStatusWidth = 152;
+constexpr int MinWidthForRowStatus = 900;
+constexpr int MinWidthForShortRowStatus = 600;
+constexpr int RowEndMargin = 10;
+
+/// The space of the scroll bar is always reserved, so that the rows keep their height when the log outgrows the view.
+int scrollBarHeight() {
+    return QApplication::style()->pixelMetric(QStyle::PM_ScrollBarExtent);
+}
+
+int rowHeightFor(int rowCount, int areaHeight) {
+    const int evenShare = (areaHeight - scrollBarHeight()) / std::max(1, rowCount);
+    return std::clamp(evenShare, ui::scaled(MinRowHeight), ui::scaled(MaxRowHeight));
 }
 
 }  // namespace
+
+int LogGridLayout::heightFor(int rowCount, int limit) {
+    return rowCount * rowHeightFor(rowCount, limit) + scrollBarHeight();
+}
 
 void LogGridLayout::setContent(const LogContent& content) {
     m_content = &content;
@@ -50,66 +62,52 @@ bool LogGridLayout::zoomBy(int steps) {
 GridGeometry LogGridLayout::geometry() const {
     return {.metrics = m_metrics,
             .viewport = m_area.viewport()->size(),
-            .rowCount = m_rows.size(),
+            .rowCount = m_content->replicas().size(),
             .columnCount = m_content->columnCount(),
             .scrollX = m_area.horizontalScrollBar()->value(),
-            .scrollY = m_area.verticalScrollBar()->value(),
             .narrowColumns = m_sessionColumns};
 }
 
-// --- Sizes ---------------------------------------------------------------------------------------------------------
-
 void LogGridLayout::updateMetrics() {
-    m_metrics.cellWidth = cellWidth();
-    const bool isWidest = m_zoom == Zoom::LongContent;
-    m_metrics.narrowCellWidth =
-        isWidest ? m_metrics.cellWidth : std::min(m_metrics.cellWidth, ui::scaled(CellWidths[1]));
-    m_metrics.headerHeight = ui::scaled(19);
+    updateRowMetrics();
     m_metrics.statusWidth = statusWidth();
-    m_metrics.rowHeaderWidth = widthOfRoleHeaders();
+    m_metrics.cellWidth = cellWidth();
 
-    // Side by side, three entries say more than the roles, which the topology shows too.
-    const bool isNarrow = m_area.width() < ui::scaled(MinWidthForRoles);
-    const bool fitsAllRows =
-        heightFor(0) + std::ssize(m_content->replicas()) * ui::scaled(MinRowHeight) <= m_area.height();
-    if (m_zoom == Zoom::ShortContent && isNarrow && fitsAllRows) {
-        m_metrics.rowHeaderWidth = ui::scaled(BadgeOnlyHeaderWidth);
-        const int third = geometry().bodyRect().width() / 3;
-        m_metrics.cellWidth = std::min(m_metrics.cellWidth, std::max(third, ui::scaled(MinContentCellWidth)));
-    }
+    const int narrowWidth = std::min(m_metrics.cellWidth, ui::scaled(ZxidCellWidth));
+    m_metrics.narrowCellWidth = m_zoom == Zoom::LongContent ? m_metrics.cellWidth : narrowWidth;
+}
 
-    // The figures of Raft's paper show whole logs, in which the terms matter more than the contents.
-    if (m_zoom == Zoom::ShortContent && m_index.settings().variant.isBasic() && m_content->columnCount() > 0) {
-        const int fitting = geometry().bodyRect().width() / static_cast<int>(m_content->columnCount());
-        m_metrics.cellWidth = std::min(m_metrics.cellWidth, std::max(fitting, ui::scaled(MinTermCellWidth)));
-    }
+void LogGridLayout::updateRowMetrics() {
+    const int rowHeight = rowHeightFor(static_cast<int>(m_content->replicas().size()), m_area.height());
+    const int fittingText = std::min(rowHeight * 2 / 3 + 2, ui::scaled(static_cast<int>(ui::FontSize::Small)));
+    const bool hasText = fittingText >= ui::scaled(MinRowTextSize);
+    const int pitch = ui::scaled(BadgePitch);
+
+    m_metrics.rowHeight = rowHeight;
+    m_metrics.textSize = hasText ? fittingText : 0;
+    m_metrics.badgeLaneCount = hasText ? 1 : (pitch + rowHeight - 1) / rowHeight;
+    m_metrics.rowHeaderWidth = std::max(ui::scaled(MinRowHeaderWidth), m_metrics.badgeLaneCount * pitch + pitch / 2);
 }
 
 int LogGridLayout::cellWidth() const {
-    if (m_zoom == Zoom::ShortContent && m_content->isColoredByTerm()) return ui::scaled(TermCellWidth);
-    return ui::scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
+    if (m_zoom == Zoom::Bar) return ui::scaled(BarCellWidth);
+    if (m_zoom == Zoom::Zxid) return ui::scaled(ZxidCellWidth);
+    if (m_zoom == Zoom::LongContent) return ui::scaled(LongContentCellWidth);
+
+    // A narrow view still shows three entries. The figures of Raft's paper show whole logs, in which the terms matter
+    // more than the contents.
+    const bool showsWholeLog = m_index.settings().variant.isBasic();
+    const int wantedColumns = std::max(3, showsWholeLog ? static_cast<int>(m_content->columnCount()) : 0);
+    const int minWidth = ui::scaled(showsWholeLog ? MinTermCellWidth : MinContentCellWidth);
+    const int fitting = std::max(minWidth, geometry().bodyRect().width() / wantedColumns);
+    return std::min(fitting, ui::scaled(m_content->preferredCellWidth()));
 }
 
 int LogGridLayout::statusWidth() const {
-    const int fullWidth = ui::scaled(MinWidthForRowStatus);
-    if (m_area.width() >= fullWidth) return ui::scaled(RowStatusWidth);
-    if (m_content->isColoredByTerm() && m_area.width() >= fullWidth * 2 / 3) return ui::scaled(ShortRowStatusWidth);
-    return ui::scaled(12);
+    if (m_area.width() >= ui::scaled(MinWidthForRowStatus)) return ui::scaled(RowStatusWidth);
+    if (m_area.width() >= ui::scaled(MinWidthForShortRowStatus)) return ui::scaled(ShortRowStatusWidth);
+    return ui::scaled(RowEndMargin);
 }
-
-int LogGridLayout::heightFor(std::size_t rows) const {
-    return m_metrics.headerHeight + static_cast<int>(rows) * ui::scaled(MaxRowHeight) +
-           m_area.horizontalScrollBar()->sizeHint().height();
-}
-
-QSize LogGridLayout::minimumSize() const {
-    const int maxRows = m_index.settings().variant.isBasic() ? 7 : 5;  // Figure 7 of Raft's paper has seven logs.
-    const int rows =
-        m_content->isColoredByTerm() ? std::min(maxRows, static_cast<int>(m_content->replicas().size())) : 0;
-    return {m_metrics.rowHeaderWidth, std::max(heightFor(1), heightFor(0) + rows * ui::scaled(MinRowHeight))};
-}
-
-// --- Columns and rows ----------------------------------------------------------------------------------------------
 
 void LogGridLayout::findSessionColumns() {
     // A new leader can still insert or replace entries near the end.
@@ -118,61 +116,6 @@ void LogGridLayout::findSessionColumns() {
     m_sessionColumns.erase(std::ranges::lower_bound(m_sessionColumns, column), m_sessionColumns.end());
     for (m_examinedColumns = m_content->columnCount(); column < m_examinedColumns; ++column)
         if (m_content->isSessionColumn(column)) m_sessionColumns.push_back(column);
-}
-
-int LogGridLayout::rowCapacity() const {
-    return std::max(1, geometry().bodyRect().height() / ui::scaled(MinRowHeight));
-}
-
-void LogGridLayout::updateRows() {
-    const int replicaCount = static_cast<int>(m_content->replicas().size());
-    const int capacity = rowCapacity();
-    if (replicaCount > capacity) {
-        m_rows = mergedRows();
-    } else {
-        m_rows.clear();
-        for (std::size_t replica = 0; replica < m_content->replicas().size(); ++replica)
-            m_rows.push_back({replica});
-    }
-
-    const int evenHeight = geometry().bodyRect().height() / std::min(capacity, replicaCount);
-    m_metrics.rowHeight = std::clamp(evenHeight, ui::scaled(MinRowHeight), ui::scaled(MaxRowHeight));
-}
-
-GridRows LogGridLayout::mergedRows() const {
-    const std::vector<NodeId>& replicas = m_content->replicas();
-    const auto [first, last] = geometry().visibleColumns();
-    const LogFrame frame = m_content->frame(first, last, m_zoom != Zoom::Bar);
-    const auto looksOf = [&](std::size_t replica) {
-        const model::NodeState& node = m_index.node(replicas[replica]);
-        const LogFrame::Row& row = frame.rows[replica];
-        return std::tie(node.role, node.isFrozen, row.cells, row.commitColumn, row.endNote, row.matchColumn,
-                        row.nextColumn);
-    };
-
-    GridRows out;
-    for (std::size_t replica = 0; replica < replicas.size(); ++replica) {
-        if (m_index.node(replicas[replica]).role == trace::Role::Leading) {
-            out.emplace(out.begin())->push_back(replica);
-            continue;
-        }
-        const auto looksTheSame = [&](const auto& row) { return looksOf(row.front()) == looksOf(replica); };
-        auto row = std::ranges::find_if(out, looksTheSame);
-        if (row == out.end()) row = out.emplace(row);
-        row->push_back(replica);
-    }
-    return out;
-}
-
-std::optional<GridCell> LogGridLayout::contentCellAt(QPoint point) const {
-    const auto cell = geometry().cellAt(point);
-    return cell ? GridCell{m_rows[cell->row].front(), cell->column} : cell;
-}
-
-GridCell LogGridLayout::gridCellOf(GridCell contentCell) const {
-    const auto row =
-        std::ranges::find_if(m_rows, [&](const auto& each) { return std::ranges::count(each, contentCell.row) > 0; });
-    return {static_cast<std::size_t>(row - m_rows.begin()), contentCell.column};
 }
 
 }  // namespace qs::views

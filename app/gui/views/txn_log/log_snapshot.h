@@ -16,7 +16,7 @@ enum class CellState : std::uint8_t {
     Unsynced,   ///< Appended to the log, but not on disk yet.
     Logged,     ///< On disk. The node has not seen the transaction committed.
     Committed,  ///< At or before the node's commit point.
-    Truncated,  ///< Removed during synchronization, by TRUNC or SNAP.
+    Truncated,  ///< Removed by TRUNC or SNAP, or overwritten.
     Gap,        ///< Multi-Paxos: the node has no vote in this slot, but has one in a later slot.
 };
 

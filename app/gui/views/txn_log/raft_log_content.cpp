@@ -33,15 +33,8 @@ NodeId leaderOfRow(NodeId node, NodeId newestLeader, const model::TraceIndex& in
 
 }  // namespace
 
-LogLegend RaftLogContent::legend() const {
-    using enum CellState;
-    LogLegend out{{Committed, tr("Committed")},
-                  {Logged, tr("On disk")},
-                  {Absent, u"commitIndex    \u25cf matchIndex    \u25b2 nextIndex"_s},
-                  {InFlight, stateName(InFlight)},
-                  {Unsynced, stateName(Unsynced)}};
-    if (model::canLoseRaftEntries(m_index)) out.emplace_back(Truncated, tr("Committed, then lost"));
-    return out;
+QString RaftLogContent::stateName(CellState state) const {
+    return state == CellState::Truncated ? tr("Committed, then lost") : LogSnapshot::stateName(state);
 }
 
 CellState RaftLogContent::stateAt(NodeId node, std::uint64_t index) const {
@@ -86,21 +79,25 @@ LogFrame RaftLogContent::frame(std::size_t first, std::size_t last, bool hasText
     LogFrame out;
     for (std::size_t column = first; column < std::min(last, shownColumnCount()) && hasText; ++column) {
         const std::uint64_t index = keyOf(column);
-        const QString label = model::lostEntryAt(index, m_index) ? tr("Index %1: lost") : tr("Index %1");
-        out.headings.push_back({column, column + 1, {label.arg(index), QString::number(index)}});
+        const QString number = QString::number(index);
+
+        // The figures of the paper have many narrow columns, whose headings must leave room for the legend.
+        const bool isBareNumber = column > first && m_index.settings().variant.isBasic();
+        QString label = isBareNumber ? number : tr("Index %1").arg(index);
+        if (model::lostEntryAt(index, m_index)) label = tr("%1: lost", "an index of the log").arg(label);
+        out.headings.push_back({column, column + 1, label, number});
     }
     for (const NodeId node : replicas()) {
         const std::uint64_t commitIndex = shownLog().node(node).lastExecutedSlot;
-        LogFrame::Row& row = out.rows.emplace_back(LogFrame::Row{{}, columnOf(commitIndex), {}, {}});
+        LogFrame::Row& row = out.rows.emplace_back();
         const NodeId ownLeader = leaderOfRow(node, leader, m_index);
         const trace::FollowerProgressed p = raft.node(ownLeader).progressOf(node);
         if (ownLeader == node && m_index.node(node).term < m_index.node(leader).term) {
             row.status = tr("still believes that it leads term %1").arg(m_index.node(node).term);
             row.shortStatus = tr("stale leader");
         } else if (ownLeader && ownLeader != node && p.nextIndex != 0) {
-            out.shortStatusHeading = u"\u25cf match  \u25b2 next"_s;
-            row.status = u"matchIndex %1, nextIndex %2"_s.arg(p.matchIndex).arg(p.nextIndex);
-            row.shortStatus = u"\u25cf %1   \u25b2 %2"_s.arg(p.matchIndex).arg(p.nextIndex);
+            row.status = u"\u25cf matchIndex %1  \u25b2 nextIndex %2"_s.arg(p.matchIndex).arg(p.nextIndex);
+            row.shortStatus = u"\u25cf match %1  \u25b2 next %2"_s.arg(p.matchIndex).arg(p.nextIndex);
             row.matchColumn = columnOf(p.matchIndex);
             if (p.nextIndex >= keyOf(0)) row.nextColumn = p.nextIndex - keyOf(0);
         }

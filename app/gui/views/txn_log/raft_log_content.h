@@ -10,8 +10,9 @@ class RaftLogContent final : public SlotLogContent {
 public:
     using SlotLogContent::SlotLogContent;
 
-    bool isColoredByTerm() const override { return true; }
-    LogLegend legend() const override;
+    /// Narrow cells show the pattern of the terms.
+    int preferredCellWidth() const override { return 116; }
+    QString stateName(CellState state) const override;
     std::uint64_t subjectOf(const model::Caption& caption) const override;
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;
     LogCellDetails details(GridCell cell) const override;

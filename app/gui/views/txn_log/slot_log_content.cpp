@@ -24,34 +24,12 @@ bool hasFailed(const model::SlotInfo& slot, const model::RecordStore& records) {
 }  // namespace
 
 SlotLogContent::SlotLogContent(const model::TraceIndex& index)
-    : m_index(index), m_replicas(index.membership().voters.nodes()) {
-    std::ranges::copy(index.membership().observers.nodes(), std::back_inserter(m_replicas));
-}
+    : m_index(index), m_replicas(index.membership().allMembers().nodes()) {}
 
-LogLegend SlotLogContent::legend() const {
-    using enum CellState;
-    LogLegend out;
-    for (const CellState state : {Committed, Logged, InFlight, Gap, Truncated, Absent, Unsynced})
-        out.emplace_back(state, stateName(state));
-    return out;
-}
-
-QString SlotLogContent::stateName(CellState state) {
-    switch (state) {
-        case CellState::Absent:
-            return tr("Last executed");
-        case CellState::Logged:
-            return tr("Accepted");
-        case CellState::Committed:
-            return tr("Executed");
-        case CellState::Truncated:
-            return tr("Skipped");
-        case CellState::Gap:
-            return tr("Gap");
-        case CellState::InFlight:
-        case CellState::Unsynced:
-            break;
-    }
+QString SlotLogContent::stateName(CellState state) const {
+    if (state == CellState::Logged) return tr("Accepted");
+    if (state == CellState::Committed) return tr("Executed");
+    if (state == CellState::Gap) return tr("Gap");
     return LogSnapshot::stateName(state);
 }
 
@@ -114,7 +92,7 @@ SlotLogContent::Entry SlotLogContent::entryAt(NodeId node, std::uint64_t slot) c
         // All rows show the proposal that was chosen, even those of nodes that voted in another ballot or not at all.
         for (const model::SlotProposal& each : info.proposals)
             if (each.entry == info.executedEntry && each.proposedSeq < info.firstExecutedSeq) vote = &each;
-        return {info.isSkipped ? CellState::Truncated : CellState::Committed, vote};
+        return {CellState::Committed, vote};
     }
     if (const model::SlotProposal* pending = log.pendingVoteOf(node, slot)) return {CellState::Unsynced, pending};
     if (vote) return {CellState::Logged, vote};
@@ -157,12 +135,10 @@ LogFrame SlotLogContent::frame(std::size_t first, std::size_t last, bool hasText
     }
     LogFrame out;
     for (std::size_t column = first; column < std::min(last, shownColumnCount()) && hasText; ++column)
-        out.headings.push_back(
-            {column, column + 1, {tr("Slot %1").arg(keyOf(column)), QString::number(keyOf(column))}});
+        out.headings.push_back({column, column + 1, tr("Slot %1").arg(keyOf(column)), QString::number(keyOf(column))});
     for (const NodeId node : m_replicas) {
         const model::SlotNodeState& state = shownLog().node(node);
-        LogFrame::Row& row =
-            out.rows.emplace_back(LogFrame::Row{{}, columnOf(state.lastExecutedSlot), statusText(node), {}});
+        LogFrame::Row& row = out.rows.emplace_back(LogFrame::Row{.cells = {}, .status = statusText(node)});
         const std::uint64_t end = std::max(state.lastAcceptedSlot, state.lastExecutedSlot);
         if (end != 0 && first < last && end < keyOf(first)) row.endNote = tr("\u2190 Log ends at slot %1").arg(end);
         for (std::size_t column = first; column < last; ++column) {

@@ -11,11 +11,8 @@ class SlotLogContent : public LogContent {
 public:
     explicit SlotLogContent(const model::TraceIndex& index);
 
-    /// Returns the name of a state in the legend. Executed slots use CellState::Committed, and skipped slots use
-    /// CellState::Truncated. CellState::Absent stands for the mark after the last executed slot.
-    static QString stateName(CellState state);
-
-    LogLegend legend() const override;
+    /// Executed slots use CellState::Committed, even if they were skipped.
+    QString stateName(CellState state) const override;
     bool readNewRecords() override;
     std::uint64_t lastActivitySeq() const override { return m_lastActivity; }
     const std::vector<NodeId>& replicas() const override { return m_replicas; }

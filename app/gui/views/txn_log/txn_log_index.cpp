@@ -20,11 +20,7 @@ std::uint64_t ifReached(std::uint64_t eventSeq, std::uint64_t seq) {
 
 TxnLogIndex::TxnLogIndex(const model::RecordStore& records, const model::IntervalIndex& intervals,
                          const Membership& membership)
-    : m_records(records), m_intervals(intervals) {
-    for (const NodeSet& side : {membership.voters, membership.observers}) {
-        for (const NodeId id : side.nodes())
-            m_replicas.push_back(id);
-    }
+    : m_records(records), m_intervals(intervals), m_replicas(membership.allMembers().nodes()) {
     m_rows.resize(m_replicas.size());
 }
 

@@ -55,7 +55,7 @@ public:
     /// Returns the sequence number of the last record read, ignoring heartbeats and timers.
     std::uint64_t lastActivitySeq() const { return m_lastActivity; }
 
-    /// Returns the replicas in row order: voters first, then observers.
+    /// Returns the node of each row, ordered by ID.
     const std::vector<NodeId>& replicas() const { return m_replicas; }
     /// The columns: every transaction that has been in any log, sorted by zxid. Ties are ordered by first appearance in
     /// the trace.

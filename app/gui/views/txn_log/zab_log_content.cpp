@@ -6,17 +6,8 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/store/txn_text.h"
-#include "app/model/text/protocol_presenter.h"
 
 namespace qs::views {
-
-LogLegend ZabLogContent::legend() const {
-    using enum CellState;
-    LogLegend out;
-    for (const CellState state : {Committed, Logged, InFlight, Truncated, Absent, Unsynced})
-        out.emplace_back(state, state == Absent ? tr("Commit point") : LogSnapshot::stateName(state));
-    return out;
-}
 
 std::optional<std::size_t> ZabLogContent::columnOf(std::uint64_t key) const {
     return m_logIndex.columnOf({static_cast<std::uint32_t>(key)});
@@ -42,11 +33,8 @@ std::vector<LogFrame::Heading> ZabLogContent::epochHeadings(std::size_t first, s
         const std::uint32_t epoch = epochAt(begin);
         while (end < last && epochAt(end) == epoch)
             ++end;
-        if (!m_logIndex.isKnownAt(txnAt(begin), shownSeq())) continue;
-        QStringList labels{tr("Epoch %1").arg(epoch), QString::number(epoch)};
-        if (const std::uint64_t proposed = m_records.proposalSeqOf(txnAt(begin)))
-            labels.prepend(tr("Epoch %1, led by node %2").arg(epoch).arg(m_records.at(proposed).node.value));
-        out.push_back({begin, end, labels});
+        if (m_logIndex.isKnownAt(txnAt(begin), shownSeq()))
+            out.push_back({begin, end, tr("Epoch %1").arg(epoch), QString::number(epoch)});
     }
     return out;
 }
@@ -59,17 +47,19 @@ LogFrame ZabLogContent::frame(std::size_t first, std::size_t last, bool hasText)
         const tree::Txn& txn = *tables.txn(txnAt(column));
         cells[column - first] = {{}, toQString(txn.zxid), model::TxnText::summarize(txn.body)};
     }
-    LogFrame out{epochHeadings(first, std::min(last, shownColumnCount())), {}};
+
+    LogFrame out{
+        .headings = epochHeadings(first, std::min(last, shownColumnCount())), .rows = {}, .arePositionsInCells = true};
     for (std::size_t row = 0; row < replicas().size(); ++row) {
         for (std::size_t column = first; column < last; ++column)
             cells[column - first].state = snapshot.cellState(row, txnAt(column));
-        const model::NodeState& node = snapshot.node(row);
-        const auto lastColumn = m_logIndex.columnOf(node.lastLoggedTxn);
-        out.rows.push_back({cells, m_logIndex.columnOf(model::knownCommitPoint(node, tables)),
-                            shownColumnCount() > 0 ? snapshot.statusText(row) : QString(),
-                            lastColumn && *lastColumn < first
-                                ? tr("\u2190 Log ends at %1").arg(toQString(tables.zxid(node.lastLoggedTxn)))
-                                : QString()});
+
+        LogFrame::Row& shown = out.rows.emplace_back(LogFrame::Row{cells});
+        if (shownColumnCount() > 0) shown.status = snapshot.statusText(row);
+
+        const trace::TxnRef lastLogged = snapshot.node(row).lastLoggedTxn;
+        if (const auto end = m_logIndex.columnOf(lastLogged); end && *end < first)
+            shown.endNote = tr("\u2190 Log ends at %1").arg(toQString(tables.zxid(lastLogged)));
     }
     return out;
 }

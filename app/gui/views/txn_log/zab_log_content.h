@@ -11,7 +11,6 @@ public:
     explicit ZabLogContent(const model::TraceIndex& index)
         : m_index(index), m_records(index.records()), m_logIndex(m_records, index.intervals(), index.membership()) {}
 
-    LogLegend legend() const override;
     bool readNewRecords() override { return m_logIndex.readNewRecords(); }
     std::uint64_t lastActivitySeq() const override { return m_logIndex.lastActivitySeq(); }
     const std::vector<NodeId>& replicas() const override { return m_logIndex.replicas(); }

@@ -459,7 +459,7 @@ private slots:
         EVENTUALLY_VERIFY2(topology.height() >= 300, qPrintable(QString::number(topology.height())));
         QVERIFY(log.isVisible());
         QVERIFY(!sequence.isVisible());
-        QCOMPARE(log.gridGeometry().maxScrollY(), 0);
+        QVERIFY(log.gridGeometry().contentHeight() <= log.viewport()->height());
         EVENTUALLY_COMPARE(app.frame().height() - app.frame().body().geometry().bottom() - 1, 152);
 
         QTest::mouseDClick(&band, Qt::LeftButton, {}, {20, 20});
@@ -785,6 +785,7 @@ private slots:
         QCOMPARE(stepped.count(), 1);
         QTest::keyClick(&app.window(), Qt::Key_L);
         emit app.frame().noticeCloseRequested();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         const test::TextRecorder caption(app.child<CaptionBar>());
         QVERIFY(std::ranges::any_of(caption.texts, [](const auto& each) { return each.text.contains(u"will crash"); }));
         QVERIFY(!app.child("rowWords").isVisible());

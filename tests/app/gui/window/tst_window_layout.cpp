@@ -143,7 +143,7 @@ class TestWindowLayout : public QObject {
             window.grab().save(u"clipped-%1-%2.png"_s.arg(QLatin1String(QTest::currentDataTag())).arg(known));
     }
 
-    /// At each caption, the topology view must be large and legible, and the log must show the row of the leader.
+    /// At each caption, the topology view must be large and legible, and the log must show all rows.
     void inspectEveryCaption(SnapshotWindow& scene, bool presents) {
         const int minCanvasHeight = presents ? 480 : 350;
         constexpr qreal MinPresentedTextPixels = 17.99;  // 18, with a tolerance for rounding
@@ -161,9 +161,7 @@ class TestWindowLayout : public QObject {
                 for (const test::PaintedText& each : QList(test::TextRecorder(canvas).texts))
                     QVERIFY2(each.pixelSize >= MinPresentedTextPixels, qPrintable(each.text));
 
-            for (std::size_t row = 0; row < log.rows().size(); ++row)
-                if (log.content().replicas()[log.rows()[row].front()] == run.index.leader())
-                    QVERIFY(log.gridGeometry().cellRect({row, 0}).bottom() < log.viewport()->height());
+            QVERIFY(log.gridGeometry().contentHeight() <= log.viewport()->height());
         }
     }
 

@@ -11,7 +11,7 @@ namespace {
 
 GridGeometry grid(int scrollX = 0) {
     GridGeometry geometry;
-    geometry.metrics = {100, 40, 0, 25, 30};
+    geometry.metrics = {.rowHeaderWidth = 100, .rowHeight = 25, .cellWidth = 30};
     geometry.viewport = {700, 200};
     geometry.rowCount = 3;
     geometry.columnCount = 1'000'000;
@@ -52,9 +52,8 @@ private slots:
     void hitTestFindsNothingOutsideBody() {
         GridGeometry geometry = grid();
         QVERIFY(!geometry.cellAt({50, 60}));
-        QVERIFY(!geometry.cellAt({300, 10}));
         QVERIFY(!geometry.cellAt({300, 190}));
-        QVERIFY(!geometry.cellAt({300, 40 + 3 * 25 + 5}));
+        QVERIFY(!geometry.cellAt({300, 3 * 25 + 5}));
         geometry.columnCount = 2;
         QVERIFY(!geometry.cellAt({100 + 61, 50}));
         QCOMPARE(geometry.maxScrollX(), 0);
@@ -62,10 +61,10 @@ private slots:
 
     void scrollsNoFurtherThanNeeded() {
         const GridGeometry geometry = grid(300);
-        QCOMPARE(geometry.scrollPositionFor({0, 15}), QPoint(300, 0));
-        QCOMPARE(geometry.scrollPositionFor({0, 2}), QPoint(60, 0));
-        QCOMPARE(geometry.scrollPositionFor({0, 40}), QPoint(41 * 30 - 600, 0));
-        QCOMPARE(geometry.scrollPositionFor({0, 999'999}), QPoint(geometry.maxScrollX(), 0));
+        QCOMPARE(geometry.scrollPositionFor(15), 300);
+        QCOMPARE(geometry.scrollPositionFor(2), 60);
+        QCOMPARE(geometry.scrollPositionFor(40), 41 * 30 - 600);
+        QCOMPARE(geometry.scrollPositionFor(999'999), geometry.maxScrollX());
     }
 
     void zoomKeepsCellUnderMouse() {

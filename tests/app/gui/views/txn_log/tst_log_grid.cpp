@@ -5,6 +5,8 @@
 #include <QTest>
 #include <set>
 
+#include "app/gui/ui/style/theme.h"
+#include "app/gui/views/txn_log/grid_painter.h"
 #include "app/gui/views/txn_log/log_grid.h"
 #include "app/gui/views/txn_log/raft_log_content.h"
 #include "engine/simulation/scenario/scenario_runner.h"
@@ -55,6 +57,12 @@ struct ShownLogGrid : test::HandwrittenRun {
         flush();
         return last;
     }
+    QStringList headings() const {
+        QStringList out;
+        for (const LogHeader::Label& label : grid.header().labels)
+            out << label.text;
+        return out;
+    }
     QPoint center(std::size_t row, std::size_t column) { return grid.gridGeometry().cellRect({row, column}).center(); }
     void clickCell(std::size_t row, std::size_t column) { test::click(*grid.viewport(), center(row, column)); }
 };
@@ -79,11 +87,23 @@ private slots:
         QCOMPARE(picture.pixelColor(cell.topLeft()), themeOf(log.grid.palette()).accent);
     }
 
-    void legendStartsWithVisibleStates() {
+    void legendListsOnlyVisibleStates() {
         ShownLogGrid log;
-        QVERIFY(log.grid.legend().front().first == CellState::Committed);
+        QVERIFY(log.grid.header().legend.empty());
+
         log.write();
-        QVERIFY(log.grid.legend().front().first == CellState::Logged);
+        QVERIFY(log.grid.header().legend == std::set{CellState::Logged});
+    }
+
+    void headerNamesPositionsIfRowsAreTooThinForText() {
+        ShownLogGrid log;
+        log.write();
+        log.write();
+        QCOMPARE(log.headings(), QStringList{u"Logs, epoch 1"_s});
+
+        log.grid.setFixedHeight(40);
+        EVENTUALLY_COMPARE(log.grid.gridGeometry().metrics.textSize, 0);
+        QCOMPARE(log.headings(), (QStringList{u"Logs, 1:1 /n1:1=x"_s, u"1:2 /n1:2=x"_s}));
     }
 
     /// These protocols log a request before they validate it, so a committed entry may change nothing.
@@ -135,8 +155,8 @@ private slots:
         const LogFrame frame = RaftLogContent(index).frame(0, 1, true);
         QCOMPARE(frame.rows[0].status, u"still believes that it leads term 1"_s);
         QVERIFY(!frame.rows[0].nextColumn);
-        QCOMPARE(frame.rows[1].status, u"matchIndex 1, nextIndex 2"_s);
-        QCOMPARE(frame.rows[3].status, u"matchIndex 0, nextIndex 1"_s);
+        QCOMPARE(frame.rows[1].status, u"\u25cf matchIndex 1  \u25b2 nextIndex 2"_s);
+        QCOMPARE(frame.rows[3].status, u"\u25cf matchIndex 0  \u25b2 nextIndex 1"_s);
     }
 
     void clickSelectsReplicaAndRecord() {
@@ -201,17 +221,7 @@ private slots:
             log.counter = 0;
             log.write();
         }
-        const QImage image = log.grid.viewport()->grab().toImage();
-        const GridGeometry grid = log.grid.gridGeometry();
-        for (std::size_t column = 0; column < 3; ++column) {
-            const QRect cell = grid.cellRect({0, column});
-            const QRect head(cell.x() + 1, 0, cell.width() - 2, log.grid.fontMetrics().height());
-            std::set<QRgb> colors;
-            for (int x = head.left(); x <= head.right(); ++x)
-                for (int y = head.top(); y <= head.bottom(); ++y)
-                    colors.insert(image.pixel(x, y));
-            QVERIFY2(colors.size() > 1, qPrintable(u"epoch %1 has no heading"_s.arg(column + 1)));
-        }
+        QCOMPARE(log.headings(), (QStringList{u"Logs, epoch 1"_s, u"Epoch 2"_s, u"Epoch 3"_s}));
     }
 
     /// A heading covers only its own columns. A barely visible old epoch must not label the columns of the next one.
@@ -225,18 +235,14 @@ private slots:
             log.write();
         const GridMetrics metrics = log.grid.gridGeometry().metrics;
         log.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - 3);
-        const auto heads = log.grid.headers();
-        QCOMPARE(heads.size(), std::size_t{2});
-        QCOMPARE(heads[0].rect.width(), 3);
-        QVERIFY(heads[0].label.isEmpty());
-        QCOMPARE(heads[1].label, u"Epoch 2, led by node 1"_s);
-        QCOMPARE(heads[1].rect.x(), log.grid.gridGeometry().bodyRect().x() + 3);
+        QCOMPARE(log.headings(), QStringList{u"Logs, epoch 2"_s});
+        QCOMPARE(log.grid.header().labels[0].left,
+                 log.grid.gridGeometry().cellRect({0, 40}).x() + GridPainter::CellMargin);
 
         // After scrolling back so that more of epoch 1 is visible, each epoch has its own heading.
         const int half = log.grid.gridGeometry().bodyRect().width() / 2;
         log.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
-        QCOMPARE(log.grid.headers()[0].label, u"Epoch 1, led by node 1"_s);
-        QCOMPARE(log.grid.headers()[1].label, u"Epoch 2, led by node 1"_s);
+        QCOMPARE(log.headings(), (QStringList{u"Logs, epoch 1"_s, u"Epoch 2"_s}));
     }
 
     void showsHistoricalState() {

@@ -1,0 +1,92 @@
+#include "app/gui/views/txn_log/log_header.h"
+
+#include <QFontMetrics>
+#include <QPainter>
+#include <QStringList>
+#include <algorithm>
+
+#include "app/gui/ui/style/fonts.h"
+#include "app/gui/views/txn_log/grid_painter.h"
+
+namespace qs::views {
+
+namespace {
+
+/// Returns a heading for each column in which a node has an entry, with the text of its cells.
+std::vector<LogFrame::Heading> positionHeadings(const LogFrame& frame, const GridGeometry& grid) {
+    std::vector<LogFrame::Heading> out;
+    const auto [first, last] = grid.visibleColumns();
+    for (std::size_t column = first; column < last; ++column) {
+        const std::size_t offset = column - first;
+        const auto hasEntry = [offset](const LogFrame::Row& row) {
+            return row.cells[offset].state != CellState::Absent;
+        };
+        const auto row = std::ranges::find_if(frame.rows, hasEntry);
+        if (row == frame.rows.end()) continue;
+
+        const LogFrame::Cell& cell = row->cells[offset];
+        out.push_back({column, column + 1, cell.heading + u' ' + cell.content, cell.heading});
+    }
+    return out;
+}
+
+/// Returns "Logs, epoch 1" for the title "Logs" and the label "Epoch 1".
+QString withTitle(const QString& title, const QString& label) {
+    return GridPainter::tr("%1, %2", "the title of the log and its first heading")
+        .arg(title, label.left(1).toLower() + label.mid(1));
+}
+
+}  // namespace
+
+LogHeader layOutHeader(const QString& title, const LogFrame& frame, const GridGeometry& grid) {
+    const QFontMetrics metrics(ui::uiFont(ui::FontSize::Small));
+    const int margin = GridPainter::CellMargin;
+    const bool namesPositions = frame.arePositionsInCells && grid.metrics.textSize == 0 && hasLabeledCells(grid);
+
+    LogHeader out;
+    for (const LogFrame::Heading& heading : namesPositions ? positionHeadings(frame, grid) : frame.headings) {
+        const int left = std::max(grid.cellRect({0, heading.begin}).x(), grid.bodyRect().x()) + margin;
+        const int right = std::min(grid.cellRect({0, heading.end}).x(), grid.viewport.width()) - margin;
+
+        QStringList choices{heading.label, heading.shortLabel};
+        if (out.labels.empty()) choices.prepend(withTitle(title, heading.label));
+        const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= right - left; };
+        if (const auto text = std::ranges::find_if(choices, fits); text != choices.end())
+            out.labels.push_back({left, *text});
+    }
+    if (out.labels.empty()) out.labels.push_back({grid.bodyRect().x() + margin, title});
+
+    for (const LogFrame::Row& row : frame.rows)
+        for (const LogFrame::Cell& cell : row.cells)
+            if (cell.state != CellState::Absent) out.legend.insert(cell.state);
+    return out;
+}
+
+void paintLogHeader(QPainter& p, const LogHeader& header, const LogContent& content, const QRect& area,
+                    const Theme& theme) {
+    p.setFont(ui::uiFont(ui::FontSize::Small));
+    const auto write = [&](qreal left, const QString& text) {
+        p.setPen(theme.mutedText);
+        return left + ui::drawTextLine(p, QRectF(left, area.y(), area.width(), area.height()), text, Qt::ElideNone);
+    };
+
+    qreal labelsEnd = 0;
+    for (const LogHeader::Label& label : header.labels)
+        labelsEnd = write(label.left, label.text);
+
+    // The legend grows from the right, so the transient states are the first to be omitted.
+    const int gap = ui::scaled(12);
+    const QSize swatch(ui::scaled(20), ui::scaled(11));
+    const int nameIndent = swatch.width() + ui::scaled(6);
+    int left = area.width();
+    for (auto state = header.legend.rbegin(); state != header.legend.rend(); ++state) {
+        const QString name = content.stateName(*state);
+        left -= nameIndent + p.fontMetrics().horizontalAdvance(name) + gap;
+        if (left < labelsEnd + gap) break;
+
+        paintCellFrame(p, *state, QRect(QPoint(left, area.center().y() - swatch.height() / 2), swatch), theme);
+        write(left + nameIndent, name);
+    }
+}
+
+}  // namespace qs::views
