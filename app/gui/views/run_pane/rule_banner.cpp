@@ -16,6 +16,7 @@ RuleBanner::RuleBanner(const model::ViewContext& context, QWidget* parent)
     : ui::WrappedLabel(parent), m_context(context) {
     setObjectName(QStringLiteral("ruleBanner"));
     setContentsMargins(16, 2, 16, 2);
+    setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     connect(&context.live.branches(), &model::BranchState::comparisonChanged, this, &RuleBanner::refresh);
     ui::onFontChange(parent, [this] { refresh(); });
     refresh();
@@ -25,15 +26,15 @@ void RuleBanner::setDetail(Detail detail) {
     if (std::exchange(m_detail, detail) != detail) refresh();
 }
 
-QString RuleBanner::descriptionOf(const ProtocolVariant& variant) const {
-    const auto describe = [&](Rule rule) {
-        if (m_detail == Detail::Full) return model::ruleOffText(rule, variant);
-        return tr("Rule %1 is off.").arg(numberOf(rule, variant));
+QString RuleBanner::textAt(Detail detail) const {
+    const auto descriptionOf = [detail](const ProtocolVariant& variant) {
+        const auto describe = [&](Rule rule) {
+            if (detail == Detail::Full) return model::ruleOffText(rule, variant);
+            return tr("Rule %1 is off.").arg(numberOf(rule, variant));
+        };
+        return joinSentences(toStringList(variant.disabledRules(), describe));
     };
-    return joinSentences(toStringList(variant.disabledRules(), describe));
-}
 
-void RuleBanner::refresh() {
     const ProtocolVariant own = m_context.run.index.settings().variant;
     const model::BranchComparison* comparison = m_context.live.branches().comparison();
     const auto rival = comparison ? comparison->rival() : std::nullopt;
@@ -41,10 +42,20 @@ void RuleBanner::refresh() {
     QStringList sentences;
     if (own.isUnsafe()) sentences << (rival ? tr("(Left) %1").arg(descriptionOf(own)) : descriptionOf(own));
     if (rival && rival->variant.isUnsafe()) sentences << tr("(Right) %1").arg(descriptionOf(rival->variant));
+    return joinSentences(sentences);
+}
 
+int RuleBanner::heightForWidth(int width) const {
+    const QRect room = QRect(0, 0, width, QWIDGETSIZE_MAX).marginsRemoved(contentsMargins());
+    const QRect fullText = fontMetrics().boundingRect(room, Qt::TextWordWrap, m_fullText);
+    return fullText.marginsAdded(contentsMargins()).height();
+}
+
+void RuleBanner::refresh() {
+    m_fullText = textAt(Detail::Full);
     setFont(ui::boldFont(ui::FontSize::Small));
-    setWrappedText(joinSentences(sentences));
-    setVisible(!sentences.isEmpty() && m_detail != Detail::Hidden);
+    setWrappedText(textAt(m_detail));
+    setVisible(!m_fullText.isEmpty() && m_detail != Detail::Hidden);
 }
 
 void RuleBanner::paintEvent(QPaintEvent* event) {
