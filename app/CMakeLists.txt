@@ -133,18 +133,20 @@ qs_module(gui/views/timeline USES engine/base engine/trace/command engine/trace/
           model/* gui/ui/* gui/views/common gui/views/charts)
 qs_module(gui/views/txn_log USES engine/base engine/trace/record common/strings common model/* gui/ui/*
           gui/views/common)
+qs_module(gui/views/tally USES common/strings model/* gui/ui/* gui/views/topology)
 qs_module(gui/views/rules USES engine/base engine/trace/record common/strings common model/* gui/ui/*)
 qs_module(gui/views/run_pane USES common/strings model/* gui/ui/* gui/views/topology gui/views/playback
-          gui/views/sequence gui/views/txn_log)
+          gui/views/sequence gui/views/tally gui/views/txn_log)
 qs_module(gui/views/branches USES common/strings model/* gui/ui/*)
 qs_module(gui/views/export USES engine/base common/strings common model/* gui/ui/* gui/views/playback gui/views/sequence
-          gui/views/timeline gui/views/run_pane LINKS Qt6::Svg)
+          gui/views/timeline gui/views/tally gui/views/run_pane LINKS Qt6::Svg)
 
 qs_module(gui/tabs/start USES engine/base engine/base/io engine/base/platform engine/simulation/simulator
           engine/simulation/scenario common/strings common common/net backend/simulator cluster/directory gui/ui/*
           gui/views/topology)
 qs_module(gui/tabs/learn USES engine/base engine/trace/* engine/simulation/scenario common/strings common
-          backend/simulator model/* gui/ui/* gui/views/common gui/views/topology gui/views/playback gui/views/txn_log)
+          backend/simulator model/* gui/ui/* gui/views/common gui/views/topology gui/views/playback gui/views/txn_log
+          gui/views/tally)
 qs_module(gui/tabs/explore/recipes USES engine/base/platform engine/trace/command common/strings model/* gui/ui/*)
 qs_module(gui/tabs/explore USES common/strings model/* gui/ui/* gui/views/topology gui/views/faults gui/views/playback
           gui/views/run_pane)

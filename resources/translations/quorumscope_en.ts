@@ -554,16 +554,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>GridPainter</name>
-    <message numerus="yes">
-        <source>%n more row(s)</source>
-        <translation>
-            <numerusform>%n more row</numerusform>
-            <numerusform>%n more rows</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>HistoricalTreeView</name>
     <message numerus="yes">
         <source>%n change(s) so far...</source>
@@ -1013,6 +1003,23 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n znode exported to %1.</numerusform>
             <numerusform>%n znodes exported to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Tally</name>
+    <message numerus="yes">
+        <source>needs %n more promise(s)</source>
+        <translation>
+            <numerusform>needs %n more promise</numerusform>
+            <numerusform>needs %n more promises</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>needs %n more vote(s)</source>
+        <translation>
+            <numerusform>needs %n more vote</numerusform>
+            <numerusform>needs %n more votes</numerusform>
         </translation>
     </message>
 </context>

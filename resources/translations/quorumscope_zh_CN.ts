@@ -8722,18 +8722,9 @@ is running</source>
 <context>
     <name>GridPainter</name>
     <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>Nodes %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more row(s)</source>
-        <translation>
-            <numerusform>另有 %n 行</numerusform>
-        </translation>
+        <source>%1, %2</source>
+        <comment>the title of the log and its first heading</comment>
+        <translation>%1，%2</translation>
     </message>
 </context>
 <context>
@@ -10943,20 +10934,32 @@ token (czxid) %4</source>
         <source>Follow latest</source>
         <translation>跟随最新事务</translation>
     </message>
+    <message>
+        <source>Stored writes, in timestamp order</source>
+        <translation>已存储的写入，按时间戳排序</translation>
+    </message>
+    <message>
+        <source>Logs (inferred)</source>
+        <translation>日志（推断）</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Node %1: %2</source>
+        <translation>节点 %1：%2</translation>
+    </message>
 </context>
 <context>
     <name>LogPane</name>
-    <message>
-        <source>Transaction log</source>
-        <translation>事务日志</translation>
-    </message>
     <message>
         <source>Show or hide each node&apos;s writes</source>
         <translation>显示或隐藏各节点的写入</translation>
     </message>
     <message>
-        <source>Transaction log (inferred)</source>
-        <translation>事务日志（推断）</translation>
+        <source>Logs</source>
+        <translation>日志</translation>
     </message>
 </context>
 <context>
@@ -15752,14 +15755,6 @@ token (czxid) %4</source>
 <context>
     <name>RaftLogContent</name>
     <message>
-        <source>Committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>On disk</source>
-        <translation>已落盘</translation>
-    </message>
-    <message>
         <source>Index %1</source>
         <translation>索引 %1</translation>
     </message>
@@ -15800,10 +15795,6 @@ token (czxid) %4</source>
         <translation>提交后丢失</translation>
     </message>
     <message>
-        <source>Index %1: lost</source>
-        <translation>索引 %1：丢失</translation>
-    </message>
-    <message>
         <source>The committed entry of term %1 was overwritten: %2</source>
         <translation>任期 %1 中已提交的日志项被覆盖：%2</translation>
     </message>
@@ -15814,6 +15805,11 @@ token (czxid) %4</source>
     <message>
         <source>stale leader</source>
         <translation>过期的 Leader</translation>
+    </message>
+    <message>
+        <source>%1: lost</source>
+        <comment>an index of the log</comment>
+        <translation>%1：已丢失</translation>
     </message>
 </context>
 <context>
@@ -19001,20 +18997,12 @@ token (czxid) %4</source>
 <context>
     <name>SlotLogContent</name>
     <message>
-        <source>Last executed</source>
-        <translation>最后执行</translation>
-    </message>
-    <message>
         <source>Accepted</source>
         <translation>已接受</translation>
     </message>
     <message>
         <source>Executed</source>
         <translation>已执行</translation>
-    </message>
-    <message>
-        <source>Skipped</source>
-        <translation>已跳过</translation>
     </message>
     <message>
         <source>Gap</source>
@@ -19731,6 +19719,64 @@ token (czxid) %4</source>
     <message>
         <source>Exit presenter mode (Esc)</source>
         <translation>退出演示模式（Esc）</translation>
+    </message>
+</context>
+<context>
+    <name>Tally</name>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1 票（共 %2）</translation>
+    </message>
+    <message>
+        <source>node %1 in round %2</source>
+        <translation>节点 %1，第 %2 轮</translation>
+    </message>
+    <message>
+        <source>Ballot %1</source>
+        <translation>提案编号 %1</translation>
+    </message>
+    <message>
+        <source>preempted</source>
+        <translation>已被抢占</translation>
+    </message>
+    <message>
+        <source>promised by a quorum</source>
+        <translation>多数派已承诺</translation>
+    </message>
+    <message numerus="yes">
+        <source>needs %n more promise(s)</source>
+        <translation>
+            <numerusform>还差 %n 个承诺</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>chosen</source>
+        <translation>已选定</translation>
+    </message>
+    <message>
+        <source>chosen; votes lost</source>
+        <translation>已选定，投票丢失</translation>
+    </message>
+    <message numerus="yes">
+        <source>needs %n more vote(s)</source>
+        <translation>
+            <numerusform>还差 %n 票</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TallyView</name>
+    <message>
+        <source>Tally</source>
+        <translation>计票</translation>
+    </message>
+    <message>
+        <source>Counted: %1</source>
+        <translation>已计入：%1</translation>
+    </message>
+    <message>
+        <source>Unreachable: %1</source>
+        <translation>无法联系：%1</translation>
     </message>
 </context>
 <context>
@@ -23127,11 +23173,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>VersionGrid</name>
-    <message>
-        <source>Stored writes</source>
-        <translation>已存储的写入</translation>
-    </message>
+    <name>VersionLogContent</name>
     <message>
         <source>Stored</source>
         <translation>已存储</translation>
@@ -23141,8 +23183,12 @@ token (czxid) %4</source>
         <translation>已被覆盖</translation>
     </message>
     <message>
-        <source>%1, node %2</source>
-        <translation>%1，节点 %2</translation>
+        <source>Written at node %1 with timestamp %2: %3</source>
+        <translation>在节点 %1 写入，时间戳 %2：%3</translation>
+    </message>
+    <message>
+        <source>stored by node %1 at %2</source>
+        <translation>节点 %1 于 %2 存储</translation>
     </message>
 </context>
 <context>
@@ -23672,10 +23718,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>epoch %1</translation>
     </message>
     <message>
-        <source>Epoch %1, led by node %2</source>
-        <translation>epoch %1，Leader 为节点 %2</translation>
-    </message>
-    <message>
         <source>← Log ends at %1</source>
         <translation>← 日志止于 %1</translation>
     </message>
@@ -23746,10 +23788,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Node %1 does not have this transaction.</source>
         <translation>节点 %1 上没有该事务。</translation>
-    </message>
-    <message>
-        <source>Commit point</source>
-        <translation>提交点</translation>
     </message>
     <message>
         <source>Node %1 received this transaction during a gap in the recording.</source>

@@ -30,6 +30,7 @@
 #include "app/gui/views/playback/quick_write_controller.h"
 #include "app/gui/views/playback/time_controls.h"
 #include "app/gui/views/run_pane/rule_banner.h"
+#include "app/gui/views/tally/tally_view.h"
 #include "app/gui/views/timeline/history_bar.h"
 #include "app/gui/views/timeline/time_band.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
@@ -216,6 +217,7 @@ ui::CaptionBar* MainWindow::makeCaptionBar() {
 
 ui::WindowFrame* MainWindow::makeFrame() {
     ui::CaptionBar* captionBar = makeCaptionBar();
+    views::addTally(*captionBar, m_context);
 
     auto* band = new views::TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);

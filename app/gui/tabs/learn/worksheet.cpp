@@ -12,6 +12,7 @@
 #include "app/gui/tabs/learn/task_card.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
+#include "app/gui/views/tally/tally_view.h"
 #include "app/gui/views/topology/run_picture.h"
 #include "app/gui/views/txn_log/log_pane.h"
 #include "app/model/run/branch_state.h"
@@ -24,6 +25,7 @@ namespace {
 
 constexpr int FontPoints = 11;
 constexpr QSize WorksheetCanvasSize(900, 420);
+constexpr int WorksheetRunHeight = 800;  ///< A view of this height has text in the logs of up to nine nodes.
 constexpr int WorksheetDiagramWidth = 560;
 constexpr std::size_t MaxWorksheetDiagrams = 20;  ///< Bounds the memory for the images.
 
@@ -36,7 +38,24 @@ QString ruledLines(int lines) {
     return u"<p style='margin-top:16px; margin-bottom:0'>&nbsp;</p><hr>"_s.repeated(lines);
 }
 
-/// Draws the topology and the log at the question that ends `trace`, in the light theme.
+/// Extends `image` with a picture of `view`, which is laid out at `width` and scaled to the width of the image.
+void drawBelow(QImage& image, QWidget& view, int width) {
+    view.setPalette(ui::paletteOf(lightTheme()));
+    view.setAttribute(Qt::WA_DontShowOnScreen);  // The views update only while they are visible.
+    view.setAttribute(Qt::WA_QuitOnClose, false);
+    view.resize(width, view.sizeHint().height());
+    view.show();
+
+    const int top = image.height();
+    const qreal scale = static_cast<qreal>(image.width()) / view.width();
+    image = image.copy(0, 0, image.width(), top + static_cast<int>(view.height() * scale));
+    QPainter painter(&image);
+    painter.translate(0, top);
+    painter.scale(scale, scale);
+    view.render(&painter);
+}
+
+/// Draws the topology, the log and the tally at the question that ends `trace`, in the light theme.
 /// `width` is in pixels at font scale 1.
 QImage drawRun(const simulator::SimulatorConfig& config, const trace::Batch& trace, int width) {
     views::RunPicture picture(simulator::Simulator(config).ensembleSettings());
@@ -44,24 +63,19 @@ QImage drawRun(const simulator::SimulatorConfig& config, const trace::Batch& tra
     picture.canvas.setReducedMotion(true);
     picture.run.viewState.setAwaitingPrediction(true);
     picture.run.append(trace);
-    QImage topology = picture.draw({width, WorksheetCanvasSize.height()}, 2 * width, lightTheme());
-    if (!traitsOf(config.protocol).hasZnodes) return topology;
+    QImage out = picture.draw({width, WorksheetCanvasSize.height()}, 2 * width, lightTheme());
 
-    views::LogPane log(picture.run.index, picture.run.viewState);
-    log.setPalette(ui::paletteOf(lightTheme()));
-    if (auto* area = log.findChild<QAbstractScrollArea*>()) area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    log.setAttribute(Qt::WA_DontShowOnScreen);  // The log updates only while it is visible.
-    log.setAttribute(Qt::WA_QuitOnClose, false);
-    log.setFixedSize(ui::scaled(width), log.sizeHint().height());
-    log.show();
-
-    // Draw the log below the topology, at the same width.
-    const qreal scale = static_cast<qreal>(topology.width()) / log.width();
-    QImage out = topology.copy(0, 0, topology.width(), topology.height() + static_cast<int>(log.height() * scale));
-    QPainter painter(&out);
-    painter.translate(0, topology.height());
-    painter.scale(scale, scale);
-    log.render(&painter);
+    if (traitsOf(config.protocol).hasZnodes) {
+        views::LogPane log(picture.run.index, picture.run.viewState);
+        log.findChild<QAbstractScrollArea*>()->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        log.setSharedHeight(ui::scaled(WorksheetRunHeight));
+        drawBelow(out, log, ui::scaled(width));
+    }
+    if (views::maxTallyCount(config.protocol) > 0) {
+        views::TallyView tally(picture.run.index, picture.run.viewState);
+        tally.setContentsMargins(16, 0, 16, 0);
+        drawBelow(out, tally, ui::scaled(width));
+    }
     return out;
 }
 

@@ -154,6 +154,12 @@ void CaptionBar::setRunQuestion(const QString& question) {
     update();
 }
 
+void CaptionBar::setTally(QWidget* tally) {
+    m_tally = tally;
+    tally->setContentsMargins(BarMargin, 0, 0, 0);
+    layout()->addWidget(tally);
+}
+
 void CaptionBar::setButtonsVisible(bool visible) {
     for (QWidget* buttons : {m_leftButtons, m_rightButtons})
         buttons->setVisible(visible && buttons->layout()->count() > 0);
@@ -169,6 +175,7 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
     p.fillRect(0, 0, width(), 1, theme.border);
+    if (m_tally && m_tally->isVisible()) p.fillRect(m_tally->x(), height() / 6, 1, height() * 2 / 3, theme.border);
 
     // A question takes a separate line. Three lines fit only in smaller fonts.
     const QRect box = textRect();

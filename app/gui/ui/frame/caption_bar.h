@@ -45,6 +45,8 @@ public:
     /// Sets the question that the current run illustrates. The question is shown above every caption. An empty string
     /// hides it.
     void setRunQuestion(const QString& question);
+    /// Shows `tally` at the right end, behind a divider, and takes ownership of it.
+    void setTally(QWidget* tally);
     /// Without the buttons, the text has the full width.
     void setButtonsVisible(bool visible);
     /// Returns the area in which the text is drawn.
@@ -65,6 +67,7 @@ private:
     QString m_question;  ///< See setRunQuestion().
     QWidget* m_leftButtons = new QWidget(this);
     QWidget* m_rightButtons = new QWidget(this);
+    QWidget* m_tally = nullptr;
     QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.
 };
 

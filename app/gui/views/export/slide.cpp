@@ -7,6 +7,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/views/run_pane/rule_banner.h"
+#include "app/gui/views/tally/tally_view.h"
 
 namespace qs::views {
 
@@ -39,6 +40,7 @@ Slide::Slide(const model::ViewContext& context, QWidget* view)
 
     const QSize whole = (context.live.branches().comparison() ? SideBySideSlideSize : SlideSize) * ui::fontScale();
     m_captionBar.setFixedSize(whole.width(), ui::scaled(ui::CaptionBar::Height));
+    addTally(m_captionBar, context);
     m_panes.setFixedSize(whole.width(), whole.height() - m_captionBar.height());
 
     for (QAbstractScrollArea* area : m_panes.findChildren<QAbstractScrollArea*>()) {

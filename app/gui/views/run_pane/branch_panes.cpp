@@ -4,6 +4,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/playback/caption_controller.h"
 #include "app/gui/views/run_pane/rule_banner.h"
+#include "app/gui/views/tally/tally_view.h"
 #include "app/model/run/branch_comparison.h"
 
 namespace qs::views {
@@ -78,7 +79,14 @@ QWidget* BranchPanes::createHeader(const model::ViewContext& context, bool isCur
     connect(&m_context.live.branches(), &model::BranchState::changed, header, refresh);
     connect(captions, &CaptionController::changed, header, refresh);
     refresh();
-    return header;
+    if (maxTallyCount(context.run.index.settings().protocol) == 0) return header;
+
+    // The caption needs the whole width of a pane, so the tally is below it.
+    auto* tally = new TallyView(context.run.index, context.run.viewState);
+    tally->setContentsMargins(16, 0, 16, 0);
+    auto* both = new QWidget;
+    ui::vbox(both, ui::NoMargins, {header, tally})->setSpacing(0);
+    return both;
 }
 
 }  // namespace qs::views

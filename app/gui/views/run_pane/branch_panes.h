@@ -1,5 +1,5 @@
 // Shows the current branch of a run, and beside it the run that it is compared with, if any. Side by side, each pane
-// has a header with the name of its run and the caption at the shared playhead.
+// has a header with the name of its run, and the caption and the tally at the shared playhead.
 #pragma once
 
 #include "app/gui/views/run_pane/run_pane.h"

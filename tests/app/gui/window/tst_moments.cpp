@@ -7,6 +7,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/views/export/export_job.h"
 #include "app/gui/views/playback/history_player.h"
+#include "app/gui/views/tally/tally.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "tests/support/runs.h"
 #include "tests/support/waiting.h"
@@ -203,7 +204,9 @@ private slots:
         const TopologyScene scene = ensemble.scene();
         for (const std::size_t position : {0U, 2U})
             QVERIFY(scene.nodes[position].candidacy.value().decidingField == std::size_t{VoteComparison::ByEpoch});
-        QCOMPARE(std::ranges::count(scene.election.value().voters, true, &TallyVoter::isAcknowledged), 2);
+        QCOMPARE(std::ranges::count(talliesOf(ensemble.index, ensemble.viewState).at(0).voters, true,
+                                    &TallyVoter::isAcknowledged),
+                 2);
 
         // Node 3 has just restarted, and does not know yet what is committed.
         const NodeCardData card = zabPresenter().cardOf(ensemble.index.node(NodeId{3}), "/hello", ensemble.index);

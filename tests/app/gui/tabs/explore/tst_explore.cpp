@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/gui/tabs/explore/zab_button_row.h"
+#include "app/gui/views/tally/tally.h"
 #include "app/model/clients/placed_clients.h"
 #include "app/model/run/live_command_sink.h"
 #include "tests/support/run_with_writer.h"
@@ -130,10 +131,8 @@ private slots:
         ensemble.writer.writeNextValue();
         std::map<QString, qint64> since;  // wall-clock time at which each text first appeared
         const auto observe = [&] {
-            const TopologyScene scene = test::sceneOf(ensemble);
-            if (!scene.proposals.empty())
-                since.emplace(scene.proposals.back().title + u", "_s + scene.proposals.back().ackCountText,
-                              play.wallUs);
+            for (const Tally& tally : talliesOf(ensemble.index, ensemble.viewState))
+                since.emplace(tally.title + u", "_s + tally.verdict, play.wallUs);
             return since.contains(u"1:2 committed, 3 of 3 ACKs, 2 required"_s);
         };
 
@@ -152,12 +151,11 @@ private slots:
         QStringList counters;
         for (int i = 0; i < 2000; ++i) {
             ensemble.pass(1ms);
-            const TopologyScene scene = test::sceneOf(ensemble);
-            if (scene.proposals.empty()) continue;
-            const ProposalItem& tally = scene.proposals.back();
-            const auto acks = std::ranges::count_if(tally.voters, &TallyVoter::isAcknowledged);
-            QCOMPARE(tally.ackCountText, u"%1 of 5 ACKs, 3 required"_s.arg(acks));
-            if (counters.isEmpty() || counters.last() != tally.ackCountText) counters << tally.ackCountText;
+            for (const Tally& tally : talliesOf(ensemble.index, ensemble.viewState)) {
+                const auto acks = std::ranges::count_if(tally.voters, &TallyVoter::isAcknowledged);
+                QCOMPARE(tally.verdict, u"%1 of 5 ACKs, 3 required"_s.arg(acks));
+                if (counters.isEmpty() || counters.last() != tally.verdict) counters << tally.verdict;
+            }
         }
         QVERIFY(counters.size() > 3);
         QVERIFY(std::ranges::is_sorted(counters));
