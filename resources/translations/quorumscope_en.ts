@@ -234,12 +234,12 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>CardText</name>
+    <name>ClientChip</name>
     <message numerus="yes">
-        <source>read %1: %n write(s) behind</source>
+        <source>%1, %n write(s) behind</source>
         <translation>
-            <numerusform>read %1: %n write behind</numerusform>
-            <numerusform>read %1: %n writes behind</numerusform>
+            <numerusform>%1, %n write behind</numerusform>
+            <numerusform>%1, %n writes behind</numerusform>
         </translation>
     </message>
 </context>
@@ -698,22 +698,22 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>MessageCardLayer</name>
-    <message numerus="yes">
-        <source>%n more in the Events panel</source>
-        <translation>
-            <numerusform>%n more in the Events panel</numerusform>
-            <numerusform>%n more in the Events panel</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>MessageLabel</name>
     <message numerus="yes">
         <source>+%n message(s)</source>
         <translation>
             <numerusform>+%n message</numerusform>
             <numerusform>+%n messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MessageLayer</name>
+    <message numerus="yes">
+        <source>%n more message(s) in flight</source>
+        <translation>
+            <numerusform>%n more message in flight</numerusform>
+            <numerusform>%n more messages in flight</numerusform>
         </translation>
     </message>
 </context>
@@ -800,23 +800,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>PaxosScene</name>
-    <message numerus="yes">
-        <source>promised by %1; %n more needed</source>
-        <translation>
-            <numerusform>promised by %1; %n more needed</numerusform>
-            <numerusform>promised by %1; %n more needed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>accepted by %1; %n more needed</source>
-        <translation>
-            <numerusform>accepted by %1; %n more needed</numerusform>
-            <numerusform>accepted by %1; %n more needed</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>PlaybackController</name>
     <message numerus="yes">
         <source>&amp;%n virtual second(s) from now</source>
@@ -850,13 +833,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>Its %n uncommitted entry may still be committed, or be overwritten.</numerusform>
             <numerusform>Its %n uncommitted entries may still be committed, or be overwritten.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n vote(s)</source>
-        <translation>
-            <numerusform>%n vote</numerusform>
-            <numerusform>%n votes</numerusform>
         </translation>
     </message>
 </context>
@@ -1051,16 +1027,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n refused</numerusform>
             <numerusform>%n refused</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>TopologyText</name>
-    <message numerus="yes">
-        <source>%n client(s)</source>
-        <translation>
-            <numerusform>%n client</numerusform>
-            <numerusform>%n clients</numerusform>
         </translation>
     </message>
 </context>

@@ -2460,156 +2460,6 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
-    <name>CardText</name>
-    <message>
-        <source>was refused: node unreachable</source>
-        <translation>曾被拒绝：节点不可达</translation>
-    </message>
-    <message>
-        <source>refused: node unreachable</source>
-        <translation>被拒绝：节点不可达</translation>
-    </message>
-    <message>
-        <source>was refused: no quorum</source>
-        <translation>曾被拒绝：未形成多数派</translation>
-    </message>
-    <message>
-        <source>refused: no quorum</source>
-        <translation>被拒绝：未形成多数派</translation>
-    </message>
-    <message>
-        <source>was refused: no leader</source>
-        <translation>曾被拒绝：没有 Leader</translation>
-    </message>
-    <message>
-        <source>refused: no leader yet</source>
-        <translation>被拒绝：尚无 Leader</translation>
-    </message>
-    <message>
-        <source>outcome unknown</source>
-        <translation>结果未知</translation>
-    </message>
-    <message>
-        <source>a value</source>
-        <translation>数据</translation>
-    </message>
-    <message>
-        <source>read %1</source>
-        <translation>读到 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>read %1: %n write(s) behind</source>
-        <translation>
-            <numerusform>读到 %1，落后最新数据 %n 次写入</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>pending (paused)</source>
-        <translation>等待响应（已暂停）</translation>
-    </message>
-    <message>
-        <source>pending</source>
-        <translation>等待响应</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>完成</translation>
-    </message>
-    <message>
-        <source>you</source>
-        <translation>你</translation>
-    </message>
-    <message>
-        <source>client %1</source>
-        <translation>客户端 %1</translation>
-    </message>
-    <message>
-        <source>%1, not connected</source>
-        <translation>%1，未连接</translation>
-    </message>
-    <message>
-        <source>%1, cut off from node %2</source>
-        <translation>%1，与节点 %2 的链路已切断</translation>
-    </message>
-    <message>
-        <source>%1, on node %2, delayed</source>
-        <translation>%1，连接到节点 %2，有延迟</translation>
-    </message>
-    <message>
-        <source>%1, on node %2</source>
-        <translation>%1，连接到节点 %2</translation>
-    </message>
-    <message>
-        <source>acknowledged, then lost</source>
-        <translation>写入已确认，但随后丢失</translation>
-    </message>
-    <message>
-        <source>session lost</source>
-        <translation>会话已失效</translation>
-    </message>
-    <message>
-        <source>frozen</source>
-        <comment>a client</comment>
-        <translation>已冻结</translation>
-    </message>
-    <message>
-        <source>written</source>
-        <translation>已写入</translation>
-    </message>
-    <message>
-        <source>written; sent before cut</source>
-        <translation>已写入（切断前发出）</translation>
-    </message>
-    <message>
-        <source>written; session lost</source>
-        <translation>已写入；会话已失效</translation>
-    </message>
-    <message>
-        <source>written before cut</source>
-        <translation>链路切断前已写入</translation>
-    </message>
-    <message>
-        <source>written earlier</source>
-        <translation>此前已写入</translation>
-    </message>
-    <message>
-        <source>watching %1 and more</source>
-        <translation>正在监听 %1 等</translation>
-    </message>
-    <message>
-        <source>watching %1</source>
-        <translation>正在监听 %1</translation>
-    </message>
-    <message>
-        <source>refused: read-only</source>
-        <translation>被拒绝：只读</translation>
-    </message>
-    <message>
-        <source>unknown; session lost</source>
-        <translation>结果未知；会话已失效</translation>
-    </message>
-    <message>
-        <source>%1, crashed</source>
-        <translation>%1，已崩溃</translation>
-    </message>
-    <message>
-        <source>%1, cut off</source>
-        <translation>%1，已隔离</translation>
-    </message>
-    <message>
-        <source>%1, delayed</source>
-        <translation>%1，有延迟</translation>
-    </message>
-    <message>
-        <source>watch suspended</source>
-        <translation>Watch 已暂停</translation>
-    </message>
-    <message>
-        <source>read %1 earlier</source>
-        <translation>此前读到 %1</translation>
-    </message>
-</context>
-<context>
     <name>CatchingUp</name>
     <message>
         <source>Catching up...</source>
@@ -3569,6 +3419,164 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>by %1</source>
         <translation>每条 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ClientChip</name>
+    <message>
+        <source>client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <comment>a client</comment>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>unknown; session lost</source>
+        <translation>结果未知；会话已失效</translation>
+    </message>
+    <message>
+        <source>session lost</source>
+        <translation>会话已失效</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>已断开</translation>
+    </message>
+    <message>
+        <source>delayed</source>
+        <translation>有延迟</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 已变更</translation>
+    </message>
+    <message>
+        <source>%1 created</source>
+        <translation>%1 已创建</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 已删除</translation>
+    </message>
+    <message>
+        <source>children of %1 changed</source>
+        <translation>%1 的子节点已变更</translation>
+    </message>
+    <message>
+        <source>notified</source>
+        <translation>收到通知</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>refused: read-only</source>
+        <translation>被拒绝：只读</translation>
+    </message>
+    <message>
+        <source>acknowledged, then lost</source>
+        <translation>写入已确认，但随后丢失</translation>
+    </message>
+    <message>
+        <source>write lost</source>
+        <translation>写入丢失</translation>
+    </message>
+    <message>
+        <source>written</source>
+        <translation>已写入</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>读到 %1</translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <translation>数据</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n write(s) behind</source>
+        <translation>
+            <numerusform>%1，落后 %n 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, stale</source>
+        <translation>%1，旧数据</translation>
+    </message>
+    <message>
+        <source>stale read</source>
+        <translation>读到旧数据</translation>
+    </message>
+    <message>
+        <source>refused: node unreachable</source>
+        <translation>被拒绝：节点不可达</translation>
+    </message>
+    <message>
+        <source>refused: no quorum</source>
+        <translation>被拒绝：未形成多数派</translation>
+    </message>
+    <message>
+        <source>refused: no leader yet</source>
+        <translation>被拒绝：尚无 Leader</translation>
+    </message>
+    <message>
+        <source>watching %1 and more</source>
+        <translation>正在监听 %1 等</translation>
+    </message>
+    <message>
+        <source>watching %1</source>
+        <translation>正在监听 %1</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>on node %1</source>
+        <translation>连接到节点 %1</translation>
+    </message>
+    <message>
+        <source>cut off from node %1</source>
+        <translation>与节点 %1 的链路已切断</translation>
+    </message>
+    <message>
+        <source>on node %1, delayed</source>
+        <translation>连接到节点 %1，有延迟</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>等待响应</translation>
+    </message>
+    <message>
+        <source>last request: %1 (%2)</source>
+        <translation>上次请求：%1（%2）</translation>
+    </message>
+    <message>
+        <source>last event: %1 %2</source>
+        <translation>上次事件：%1 %2</translation>
     </message>
 </context>
 <context>
@@ -5230,12 +5238,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>没有节点在运行</translation>
     </message>
     <message>
-        <source>No node
-is running</source>
-        <translation>没有节点
-在运行</translation>
-    </message>
-    <message>
         <source>ZooKeeper&apos;s protocol. A leader orders all writes and a quorum acknowledges each one, so a side without a quorum accepts no writes. This makes writes consistent (the C in CAP). ZAB is CP only for writes: reads do not go through a quorum, so ZAB as a whole is not linearizable.</source>
         <translation>ZooKeeper 使用的协议。Leader 为所有写入排序，每次写入都需多数派确认，因此无法形成多数派的一侧不接受写入。这保证了写入的一致性（CAP 中的 C）。ZAB 只有写入满足 CP：读取不经多数派确认，因此整体上不满足线性一致性（linearizability）。</translation>
     </message>
@@ -5383,6 +5385,14 @@ is running</source>
         <source>In this variant, each client calls sync before it reads. A sync is a log entry, so every read needs a quorum and is never stale. Unlike ZAB with sync, this is linearizable.</source>
         <translation>在此变体中，客户端每次读取前都调用 sync。sync 是一个日志项，因此每次读取都需要多数派，且不会过期。与 ZAB 加 sync 不同，这是线性一致的。</translation>
     </message>
+    <message>
+        <source>key %1 =</source>
+        <translation>键 %1 =</translation>
+    </message>
+    <message>
+        <source>no value yet</source>
+        <translation>尚无值</translation>
+    </message>
 </context>
 <context>
     <name>CompareTimeline</name>
@@ -5423,10 +5433,6 @@ is running</source>
         <translation>右键单击可向两个系统同时注入故障。</translation>
     </message>
     <message>
-        <source>key %1 = %2</source>
-        <translation>键 %1 = %2</translation>
-    </message>
-    <message>
         <source>refused</source>
         <translation>被拒绝</translation>
     </message>
@@ -5461,6 +5467,14 @@ is running</source>
     <message>
         <source>Link %1 ↔ %2 (both systems)</source>
         <translation>链路 %1 ↔ %2（两个系统）</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>读到 %1</translation>
     </message>
 </context>
 <context>
@@ -7085,20 +7099,17 @@ is running</source>
         <translation>节点 %1 没有 Leader，直接为客户端提供服务。</translation>
     </message>
     <message>
-        <source>timestamp</source>
-        <translation>时间戳</translation>
-    </message>
-    <message>
-        <source>written via</source>
-        <translation>写入节点</translation>
-    </message>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
         <source>leaderless</source>
         <translation>无需 Leader</translation>
+    </message>
+    <message>
+        <source>via</source>
+        <comment>a node</comment>
+        <translation>经由</translation>
+    </message>
+    <message>
+        <source>written at</source>
+        <translation>写入于</translation>
     </message>
 </context>
 <context>
@@ -11117,15 +11128,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>MessageCardLayer</name>
-    <message numerus="yes">
-        <source>%n more in the Events panel</source>
-        <translation>
-            <numerusform>另有 %n 条，见“事件”面板</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>MessageLabel</name>
     <message>
         <source>VOTE for %1</source>
@@ -11147,6 +11149,15 @@ token (czxid) %4</source>
         <source>+%n message(s)</source>
         <translation>
             <numerusform>+%n 条消息</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MessageLayer</name>
+    <message numerus="yes">
+        <source>%n more message(s) in flight</source>
+        <translation>
+            <numerusform>另有 %n 条消息在传输中</numerusform>
         </translation>
     </message>
 </context>
@@ -11647,16 +11658,8 @@ token (czxid) %4</source>
 <context>
     <name>NodeCardPainter</name>
     <message>
-        <source>not found</source>
-        <translation>不存在</translation>
-    </message>
-    <message>
-        <source>inferred</source>
-        <translation>推断</translation>
-    </message>
-    <message>
-        <source>votes for</source>
-        <translation>投给</translation>
+        <source>votes for %1</source>
+        <translation>投给 %1</translation>
     </message>
 </context>
 <context>
@@ -12523,20 +12526,41 @@ token (czxid) %4</source>
         <source>Promised to reject ballots below %1.</source>
         <translation>已承诺拒绝编号小于 %1 的提案。</translation>
     </message>
-</context>
-<context>
-    <name>PaxosScene</name>
     <message>
-        <source>Proposers</source>
-        <translation>提议者</translation>
+        <source>proposes</source>
+        <translation>提议</translation>
     </message>
     <message>
-        <source>Acceptors</source>
-        <translation>接受者</translation>
+        <source>nothing proposed</source>
+        <translation>尚未提议</translation>
     </message>
     <message>
-        <source>Learners</source>
-        <translation>学习者</translation>
+        <source>learned</source>
+        <translation>已获知</translation>
+    </message>
+    <message>
+        <source>nothing learned</source>
+        <translation>尚未获知</translation>
+    </message>
+    <message>
+        <source>value unreadable</source>
+        <translation>值无法读取</translation>
+    </message>
+    <message>
+        <source>accepted %1:</source>
+        <translation>已接受 %1：</translation>
+    </message>
+    <message>
+        <source>nothing accepted</source>
+        <translation>尚未接受</translation>
+    </message>
+    <message>
+        <source>proposes %1</source>
+        <translation>提议 %1</translation>
+    </message>
+    <message>
+        <source>learned %1</source>
+        <translation>已获知 %1</translation>
     </message>
     <message>
         <source>no promise yet</source>
@@ -12557,108 +12581,6 @@ token (czxid) %4</source>
     <message>
         <source>promised</source>
         <translation>已承诺</translation>
-    </message>
-    <message>
-        <source>in %1</source>
-        <comment>a ballot</comment>
-        <translation>编号 %1</translation>
-    </message>
-    <message>
-        <source>unreadable</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>nothing accepted</source>
-        <translation>尚未接受</translation>
-    </message>
-    <message>
-        <source>crashed</source>
-        <translation>已崩溃</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>未启动</translation>
-    </message>
-    <message>
-        <source>wants</source>
-        <translation>期望值</translation>
-    </message>
-    <message>
-        <source>proposes</source>
-        <translation>提议</translation>
-    </message>
-    <message>
-        <source>ballot %1</source>
-        <translation>提案编号 %1</translation>
-    </message>
-    <message>
-        <source>no value yet</source>
-        <translation>尚无提议值</translation>
-    </message>
-    <message>
-        <source>learned</source>
-        <translation>已获知</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <comment>a learner has not learned a value</comment>
-        <translation>尚无</translation>
-    </message>
-    <message>
-        <source>No ballots yet. Vote tallies will appear here.</source>
-        <translation>尚未发起提案。各提案的计票结果将显示在此处。</translation>
-    </message>
-    <message>
-        <source>Ballot %1</source>
-        <translation>提案编号 %1</translation>
-    </message>
-    <message>
-        <source>no promises yet</source>
-        <translation>尚未收到承诺</translation>
-    </message>
-    <message>
-        <source>preempted by a higher ballot</source>
-        <translation>已被编号更大的提案抢占</translation>
-    </message>
-    <message>
-        <source>promised by %1; preempted</source>
-        <translation>%1 已承诺；提案已被抢占</translation>
-    </message>
-    <message>
-        <source>promised by %1 (quorum)</source>
-        <translation>%1 已承诺（已形成多数派）</translation>
-    </message>
-    <message numerus="yes">
-        <source>promised by %1; %n more needed</source>
-        <translation>
-            <numerusform>%1 已承诺；还差 %n 个承诺</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>chosen, but no acceptor still has it</source>
-        <translation>曾被选定，但已无接受者保存该值</translation>
-    </message>
-    <message>
-        <source>chosen, but now held only by %1</source>
-        <translation>曾被选定，现仅 %1 保存该值</translation>
-    </message>
-    <message>
-        <source>chosen: accepted by %1 (%2 of %3)</source>
-        <translation>已选定：%1 已接受（%3 个中的 %2 个）</translation>
-    </message>
-    <message>
-        <source>not accepted yet</source>
-        <translation>尚未被接受</translation>
-    </message>
-    <message>
-        <source>accepted by %1; preempted</source>
-        <translation>%1 已接受；提案已被抢占</translation>
-    </message>
-    <message numerus="yes">
-        <source>accepted by %1; %n more needed</source>
-        <translation>
-            <numerusform>%1 已接受；还需 %n 个接受者接受</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -15303,6 +15225,14 @@ token (czxid) %4</source>
         <source>%1, %2 required</source>
         <translation>%1，需要 %2</translation>
     </message>
+    <message>
+        <source>no value yet</source>
+        <translation>尚无值</translation>
+    </message>
+    <message>
+        <source>%1 not found</source>
+        <translation>%1 不存在</translation>
+    </message>
 </context>
 <context>
     <name>ProtocolText</name>
@@ -15868,16 +15798,6 @@ token (czxid) %4</source>
             <numerusform>它的 %n 个未提交日志项仍可能被提交，也可能被覆盖。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n vote(s)</source>
-        <translation>
-            <numerusform>%n 票</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>from %1</source>
-        <translation>来自 %1</translation>
-    </message>
     <message>
         <source>Only the leader appends the write. After the next election, write at the new leader, and click Heal to see the entry replaced.</source>
         <translation>只有 Leader 追加这次写入。下一次选举之后，在新 Leader 上写入，再单击“恢复”，即可看到该日志项被替换。</translation>
@@ -15893,6 +15813,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 of %2 confirmed</source>
         <translation>%1 个已确认（共 %2）</translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation>索引</translation>
     </message>
 </context>
 <context>
@@ -16619,16 +16543,16 @@ token (czxid) %4</source>
 <context>
     <name>RemoteSceneText</name>
     <message>
-        <source>address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>last zxid</source>
-        <translation>最新 zxid</translation>
-    </message>
-    <message>
         <source>lag</source>
         <translation>滞后</translation>
+    </message>
+    <message>
+        <source>zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>Only the first %1 servers are drawn.</source>
+        <translation>仅绘制前 %1 台服务器。</translation>
     </message>
 </context>
 <context>
@@ -17284,16 +17208,8 @@ token (czxid) %4</source>
         <translation>已冻结</translation>
     </message>
     <message>
-        <source>LOOKING</source>
-        <translation>LOOKING</translation>
-    </message>
-    <message>
         <source>No leader</source>
         <translation>无 Leader</translation>
-    </message>
-    <message>
-        <source>FOLLOWING</source>
-        <translation>FOLLOWING</translation>
     </message>
     <message>
         <source>Serves locally</source>
@@ -17304,16 +17220,8 @@ token (czxid) %4</source>
         <translation>协同响应</translation>
     </message>
     <message>
-        <source>LEADING</source>
-        <translation>LEADING</translation>
-    </message>
-    <message>
         <source>Prospective leader</source>
         <translation>准 Leader</translation>
-    </message>
-    <message>
-        <source>OBSERVING</source>
-        <translation>OBSERVING</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -17350,6 +17258,14 @@ token (czxid) %4</source>
     <message>
         <source>Lost power</source>
         <translation>已断电</translation>
+    </message>
+    <message>
+        <source>Looking</source>
+        <translation>Looking</translation>
+    </message>
+    <message>
+        <source>Observer</source>
+        <translation>Observer</translation>
     </message>
 </context>
 <context>
@@ -19805,24 +19721,12 @@ token (czxid) %4</source>
         <translation>双击它的 %1</translation>
     </message>
     <message>
-        <source>Click the node, then %1</source>
-        <translation>单击节点，然后选择“%1”</translation>
-    </message>
-    <message>
-        <source>Click the node, then ··· &gt; %1</source>
-        <translation>单击节点，再选择 ··· &gt; %1</translation>
-    </message>
-    <message>
         <source>Click %1</source>
         <translation>单击“%1”</translation>
     </message>
     <message>
         <source>Click ··· &gt; %1</source>
         <translation>单击 ··· &gt; %1</translation>
-    </message>
-    <message>
-        <source>Click %1, then %2</source>
-        <translation>单击%1，再单击“%2”</translation>
     </message>
 </context>
 <context>
@@ -20238,10 +20142,6 @@ token (czxid) %4</source>
         <translation>客户端 %1</translation>
     </message>
     <message>
-        <source>Link %1 → %2</source>
-        <translation>链路 %1 → %2</translation>
-    </message>
-    <message>
         <source>Node %1</source>
         <translation>节点 %1</translation>
     </message>
@@ -20292,10 +20192,6 @@ token (czxid) %4</source>
     <message>
         <source>Heal %1 ↔ %2</source>
         <translation>恢复 %1 ↔ %2</translation>
-    </message>
-    <message>
-        <source>Hold messages from %1 to %2</source>
-        <translation>暂扣 %1 发往 %2 的消息</translation>
     </message>
     <message>
         <source>Release messages</source>
@@ -20409,80 +20305,44 @@ token (czxid) %4</source>
         <source>Slow syncs (100 ms longer)</source>
         <translation>刷盘缓慢（每次多 100 ms）</translation>
     </message>
-</context>
-<context>
-    <name>TopologyControls</name>
     <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
+        <source>Link %1 ↔ %2</source>
+        <translation>链路 %1 ↔ %2</translation>
     </message>
     <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Isolate</source>
-        <translation>隔离</translation>
-    </message>
-    <message>
-        <source>Reconnect</source>
-        <translation>恢复连接</translation>
-    </message>
-    <message>
-        <source>Watch</source>
-        <translation>监听</translation>
-    </message>
-    <message>
-        <source>More actions for this node</source>
-        <translation>该节点的更多操作</translation>
-    </message>
-    <message>
-        <source>Cut link</source>
-        <translation>切断链路</translation>
+        <source>Partition</source>
+        <translation>网络分区</translation>
     </message>
     <message>
         <source>Heal link</source>
         <translation>恢复链路</translation>
     </message>
     <message>
-        <source>Cut one direction, or delay messages</source>
-        <translation>单向切断或延迟消息</translation>
+        <source>Cut link</source>
+        <translation>切断链路</translation>
     </message>
+    <message>
+        <source>Messages from %1 to %2</source>
+        <translation>从 %1 到 %2 的消息</translation>
+    </message>
+    <message>
+        <source>Hold messages</source>
+        <translation>暂扣消息</translation>
+    </message>
+</context>
+<context>
+    <name>TopologyControls</name>
     <message>
         <source>Reset zoom</source>
         <translation>重置缩放</translation>
     </message>
     <message>
-        <source>Set a watch through a client of this node</source>
-        <translation>通过该节点的客户端设置 Watch</translation>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>Heal</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>Move to...</source>
-        <translation>移动到...</translation>
-    </message>
-    <message>
-        <source>Fail site</source>
-        <translation>使站点故障</translation>
-    </message>
-    <message>
-        <source>Restart site</source>
-        <translation>重启站点</translation>
-    </message>
-    <message>
-        <source>Cut off site</source>
-        <translation>隔离站点</translation>
-    </message>
-    <message>
-        <source>Reconnect site</source>
-        <translation>重新连接站点</translation>
-    </message>
-    <message>
-        <source>Sites...</source>
-        <translation>站点...</translation>
+        <source>More actions (%1)</source>
+        <translation>更多操作（%1）</translation>
     </message>
 </context>
 <context>
@@ -20603,35 +20463,9 @@ token (czxid) %4</source>
         <source>This state is inferred from the server&apos;s network traffic.</source>
         <translation>此状态根据服务器的网络流量推断。</translation>
     </message>
-    <message numerus="yes">
-        <source>%n client(s)</source>
-        <translation>
-            <numerusform>%n 个客户端</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Node %1 is not running. Data synced to its disk is preserved.</source>
         <translation>节点 %1 未运行。已同步到磁盘的数据仍然保留。</translation>
-    </message>
-    <message>
-        <source>no link to the leader</source>
-        <translation>无法直连 Leader</translation>
-    </message>
-    <message>
-        <source>%1 of %2 votes</source>
-        <translation>%1 票（共 %2）</translation>
-    </message>
-    <message>
-        <source>node %1 in round %2</source>
-        <translation>节点 %1，第 %2 轮</translation>
-    </message>
-    <message>
-        <source>Reaches node %1, but needs a direct link to the leader.</source>
-        <translation>可连通节点 %1，但必须直连 Leader。</translation>
-    </message>
-    <message>
-        <source>Needs a direct link to the leader.</source>
-        <translation>必须直连 Leader。</translation>
     </message>
     <message>
         <source>This side has no quorum, but its leader still commits writes, because a rule is off.</source>
@@ -20673,6 +20507,46 @@ token (czxid) %4</source>
     <message>
         <source>Session %1, timeout %2.</source>
         <translation>会话 %1，超时时间 %2。</translation>
+    </message>
+    <message>
+        <source>inferred</source>
+        <translation>推断</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Proposer</source>
+        <translation>提议者</translation>
+    </message>
+    <message>
+        <source>Acceptor</source>
+        <translation>接受者</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>学习者</translation>
+    </message>
+    <message>
+        <source>wants %1</source>
+        <translation>期望 %1</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>Node %1 needs a direct link to the leader.</source>
+        <translation>节点 %1 需要与 Leader 直接相连。</translation>
+    </message>
+    <message>
+        <source>Node %1 reaches node %2, but needs a direct link to the leader.</source>
+        <translation>节点 %1 能连通节点 %2，但需要与 Leader 直接相连。</translation>
+    </message>
+    <message>
+        <source>The network has %1 sides: %2.</source>
+        <translation>网络分成了 %1 个分区：%2。</translation>
     </message>
 </context>
 <context>
@@ -23797,10 +23671,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 <context>
     <name>ZabPresenter</name>
     <message>
-        <source>votes for %1</source>
-        <translation>投给 %1</translation>
-    </message>
-    <message>
         <source>discovery</source>
         <translation>协商新 epoch</translation>
     </message>
@@ -23811,10 +23681,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>epoch %1</source>
         <translation>epoch %1</translation>
-    </message>
-    <message>
-        <source>last zxid</source>
-        <translation>最新 zxid</translation>
     </message>
     <message>
         <source>committed</source>
@@ -23942,6 +23808,14 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>empty</source>
         <comment>a queue of proposals</comment>
         <translation>空</translation>
+    </message>
+    <message>
+        <source>zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>log not applied yet</source>
+        <translation>日志尚未应用</translation>
     </message>
 </context>
 <context>
@@ -24603,56 +24477,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Write here</source>
         <translation>在此写入</translation>
-    </message>
-</context>
-<context>
-    <name>views::TopologyCanvas</name>
-    <message>
-        <source>Freeze</source>
-        <translation>冻结</translation>
-    </message>
-    <message>
-        <source>Thaw</source>
-        <translation>解冻</translation>
-    </message>
-    <message>
-        <source>Remove from ensemble</source>
-        <translation>移出集群</translation>
-    </message>
-</context>
-<context>
-    <name>views::TopologyControls</name>
-    <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Isolate</source>
-        <translation>隔离</translation>
-    </message>
-    <message>
-        <source>Reconnect</source>
-        <translation>恢复连接</translation>
-    </message>
-    <message>
-        <source>Fail site</source>
-        <translation>使站点故障</translation>
-    </message>
-    <message>
-        <source>Restart site</source>
-        <translation>重启站点</translation>
-    </message>
-    <message>
-        <source>Cut off site</source>
-        <translation>隔离站点</translation>
-    </message>
-    <message>
-        <source>Reconnect site</source>
-        <translation>重新连接站点</translation>
     </message>
 </context>
 </TS>

@@ -75,10 +75,10 @@ private:
 
         watched->event(event);
         ++m_frame;
-        for (const auto& card : m_canvas.messageCards()) {
-            const InFlightMessage& flight = m_index.inFlightMessages().at(card.sentSeq);
+        for (const auto& label : m_canvas.messageLabels()) {
+            const InFlightMessage& flight = m_index.inFlightMessages().at(label.sentSeq);
             const DrawnMessage first{flight.from, flight.message, m_frame};
-            m_messages.try_emplace(card.sentSeq, first).first->second.lastFrame = m_frame;
+            m_messages.try_emplace(label.sentSeq, first).first->second.lastFrame = m_frame;
         }
         return true;
     }
@@ -165,11 +165,18 @@ class PointerTour : public QObject {
     }
 
     void clickOnNode(NodeId node, const char* name) {
-        if (window().context().run.viewState.selectedNode() != node)
-            clickAt(canvas(), canvas().nodePosition(node).toPoint());
-        QCOMPARE(window().context().run.viewState.selectedNode().value, node.value);
-        QCoreApplication::processEvents();
+        pointAt(canvas(), canvas().nodePosition(node).toPoint());
         click(name);
+    }
+
+    void chooseFromMenuOf(NodeId node, const QString& text) {
+        STEP(clickOnNode(node, "itemMenu"));
+        AWAIT(QApplication::activePopupWidget());
+        auto& menu = *qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        const QList<QAction*> actions = menu.actions();
+        const auto action = std::ranges::find(actions, text, &QAction::text);
+        QVERIFY2(action != actions.end(), qPrintable(text));
+        clickAt(menu, menu.actionGeometry(*action).center());
     }
 
     /// Returns whether the window shows the present, in which `count` nodes lead or follow and nothing is in flight.
@@ -248,7 +255,7 @@ class PointerTour : public QObject {
         return znode ? znode->mzxid : Zxid{};
     }
 
-    /// Returns what the list under the tree says about the watch of the client that the Watch button of `node` starts.
+    /// Returns what the list under the tree says about the watch of the client that Watch here starts on `node`.
     QString watchStatusOf(NodeId node) {
         const QAbstractItemModel& model = *find<QAbstractItemView>("watchList")->model();
         const QString client = QString::fromStdString(pinnedClientName(node, 1));
@@ -259,7 +266,7 @@ class PointerTour : public QObject {
     }
 
     void writeAndFireWatch(NodeId watcher) {
-        STEP(clickOnNode(watcher, "watchNode"));
+        STEP(chooseFromMenuOf(watcher, QuickWriteController::tr("Watch here")));
         AWAIT(!watchStatusOf(watcher).isEmpty() && isAtRest(5));
         QVERIFY(!watchStatusOf(watcher).startsWith(u"fired"));
 

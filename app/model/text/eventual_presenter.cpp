@@ -12,8 +12,6 @@ namespace {
 class EventualPresenter final : public ProtocolPresenter {
     Q_DECLARE_TR_FUNCTIONS(EventualPresenter)
 public:
-    QString nodeDetail(const NodeState&, bool) const override { return {}; }
-
     QStringList describeNode(const NodeState& node, const TraceIndex&) const override {
         if (!node.isRunning()) return {};
         return {tr("Node %1 serves clients without a leader.").arg(node.id.value)};
@@ -21,11 +19,7 @@ public:
 
     /// Shows the timestamp of the newest version, because timestamps decide conflicts under last-writer-wins.
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
-        NodeCardData out;
-        out.fields[0] = {tr("timestamp"), NoFieldValue};
-        out.fields[1] = {tr("written via"), NoFieldValue};
-        out.path = TxnText::elidedPath(path);
-
+        NodeCardData out = cardAbout(path);
         const std::vector<StoredVersion>* versions = node.versions.find(path);
         if (!versions) return out;
 
@@ -39,8 +33,8 @@ public:
         }
 
         // The epoch field of a version's zxid holds the server that accepted the write.
-        out.fields[1].value = tr("node %1").arg(newest->zxid.epoch().value);
-        out.fields[0].value = TxnText::timestampText(*newest);
+        out.remark = {tr("via", "a node"), QString::number(newest->zxid.epoch().value)};
+        out.position = {tr("written at"), TxnText::timestampText(*newest)};
         out.value = values.join(u" | ");
         out.isValueNew = index.now() - versions->back().storedAt < NewValueDuration;
         return out;

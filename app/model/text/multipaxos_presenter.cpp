@@ -14,10 +14,6 @@ namespace {
 class MultiPaxosPresenter final : public LeaderPresenter {
     Q_DECLARE_TR_FUNCTIONS(MultiPaxosPresenter)
 public:
-    QString nodeDetail(const NodeState& node, bool) const override {
-        return ballotOf(node) ? tr("ballot %1").arg(toQString(ballotOf(node))) : QString();
-    }
-
     QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
         QStringList out;
@@ -31,10 +27,10 @@ public:
         const SlotNodeState& log = index.shownState().slotLog()->node(node.id);
         const auto slotText = [](std::uint64_t slot) { return slot == 0 ? NoFieldValue : tr("slot %1").arg(slot); };
 
-        NodeCardData out;
-        out.fields[0] = {tr("accepted"), slotText(log.lastAcceptedSlot)};
-        out.fields[1] = {.label = tr("executed"), .value = slotText(log.lastExecutedSlot), .isCommitPoint = true};
-        addZnodeValue(out, node, path, index);
+        NodeCardData out = cardWithZnodeValue(node, path, index);
+        if (ballotOf(node)) out.term = tr("ballot %1").arg(toQString(ballotOf(node)));
+        out.position = {tr("accepted"), slotText(log.lastAcceptedSlot)};
+        out.commitPoint = {tr("executed"), slotText(log.lastExecutedSlot)};
         return out;
     }
 

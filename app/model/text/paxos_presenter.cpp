@@ -1,5 +1,4 @@
-// Presents single-decree Paxos. Its topology has boxes and ballot tallies of its own instead of cards
-// (app/gui/views/topology/paxos_scene.h).
+// Presents single-decree Paxos. A card shows what its node has proposed, accepted or learned.
 #include <QCoreApplication>
 
 #include "app/common/strings/formatting.h"
@@ -15,8 +14,6 @@ namespace {
 class PaxosPresenter final : public ProtocolPresenter {
     Q_DECLARE_TR_FUNCTIONS(PaxosPresenter)
 public:
-    QString nodeDetail(const NodeState&, bool) const override { return {}; }
-
     QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         const PaxosRules& rules = index.settings().paxosRules;
         const PaxosNodeState& state = index.shownState().paxos().node(node.id);
@@ -52,7 +49,46 @@ public:
         return out;
     }
 
-    NodeCardData cardOf(const NodeState&, const std::string&, const TraceIndex&) const override { return {}; }
+    /// The value of a node with all three roles is the one that it has accepted.
+    NodeCardData cardOf(const NodeState& node, const std::string&, const TraceIndex& index) const override {
+        const PaxosRules& rules = index.settings().paxosRules;
+        const PaxosState& paxos = index.shownState().paxos();
+        const PaxosNodeState& state = paxos.node(node.id);
+        const auto textOf = [&index](trace::TextRef value) { return toQString(index.tables().text(value)); };
+
+        NodeCardData out;
+        const auto show = [&](const QString& subject, trace::TextRef value, const QString& placeholder) {
+            out.subject = subject;
+            out.placeholder = placeholder;
+            if (value.index == 0) return;
+
+            out.value = textOf(value);
+            out.paxosValueIndex = paxos.indexOf(value);
+        };
+
+        const QString ballot = state.ballot ? tr("ballot %1").arg(toQString(state.ballot)) : QString();
+        if (!rules.acceptors.contains(node.id)) {
+            out.position.label = ballot;
+            if (rules.proposers.contains(node.id)) {
+                show(tr("proposes"), state.proposedValue, tr("nothing proposed"));
+            } else {
+                show(tr("learned"), state.learnedValue, tr("nothing learned"));
+            }
+            return out;
+        }
+
+        if (state.isAcceptedValueUnreadable) {
+            out.placeholder = tr("value unreadable");
+        } else {
+            show(tr("accepted %1:").arg(toQString(state.acceptedBallot)), state.acceptedValue, tr("nothing accepted"));
+        }
+        out.position =
+            promiseField(effectivePromise(index.shownState(), node.id), node.isAlive, bool(state.pendingPromise));
+        out.term = state.proposedValue.index == 0 ? ballot : tr("proposes %1").arg(textOf(state.proposedValue));
+        if (state.learnedValue.index != 0) out.term = tr("learned %1").arg(textOf(state.learnedValue));
+        return out;
+    }
+
     std::optional<ProposalItem> tallyOf(NodeSet, bool, Zxid, const TraceIndex&) const override { return std::nullopt; }
     std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
     bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
@@ -72,6 +108,14 @@ public:
     }
 
 private:
+    using Field = NodeCardData::Field;
+
+    static Field promiseField(Ballot promise, bool isAlive, bool isWriting) {
+        if (!promise) return {isAlive ? tr("no promise yet") : tr("no promise on disk")};
+        if (!isAlive) return {tr("promise on disk"), toQString(promise)};
+        return {isWriting ? tr("writing promise") : tr("promised"), toQString(promise)};
+    }
+
     static QString describePromise(Ballot promise, bool isAlive, bool isPersisting) {
         if (!promise) return isAlive ? tr("No promise made yet.") : tr("No promise is stored on disk.");
 

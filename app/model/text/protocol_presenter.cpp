@@ -30,17 +30,27 @@ const LeaderPresenter& leaderPresenterOf(Protocol protocol) {
     return *out;
 }
 
-void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index) {
-    if (!node.isAlive || path.empty()) return;
+NodeCardData cardAbout(const std::string& path) {
+    const QString name = TxnText::elidedPath(path);
+    NodeCardData out;
+    out.subject = name + QStringLiteral(" =");
+    out.placeholder = path.empty() ? QCoreApplication::translate("ProtocolPresenter", "no value yet")
+                                   : QCoreApplication::translate("ProtocolPresenter", "%1 not found").arg(name);
+    return out;
+}
 
-    out.path = TxnText::elidedPath(path);
+NodeCardData cardWithZnodeValue(const NodeState& node, const std::string& path, const TraceIndex& index) {
+    NodeCardData out = cardAbout(path);
+    if (path.empty()) return out;
+
     const tree::Tree data = effectiveTreeOf(index, node);
     const tree::Znode* znode = data.find(path);
-    if (!znode) return;
+    if (!znode) return out;
 
     out.value = TxnText::describeData(znode->data);
-    out.isValueNew = node.lastAppliedTxn && znode->mzxid == node.lastAppliedZxid &&
+    out.isValueNew = node.isAlive && node.lastAppliedTxn && znode->mzxid == node.lastAppliedZxid &&
                      index.now() - node.lastAppliedAt < NewValueDuration;
+    return out;
 }
 
 QString withQuorumSize(const QString& count, const Membership& membership) {

@@ -14,17 +14,23 @@ namespace qs::model {
 /// The data that a node's card shows.
 struct NodeCardData {
     struct Field {
-        QString label;
-        QString value;
-        bool isCommitPoint = false;
+        QString label = {};
+        QString value = {};
+
+        /// Returns the label and the value, such as "zxid 1:5". Either may be empty.
+        QString text() const { return (label + u' ' + value).trimmed(); }
         bool operator==(const Field&) const = default;
     };
 
-    std::array<Field, 2> fields;  ///< Such as the last and the committed zxid.
-    QString path;                 ///< The displayed znode. Empty if there is none, or if the node's data is not loaded.
-    QString value;                ///< The node's value of that znode. Empty if the znode does not exist there.
-    bool isValueNew = false;      ///< Whether the value has just changed.
-    bool isInferred = false;      ///< Whether the data is inferred from network traffic.
+    QString term;             ///< Such as "epoch 2". May be empty.
+    QString subject;          ///< Precedes the value, such as "/hello =".
+    QString value;            ///< The node's value of the displayed znode, or its Paxos value. Empty if there is none.
+    QString placeholder;      ///< Replaces the subject and an empty value, such as "/hello not found".
+    bool isValueNew = false;  ///< Whether the value has just changed.
+    std::optional<int> paxosValueIndex;  ///< Selects the color and the marker of a Paxos value.
+    Field position;                      ///< The end of the node's log.
+    Field remark;                        ///< What else matters in this protocol, such as votedFor. May be empty.
+    Field commitPoint;                   ///< Shown only in the details of a selected node, because the log has it.
     bool operator==(const NodeCardData&) const = default;
 };
 
@@ -71,9 +77,6 @@ class ProtocolPresenter {
 public:
     virtual ~ProtocolPresenter() = default;
 
-    /// Returns the second line of a node's label, such as "epoch 2". May be empty. `canElect` is true if the node is
-    /// connected to enough voters to elect a leader.
-    virtual QString nodeDetail(const NodeState& node, bool canElect) const = 0;
     /// Describes a node's role and its log for a tooltip, one line per entry. The caller describes a node that is down
     /// or frozen, so the role is omitted in that case.
     virtual QStringList describeNode(const NodeState& node, const TraceIndex& index) const = 0;
@@ -150,8 +153,11 @@ constexpr VirtualTime NewValueDuration = VirtualTime::ofMs(1500);
 /// Stands for a field of a card that has no value.
 inline const QString NoFieldValue(QChar(0x2013));
 
-/// Sets the value of the znode at `path` from the node's data tree.
-void addZnodeValue(NodeCardData& out, const NodeState& node, const std::string& path, const TraceIndex& index);
+/// Returns a card that names the znode at `path`, which may be empty, and has no value for it yet.
+NodeCardData cardAbout(const std::string& path);
+/// Returns a card with the node's value of the znode at `path`. A node that is down has the last value that it knew to
+/// be committed.
+NodeCardData cardWithZnodeValue(const NodeState& node, const std::string& path, const TraceIndex& index);
 /// Adds the size of a quorum to a count such as "2 of 5 votes", unless weights or groups decide.
 QString withQuorumSize(const QString& count, const Membership& membership);
 /// See TallyVoter::isUnreachable.

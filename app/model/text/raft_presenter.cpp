@@ -366,10 +366,6 @@ private:
 class RaftPresenter final : public LeaderPresenter {
     Q_DECLARE_TR_FUNCTIONS(RaftPresenter)
 public:
-    QString nodeDetail(const NodeState& node, bool) const override {
-        return node.isAlive ? tr("term %1").arg(node.term) : QString();
-    }
-
     QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         const RaftNodeState& state = raftStateOf(node.id, index);
         QStringList out{u"currentTerm %1, votedFor %2, commitIndex %3"_s.arg(state.currentTerm())
@@ -390,16 +386,11 @@ public:
 
     NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const override {
         const RaftNodeState& state = raftStateOf(node.id, index);
-        NodeCardData out;
-        out.fields[0] = {u"votedFor"_s, votedFor(node, index)};
-        out.fields[1] = {
-            .label = u"commitIndex"_s, .value = QString::number(commitIndexOf(node.id, index)), .isCommitPoint = true};
-        if (!node.isAlive) out.fields[1] = {u"currentTerm"_s, QString::number(state.currentTerm())};
-        if (node.phase == trace::Phase::Candidate)
-            out.fields[0] = {tr("%n vote(s)", nullptr, state.votes.size()),
-                             tr("from %1").arg(nodeListPhrase(state.votes))};
-
-        addZnodeValue(out, node, path, index);
+        NodeCardData out = cardWithZnodeValue(node, path, index);
+        out.term = tr("term %1").arg(node.isAlive ? node.term : state.currentTerm());
+        out.position = {tr("index"), QString::number(state.log.lastIndex())};
+        out.remark = {u"votedFor"_s, votedFor(node, index)};
+        out.commitPoint = {u"commitIndex"_s, QString::number(commitIndexOf(node.id, index))};
         return out;
     }
 

@@ -26,14 +26,14 @@ public:
         switch (node.role) {
             case trace::Role::Looking:
                 if (ballotOf(node) && node.leader == node.id) return tr("Candidate");
-                return node.isVoter ? tr("LOOKING") : tr("No leader");
+                return node.isVoter ? tr("Looking") : tr("No leader");
             case trace::Role::Following:
-                if (node.leader) return tr("FOLLOWING");
+                if (node.leader) return tr("Follower");
                 return store.isAlwaysAvailable() ? tr("Serves locally") : tr("Serves with peers");
             case trace::Role::Leading:
-                return node.isServing ? tr("LEADING") : tr("Prospective leader");
+                return node.isServing ? tr("Leader") : tr("Prospective leader");
             case trace::Role::Observing:
-                return tr("OBSERVING");
+                return tr("Observer");
             case trace::Role::Down:
                 break;
         }

@@ -7,7 +7,7 @@
 
 namespace qs::model {
 
-/// Returns the node's role, such as "LEADING", or its state if it is not running, such as "Crashed". A leader that is
+/// Returns the node's role, such as "Leader", or its state if it is not running, such as "Crashed". A leader that is
 /// not serving yet is a "Prospective leader". `store` is the configuration of an AP store.
 QString roleText(const NodeState& node, const StoreRules& store = {});
 

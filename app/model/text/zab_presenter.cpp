@@ -15,14 +15,6 @@ namespace {
 class ZabPresenter final : public LeaderPresenter {
     Q_DECLARE_TR_FUNCTIONS(ZabPresenter)
 public:
-    QString nodeDetail(const NodeState& node, bool canElect) const override {
-        if (node.role == trace::Role::Looking)
-            return canElect && node.zab.vote.leader ? tr("votes for %1").arg(node.zab.vote.leader.value) : QString();
-        if (node.phase == trace::Phase::Discovery) return tr("discovery");
-        if (node.phase == trace::Phase::Synchronization) return tr("syncing");
-        return node.term == 0 ? QString() : tr("epoch %1").arg(node.term);
-    }
-
     QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         QStringList out;
         if (node.isRunning()) out << describeRole(node);
@@ -35,15 +27,17 @@ public:
         // A node can learn of a commit, or load a snapshot from the leader, before it has that on disk.
         const Zxid last = std::max({tables.zxid(endOfLog(node, index)), tables.zxid(committed), node.lastAppliedZxid});
 
-        NodeCardData out;
-        out.fields[0] = {tr("last zxid"), toQString(last)};
-        out.fields[1] = {.label = tr("committed"),
-                         .value = committed ? toQString(tables.zxid(committed)) : NoFieldValue,
-                         .isCommitPoint = true};
-        if (const auto queue = proposalQueueOf(node, index)) out.fields[1] = {tr("queue"), queueText(*queue)};
+        NodeCardData out = cardWithZnodeValue(node, path, index);
+        out.term = stageText(node);
+        out.position = {tr("zxid"), toQString(last)};
+        out.commitPoint = {tr("committed"), committed ? toQString(tables.zxid(committed)) : NoFieldValue};
+        if (const auto queue = proposalQueueOf(node, index)) out.remark = {tr("queue"), queueText(*queue)};
 
         // A restarted node applies its log only after it has joined a leader.
-        if (node.lastAppliedZxid >= tables.zxid(node.lastCommittedTxn)) addZnodeValue(out, node, path, index);
+        if (node.lastCommittedTxn && !committed) {
+            out.value.clear();
+            out.placeholder = tr("log not applied yet");
+        }
         return out;
     }
 
@@ -60,9 +54,8 @@ public:
         Candidacy out;
         out.votesFor = vote.leader;
         out.round = vote.round;
-        out.fields = {{{tr("epoch"), toQString(own.epoch)},
-                       {tr("last zxid"), toQString(own.zxid)},
-                       {tr("ID"), toQString(node.id)}}};
+        out.fields = {
+            {{tr("epoch"), toQString(own.epoch)}, {tr("zxid"), toQString(own.zxid)}, {tr("ID"), toQString(node.id)}}};
 
         const VoteComparison compared = shownComparison(index);
         const bool isCompared = own.rank() == compared.winner.rank() || own.rank() == compared.loser.rank();
@@ -172,6 +165,13 @@ private:
     }
 
     /// Names the oldest proposal, with which the next COMMIT is compared, and counts the others.
+    /// Returns the node's epoch, or the phase in which it is agreeing on a new one.
+    static QString stageText(const NodeState& node) {
+        if (node.phase == trace::Phase::Discovery) return tr("discovery");
+        if (node.phase == trace::Phase::Synchronization) return tr("syncing");
+        return node.term == 0 ? QString() : tr("epoch %1").arg(node.term);
+    }
+
     static QString queueText(const std::vector<Zxid>& queue) {
         if (queue.empty()) return tr("empty", "a queue of proposals");
 

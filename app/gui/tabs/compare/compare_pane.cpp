@@ -26,7 +26,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
       m_name(ui::named(new QToolButton(this), u"comparedSystem"_s)),
       m_description(ui::muted(new ui::ElidedLabel(this))),
-      m_topologyView(new CompareTopologyView(system.config.membership(), this)),
+      m_topologyView(new CompareTopologyView(this)),
       m_metrics(new MetricTable(this)) {
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);

@@ -20,59 +20,54 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int ValueHeight = 30;
+constexpr int ValueHeight = 26;
 constexpr int MinValueWidth = 132;  ///< Keeps the label's width stable as the register value changes.
 constexpr int ValueMargin = 12;     ///< Space around the text of a value label, and below the label.
 constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay offered in a link's context menu.
 
 }  // namespace
 
-CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* parent)
-    : TopologyView(membership, {}, parent), m_membership(membership) {
+CompareTopologyView::CompareTopologyView(QWidget* parent) : TopologyView(parent) {
     setObjectName(u"comparedPicture"_s);
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Nodes"));
-    setCompact(false);
+
+    // A strip at the bottom has the values and the status.
+    const auto reserveStrip = [this] { setContentsMargins(0, 0, 0, ui::scaled(ValueHeight + ValueMargin / 2)); };
+    ui::onFontChange(this, reserveStrip);
+    reserveStrip();
+    reserve({.hasChips = false, .hasFootnote = false});
 }
 
 void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
     m_faultActions = system.faultActions;
 
-    const bool isUnchanged = system.scene == m_scene && system.statusText == m_status &&
-                             system.lastReadValues == m_values && system.registerKey == m_key;
-    if (isUnchanged) return;
+    const std::optional<model::ConnectivitySummary>& reach = system.connectivity;
+    const QString status = reach ? tr("%1. %2").arg(reach->title, reach->quorumSummary) : system.statusText;
+    if (system.scene == m_scene && status == m_status && system.lastReadValues == m_values) return;
 
-    m_status = system.statusText;
+    m_status = status;
     m_values = system.lastReadValues;
-    m_key = system.registerKey;
-
-    setScene(system.scene, m_membership, animate);
+    setScene(system.scene, animate);
     setAccessibleDescription(accessibleText());
     ui::refreshToolTip(*this);
 }
 
 QString CompareTopologyView::accessibleText() const {
-    const QStringList out = toStringList(m_scene.sides, &views::PartitionSideItem::title);
+    const QStringList out = toStringList(m_scene.sides, &views::RegionItem::title);
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
 
-/// Reserves a strip at the bottom for the values and the status.
-void CompareTopologyView::relayout() {
-    setContentsMargins(0, 0, 0, ui::scaled(ValueHeight + ValueMargin));
-    TopologyView::relayout();
-}
-
-/// Without a partition, the label is at the right end, and the status takes the rest of the strip. If the sides form
-/// several rows, their labels share the strip equally.
+/// Without a partition, the label is at the right end, and the status takes the rest of the strip. Sides that share one
+/// ring also share the strip equally.
 QRectF CompareTopologyView::valueArea(std::size_t side) const {
-    const std::vector<views::PartitionSideRegion>& sides = nodeLayout().sides;
     const QRectF strip(0, contentsRect().bottom(), width(), ui::scaled(ValueHeight));
-    const QRectF box = camera().transform().mapRect(sides[side].box);
-    if (box.isNull()) return strip.adjusted(strip.width() - ui::scaled(MinValueWidth + 2 * ValueMargin), 0, 0, 0);
+    if (m_scene.sides.empty())
+        return strip.adjusted(strip.width() - ui::scaled(MinValueWidth + 2 * ValueMargin), 0, 0, 0);
 
-    if (sides.front().box.top() == sides.back().box.top())
-        return {box.left(), strip.top(), box.width(), strip.height()};
-    const qreal share = strip.width() / static_cast<qreal>(sides.size());
+    if (!m_scene.regions().empty())
+        return {regionBounds(side).left(), strip.top(), regionBounds(side).width(), strip.height()};
+    const qreal share = strip.width() / static_cast<qreal>(m_scene.sides.size());
     return {share * static_cast<qreal>(side), strip.top(), share, strip.height()};
 }
 
@@ -88,7 +83,7 @@ bool CompareTopologyView::event(QEvent* event) {
                      "number means a later write.");
 
     const QPointF point = camera().toScene(help->pos());
-    if (views::nodeAt(m_layout, point) || views::linkAt(m_layout, point))
+    if (views::nodeAt(currentLayout(), point) || views::linkAt(m_scene, currentLayout(), point))
         tip = tr("Right-click to inject a fault into both systems.");
 
     QToolTip::showText(help->globalPos(), tip, this);
@@ -97,7 +92,7 @@ bool CompareTopologyView::event(QEvent* event) {
 
 QString CompareTopologyView::valueText(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
-    if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
+    if (values && !values->isEmpty()) return tr("read %1").arg(values->join(u" | "_s));
     const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].status == model::SideStatus::NoQuorum;
     return isRefused ? tr("refused") : tr("no response");
 }
@@ -139,11 +134,11 @@ void CompareTopologyView::paintEvent(QPaintEvent* event) {
     if (hasFocus() && m_showsFocusRing) {
         ui::drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, QRectF(rect()).adjusted(1, 1, -1, -1), 6);
     }
-    if (!m_scene.sides.empty() || m_scene.connectivity) return;
+    if (!m_scene.sides.empty()) return;
 
     const QRectF status(ValueMargin, contentsRect().bottom(), valueArea(0).left() - ValueMargin,
                         ui::scaled(ValueHeight));
-    ui::drawText(p, ui::uiFont(ui::FontSize::Body), theme.mutedText, status,
+    ui::drawText(p, ui::uiFont(ui::FontSize::Small), theme.mutedText, status,
                  Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, m_status);
 }
 
@@ -163,10 +158,7 @@ void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
 void CompareTopologyView::fillMenu(QMenu& menu, views::DirectedLink link) {
     const command::NodeSelection one = command::selectNode(link.first);
     const command::NodeSelection other = command::selectNode(link.second);
-    const views::DirectedLink ends = std::minmax(link.first, link.second);
-    const auto item = std::ranges::find_if(m_scene.links, [&ends](const views::LinkItem& each) {
-        return views::DirectedLink(each.from, each.to) == ends;
-    });
+    const auto item = std::ranges::find(m_scene.links, link, &views::LinkItem::ends);
     const bool isCut = item != m_scene.links.end() && item->isCut();
     const bool isDelayed = item != m_scene.links.end() && item->hasNonCutFault();
 
@@ -186,8 +178,8 @@ void CompareTopologyView::fillMenu(QMenu& menu, views::DirectedLink link) {
 void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     const QPointF point = camera().toScene(event->pos());
-    const auto node = views::nodeAt(m_layout, point);
-    const auto link = views::linkAt(m_layout, point);
+    const auto node = views::nodeAt(currentLayout(), point);
+    const auto link = views::linkAt(m_scene, currentLayout(), point);
     if (m_faultActions.empty() || (!byKey && !node && !link)) return event->ignore();
 
     auto* menu = new QMenu(this);

@@ -12,7 +12,7 @@ namespace qs::tabs {
 class CompareTopologyView : public views::TopologyView {
     Q_OBJECT
 public:
-    explicit CompareTopologyView(const Membership& membership, QWidget* parent = nullptr);
+    explicit CompareTopologyView(QWidget* parent = nullptr);
 
     /// If `animate` is true, nodes move smoothly to their new positions.
     void showSystem(const SystemState& system, bool animate);
@@ -26,7 +26,6 @@ protected:
     void contextMenuEvent(QContextMenuEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
-    void relayout() override;
 
 private:
     void addFaultAction(QMenu& menu, const views::FaultMenuItem& item);
@@ -34,17 +33,14 @@ private:
     void fillMenu(QMenu& menu, views::DirectedLink link);
     /// Returns the space for the label that shows the register value of a partition side, in widget coordinates.
     QRectF valueArea(std::size_t side) const;
-    /// Returns the label text with the register value that clients read on a partition side, such as "key 0 = 153 |
-    /// 162".
+    /// Returns the label text with the register value that clients read on a partition side, such as "read 153 | 162".
     QString valueText(std::size_t side) const;
     void paintValue(QPainter& p, std::size_t side, const Theme& theme) const;
     /// Describes the view for screen readers.
     QString accessibleText() const;
 
-    const Membership m_membership;
     bool m_showsFocusRing = false;  ///< True if the view received focus from the Tab key.
     QString m_status;
-    std::uint32_t m_key = DefaultRegister;
     std::vector<std::optional<QStringList>> m_values;
     std::map<NodeId, std::vector<views::FaultMenuItem>> m_faultActions;
 };

@@ -62,18 +62,21 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
     return std::nullopt;
 }
 
-/// Returns the topology scene without messages, proposals and clients, which change too quickly for the user to follow.
-views::TopologyScene staticSceneOf(const model::TraceIndex& index) {
-    const model::ViewState noSelection;
-    views::TopologyScene out = views::buildScene(index, noSelection, {});
-    views::makeCompact(out, {}, {});
-    out.connectivity = model::connectivitySummaryOf(index.shownState());
+/// Returns the scene with the value of the register `key` on each card. It has no clients and highlights no new values,
+/// because those change too quickly for the user to follow.
+views::TopologyScene staticSceneOf(const model::TraceIndex& index, std::uint32_t key) {
+    model::ViewState state;
+    state.displayZnode(toQString(compare::registerPath(key)));
+    views::TopologyScene out = views::buildScene(index, state, {.showsSites = false});
 
-    for (views::PartitionSideItem& side : out.sides) {
-        if (hasRunningNode(out, side.nodes)) continue;
-        side.title = CompareText::tr("No node is running");
-        side.twoLineTitle = CompareText::tr("No node\nis running");
+    for (views::NodeItem& node : out.nodes) {
+        node.clients = {};
+        node.data.isValueNew = false;
+        node.data.subject = CompareText::tr("key %1 =").arg(key);
+        node.data.placeholder = CompareText::tr("no value yet");
     }
+    for (views::RegionItem& side : out.sides)
+        if (!hasRunningNode(out, side.nodes)) side.title = side.shortTitle = CompareText::tr("No node is running");
     return out;
 }
 
@@ -297,12 +300,13 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const model::Tr
     SystemState out;
     out.plan = system.plan();
     out.registerKey = key;
-    out.scene = staticSceneOf(index);
+    out.scene = staticSceneOf(index, key);
+    out.connectivity = model::connectivitySummaryOf(index.shownState());
     out.statusText = model::writeAvailabilityText(index.shownState());
 
     std::vector<NodeSet> sides;
     sides.reserve(out.scene.sides.size());
-    for (const views::PartitionSideItem& side : out.scene.sides)
+    for (const views::RegionItem& side : out.scene.sides)
         sides.push_back(side.nodes);
     if (sides.empty()) sides.push_back(index.membership().allMembers());
 

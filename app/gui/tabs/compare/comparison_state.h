@@ -93,8 +93,10 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory&
 
 struct SystemState {
     compare::SystemPlan plan;
-    views::TopologyScene scene;                   ///< Nodes, links and partition sides, without messages or clients.
-    QString statusText;                           ///< A sentence that describes which nodes accept writes.
+    views::TopologyScene scene;  ///< Nodes, links and partition sides, without messages or clients.
+    QString statusText;          ///< A sentence that describes which nodes accept writes.
+    /// Describes the network if links are cut but do not form a partition.
+    std::optional<model::ConnectivitySummary> connectivity;
     std::uint32_t registerKey = DefaultRegister;  ///< The register shown in the topology view.
     /// The result of the last read of the displayed register on each partition side. There is a single entry if there
     /// is no partition. Each entry is one of:

@@ -198,7 +198,7 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
 
     const auto* response = trace::as<trace::ClientReturn>(records.at(call.endSeq));
     if (!response) {
-        out.status = views::CardResponseStatus::Unknown;
+        out.status = CallStatus::Unknown;
         out.result = CallStrings::tr("connection lost; outcome unknown");
         return;
     }
@@ -210,7 +210,7 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
     if (error == tree::ErrorCode::Ok && analysis::verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
         const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run->index.tables());
         if (!txn) {
-            out.status = views::CardResponseStatus::Outdated;
+            out.status = CallStatus::Neutral;
             out.result = CallStrings::tr("result not recorded");
             return;
         }
@@ -220,7 +220,7 @@ void CallFormatter::formatRequest(const model::ClientCallEntry& call, const trac
     }
 
     const bool succeeded = error == tree::ErrorCode::Ok;
-    out.status = succeeded ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
+    out.status = succeeded ? CallStatus::Success : CallStatus::Failure;
     out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
 
     if (out.failedOperation < 0 || out.failedOperation >= out.operations.size()) return;
@@ -241,7 +241,7 @@ void CallFormatter::formatExpiry(const model::ClientCallEntry& call, const trace
 
     out.target =
         isCommitted ? CallStrings::tr("leader expires the session") : CallStrings::tr("leader proposes an expiry");
-    out.status = isCommitted ? views::CardResponseStatus::Failure : views::CardResponseStatus::Unknown;
+    out.status = isCommitted ? CallStatus::Failure : CallStatus::Unknown;
 
     if (isByCommand) {
         out.result = CallStrings::tr("forced by a command");
@@ -262,7 +262,7 @@ void CallFormatter::formatDisconnect(const model::ClientCallEntry& call, const t
     const bool isRefused = !disconnected.session || isExpired;
 
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    out.status = isRefused ? views::CardResponseStatus::Failure : views::CardResponseStatus::Outdated;
+    out.status = isRefused ? CallStatus::Failure : CallStatus::Neutral;
     if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
 
     const auto* dropCommand =
@@ -287,7 +287,7 @@ void CallFormatter::formatFault(const ClientFault& fault, CallText& out) const {
     const NodeSet cut = fault.unreachableNodes;
     const bool isCleared = cut.empty() && fault.delay.us == 0;
     out.target = isCleared ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
-    out.status = isCleared ? views::CardResponseStatus::Success : views::CardResponseStatus::Failure;
+    out.status = isCleared ? CallStatus::Success : CallStatus::Failure;
     const bool isIsolated = m_run->index.membership().allMembers().without(cut).empty();
 
     if (isCleared) {
@@ -308,11 +308,11 @@ CallText CallFormatter::format(const model::ClientCallEntry& call) {
     out.time = record.at;
     out.session = sessionOf(call);
     out.clientName = model::clientListName(out.session, m_run->clients.requests);
-    out.status = views::CardResponseStatus::Success;
+    out.status = CallStatus::Success;
     const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
 
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
-        out.status = views::CardResponseStatus::Pending;
+        out.status = CallStatus::Pending;
         formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");

@@ -4,10 +4,12 @@
 #include <QString>
 #include <QStringList>
 
-#include "app/gui/views/topology/client_cards.h"
 #include "app/model/run/run.h"
 
 namespace qs::tabs {
+
+/// Selects the color and the icon of a result. A Neutral entry is neither a success nor a failure.
+enum class CallStatus { Pending, Success, Failure, Unknown, Neutral };
 
 struct CallText {
     VirtualTime time;
@@ -17,7 +19,7 @@ struct CallText {
     /// The znode path or server that the call refers to. If `verb` is empty, a description of what happened.
     QString target;
     QString result;
-    views::CardResponseStatus status = views::CardResponseStatus::Pending;
+    CallStatus status = CallStatus::Pending;
     /// Time from request to response, or until now if still pending. Empty if the entry is not a request.
     QString latencyText;
     VirtualTime latency;  ///< The duration in `latencyText`, or 0.

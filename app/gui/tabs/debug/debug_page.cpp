@@ -66,7 +66,7 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks)
 
     m_overview->setObjectName(u"ensembleSketch"_s);
     m_overview->setMinimumWidth(1);  // The column determines the width.
-    m_overview->setCompact(true);
+    m_overview->setOverview();
     m_overview->setRequestTracker(context.run.clients.requests);
 
     (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);

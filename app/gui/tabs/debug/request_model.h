@@ -20,7 +20,7 @@ public:
     /// Custom item data roles:
     /// - SeqRole: the sequence number of the trace record that started the call.
     /// - ClientNameRole: the client's name in commands, or empty if the client is unnamed.
-    /// - StatusRole: the CardResponseStatus of the result, as an int.
+    /// - StatusRole: the CallStatus of the result, as an int.
     /// - VerbRole: the first word of the request.
     /// - HasOperationsRole: whether the request is a multi that lists its operations.
     enum Role { SeqRole = Qt::UserRole, ClientNameRole, StatusRole, VerbRole, HasOperationsRole };

@@ -30,19 +30,17 @@ constexpr int MinWidthForTime = 520;
 constexpr int MinWidthForLatency = 440;
 
 /// Returns the color and icon for a result.
-std::pair<QColor, std::optional<ui::Icon>> styleOf(views::CardResponseStatus status, const Theme& theme) {
+std::pair<QColor, std::optional<ui::Icon>> styleOf(CallStatus status, const Theme& theme) {
     switch (status) {
-        case views::CardResponseStatus::Success:
+        case CallStatus::Success:
             return {theme.statusOk, ui::Icon::Checkmark};
-        case views::CardResponseStatus::Failure:
+        case CallStatus::Failure:
             return {theme.statusError, ui::Icon::Close};
-        case views::CardResponseStatus::Unknown:
+        case CallStatus::Unknown:
             return {theme.statusError, ui::Icon::Question};
-        case views::CardResponseStatus::StaleRead:
-        case views::CardResponseStatus::Pending:
+        case CallStatus::Pending:
             return {theme.statusWarning, ui::Icon::Clock};
-        case views::CardResponseStatus::EarlierRead:
-        case views::CardResponseStatus::Outdated:
+        case CallStatus::Neutral:
             break;
     }
     return {theme.mutedText, std::nullopt};
@@ -84,7 +82,7 @@ public:
             const bool isOnePath = text.contains(u'/') && !index.data(RequestModel::HasOperationsRole).toBool();
             draw(text.mid(verb.size()), foreground, isOnePath ? Qt::ElideMiddle : Qt::ElideRight);
         } else if (index.column() == RequestModel::Result) {
-            const auto status = static_cast<views::CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
+            const auto status = static_cast<CallStatus>(index.data(RequestModel::StatusRole).toInt());
             const auto [color, icon] = styleOf(status, theme);
             const QColor shown = isSelected ? foreground : color;
             const int side = ui::scaled(IconSize);

@@ -62,15 +62,6 @@ ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteControlle
         out.createView = [context, extras, fillMenu, &writer] {
             auto* view = new ExploreView(context, extras);
             view->topology().setNodeMenuCallback(fillMenu);
-
-            const auto watch = [context, &writer](NodeId node) {
-                writer.watchAtNode(node);
-                context.run.viewState.selectNode({});  // The node's buttons would cover the new client's link.
-            };
-            const model::TraceIndex& index = context.run.index;
-            const bool hasWatches = !index.liveState().isLeaderless() && !index.settings().variant.isBasic();
-            if (hasWatches) view->topology().setWatchCallback(watch);
-
             view->topology().setClientMenuCallback(
                 [&writer](QMenu& menu, const model::SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;

@@ -40,7 +40,6 @@ void ScenarioThumbnail::paintEvent(QPaintEvent*) {
         QTimer::singleShot(ThumbnailPollMs, this, [this] { update(); });
     } else if (const Playback& played = *m_playback->result(); played && m_image.isNull()) {
         views::RunPicture picture(played->settings);
-        picture.canvas.setRequestTracker(picture.run.clients.requests);
         picture.run.append(played->batch);
         m_image = picture.draw(ThumbnailSceneSize, 2 * width() * devicePixelRatioF(), theme);
     }

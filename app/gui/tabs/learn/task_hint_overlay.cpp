@@ -1,7 +1,7 @@
 #include "app/gui/tabs/learn/task_hint_overlay.h"
 
+#include <QCoreApplication>
 #include <QEvent>
-#include <QPushButton>
 #include <algorithm>
 
 #include "app/common/strings/to_qstring.h"
@@ -13,31 +13,31 @@
 #include "app/gui/views/playback/quick_write_controller.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/model/text/paxos_text.h"
-#include "app/model/text/site_text.h"
 
 namespace qs::tabs {
 
+using views::TopologyCommands;
+
 namespace {
 
-constexpr int RingGap = 7;  ///< Space between a node and its highlight ring.
-constexpr int HintHeight = 30;
-constexpr int HintPadding = 14;
+constexpr int RingGap = 4;  ///< Space between a node and its highlight ring.
+constexpr int HintHeight = 24;
+constexpr int HintPadding = 10;
 
-/// Returns the text of the selected node's button that issues the command, or an empty string if there is none.
+/// Returns the text of the node's button that issues the command, or an empty string if there is none.
 QString nodeButtonFor(const command::Command& command) {
-    if (std::holds_alternative<command::Kill>(command)) return views::TopologyControls::tr("Crash");
-    if (std::holds_alternative<command::Restart>(command)) return views::TopologyControls::tr("Restart");
-    if (command::injects(command, FaultKind::Cut)) return views::TopologyControls::tr("Isolate");
-    if (command::clears(command, FaultKind::Cut)) return views::TopologyControls::tr("Reconnect");
+    if (std::holds_alternative<command::Kill>(command)) return TopologyCommands::tr("Crash");
+    if (std::holds_alternative<command::Restart>(command)) return TopologyCommands::tr("Restart");
     return {};
 }
 
 /// Returns the text of the node's context menu item that issues the command, or an empty string if there is none.
 QString menuItemFor(const command::Command& command, const trace::Tables& tables) {
-    if (command::injects(command, FaultKind::Frozen)) return views::TopologyCanvas::tr("Freeze");
-    if (command::clears(command, FaultKind::Frozen)) return views::TopologyCanvas::tr("Thaw");
-    if (std::holds_alternative<command::RemoveServer>(command))
-        return views::TopologyCanvas::tr("Remove from ensemble");
+    if (command::injects(command, FaultKind::Cut)) return QCoreApplication::translate("TopologyCanvas", "Isolate");
+    if (command::clears(command, FaultKind::Cut)) return QCoreApplication::translate("TopologyCanvas", "Reconnect");
+    if (command::injects(command, FaultKind::Frozen)) return QCoreApplication::translate("TopologyCanvas", "Freeze");
+    if (command::clears(command, FaultKind::Frozen)) return QCoreApplication::translate("TopologyCanvas", "Thaw");
+    if (std::holds_alternative<command::RemoveServer>(command)) return TopologyCommands::tr("Remove from ensemble");
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
         return request->verb == command::ClientVerb::Get ? views::QuickWriteController::tr("Read here")
                                                          : views::QuickWriteController::tr("Write here");
@@ -62,19 +62,26 @@ NodeId nodeFor(const command::Command& command) {
         command);
 }
 
-/// Returns the hint for a command that one button of a site issues, or nullopt for any other command.
+QString buttonHint(const QString& button) {
+    return TaskHintOverlay::tr("Click %1").arg(button);
+}
+
+QString menuHint(const QString& item) {
+    return TaskHintOverlay::tr("Click ··· > %1").arg(item);
+}
+
+/// Returns the hint for a command that applies to one whole site, or nullopt for any other command.
 std::optional<TaskHintContent> siteHintFor(const command::Command& command, const Sites& sites) {
-    QString button;
+    QString text;
     command::NodeSelection target;
     if (const auto* kill = std::get_if<command::Kill>(&command)) {
-        button = views::TopologyControls::tr("Fail site");
+        text = buttonHint(TopologyCommands::tr("Fail site"));
         target = kill->nodes;
     } else if (const auto* restart = std::get_if<command::Restart>(&command)) {
-        button = views::TopologyControls::tr("Restart site");
+        text = buttonHint(TopologyCommands::tr("Restart site"));
         target = restart->nodes;
     } else if (const auto* cut = std::get_if<command::SetFault>(&command); cut && cut->fault.kind == FaultKind::Cut) {
-        button =
-            cut->fault.on ? views::TopologyControls::tr("Cut off site") : views::TopologyControls::tr("Reconnect site");
+        text = menuHint(cut->fault.on ? TopologyCommands::tr("Cut off site") : TopologyCommands::tr("Reconnect site"));
         target = cut->from;
     }
 
@@ -84,38 +91,32 @@ std::optional<TaskHintContent> siteHintFor(const command::Command& command, cons
     const auto site = std::ranges::find(sites.list, nodes, &Site::nodes);
     if (nodes.empty() || site == sites.list.end()) return std::nullopt;
 
-    return TaskHintContent{.node = nodes.nodes().front(),
-                           .text = TaskHintOverlay::tr("Click %1, then %2").arg(model::siteName(*site), button),
-                           .textWhenSelected = TaskHintOverlay::tr("Click %1").arg(button),
-                           .site = sites.find(site->name),
-                           .siteButton = button};
+    return TaskHintContent{views::SiteIndex{static_cast<std::size_t>(site - sites.list.begin())}, text};
+}
+
+QString nodeHintFor(const command::Command& command, const trace::Tables& tables) {
+    if (const auto* deliver = std::get_if<command::Deliver>(&command); deliver && deliver->messages.kind)
+        return TaskHintOverlay::tr("Double-click its %1").arg(views::messageName(*deliver->messages.kind));
+    if (const QString button = nodeButtonFor(command); !button.isEmpty()) return buttonHint(button);
+
+    const QString item = menuItemFor(command, tables);
+    return item.isEmpty() ? QString() : menuHint(item);
 }
 
 }  // namespace
 
 TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::Tables& tables, const Sites& sites) {
-    TaskHintContent hint;
+    NodeId node;
+    QString hint;
     for (const std::string& text : task) {
         const auto command = command::parse(text);
         if (!command) continue;
-        if (const auto siteHint = siteHintFor(*command, sites); siteHint && !hint.node) return *siteHint;
+        if (const auto siteHint = siteHintFor(*command, sites); siteHint && !node) return *siteHint;
 
-        if (!hint.node) hint.node = nodeFor(*command);
-        if (const auto* deliver = std::get_if<command::Deliver>(&*command);
-            deliver && deliver->messages.kind && hint.text.isEmpty())
-            hint.text = TaskHintOverlay::tr("Double-click its %1").arg(views::messageName(*deliver->messages.kind));
-        const QString button = nodeButtonFor(*command);
-        if (hint.text.isEmpty() && !button.isEmpty()) {
-            hint.text = TaskHintOverlay::tr("Click the node, then %1").arg(button);
-            hint.textWhenSelected = TaskHintOverlay::tr("Click %1").arg(button);
-        }
-        const QString entry = menuItemFor(*command, tables);
-        if (hint.text.isEmpty() && !entry.isEmpty()) {
-            hint.text = TaskHintOverlay::tr("Click the node, then ··· > %1").arg(entry);
-            hint.textWhenSelected = TaskHintOverlay::tr("Click ··· > %1").arg(entry);
-        }
+        if (!node) node = nodeFor(*command);
+        if (hint.isEmpty()) hint = nodeHintFor(*command, tables);
     }
-    return hint;
+    return node && !hint.isEmpty() ? TaskHintContent{node, hint} : TaskHintContent();
 }
 
 TaskHintOverlay::TaskHintOverlay(views::TopologyCanvas& topologyView)
@@ -130,80 +131,64 @@ TaskHintOverlay::TaskHintOverlay(views::TopologyCanvas& topologyView)
 }
 
 void TaskHintOverlay::setHint(const TaskHintContent& hint) {
-    // The buttons of an earlier task's site have the same names as those that the new hint asks for.
-    if (hint.site && hint.site != m_hint.site) m_topologyView.deselectSite();
-
     m_hint = hint;
-    setVisible(hint.node && !hint.text.isEmpty());
+    m_topologyView.suggestItem(hint.target);
+    setVisible(!hint.text.isEmpty());
     if (isHidden()) m_topologyView.setOverlayRect({});
     update();
 }
 
 bool TaskHintOverlay::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) resize(m_topologyView.size());
-
-    // Reposition the hint when the topology view repaints, because nodes move during partitions and client cards appear
-    // and disappear.
-    if (event->type() == QEvent::Paint && isVisible()) {
-        const bool hasMoved =
-            m_topologyView.nodePosition(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect;
-        if (hasMoved) update();
-    }
+    // The cards glide when a partition forms or heals.
+    if (event->type() == QEvent::Paint && isVisible() && ringRect() != m_paintedRing) update();
     return QWidget::eventFilter(watched, event);
 }
 
-bool TaskHintOverlay::pointsAtSite() const {
-    return m_hint.site && *m_hint.site < m_topologyView.nodeLayout().sites.size();
-}
-
 QRectF TaskHintOverlay::ringRect() const {
-    if (pointsAtSite())
-        return m_topologyView.camera().transform().mapRect(m_topologyView.nodeLayout().sites[*m_hint.site].titleBox);
+    const views::TopologyLayout& layout = m_topologyView.currentLayout();
+    if (const auto* node = std::get_if<NodeId>(&m_hint.target); node && layout.nodes.contains(*node))
+        return views::inflated(m_topologyView.nodeBounds(*node), RingGap);
 
-    const qreal gap = ui::scaled(RingGap);
-    return m_topologyView.nodeBounds(m_hint.node).adjusted(-gap, -gap, gap, gap);
+    const auto* site = std::get_if<views::SiteIndex>(&m_hint.target);
+    if (!site || site->value >= m_topologyView.scene().sites.size()) return {};
+    return m_topologyView.camera().toView(views::titleRowOf(layout.regions[site->value]));
 }
 
-QRectF TaskHintOverlay::labelAnchor() const {
-    if (!pointsAtSite() || labelText() != m_hint.textWhenSelected) return ringRect();
-
-    for (const QPushButton* button : m_topologyView.findChildren<QPushButton*>())
-        if (button->isVisible() && button->text() == m_hint.siteButton) return button->geometry();
-    return ringRect();
-}
-
-QString TaskHintOverlay::labelText() const {
-    const std::vector<views::NodeItem>& nodes = m_topologyView.scene().nodes;
-    const auto node = std::ranges::find(nodes, m_hint.node, &views::NodeItem::id);
-    bool isSelected = node != nodes.end() && node->isSelected;
-    if (pointsAtSite()) isSelected = m_topologyView.scene().sites[*m_hint.site].isHighlighted;
-    return isSelected && !m_hint.textWhenSelected.isEmpty() ? m_hint.textWhenSelected : m_hint.text;
-}
-
+/// The label of a card takes the place of its chips, where it covers no other card. Without chips, it is on the right.
 QRect TaskHintOverlay::labelRect() const {
-    const int textWidth = QFontMetrics(ui::boldFont(ui::FontSize::Body)).horizontalAdvance(labelText());
-    const QSize size(textWidth + 2 * ui::scaled(HintPadding), ui::scaled(HintHeight));
-    return {m_topologyView.freeBoxNear(labelAnchor(), size).topLeft().toPoint(), size};
+    const QRect ring = ringRect().toAlignedRect();
+    const int textWidth = QFontMetrics(ui::boldFont(ui::FontSize::Table)).horizontalAdvance(m_hint.text);
+    QRect out(0, 0, textWidth + 2 * ui::scaled(HintPadding), ui::scaled(HintHeight));
+    out.moveTopRight(ring.bottomRight());
+
+    if (const auto* node = std::get_if<NodeId>(&m_hint.target)) {
+        const views::NodePlace& place = m_topologyView.currentLayout().nodes.at(*node);
+        if (place.chips.isEmpty()) {
+            out.moveTopLeft(ring.topRight());
+        } else if (place.chips.top() < place.card.top()) {
+            out.moveBottom(ring.top());
+        }
+    }
+
+    out.moveLeft(std::clamp(out.left(), 0, std::max(0, width() - out.width())));
+    out.moveTop(std::clamp(out.top(), 0, std::max(0, height() - out.height())));
+    return out;
 }
 
 void TaskHintOverlay::paintEvent(QPaintEvent*) {
+    m_paintedRing = ringRect();
+    if (m_paintedRing.isNull()) return;
+
+    const QRect label = labelRect();
+    m_topologyView.setOverlayRect(label);
+
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = ui::themeOf(palette());
-
-    m_paintedCenter = m_topologyView.nodePosition(m_hint.node);
-    m_paintedLabelRect = labelRect();
-    m_topologyView.setOverlayRect(m_paintedLabelRect);
-
-    p.setPen(QPen(theme.accent, 2.5));
-    const QRectF ring = ringRect();
-    const bool isCard = ring.width() > ring.height() + 1;
-    const qreal radius = isCard ? 2 * ui::scaled(RingGap) : ring.height() / 2;
-    p.drawRoundedRect(ring, radius, radius);
-
-    ui::paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
-    ui::drawText(p, ui::boldFont(ui::FontSize::Body), theme.textOnAccent, m_paintedLabelRect, Qt::AlignCenter,
-                 labelText());
+    ui::drawRoundedRect(p, QPen(theme.accent, 2.5), Qt::NoBrush, m_paintedRing, 10);
+    ui::paintRoundedBox(p, label, theme.accent, theme.accent);
+    ui::drawText(p, ui::boldFont(ui::FontSize::Table), theme.textOnAccent, label, Qt::AlignCenter, m_hint.text);
 }
 
 }  // namespace qs::tabs

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "app/gui/views/topology/geometry.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/tables.h"
 
@@ -15,13 +16,10 @@ class TopologyCanvas;
 
 namespace qs::tabs {
 
-/// The node and context menu item that complete a task.
+/// The object and the button or menu item that complete a task.
 struct TaskHintContent {
-    NodeId node;                           ///< Null if the task cannot be done from a single node's menu.
-    QString text;                          ///< For example, "Click the node, then Crash".
-    QString textWhenSelected = {};         ///< Replaces `text` beside the node's buttons. For example, "Click Crash".
-    std::optional<std::size_t> site = {};  ///< If set, the hint points at this site instead of at `node`.
-    QString siteButton = {};  ///< The text of the site's button. The hint moves next to that button when it appears.
+    views::StageItem target;  ///< A node or a site. Empty if no single object has a button for the task.
+    QString text;             ///< For example, "Click Crash".
 };
 /// Returns the hint for a lesson task. `task` lists the commands that complete the task, with nodes identified by
 /// number.
@@ -40,18 +38,13 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    /// Returns true if the hint points at a site, and the view draws that site.
-    bool pointsAtSite() const;
+    /// Returns the frame around the card or the title of the site. It is null if the stage does not show them.
     QRectF ringRect() const;
-    /// Returns the box next to which the label is placed.
-    QRectF labelAnchor() const;
-    QString labelText() const;
     QRect labelRect() const;
 
     views::TopologyCanvas& m_topologyView;
     TaskHintContent m_hint;
-    QPointF m_paintedCenter;   ///< Center of the highlight ring when it was last painted.
-    QRect m_paintedLabelRect;  ///< Label rectangle when last painted.
+    QRectF m_paintedRing;
 };
 
 }  // namespace qs::tabs

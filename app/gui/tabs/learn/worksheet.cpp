@@ -59,7 +59,6 @@ void drawBelow(QImage& image, QWidget& view, int width) {
 /// `width` is in pixels at font scale 1.
 QImage drawRun(const simulator::SimulatorConfig& config, const trace::Batch& trace, int width) {
     views::RunPicture picture(simulator::Simulator(config).ensembleSettings());
-    picture.canvas.setRequestTracker(picture.run.clients.requests);
     picture.canvas.setReducedMotion(true);
     picture.run.viewState.setAwaitingPrediction(true);
     picture.run.append(trace);

@@ -32,10 +32,7 @@ void StartSimulation::restart() {
     m_version = 1;
     m_nextWrite = {};
 
-    execute("kill 3");  // Lets node 2 win, which is drawn at the top.
     skipAhead();
-    execute("restart 3");
-
     execute("client writer at 1,2,3");
     execute("client writer: create /config v1");
     skipAhead();

@@ -47,7 +47,7 @@ TopologyCanvas* createTopologyView(const model::ViewContext& context) {
         canvas->setReducedMotion(live.appearance().reducedMotion);
     });
     connectTo(&model::LiveStatus::playbackChanged,
-              [canvas, &live] { canvas->setPaused(live.speed().currentSpeed == 0, live.speedSetting().paused); });
+              [canvas, &live] { canvas->setPaused(live.speed().currentSpeed == 0); });
     connectTo(&model::LiveStatus::playbackChanged,
               [canvas, &live] { canvas->setManualDelivery(live.speedSetting().manualDelivery); });
     connectTo(&model::LiveStatus::connectionsChanged,

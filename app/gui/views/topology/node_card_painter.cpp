@@ -1,5 +1,6 @@
-// Paints a node as a card: a header with its number, role and epoch, its zxids, and the value of the displayed znode.
-#include <QCoreApplication>
+// Paints the card of a node. The header has its number, its role and its epoch or term. Below are its value, and its
+// position in the log. During an election, the vote replaces the epoch, and the compared fields replace the position.
+#include <QApplication>
 #include <algorithm>
 
 #include "app/gui/ui/style/fonts.h"
@@ -17,189 +18,240 @@ class NodeCardPainter {
     Q_DECLARE_TR_FUNCTIONS(NodeCardPainter)
 public:
     NodeCardPainter(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme)
-        : m_p(p), m_node(node), m_box(nodeRect(layout, node.id)), m_scale(layout.scale), m_theme(theme) {}
+        : m_p(p),
+          m_node(node),
+          m_box(layout.card(node.id)),
+          m_isCompact(layout.detail == CardDetail::Compact),
+          m_theme(theme) {}
 
     void paint() {
         paintFrame();
-        paintHeader();
-        if (m_node.candidacy) {
-            paintCandidacy(*m_node.candidacy);
-            if (!m_node.faultDescriptions.isEmpty()) return paintFaults(row(2));
-        } else if (m_node.faultDescriptions.isEmpty()) {
-            const QRectF rest = paintField(m_node.data.fields[0], row(0));
-            if (m_node.data.isInferred) paintInferredMark(rest);
-            paintField(m_node.data.fields[1], row(1));
+
+        QRectF header = m_box.adjusted(5, 0, -Padding, 0);
+        if (!m_isCompact) header.setHeight(CardHeaderHeight);
+        paintBadge(takeLeft(header, QSizeF(std::max(BadgeSize, widthOf(m_node.name, m_bold) + 5), BadgeSize)));
+
+        if (m_isCompact) {
+            paintRoleIcon(takeLeft(header, IconSize));
+            paintValue(header);
         } else {
-            paintFaults(row(0));
-            paintField(m_node.data.fields[0], row(1));
+            paintHeader(header);
+            paintValue(bodyLine(0));
+            paintFields(bodyLine(1));
         }
-        paintValue(row(2));
+        if (!m_node.faultDescriptions.isEmpty()) paintWarning();
     }
 
 private:
-    // The following lengths are in pixels at a font scale of 1.
-    static constexpr qreal HeaderHeight = 25;
-    static constexpr qreal RowHeight = 17;
-    static constexpr qreal Padding = 10;
-    static constexpr qreal FieldLabelWidth = 76;
+    static constexpr qreal LineHeight = 16.5;
+    static constexpr qreal Padding = 8;
+    static constexpr qreal Gap = 4;
     static constexpr qreal CornerRadius = 7;
-
-    QRectF row(int number) const {
-        return {m_box.left() + Padding * m_scale, m_box.top() + (HeaderHeight + 2 + RowHeight * number) * m_scale,
-                m_box.width() - 2 * Padding * m_scale, RowHeight * m_scale};
-    }
+    static constexpr qreal BadgeSize = 18;
+    static constexpr QSizeF IconSize{13, 13};
 
     static qreal widthOf(const QString& text, const QFont& font) { return QFontMetricsF(font).horizontalAdvance(text); }
 
-    /// Draws the text at the left edge of `line`, and removes the used space from `line`.
+    /// Returns a box at the left end of `line`, and removes its space from `line`.
+    static QRectF takeLeft(QRectF& line, QSizeF size) {
+        const QRectF out(QPointF(line.left(), line.center().y() - size.height() / 2), size);
+        line.setLeft(out.right() + Gap);
+        return out;
+    }
+
+    QRectF bodyLine(int number) const {
+        return {m_box.left() + Padding, m_box.top() + CardHeaderHeight + 2 + LineHeight * number,
+                m_box.width() - 2 * Padding, LineHeight};
+    }
+
+    /// Draws the text at the left end of `line`, and removes its space from `line`.
     void write(QRectF& line, const QString& text, const QFont& font, const QColor& color,
                Qt::TextElideMode elision = Qt::ElideRight) {
+        if (text.isEmpty()) return;
+
         m_p.setFont(font);
         m_p.setPen(color);
-        line.setLeft(line.left() + ui::drawTextLine(m_p, line, text, elision));
+        line.setLeft(line.left() + ui::drawTextLine(m_p, line, text, elision) + Gap);
+    }
+
+    /// Draws the text at the right end of `line`, unless it does not fit.
+    void writeRight(QRectF line, const QString& text, const QColor& color) {
+        const qreal width = widthOf(text, m_small);
+        if (width > line.width()) return;
+
+        line.setLeft(line.right() - width);
+        write(line, text, m_small, color);
+    }
+
+    QColor roleColor() const {
+        if (!m_node.alive) return m_node.isCrashed ? m_theme.statusError : m_theme.downNode;
+        return m_node.frozen ? m_theme.frozenNode : colorOf(m_node.role, m_theme);
+    }
+
+    QColor roleTint() const {
+        if (!m_node.alive) return m_node.isCrashed ? m_theme.errorTint : m_theme.raisedSurface;
+        if (m_node.role == trace::Role::Leading) return m_theme.leaderTint;
+        return m_node.role == trace::Role::Looking ? m_theme.lookingTint : m_theme.followerTint;
+    }
+
+    /// The outline is thick for a leader, dashed for a node without one, and dotted for a stopped node.
+    QPen outlinePen() const {
+        QPen out(roleColor(), m_node.role == trace::Role::Leading ? 2.2 : 1.3);
+        if (m_node.role == trace::Role::Looking) out.setStyle(Qt::DashLine);
+        if (!m_node.alive && !m_node.isCrashed) out.setStyle(Qt::DotLine);
+        return out;
     }
 
     void paintFrame() {
-        if (m_node.isSelected) {
-            ui::drawRoundedRect(m_p, QPen(m_theme.accent, 2), m_theme.selectionBackground, m_box.adjusted(-5, -5, 5, 5),
-                                CornerRadius + 4);
-        }
-        const QColor tint = m_node.isCrashed ? m_theme.statusError : roleTint(m_node, m_theme);
-        const QPen outline = nodeOutlinePen(m_node, 26 * m_scale, m_theme);
-        const std::size_t key = qHashMulti(0, tint.rgba(), m_theme.surface.rgba(), m_node.alive, outline.color().rgba(),
-                                           outline.widthF(), outline.dashPattern());
-        const qreal reach = outline.widthF() / 2;
-        ui::paintCached(m_p, m_box.adjusted(-reach, -reach, reach, reach), key, [&](QPainter& p, const QRectF& outer) {
-            const QRectF box = outer.adjusted(reach, reach, -reach, -reach);
+        if (m_node.isSelected)
+            ui::drawRoundedRect(m_p, QPen(m_theme.accent, 1.5), m_theme.selectionBackground, inflated(m_box, 3),
+                                CornerRadius + 3);
+
+        const QColor tint = roleTint();
+        const QPen outline = outlinePen();
+        const std::size_t key = qHashMulti(0, tint.rgba(), m_theme.surface.rgba(), outline.color().rgba(),
+                                           outline.widthF(), static_cast<int>(outline.style()));
+        ui::paintCached(m_p, m_box, key, [&](QPainter& p, const QRectF& box) {
             ui::drawRoundedRect(p, Qt::NoPen, tint, box, CornerRadius);
-            if (m_node.alive || m_node.isCrashed) {
-                const QRectF body = box.adjusted(0, HeaderHeight * m_scale, 0, 0);
-                p.setBrush(m_theme.surface);
-                p.drawRoundedRect(body, CornerRadius, CornerRadius);
+            if (!m_isCompact) {
+                const QRectF body = box.adjusted(0, CardHeaderHeight, 0, 0);
+                ui::drawRoundedRect(p, Qt::NoPen, m_theme.surface, body, CornerRadius);
                 p.fillRect(body.adjusted(0, 0, 0, -CornerRadius), m_theme.surface);
-                if (m_node.isCrashed) paintHatching(p, body.adjusted(1, 0, -1, -1), m_theme);
             }
             ui::drawRoundedRect(p, outline, Qt::NoBrush, box, CornerRadius);
         });
     }
 
-    void paintHeader() {
-        const QColor color = m_node.isCrashed ? m_theme.surface : roleColor(m_node, m_theme);
-        QRectF line(m_box.left() + 6 * m_scale, m_box.top() + m_scale, m_box.width() - 14 * m_scale,
-                    HeaderHeight * m_scale - m_scale);
-        const auto takeSquare = [&](qreal side) {
-            const QRectF out(line.left(), line.center().y() - side * m_scale / 2, side * m_scale, side * m_scale);
-            line.setLeft(out.right() + 5 * m_scale);
-            return out;
-        };
-        const QRectF badge = takeSquare(19);
-        paintNodeBadge(m_p, badge, m_node.name, roleColor(m_node, m_theme), m_theme);
-        if (m_node.isCrashed) ui::drawEllipse(m_p, QPen(color, 1.2), Qt::NoBrush, badge);
-        write(line, m_node.roleText, ui::uiFont(ui::FontSize::Small, true), color);
-        line.setLeft(line.left() + 5 * m_scale);
-        if (m_node.frozen) {
-            ui::paintIcon(m_p, ui::Icon::Freeze, takeSquare(14), color);
-        } else if (m_node.isCrashed) {
-            ui::paintIcon(m_p, ui::Icon::Close, takeSquare(14), color);
-        } else if (m_node.role == trace::Role::Leading && line.width() >= 14 * m_scale) {
-            paintCrown(m_p, takeSquare(14).adjusted(0, 2 * m_scale, 0, -2 * m_scale), color);
-        }
-        const QFont font = ui::uiFont(ui::FontSize::Small);
-        QString detail = m_node.detailText;
-        if (m_node.candidacy && m_node.role == trace::Role::Looking) {
-            const NodeId candidate = m_node.candidacy->votesFor;
-            const QRectF vote = badge.translated(line.right() - badge.right() + 2 * m_scale, 0);
-            paintNodeBadge(m_p, vote, QString::number(candidate.value), candidateColor(candidate, m_theme), m_theme);
-            line.setRight(vote.left() - 3 * m_scale);
-            detail = tr("votes for");
-        }
-        const qreal width = widthOf(detail, font);
-        if (width > line.width() + 5 * m_scale) return;
-        line.setLeft(line.right() - width);
-        write(line, detail, font, m_theme.mutedText);
+    void paintBadge(const QRectF& box) {
+        const std::size_t key = qHashMulti(0, m_node.name, roleColor().rgba(), m_theme.surface.rgba());
+        ui::paintCached(m_p, box, key, [this](QPainter& p, const QRectF& at) {
+            ui::drawRoundedRect(p, Qt::NoPen, roleColor(), at, BadgeSize / 2);
+            ui::drawText(p, stageFont(StageTextSize, true), m_theme.surface, at, Qt::AlignCenter | Qt::TextDontClip,
+                         m_node.name);
+        });
     }
 
-    void paintCandidacy(const model::Candidacy& candidacy) {
-        constexpr std::array Shares{0.3, 0.46, 0.24};
-        QRectF column = row(0) | row(1);
-        if (m_node.data.path.isEmpty() && m_node.faultDescriptions.isEmpty())
-            column.translate(0, RowHeight * m_scale / 2);
-        for (std::size_t i = 0; i < Shares.size(); ++i) {
-            column.setWidth(row(0).width() * Shares[i]);
-            if (i == candidacy.decidingField)
-                ui::drawRoundedRect(m_p, QPen(m_theme.accent, 1.4), m_theme.selectionBackground, column, 5);
-            ui::drawText(m_p, ui::uiFont(ui::FontSize::Small), m_theme.mutedText, column.adjusted(0, m_scale, 0, 0),
-                         Qt::AlignHCenter, candidacy.fields[i].label);
-            const QFont font = ui::uiFont(ui::FontSize::Button, true);
-            ui::drawText(m_p, font, m_theme.text, column, Qt::AlignHCenter | Qt::AlignBottom,
-                         QFontMetricsF(font).elidedText(candidacy.fields[i].value, Qt::ElideMiddle, column.width()));
-            column.moveLeft(column.right());
-        }
+    void paintRoleIcon(const QRectF& box) {
+        if (!m_node.alive)
+            return ui::paintIcon(m_p, m_node.isCrashed ? ui::Icon::Close : ui::Icon::Pause, box, roleColor());
+        if (m_node.frozen) return ui::paintIcon(m_p, ui::Icon::Freeze, box, roleColor());
+
+        if (m_node.role == trace::Role::Leading) paintCrown(m_p, box.adjusted(0, 2, 0, -2), roleColor());
+        if (m_node.role == trace::Role::Looking) ui::paintIcon(m_p, ui::Icon::Search, box, roleColor());
+        if (m_node.role == trace::Role::Observing) ui::paintIcon(m_p, ui::Icon::Watch, box, roleColor());
     }
 
-    /// Returns the unused part of `line`.
-    QRectF paintField(const model::NodeCardData::Field& field, QRectF line) {
-        QRectF label = line;
-        write(label, field.label, ui::uiFont(ui::FontSize::Small), m_theme.mutedText);
-        qreal labelWidth = FieldLabelWidth * m_scale;
-        for (const model::NodeCardData::Field& each : m_node.data.fields)
-            labelWidth = std::max(labelWidth, widthOf(each.label, ui::uiFont(ui::FontSize::Small)) + 8 * m_scale);
-        line.setLeft(line.left() + labelWidth);
-        QColor color = field.isCommitPoint ? m_theme.statusOk : m_theme.text;
-        if (!m_node.alive) color = m_theme.mutedText;
-        write(line, field.value, ui::uiFont(ui::FontSize::Small, true), color, Qt::ElideMiddle);
-        return line;
+    void paintHeader(QRectF line) {
+        write(line, m_node.roleText, m_bold, roleColor());
+
+        const bool isVoting = m_node.candidacy && m_node.role == trace::Role::Looking;
+        const QString detail = isVoting ? tr("votes for %1").arg(m_node.candidacy->votesFor.value) : m_node.data.term;
+        const bool hasIcon = m_node.role == trace::Role::Leading || m_node.frozen;
+        if (hasIcon && line.width() >= IconSize.width()) paintRoleIcon(takeLeft(line, IconSize));
+        writeRight(line, detail, m_theme.mutedText);
     }
 
-    void paintInferredMark(QRectF line) {
-        QFont font = ui::uiFont(ui::FontSize::Small);
-        font.setItalic(true);
-        const QString mark = tr("inferred");
-        const qreal width = widthOf(mark, font);
-        if (width + 4 * m_scale > line.width()) return;
-
-        line.setLeft(line.right() - width);
-        write(line, mark, font, m_theme.mutedText);
-    }
-
-    void paintFaults(QRectF line) {
-        const qreal side = 13 * m_scale;
-        ui::paintIcon(m_p, ui::Icon::Warning, {line.left(), line.center().y() - side / 2, side, side},
-                      m_theme.statusError);
-        line.setLeft(line.left() + side + 4 * m_scale);
-        write(line, m_node.faultDescriptions.join(u", "), ui::uiFont(ui::FontSize::Small), m_theme.statusError);
-    }
-
-    /// The value takes priority over the path if both do not fit.
+    /// The value takes priority over its subject. A node that is down shows its last value in gray.
     void paintValue(QRectF line) {
         const model::NodeCardData& data = m_node.data;
-        if (data.path.isEmpty()) return;
-        if (data.isValueNew) {
-            ui::drawRoundedRect(m_p, Qt::NoPen, m_theme.okTint, line.adjusted(-4, 0, 4, 1), 3);
+        if (data.value.isEmpty())
+            return write(line, m_isCompact ? model::NoFieldValue : data.placeholder, m_small, m_theme.mutedText,
+                         Qt::ElideLeft);
+
+        if (data.isValueNew)
+            ui::drawRoundedRect(m_p, Qt::NoPen, m_theme.okTint,
+                                boxAround(line.center(), {line.width() + 6, LineHeight}), 3);
+
+        QColor color = m_node.alive ? m_theme.text : m_theme.mutedText;
+        const QSizeF markerSize = data.paxosValueIndex ? QSizeF(9, 9) : QSizeF(0, 0);
+        if (!m_isCompact) {
+            const qreal valueWidth = widthOf(data.value, m_bold) + markerSize.width() + 2 * Gap;
+            QRectF subject = line;
+            subject.setWidth(std::max(line.width() * 0.35, line.width() - valueWidth));
+            write(subject, data.subject, stageFont(StageTextSize + 1), color, Qt::ElideLeft);
+            line.setLeft(subject.left());
         }
-        const bool exists = !data.value.isEmpty();
-        const QFont plain = ui::uiFont(ui::FontSize::Small);
-        const QFont valueFont = ui::uiFont(ui::FontSize::Small, exists);
-        const QString value = exists ? QStringLiteral(" = ") + data.value : u' ' + tr("not found");
-        const QColor color = exists && m_node.alive ? m_theme.text : m_theme.mutedText;
-        QRectF path = line;
-        path.setWidth(std::max(line.width() * 0.3, line.width() - widthOf(value, valueFont) - 1));
-        write(path, data.path, plain, color, Qt::ElideLeft);
-        line.setLeft(path.left());
-        write(line, value, valueFont, color);
+
+        if (data.paxosValueIndex) {
+            color = ui::valueColor(*data.paxosValueIndex, m_theme);
+            ui::paintValueMarker(m_p, *data.paxosValueIndex, takeLeft(line, markerSize).center(), 4, color);
+        }
+
+        // The ends of a value identify it better than nothing, even if they are no whole words.
+        QString value = ui::elideWords(data.value, m_bold, line.width());
+        if (value.isEmpty()) value = QFontMetricsF(m_bold).elidedText(data.value, Qt::ElideMiddle, line.width());
+        write(line, value, m_bold, color, Qt::ElideNone);
+    }
+
+    void paintFields(QRectF line) {
+        if (m_node.candidacy) return paintCandidacy(line, *m_node.candidacy);
+
+        const QString position = m_node.data.position.text();
+        const QString faults = m_node.faultDescriptions.join(u", ");
+        const bool areFaultsTooLong = widthOf(position + faults, m_small) + Gap > line.width();
+        if (!faults.isEmpty() && areFaultsTooLong) return write(line, faults, m_small, m_theme.statusError);
+
+        write(line, position, m_small, m_theme.mutedText);
+        if (faults.isEmpty()) return writeRight(line, m_node.data.remark.text(), m_theme.mutedText);
+        writeRight(line, faults, m_theme.statusError);
+    }
+
+    /// Paints the fields that votes compare, and frames the one that has decided.
+    void paintCandidacy(QRectF line, const model::Candidacy& candidacy) {
+        qreal spare = line.width();
+        for (const model::NodeCardData::Field& field : candidacy.fields)
+            spare -= widthOf(field.text(), m_small);
+        const bool hasLabels = spare > 2 * Gap;
+
+        for (std::size_t i = 0; i < candidacy.fields.size(); ++i) {
+            const QString text = hasLabels ? candidacy.fields[i].text() : candidacy.fields[i].value;
+            const bool hasDecided = i == candidacy.decidingField;
+            if (hasDecided) {
+                const QRectF box(line.left() - 3, line.top() + 1, widthOf(text, m_small) + 6, line.height() - 2);
+                ui::drawRoundedRect(m_p, QPen(m_theme.accent, 1.3), m_theme.selectionBackground, box, 4);
+            }
+
+            write(line, text, m_small, hasDecided ? m_theme.text : m_theme.mutedText);
+            line.setLeft(line.left() + std::max(Gap, spare / 2) - Gap);
+        }
+    }
+
+    void paintWarning() {
+        const QPointF corner = m_box.topRight() + QPointF(-2, 2);
+        ui::drawCircle(m_p, Qt::NoPen, m_theme.surface, corner, 8);
+        ui::paintIcon(m_p, ui::Icon::Warning, boxAround(corner, {15, 15}), m_theme.statusError);
     }
 
     QPainter& m_p;
     const NodeItem& m_node;
     const QRectF m_box;
-    const qreal m_scale;
+    const bool m_isCompact;
     const Theme& m_theme;
+    const QFont m_small = stageFont();
+    const QFont m_bold = stageFont(StageTextSize + 1, true);
 };
 
 }  // namespace
 
+QFont stageFont(int size, bool isBold) {
+    QFont font = QApplication::font();
+    font.setPixelSize(size);
+    font.setBold(isBold);
+    return font;
+}
+
 void paintNodeCard(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme) {
     NodeCardPainter(p, node, layout, theme).paint();
+}
+
+void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
+    const QPointF base(box.center().x(), box.bottom());
+    const qreal w = box.width() / 2;
+    const qreal h = box.height();
+    ui::drawPolygon(p, Qt::NoPen, color,
+                    QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
+                              base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
+                              base + QPointF(w, 0)});
 }
 
 }  // namespace qs::views

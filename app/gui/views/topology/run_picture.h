@@ -7,7 +7,9 @@
 namespace qs::views {
 
 struct RunPicture {
-    explicit RunPicture(const trace::EnsembleSettings& settings) : run(settings) {}
+    explicit RunPicture(const trace::EnsembleSettings& settings) : run(settings) {
+        canvas.setRequestTracker(run.clients.requests);
+    }
     /// Lays out the view for `sceneSize`, which is in pixels at font scale 1. Returns an image that is `width` pixels
     /// wide.
     QImage draw(QSize sceneSize, qreal width, const Theme& theme);

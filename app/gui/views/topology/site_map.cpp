@@ -28,12 +28,6 @@ std::optional<std::size_t> indexOfBoxAt(std::span<const QRectF> boxes, QPointF p
     return std::nullopt;
 }
 
-QRectF boxAround(QPointF center, QSizeF size) {
-    QRectF out({}, size);
-    out.moveCenter(center);
-    return out;
-}
-
 /// Returns the part of a site below its title.
 QRectF nodeAreaOf(const QRectF& site) {
     return site.adjusted(ui::scaled(MapSitePadding), ui::scaled(MapTitleHeight), -ui::scaled(MapSitePadding), -2);
@@ -151,7 +145,7 @@ void SiteMap::paintSites(QPainter& p, const QString& emptySiteText) const {
     }
 }
 
-/// As in the topology view, a voter is a circle and an observer is a box.
+/// A voter is a circle, and an observer is a box.
 void SiteMap::paintNode(QPainter& p, const PlacedNode& node, const QRectF& box) const {
     const Theme theme = ui::themeOf(palette());
     const qreal size = box.width();

@@ -11,17 +11,29 @@
 #include "app/gui/views/topology/sites_dialog.h"
 #include "app/model/run/manual_delivery.h"
 #include "app/model/state/role_timers.h"
+#include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/site_text.h"
 
 namespace qs::views {
 
+using namespace Qt::StringLiterals;
 using command::NodeSelector;
 
 namespace {
 
 command::NodeSelection peersOf(DirectedLink item) {
     return item.second ? command::selectNode(item.second) : command::NodeSelection{NodeSelector::all()};
+}
+
+command::NodeSelection selectionOf(const Site& site) {
+    return {NodeSelector::ofSite(site.name)};
+}
+
+command::NodeSelection selectionOf(NodeSet nodes) {
+    command::NodeSelection out;
+    std::ranges::transform(nodes.nodes(), std::back_inserter(out.set), NodeSelector::of);
+    return out;
 }
 
 }  // namespace
@@ -32,18 +44,6 @@ command::Command cutCommand(DirectedLink item) {
 
 command::Command healCommand(DirectedLink item) {
     return command::clear(FaultKind::Cut, command::selectNode(item.first), peersOf(item), true);
-}
-
-command::NodeSelection selectionOf(const Site& site) {
-    return {NodeSelector::ofSite(site.name)};
-}
-
-command::Command cutOffCommand(const Site& site) {
-    return command::inject(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true);
-}
-
-command::Command reconnectCommand(const Site& site) {
-    return command::clear(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true);
 }
 
 void TopologyCommands::addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const {
@@ -73,7 +73,6 @@ void TopologyCommands::deliverMessage(const model::InFlightMessage& message) con
 }
 
 void TopologyCommands::fillClientMenu(QMenu& menu, const model::SelectedClient& client) const {
-    menu.setToolTipsVisible(true);
     const QString name = toQString(client.name);
     addMenuTitle(menu, client.externalConnection ? name : tr("Client %1").arg(name));
     clientMenuCallback(menu, client);
@@ -93,17 +92,70 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
     return action;
 }
 
-void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
-    menu.setToolTipsVisible(true);
-    if (item.second) {
-        addMenuTitle(menu, tr("Link %1 → %2")
-                               .arg(model::nodeDisplayName(item.first, m_index.tables()),
-                                    model::nodeDisplayName(item.second, m_index.tables())));
-        fillLinkMenu(menu, item);
-        return;
+QString TopologyCommands::nameOf(NodeId node) const {
+    return model::nodeDisplayName(node, m_index.tables());
+}
+
+std::optional<Site> TopologyCommands::siteOf(const StageItem& item) const {
+    const auto* site = std::get_if<SiteIndex>(&item);
+    const Sites sites = m_index.shownState().sites();
+    if (!site || site->value >= sites.list.size()) return std::nullopt;
+    return sites.list[site->value];
+}
+
+QString TopologyCommands::titleOf(const StageItem& item) const {
+    if (const auto* node = std::get_if<NodeId>(&item)) return tr("Node %1").arg(nameOf(*node));
+    if (const auto* link = std::get_if<DirectedLink>(&item))
+        return tr("Link %1 ↔ %2").arg(nameOf(link->first), nameOf(link->second));
+    if (const std::optional<Site> site = siteOf(item)) return tr("Site %1").arg(model::siteName(*site));
+    return std::holds_alternative<PartitionGap>(item) ? tr("Partition") : QString();
+}
+
+std::optional<MainAction> TopologyCommands::mainActionOf(const StageItem& item) const {
+    const auto isAlive = [this](NodeId node) { return m_index.node(node).isAlive; };
+
+    if (const auto* node = std::get_if<NodeId>(&item); node && m_index.nodes().contains(*node)) {
+        if (isAlive(*node)) return MainAction{u"crashNode"_s, tr("Crash"), command::Kill{command::selectNode(*node)}};
+        return MainAction{u"restartNode"_s, tr("Restart"), command::Restart{command::selectNode(*node)}};
     }
-    addMenuTitle(menu, tr("Node %1").arg(model::nodeDisplayName(item.first, m_index.tables())));
-    const model::NodeState& node = m_index.node(item.first);
+
+    if (const auto* link = std::get_if<DirectedLink>(&item)) {
+        if (m_index.isLinkCut(link->first, link->second) || m_index.isLinkCut(link->second, link->first))
+            return MainAction{u"healLink"_s, tr("Heal link"), healCommand(*link)};
+        return MainAction{u"cutLink"_s, tr("Cut link"), cutCommand(*link)};
+    }
+
+    if (const std::optional<Site> site = siteOf(item); site && !site->nodes.empty()) {
+        if (std::ranges::any_of(site->nodes.nodes(), isAlive))
+            return MainAction{u"failSite"_s, tr("Fail site"), command::Kill{selectionOf(*site)}};
+        return MainAction{u"restartSite"_s, tr("Restart site"), command::Restart{selectionOf(*site)}};
+    }
+
+    const auto* gap = std::get_if<PartitionGap>(&item);
+    if (!gap) return std::nullopt;
+    const std::vector<model::PartitionSide> sides = model::partitionSides(m_index.shownState());
+    if (gap->leftSide + 1 >= sides.size()) return std::nullopt;
+
+    const command::NodeSelection left = selectionOf(sides[gap->leftSide].nodes);
+    const command::NodeSelection right = selectionOf(sides[gap->leftSide + 1].nodes);
+    return MainAction{u"healPartition"_s, tr("Heal"), command::clear(FaultKind::Cut, left, right, true)};
+}
+
+void TopologyCommands::fillItemMenu(QMenu& menu, const StageItem& item) const {
+    if (const QString title = titleOf(item); !title.isEmpty()) addMenuTitle(menu, title);
+    if (const auto* node = std::get_if<NodeId>(&item)) return fillNodeMenu(menu, m_index.node(*node));
+    if (const auto* link = std::get_if<DirectedLink>(&item)) return fillLinkMenu(menu, *link);
+
+    if (const std::optional<Site> site = siteOf(item)) {
+        fillSiteMenu(menu, *site);
+    } else if (const std::optional<MainAction> heal = mainActionOf(item)) {
+        addCommand(menu, heal->text, heal->command, true);
+    }
+    menu.addSeparator();
+    addEnsembleItems(menu);
+}
+
+void TopologyCommands::fillNodeMenu(QMenu& menu, const model::NodeState& node) const {
     if (nodeMenuCallback) {
         const auto before = menu.actions().size();
         nodeMenuCallback(menu, node.id);
@@ -140,10 +192,9 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
     addCommand(menu, tr("Remove from ensemble"), command::RemoveServer{command::selectNode(node.id)}, true);
 }
 
-void TopologyCommands::fillBackgroundMenu(QMenu& menu) const {
+void TopologyCommands::addEnsembleItems(QMenu& menu) const {
     if (traitsOf(m_index.settings().protocol).hasRoles) return;
 
-    menu.setToolTipsVisible(true);
     if (traitsOf(m_index.settings().protocol).hasReconfiguration) {
         addCommand(menu, tr("Add voter"), command::AddServer{false}, true);
         addCommand(menu, tr("Add observer"), command::AddServer{true}, true);
@@ -163,7 +214,12 @@ void TopologyCommands::addSiteItems(QMenu& menu, NodeId node) const {
     if (sites.empty()) return;
 
     const Site& site = sites.list[sites.siteOf(node)];
-    fillMoveMenu(menu, node);
+    for (std::size_t other = 0; other < sites.list.size(); ++other) {
+        if (other == sites.siteOf(node)) continue;
+
+        addCommand(menu, tr("Move to %1").arg(model::siteName(sites.list[other])),
+                   command::SetSites{sites.withNodeIn(node, other)}, true);
+    }
     fillSiteMenu(*menu.addMenu(tr("Site %1").arg(model::siteName(site))), site);
 }
 
@@ -176,20 +232,11 @@ void TopologyCommands::fillSiteMenu(QMenu& menu, const Site& site) const {
 
     const bool hasOuterLinks = !nodes.empty() && nodes.size() < m_index.nodes().size();
     if (model::isCutOff(site, m_index.shownState())) {
-        addCommand(menu, tr("Reconnect site"), reconnectCommand(site), true);
+        addCommand(menu, tr("Reconnect site"),
+                   command::clear(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true), true);
     } else {
-        addCommand(menu, tr("Cut off site"), cutOffCommand(site), hasOuterLinks);
-    }
-}
-
-void TopologyCommands::fillMoveMenu(QMenu& menu, NodeId node) const {
-    const Sites sites = m_index.shownState().sites();
-    menu.setToolTipsVisible(true);
-    for (std::size_t site = 0; site < sites.list.size(); ++site) {
-        if (site == sites.siteOf(node)) continue;
-
-        addCommand(menu, tr("Move to %1").arg(model::siteName(sites.list[site])),
-                   command::SetSites{sites.withNodeIn(node, site)}, true);
+        addCommand(menu, tr("Cut off site"),
+                   command::inject(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true), hasOuterLinks);
     }
 }
 
@@ -202,10 +249,8 @@ void TopologyCommands::moveNode(NodeId node, std::size_t site) const {
 }
 
 void TopologyCommands::fillMessageMenu(QMenu& menu, const model::InFlightMessage& message) const {
-    menu.setToolTipsVisible(true);
-    addMenuTitle(menu, QStringLiteral("%1, %2 → %3")
-                           .arg(messageLabel(message.message), model::nodeDisplayName(message.from, m_index.tables()),
-                                model::nodeDisplayName(message.message.to, m_index.tables())));
+    addMenuTitle(menu,
+                 u"%1, %2 → %3"_s.arg(messageLabel(message.message), nameOf(message.from), nameOf(message.message.to)));
     const command::Deliver arrival = model::deliverCommand(message.from, message.message, message.sentSeq);
     addCommand(menu, tr("Deliver"), arrival, true);
     addCommand(menu, tr("Drop"), command::Drop{arrival.messages}, true);
@@ -228,10 +273,7 @@ void TopologyCommands::fillMoreFaults(QMenu& menu, const model::NodeState& node)
 void TopologyCommands::addCutsAndDelays(QMenu& menu, DirectedLink link) const {
     const DirectedLink directions[] = {link, {link.second, link.first}};
     const auto add = [&](const QString& text, DirectedLink ends, const command::Command& command) {
-        addCommand(menu,
-                   text.arg(model::nodeDisplayName(ends.first, m_index.tables()),
-                            model::nodeDisplayName(ends.second, m_index.tables())),
-                   command, true);
+        addCommand(menu, text.arg(nameOf(ends.first), nameOf(ends.second)), command, true);
     };
     const auto isCut = [this](DirectedLink each) { return m_index.isLinkCut(each.first, each.second); };
 
@@ -259,12 +301,19 @@ void TopologyCommands::addCutsAndDelays(QMenu& menu, DirectedLink link) const {
 }
 
 void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
+    addCutsAndDelays(menu, link);
+
+    menu.addSeparator();
+    for (const auto& [from, to] : {link, DirectedLink{link.second, link.first}})
+        fillMessagesMenu(*menu.addMenu(tr("Messages from %1 to %2").arg(nameOf(from), nameOf(to))), {from, to});
+    addCommand(menu, tr("Break connection"),
+               command::Reset{command::selectNode(link.first), command::selectNode(link.second), true}, true);
+}
+
+void TopologyCommands::fillMessagesMenu(QMenu& menu, DirectedLink link) const {
     const NodeId a = link.first;
     const NodeId b = link.second;
-    const QString from = model::nodeDisplayName(a, m_index.tables());
-    const QString to = model::nodeDisplayName(b, m_index.tables());
-    addCutsAndDelays(menu, link);
-    menu.addSeparator();
+    menu.setToolTipsVisible(true);
     command::MessageSelector messages;
     messages.from = command::selectNode(a);
     messages.to = command::selectNode(b);
@@ -278,14 +327,12 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     command::Deliver deliver{messages};
     // A lesson recognizes a delivery by its message type.
     if (waits && traitsOf(m_index.settings().protocol).hasRoles) deliver.messages.kind = first->second.message.kind;
-    addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::hold(messages), !held);
+    addCommand(menu, tr("Hold messages"), command::hold(messages), !held);
     addCommand(menu, tr("Release messages"), command::release(messages), held);
     addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
     addCommand(menu, tr("Stall for 2 s"),
                command::inject(FaultKind::Clog, messages.from, messages.to).withAmount(VirtualTime::ofMs(2000).us),
-               true);
-    addCommand(menu, tr("Break connection"), command::Reset{command::selectNode(a), command::selectNode(b), true},
                true);
 }
 

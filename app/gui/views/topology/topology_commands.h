@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <functional>
+#include <optional>
 
 #include "app/gui/views/topology/geometry.h"
 #include "app/model/clients/placed_clients.h"
@@ -21,26 +22,29 @@ namespace qs::views {
 command::Command cutCommand(DirectedLink item);
 command::Command healCommand(DirectedLink item);
 
-/// Return the command that cuts or heals all links between a site and the other nodes.
-command::Command cutOffCommand(const Site& site);
-command::Command reconnectCommand(const Site& site);
-command::NodeSelection selectionOf(const Site& site);
+/// What the button of an object on the stage does.
+struct MainAction {
+    QString objectName;
+    QString text;
+    command::Command command;
+};
 
-/// Builds the context menus and shortcuts for canvas items. An item is passed as a DirectedLink. If the second node ID
-/// is null, the item is the first node.
+/// Builds the buttons' actions, the context menus and the shortcuts for the objects on the stage.
 class TopologyCommands {
     Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
 public:
     TopologyCommands(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink, QWidget& canvas)
         : m_index(index), m_state(state), m_sink(sink), m_canvas(canvas) {}
 
-    /// Adds keyboard shortcuts to `widget` for crashing, restarting, cutting or healing the item returned by `focused`.
+    /// Adds keyboard shortcuts to `widget` for crashing, restarting, cutting or healing the link returned by `focused`.
+    /// If its second node ID is null, they apply to the first node.
     void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
-    void fillItemMenu(QMenu& menu, DirectedLink item) const;
-    void fillBackgroundMenu(QMenu& menu) const;
-    void fillSiteMenu(QMenu& menu, const Site& site) const;
-    /// Adds an item for each site to which the node can move.
-    void fillMoveMenu(QMenu& menu, NodeId node) const;
+    /// Returns the name of the item, such as "Node 2". Returns an empty string if it does not exist.
+    QString titleOf(const StageItem& item) const;
+    /// Returns the item's most common fault, or its repair while that fault is active.
+    std::optional<MainAction> mainActionOf(const StageItem& item) const;
+    /// Fills the item's menu. Any item other than a node or a link also gets the actions of the whole ensemble.
+    void fillItemMenu(QMenu& menu, const StageItem& item) const;
     /// Returns true if there are several sites, and the backend accepts a change of them.
     bool canMoveNodes() const;
     void moveNode(NodeId node, std::size_t site) const;
@@ -57,10 +61,17 @@ public:
     std::function<void(QMenu&, const model::SelectedClient&)> clientMenuCallback;  ///< Fills a client's menu. Optional.
 
 private:
+    /// Returns nullopt unless the item is a site that exists.
+    std::optional<Site> siteOf(const StageItem& item) const;
+    QString nameOf(NodeId node) const;
+    void fillNodeMenu(QMenu& menu, const model::NodeState& node) const;
+    void fillSiteMenu(QMenu& menu, const Site& site) const;
+    void addEnsembleItems(QMenu& menu) const;
     void addSiteItems(QMenu& menu, NodeId node) const;
     void fillMoreFaults(QMenu& menu, const model::NodeState& node) const;
     void fillLinkMenu(QMenu& menu, DirectedLink link) const;
     void addCutsAndDelays(QMenu& menu, DirectedLink link) const;
+    void fillMessagesMenu(QMenu& menu, DirectedLink link) const;
     void fillDiskMenu(QMenu& menu, const model::NodeState& node) const;
     QAction* addCommand(QMenu& menu, const QString& text, const command::Command& command, bool enabled) const;
 

@@ -1,13 +1,11 @@
-// The buttons on the topology canvas: the faults of the selected node or site, Cut link, Heal link, Heal and Reset
-// zoom.
+// The buttons on the stage. One object at a time has its main action and a menu: in the header of a card or a site, or
+// on the scissors of a link or a partition. A zoomed stage also has Reset zoom.
 #pragma once
 
 #include <QObject>
-#include <functional>
 
-#include "app/gui/ui/style/icons.h"
+#include "app/gui/views/topology/topology_commands.h"
 #include "app/gui/views/topology/topology_view.h"
-#include "app/model/store/command_sink.h"
 
 class QPushButton;
 
@@ -18,77 +16,35 @@ class TopologyControls : public QObject {
     Q_OBJECT
 public:
     /// Creates the buttons as hidden children of `view`.
-    TopologyControls(TopologyView& view, const model::TraceIndex& index, model::CommandSink& sink);
+    TopologyControls(TopologyView& view, const TopologyCommands& commands, model::CommandSink& sink);
 
-    /// Shows the buttons of `node`, `link` and `site`, of the cut links and of a partition, and hides all others. The
-    /// first three may be null. Buttons avoid `content` and, less strictly, `obstacles` when they appear. They then
-    /// stay in place until their node or link moves, or until content appears under the buttons of a node.
-    void showFor(NodeId node, DirectedLink link, std::optional<std::size_t> site, const std::vector<QRectF>& content,
-                 std::vector<QRectF> obstacles);
-    /// Returns the boxes of the visible buttons.
-    const std::vector<QRectF>& boxes() const { return m_boxes; }
-    /// Returns the box of the buttons of the link that was passed to showFor(), or a null box.
-    QRectF linkButtonsBox() const { return m_linkRow.box; }
-
-    std::function<void(NodeId)> watchCallback;  ///< Sets a watch at a node. If it is unset, there is no Watch button.
+    /// Moves the buttons to `item`, or hides them if the stage does not show it.
+    void showFor(const StageItem& item);
+    /// Returns the object that has the buttons, if any.
+    const StageItem& item() const { return m_item; }
+    /// Returns true if any button is visible.
+    bool isVisible() const;
+    /// Returns the box of the object's buttons, or a null box.
+    QRectF box() const { return m_box; }
 
 signals:
-    /// `item` is a link, or a node if its second node ID is null.
-    void menuRequested(qs::views::DirectedLink item, QPoint globalPosition);
-    void moveMenuRequested(qs::NodeId node, QPoint globalPosition);
+    void menuRequested(const qs::views::StageItem& item, QPoint globalPosition);
 
 private:
-    /// The place of the buttons of a node, link or site.
-    struct Row {
-        DirectedLink item;
-        QRectF anchor;  ///< Where the item was when `box` was chosen.
-        QRectF box;
-    };
-
-    QPushButton* addButton(const QString& name, const QIcon& icon, const QString& text);
-    QPushButton* addMenuButton(const QString& name, const QIcon& icon, const QString& description, const Row& row);
-    /// Returns a button of `pool` that is not placed yet. Adds a copy of the first one if necessary.
-    QPushButton* unusedButton(QList<QPushButton*>& pool);
-    /// Makes the button submit `command`, or disables it with the reason.
-    void setCommand(QPushButton* button, const command::Command& command);
-    void place(QPushButton* button, const QRectF& box);
-    void placeNodeButtons(NodeId node, const std::vector<QRectF>& content, const std::vector<QRectF>& obstacles);
-    void placeRow(const QList<QPushButton*>& buttons, QPointF corner);
-    void placeSiteButtons(std::optional<std::size_t> site, const std::vector<QRectF>& content);
-    void placeLinkButtons(DirectedLink link, const std::vector<QRectF>& obstacles);
-    void placeOtherHealButtons();
-    void placePartitionButtons();
-    QRectF boxOnCutMark(DirectedLink link) const;
-    void hideUnplacedButtons();
+    QPushButton* addButton(const QString& name, const QString& text);
+    /// Returns the place for buttons of the given size, or a null box if the stage does not show the item.
+    QRectF boxFor(const StageItem& item, QSizeF size) const;
+    void place(QPushButton* button, const QRectF& box, bool isVisible);
 
     TopologyView& m_view;
-    const model::TraceIndex& m_index;
+    const TopologyCommands& m_commands;
     model::CommandSink& m_sink;
-    Row m_nodeRow;
-    Row m_linkRow;
-    Row m_siteRow;
-    QList<QPushButton*> m_buttons;
-    QList<QPushButton*> m_placed;  ///< The buttons that the last call of showFor() has shown.
-    std::vector<QRectF> m_boxes;
-    std::map<const QPushButton*, command::Command> m_commands;
+    StageItem m_item;
+    QRectF m_box;
 
     // In tab order.
-    QPushButton* m_crash;
-    QPushButton* m_restart;
-    QPushButton* m_isolate;
-    QPushButton* m_reconnect;
-    QPushButton* m_watch;
-    QPushButton* m_move;
-    QPushButton* m_nodeMenu;
-    QPushButton* m_failSite;
-    QPushButton* m_restartSite;
-    QPushButton* m_cutOffSite;
-    QPushButton* m_reconnectSite;
-    QPushButton* m_editSites;
-    QPushButton* m_cut;
-    QList<QPushButton*> m_heals;  ///< Grows with the number of cut links.
-    QPushButton* m_linkMenu;
-    QList<QPushButton*> m_partitionHeals;  ///< Grows with the number of gaps between partition sides.
+    QPushButton* m_action;
+    QPushButton* m_menu;
     QPushButton* m_resetZoom;
 };
 

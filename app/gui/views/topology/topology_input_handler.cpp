@@ -4,13 +4,11 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QToolTip>
+#include <QtMath>
 #include <algorithm>
 #include <utility>
 
-#include "app/gui/views/topology/fault_actions.h"
-#include "app/gui/views/topology/site_layout.h"
 #include "app/gui/views/topology/topology_canvas.h"
-#include "app/model/text/site_text.h"
 
 namespace qs::views {
 
@@ -19,6 +17,8 @@ namespace {
 constexpr int PanStep = 40;
 constexpr int TipDurationMs = 10'000;
 constexpr int TipRefreshMs = 250;
+/// A tooltip closes once the pointer has moved this far, so that it is never in the way to a button.
+constexpr int TipReach = 4;
 
 }  // namespace
 
@@ -37,13 +37,15 @@ TopologyInputHandler::TopologyInputHandler(TopologyCanvas& canvas, const model::
         if (isGone(m_state.selectedNode())) m_state.selectNode({});
     });
     commands.addShortcuts(canvas, [this] { return m_focused; });
-    connect(&m_tipTimer, &QTimer::timeout, this, &TopologyInputHandler::refreshTip);
+    connect(&m_tipTimer, &QTimer::timeout, this, [this] {
+        const bool isOpen = QToolTip::isVisible() && QToolTip::text() == m_tip.text;
+        if (!isOpen || m_tip.deadline.hasExpired()) return m_tipTimer.stop();
+        showKeyboardTip();
+    });
     // When another view selects a node, make that node the target of keyboard commands.
     connect(&state, &model::ViewState::selectionChanged, this, [this] {
-        if (const NodeId selected = m_state.selectedNode(); m_index.nodes().contains(selected)) {
+        if (const NodeId selected = m_state.selectedNode(); m_index.nodes().contains(selected))
             m_focused = {selected, {}};
-            m_selectedSite.reset();
-        }
         emit changed();
     });
 }
@@ -62,7 +64,8 @@ bool TopologyInputHandler::eventFilter(QObject*, QEvent* event) {
             mouseRelease();
             return true;
         case QEvent::Leave:
-            setHovered({});
+            // The buttons stay while their menu is open.
+            if (!QApplication::activePopupWidget()) setHovered({});
             return false;
         case QEvent::Wheel: {
             auto* wheel = static_cast<QWheelEvent*>(event);
@@ -73,12 +76,11 @@ bool TopologyInputHandler::eventFilter(QObject*, QEvent* event) {
         case QEvent::KeyPress:
             return keyPress(*static_cast<QKeyEvent*>(event));
         case QEvent::ContextMenu:
-            openMenu(*static_cast<QContextMenuEvent*>(event));
+            openContextMenu(*static_cast<QContextMenuEvent*>(event));
             return true;
         case QEvent::ToolTip: {
-            const auto* help = static_cast<QHelpEvent*>(event);
-            // Empty text hides the tooltip.
-            QToolTip::showText(help->globalPos(), m_canvas.toolTipFor(help->pos()), &m_canvas);
+            const QPoint position = static_cast<QHelpEvent*>(event)->pos();
+            showTip(position, m_canvas.toolTipFor(position), QRect(position, position) + (QMargins() + TipReach), -1);
             return true;
         }
         case QEvent::FocusIn: {
@@ -94,16 +96,29 @@ bool TopologyInputHandler::eventFilter(QObject*, QEvent* event) {
     }
 }
 
+StageItem TopologyInputHandler::focus() const {
+    return m_focused.second ? StageItem(m_focused) : StageItem(m_focused.first);
+}
+
+StageItem TopologyInputHandler::visibleFocus() const {
+    // The Tab key moves the focus on to the buttons of the item.
+    const bool hasKeyboard = m_canvas.hasFocus() || m_canvas.isAncestorOf(QApplication::focusWidget());
+    return m_focused.second || (m_isFocusVisible && hasKeyboard) ? focus() : StageItem();
+}
+
+QPoint TopologyInputHandler::focusPosition() const {
+    return (m_focused.second ? m_canvas.pointOnLink(m_focused, 0.5) : m_canvas.nodePosition(m_focused.first)).toPoint();
+}
+
 void TopologyInputHandler::setFocused(DirectedLink item) {
     m_focused = item;
-    m_selectedSite.reset();
     m_state.selectNode(item.second ? NodeId{} : item.first);
-    m_canvas.setAccessibleDescription(m_canvas.toolTipFor(item));
+    m_canvas.setAccessibleDescription(m_canvas.toolTipFor(focus()));
     emit changed();
     m_canvas.updateControls();
 }
 
-void TopologyInputHandler::setHovered(DirectedLink item) {
+void TopologyInputHandler::setHovered(const StageItem& item) {
     if (std::exchange(m_hovered, item) == item) return;
 
     emit changed();
@@ -112,37 +127,39 @@ void TopologyInputHandler::setHovered(DirectedLink item) {
 
 void TopologyInputHandler::clearSelection() {
     m_focused.second = {};
-    m_selectedSite.reset();
     m_state.selectNode({});
     m_state.selectRecord(0);
+    if (!m_canvas.isOverview()) m_state.selectClient({});
     emit changed();
 }
 
-/// Handles a click. Clicking a message or proposal selects its trace record, and clicking a client selects its node.
 void TopologyInputHandler::mousePress(const QMouseEvent& event) {
     m_canvas.setFocus(Qt::MouseFocusReason);
     m_isFocusVisible = false;
-    emit changed();
     endDrag();
-    Drag drag{event.position(), m_canvas.camera().offset};
+    mouseMove(event.position());  // A touch screen has not hovered before.
+    emit changed();
+
+    Drag drag{event.position(), m_canvas.zoom().offset};
     if (event.button() == Qt::MiddleButton) {
         if (m_canvas.isZoomed()) m_drag = drag;
         return;
     }
+
     const bool isLeft = event.button() == Qt::LeftButton;
     const TopologyCanvas::HitTestResult hit = m_canvas.hitTest(event.position());
-
     if (hit.message) {
         m_state.selectRecord(hit.message->sentSeq);
         if (isLeft && event.type() == QEvent::MouseButtonDblClick) m_commands.deliverMessage(*hit.message);
-    } else if (hit.proposal) {
-        m_state.selectRecord(m_index.records().proposalSeqOf(hit.proposal->txn));
-    } else if (hit.client) {
-        setFocused({hit.client->node, {}});
-    } else if (const auto item = hit.nodeOrLink()) {
-        setFocused(*item);
-        drag.node = item->first;
-        if (isLeft && hit.node && !hit.card && m_commands.canMoveNodes()) m_drag = drag;
+    } else if (hit.chip) {
+        clearSelection();
+        m_state.selectClient(hit.chip->client);
+    } else if (const auto* node = std::get_if<NodeId>(&hit.item)) {
+        setFocused({*node, {}});
+        drag.node = *node;
+        if (isLeft && m_commands.canMoveNodes()) m_drag = drag;
+    } else if (const auto* link = std::get_if<DirectedLink>(&hit.item)) {
+        setFocused(*link);
     } else {
         clearSelection();
         if (isLeft) m_drag = drag;
@@ -157,47 +174,38 @@ void TopologyInputHandler::mouseMove(QPointF position) {
     m_drag->moved = m_drag->moved || offset.manhattanLength() >= QApplication::startDragDistance();
     if (!m_drag->moved) return;
 
+    setHovered({});
     if (m_drag->node) {
         dragNodeTo(position);
     } else if (m_canvas.isZoomed()) {
-        m_canvas.setCamera({m_canvas.camera().scale, m_drag->shift + offset});
-    } else if (!m_canvas.nodeLayout().isCompact) {
+        m_canvas.setZoom({m_canvas.zoom().scale, m_drag->shift + offset});
+    } else {
         m_stroke = {m_drag->origin, position};
         emit changed();
     }
 }
 
 void TopologyInputHandler::dragNodeTo(QPointF position) {
-    std::optional<std::size_t> site = siteAt(m_canvas.nodeLayout(), m_canvas.camera().toScene(position));
-    if (site && m_canvas.nodeLayout().sites[*site].nodes.contains(m_drag->node)) site.reset();
+    const std::vector<RegionItem>& sites = m_canvas.scene().sites;
+    std::optional<std::size_t> site = regionAt(m_canvas.currentLayout(), m_canvas.camera().toScene(position));
+    if (site && (*site >= sites.size() || sites[*site].nodes.contains(m_drag->node))) site.reset();
 
     m_canvas.setCursor(Qt::ClosedHandCursor);
     if (std::exchange(m_dropSite, site) != site) emit changed();
 }
 
-/// A drag cuts links or moves a node. A click on the background of a region selects its site.
+/// A drag cuts links or moves a node.
 void TopologyInputHandler::mouseRelease() {
     if (!m_drag) return;
 
-    const Drag drag = *m_drag;
+    const NodeId node = m_drag->node;
     const std::vector<DirectedLink> links = crossedLinks();
     const std::optional<std::size_t> target = m_dropSite;
     endDrag();
 
     m_commands.cutLinks(links);
     const bool canDrop = target && *target < m_index.shownState().sites().list.size();
-    if (canDrop && m_index.nodes().contains(drag.node)) m_commands.moveNode(drag.node, *target);
-    if (drag.moved || drag.node) return;
-
-    m_selectedSite = siteAt(m_canvas.nodeLayout(), m_canvas.camera().toScene(drag.origin));
-    if (!m_selectedSite) return;
-
-    emit changed();
-    m_canvas.updateControls();
-}
-
-void TopologyInputHandler::deselectSite() {
-    if (std::exchange(m_selectedSite, std::nullopt)) emit changed();
+    if (canDrop && m_index.nodes().contains(node)) m_commands.moveNode(node, *target);
 }
 
 void TopologyInputHandler::endDrag() {
@@ -211,13 +219,17 @@ std::vector<DirectedLink> TopologyInputHandler::crossedLinks() const {
     if (m_stroke.isNull()) return {};
 
     const QLineF stroke = m_canvas.camera().transform().inverted().map(m_stroke);
-    std::vector<DirectedLink> links = linksCrossedBy(m_canvas.nodeLayout(), stroke);
-    std::erase_if(links, [this](DirectedLink link) {
-        const auto [a, b] = link;
-        const bool isAlreadyCut = m_index.isLinkCut(a, b) && m_index.isLinkCut(b, a);
-        return isAlreadyCut || !canCommunicate(a, b, m_index.settings().paxosRules);
-    });
-    return links;
+    const TopologyLayout& layout = m_canvas.currentLayout();
+
+    std::vector<DirectedLink> out;
+    for (const auto& [a, one] : layout.nodes) {
+        for (const auto& [b, other] : layout.nodes) {
+            if (b <= a || !canCommunicate(a, b, m_index.settings().paxosRules)) continue;
+            if (m_index.isLinkCut(a, b) && m_index.isLinkCut(b, a)) continue;
+            if (stroke.intersects(linkLine(layout, {a, b})) == QLineF::BoundedIntersection) out.emplace_back(a, b);
+        }
+    }
+    return out;
 }
 
 bool TopologyInputHandler::keyPress(const QKeyEvent& event) {
@@ -229,7 +241,9 @@ bool TopologyInputHandler::keyPress(const QKeyEvent& event) {
     if (!std::exchange(m_isFocusVisible, true)) emit changed();
     const QPoint direction((key == Qt::Key_Right) - (key == Qt::Key_Left), (key == Qt::Key_Down) - (key == Qt::Key_Up));
     if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-        openTip();
+        m_tip.deadline.setRemainingTime(TipDurationMs);
+        m_tipTimer.start(TipRefreshMs);
+        showKeyboardTip();
     } else if (key == Qt::Key_Escape) {
         endDrag();
         clearSelection();
@@ -237,7 +251,7 @@ bool TopologyInputHandler::keyPress(const QKeyEvent& event) {
         return false;
     } else if (event.modifiers().testFlag(Qt::ShiftModifier)) {
         if (m_canvas.isZoomed())
-            m_canvas.setCamera({m_canvas.camera().scale, m_canvas.camera().offset - direction * PanStep});
+            m_canvas.setZoom({m_canvas.zoom().scale, m_canvas.zoom().offset - direction * PanStep});
     } else {
         m_hovered = {};  // The buttons follow the keyboard until the pointer moves again.
         moveFocus(direction);
@@ -260,65 +274,47 @@ void TopologyInputHandler::moveFocus(QPoint direction) {
     setFocused(isVertical ? DirectedLink{m_focused.first, next} : DirectedLink{next, {}});
 }
 
-/// Opens the tooltip of the focused item. The tooltip stays up to date until it times out.
-void TopologyInputHandler::openTip() {
-    const QPoint position =
-        (m_focused.second ? m_canvas.pointOnLink(m_focused, 0.5) : m_canvas.nodePosition(m_focused.first)).toPoint();
-    m_tip = {position, m_canvas.toolTipFor(position), QDeadlineTimer(TipDurationMs)};
-    QToolTip::showText(m_canvas.mapToGlobal(position), m_tip.text, &m_canvas, {}, TipDurationMs);
-    m_tipTimer.start(TipRefreshMs);
+/// Shows the tooltip below the buttons. Empty text hides it.
+void TopologyInputHandler::showTip(QPoint position, const QString& text, const QRect& area, int durationMs) {
+    position.setY(std::max(position.y(), qCeil(m_canvas.controlsBox().bottom())));
+    QToolTip::showText(m_canvas.mapToGlobal(position), text, &m_canvas, area, durationMs);
 }
 
-void TopologyInputHandler::refreshTip() {
-    const auto remainingMs = static_cast<int>(m_tip.deadline.remainingTime());
-    const bool isOpen = QToolTip::isVisible() && QToolTip::text() == m_tip.text;
-    if (!isOpen || remainingMs <= 0) return m_tipTimer.stop();
-    m_tip.text = m_canvas.toolTipFor(m_tip.position);
-    QToolTip::showText(m_canvas.mapToGlobal(m_tip.position), m_tip.text, &m_canvas, {}, remainingMs);
+void TopologyInputHandler::showKeyboardTip() {
+    m_tip.text = m_canvas.toolTipFor(focus());
+    showTip(focusPosition(), m_tip.text, {}, static_cast<int>(m_tip.deadline.remainingTime()));
 }
 
-void TopologyInputHandler::openItemMenu(DirectedLink item, QPoint globalPosition) {
-    setFocused(item);
-
+QMenu& TopologyInputHandler::createMenu() {
     auto* menu = new QMenu(&m_canvas);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    m_commands.fillItemMenu(*menu, item);
-    menu->popup(globalPosition);
+    menu->setToolTipsVisible(true);
+    connect(menu, &QMenu::aboutToHide, this, [this] { setHovered({}); });
+    return *menu;
 }
 
-void TopologyInputHandler::openMoveMenu(NodeId node, QPoint globalPosition) {
-    auto* menu = new QMenu(&m_canvas);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    m_commands.fillMoveMenu(*menu, node);
-    menu->popup(globalPosition);
+void TopologyInputHandler::openItemMenu(const StageItem& item, QPoint globalPosition) {
+    QMenu& menu = createMenu();
+    m_commands.fillItemMenu(menu, item);
+
+    const bool isBackground = !std::holds_alternative<NodeId>(item) && !std::holds_alternative<DirectedLink>(item);
+    if (isBackground) menu.addActions(m_canvas.viewActions());
+    menu.popup(globalPosition);
 }
 
-void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
+void TopologyInputHandler::openContextMenu(const QContextMenuEvent& event) {
     if (event.reason() == QContextMenuEvent::Keyboard)
-        return openItemMenu(m_focused, m_canvas.mapToGlobal(m_canvas.nodePosition(m_focused.first).toPoint()));
+        return openItemMenu(focus(), m_canvas.mapToGlobal(focusPosition()));
 
     const TopologyCanvas::HitTestResult hit = m_canvas.hitTest(event.pos());
-    auto* menu = new QMenu(&m_canvas);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    if (const auto client = m_commands.clientMenuCallback ? m_canvas.clientOf(hit) : std::nullopt) {
-        m_commands.fillClientMenu(*menu, *client);
-    } else if (hit.message && trace::isLossy(hit.message->message.channel)) {
-        m_commands.fillMessageMenu(*menu, *hit.message);
-    } else if (const auto item = hit.nodeOrLink()) {
-        setFocused(*item);
-        m_commands.fillItemMenu(*menu, m_focused);
-    } else {
-        const Sites sites = m_index.shownState().sites();
-        const std::optional<std::size_t> site = siteAt(m_canvas.nodeLayout(), m_canvas.camera().toScene(event.pos()));
-        if (site && *site < sites.list.size()) {
-            addMenuTitle(*menu, TopologyCommands::tr("Site %1").arg(model::siteName(sites.list[*site])));
-            m_commands.fillSiteMenu(*menu, sites.list[*site]);
-            menu->addSeparator();
-        }
-        m_commands.fillBackgroundMenu(*menu);
-        menu->addActions(m_canvas.viewActions());
-    }
-    menu->popup(event.globalPos());
+    const bool hasClientMenu = hit.chip && !hit.chip->client.empty() && m_commands.clientMenuCallback;
+    const bool hasMessageMenu = hit.message && trace::isLossy(hit.message->message.channel);
+    if (!hasClientMenu && !hasMessageMenu) return openItemMenu(hit.item, event.globalPos());
+
+    QMenu& menu = createMenu();
+    if (hasClientMenu) m_commands.fillClientMenu(menu, {hit.chip->client, hit.chip->externalConnection});
+    if (hasMessageMenu) m_commands.fillMessageMenu(menu, *hit.message);
+    menu.popup(event.globalPos());
 }
 
 }  // namespace qs::views

@@ -16,8 +16,6 @@ namespace qs::views {
 
 class TopologyCanvas;
 
-/// Tracks the focused and hovered items. An item is stored as a DirectedLink. If the second node ID is null, the item
-/// is the first node.
 class TopologyInputHandler : public QObject {
     Q_OBJECT
 public:
@@ -25,25 +23,18 @@ public:
     TopologyInputHandler(TopologyCanvas& canvas, const model::TraceIndex& index, model::ViewState& state,
                          const TopologyCommands& commands);
 
-    /// Returns the item on which keyboard commands act.
+    /// Returns the link on which keyboard commands act. If its second node ID is null, they act on the first node.
     DirectedLink focusedItem() const { return m_focused; }
-    /// Returns true if the focus was moved with the keyboard and the focus ring must be drawn.
-    bool isFocusVisible() const { return m_isFocusVisible; }
-    /// Returns the item under the mouse. Both ends are null if there is none.
-    DirectedLink hoveredItem() const { return m_hovered; }
+    /// Returns the focus if the stage shows it: always for a link, but for a node only after the keyboard was used.
+    StageItem visibleFocus() const;
+    const StageItem& hoveredItem() const { return m_hovered; }
     /// Returns the line that the user is dragging across links, in widget coordinates, or a null line.
     QLineF cuttingStroke() const { return m_stroke; }
     /// Returns the links that are cut if the drag ends now.
     std::vector<DirectedLink> crossedLinks() const;
-    /// Returns the site whose region the user has clicked, or nullopt if anything else has been selected since.
-    std::optional<std::size_t> selectedSite() const { return m_selectedSite; }
-    void deselectSite();
     /// Returns the site to which a node moves if the drag ends now, or nullopt if there is none.
     std::optional<std::size_t> dropSite() const { return m_dropSite; }
-    /// Opens the menu of the sites to which the node can move.
-    void openMoveMenu(NodeId node, QPoint globalPosition);
-    /// Focuses the item and opens its menu.
-    void openItemMenu(DirectedLink item, QPoint globalPosition);
+    void openItemMenu(const StageItem& item, QPoint globalPosition);
 
 signals:
     /// Emitted when the focus, the hovered item, the cutting stroke or the selection changes.
@@ -55,13 +46,12 @@ protected:
 private:
     struct Drag {
         QPointF origin;  ///< The mouse position when the button was pressed.
-        QPointF shift;   ///< The camera offset when the button was pressed.
+        QPointF shift;   ///< The offset of the zoom when the button was pressed.
         bool moved = false;
         NodeId node = {};  ///< The node that is being dragged to another site, if any.
     };
     /// The tooltip that the Enter key opens.
     struct KeyboardTip {
-        QPoint position;
         QString text;
         QDeadlineTimer deadline;
     };
@@ -73,24 +63,26 @@ private:
     void endDrag();
     /// Returns whether the key was handled.
     bool keyPress(const QKeyEvent& event);
-    void openMenu(const QContextMenuEvent& event);
+    QMenu& createMenu();
+    void openContextMenu(const QContextMenuEvent& event);
+    StageItem focus() const;
+    QPoint focusPosition() const;
     void setFocused(DirectedLink item);
-    void setHovered(DirectedLink item);
+    void setHovered(const StageItem& item);
     void clearSelection();
     /// Moves the focus among the nodes if `direction` is horizontal, otherwise among the links of the focused node.
     void moveFocus(QPoint direction);
-    void openTip();
-    void refreshTip();
+    void showTip(QPoint position, const QString& text, const QRect& area, int durationMs);
+    void showKeyboardTip();
 
     TopologyCanvas& m_canvas;
     const model::TraceIndex& m_index;
     model::ViewState& m_state;
     const TopologyCommands& m_commands;
     DirectedLink m_focused;
-    DirectedLink m_hovered;
+    StageItem m_hovered;
     bool m_isFocusVisible = false;
     std::optional<Drag> m_drag;
-    std::optional<std::size_t> m_selectedSite;
     std::optional<std::size_t> m_dropSite;
     QLineF m_stroke;
     KeyboardTip m_tip;

@@ -1,321 +1,360 @@
 #include "app/gui/views/topology/topology_layout.h"
 
-#include <QtMath>
+#include <QPolygonF>
+#include <QTransform>
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 #include <numeric>
-
-#include "app/gui/views/topology/geometry.h"
-#include "engine/base/check.h"
 
 namespace qs::views {
 
 namespace {
 
-// The following lengths are in pixels at a font scale of 1.
-constexpr qreal MaxRadius = 44;
-constexpr qreal MinRadius = 14;
-constexpr qreal RadiusToHeightRatio = 0.08;       ///< Node radius as a fraction of the canvas height.
-constexpr qreal MaxRadiusToDistanceRatio = 0.38;  ///< Maximum radius as a fraction of the distance between two nodes.
-/// Nodes are drawn smaller if one side of a partition has more nodes than this.
-constexpr int MaxFullSizeNodes = 6;
-constexpr qreal ObserverWidth = 120;
-constexpr qreal SideGap = 52;  ///< Space between two sides of a partition, where the cut is drawn.
-/// The part of a partition side's width that is independent of its node count.
-constexpr qreal SideBaseWidth = 104;
-constexpr qreal Margin = 12;
-constexpr qreal NodeLabelHeight = 48;
-constexpr qreal ProcessLinesHeight = 32;  ///< A circle's label shows the PID and the port on two more lines.
+constexpr QSizeF FullCardSize(176, 62);
+constexpr QSizeF CompactCardSize(104, 30);
+constexpr qreal ChipSlotHeight = 22;
+/// How far a slot may extend beyond each side of its card.
+constexpr qreal MaxChipOverhang = 70;
+constexpr qreal FootnoteHeight = 18;
+constexpr qreal StageMargin = 8;
+constexpr qreal RegionPadding = 8;
+constexpr qreal EmptyRegionWidth = 96;
+/// The space above the third site, where the round trip between the other two is drawn.
+constexpr qreal RoundTripRowHeight = 24;
+/// The share of the height that the rings of three sites use, so that the outer links pass above the middle one.
+constexpr qreal StaggeredHeightShare = 0.62;
 
-struct NodeSlot {
-    QPointF center;
-    LabelSide label;
+/// The scale is a multiple of 1 / ScaleSteps, so that a small change of the view's size does not rescale the text.
+constexpr int ScaleSteps = 60;
+constexpr qreal MinLegibleScale = 10.0 / StageTextSize;
+/// A larger view magnifies the whole scene.
+constexpr QSizeF BaseViewSize(1100, 480);
+
+/// The minimum distances between two cards with their slots, and between two regions.
+struct Spacing {
+    QSizeF cards;
+    qreal regions;
 };
+constexpr Spacing TightSpacing{{12, 6}, 32};
+/// Leaves room for the label of a message on every link.
+constexpr Spacing RoomySpacing{{120, 16}, 180};
 
-/// The node positions of a group of connected nodes, and the group's center point.
-struct Group {
-    std::vector<NodeSlot> nodeSlots;
-    QPointF middle;
-};
+/// The positions of a group's cards, from 0 to 1 in both directions.
+using Shape = QPolygonF;
 
-/// Positions a group of nodes in an area, leaving space for the leader's crown and for all labels.
-class Placer {
-public:
-    explicit Placer(const TopologyLayout& layout)
-        : m_nodeRadius(layout.nodeRadius),
-          m_scale(layout.scale),
-          m_labelHeight(layout.labelHeight()),
-          m_hasProcessLabels(layout.hasProcessLabels) {}
+/// Returns the corners of a regular polygon in clockwise order. A ring normally has a flat bottom, which saves height.
+/// An upright ring is turned by a quarter, which saves width.
+Shape ringShape(int count, bool isUpright) {
+    const qreal step = 2 * std::numbers::pi / count;
+    qreal first = count % 2 == 0 ? -step / 2 : 0;
+    if (isUpright) first += (count == 2 ? 1 : -1) * std::numbers::pi / 2;
 
-    Group place(std::size_t count, const QRectF& area) const {
-        if (count <= 2) return row(count, area);
-        if (count == 3) return triangle(area);
-        return count == 4 ? diamond(area) : ring(count, area);
+    Shape out;
+    for (int i = 0; i < count; ++i)
+        out << QPointF(std::sin(first + step * i), -std::cos(first + step * i));
+
+    const QRectF bounds = out.boundingRect();
+    const auto fraction = [](qreal offset, qreal extent) { return extent < 0.01 ? 0.5 : offset / extent; };
+    for (QPointF& point : out)
+        point = {fraction(point.x() - bounds.left(), bounds.width()),
+                 fraction(point.y() - bounds.top(), bounds.height())};
+    return out;
+}
+
+Shape columnShape(int count) {
+    Shape out;
+    for (int i = 0; i < count; ++i)
+        out << QPointF(0.5, count == 1 ? 0.5 : static_cast<qreal>(i) / (count - 1));
+    return out;
+}
+
+/// One group of cards. A cell is a card together with its slot.
+struct Figure {
+    int count = 0;
+    QSizeF cell;
+    bool isColumn = false;
+
+    /// Returns the shapes that the group can take, in order of preference.
+    std::vector<Shape> shapes() const {
+        if (isColumn) return {columnShape(count)};
+        return {ringShape(count, false), ringShape(count, true)};
     }
 
-    /// Returns the width of the columns needed for `count` observers.
-    qreal observersWidth(std::size_t count, const QRectF& area) const {
-        const auto columns = static_cast<qreal>(columnsOf(count, area));
-        return std::min(ObserverWidth * m_scale, area.width() * 0.4 / columns) * columns;
-    }
+    /// Returns the distances between the outermost cards. A few cards do not spread over a huge area.
+    QSizeF spanIn(QSizeF area) const { return (area - cell).boundedTo(QSizeF(110 + 120 * count, 90 * count)); }
 
-    /// Positions `count` observers on the right of the area. Picks the height at which the fewest observer links cross
-    /// a voter. Ties go to the height nearest to `preferred`, a fraction of the area's height.
-    std::vector<NodeSlot> placeObservers(std::size_t count, const QRectF& area, const std::vector<NodeSlot>& voters,
-                                         qreal preferred) const {
-        std::vector<NodeSlot> best = observersAt(count, area, preferred, 1);
-        std::pair<int, qreal> minimum{std::numeric_limits<int>::max(), 0};
-        for (int spread = 0; spread < 6; ++spread) {
-            for (int step = 0; step <= 32; ++step) {
-                const qreal fraction = 0.1 + 0.025 * step;
-                const std::vector<NodeSlot> nodeSlots = observersAt(count, area, fraction, 1 + 0.25 * spread);
-                const bool isInside = std::ranges::all_of(nodeSlots, [&](const NodeSlot& slot) {
-                    return slot.center.y() - m_nodeRadius >= area.top() &&
-                           slot.center.y() + m_nodeRadius + m_labelHeight <= area.bottom();
-                });
-                const std::pair cost{crossings(voters, nodeSlots), std::abs(fraction - preferred) + 0.025 * spread};
-                if (!isInside || cost >= minimum) continue;
-                minimum = cost;
-                best = nodeSlots;
+    /// Returns the width that the shape needs in the given height, which is infinite if no width is enough.
+    qreal minWidth(const Shape& shape, qreal height, QSizeF gap) const {
+        if (height < cell.height()) return qInf();
+
+        const qreal verticalSpan = spanIn({0, height}).height();
+        // In a narrower ring, the link between the top and the bottom would pass behind a card.
+        qreal span = count > 2 && !isColumn ? 0.6 * cell.width() : 0;
+        for (auto a = shape.begin(); a != shape.end(); ++a) {
+            for (auto b = shape.begin(); b != a; ++b) {
+                const bool areStacked = std::abs(a->y() - b->y()) * verticalSpan >= cell.height() + gap.height();
+                if (areStacked) continue;
+
+                const qreal distance = std::abs(a->x() - b->x());
+                if (distance < 0.001) return qInf();
+                span = std::max(span, (cell.width() + gap.width()) / distance);
             }
         }
-        return best;
+        return span + cell.width();
+    }
+
+    qreal minWidth(qreal height, QSizeF gap) const {
+        if (count == 0) return EmptyRegionWidth;
+
+        qreal out = qInf();
+        for (const Shape& shape : shapes())
+            out = std::min(out, minWidth(shape, height, gap));
+        return out;
+    }
+
+    /// Returns the centers of the cells. Requires: the figure fits into `area` with TightSpacing.
+    QPolygonF centersIn(const QRectF& area) const {
+        constexpr qreal RoundingError = 0.01;
+        for (const QSizeF gap : {RoomySpacing.cards, TightSpacing.cards}) {
+            for (const Shape& shape : shapes()) {
+                const qreal width = minWidth(shape, area.height(), gap);
+                if (width > area.width() + RoundingError) continue;
+
+                const QSizeF span = spanIn(area.size()).expandedTo({width - cell.width(), 0});
+                const QPointF corner = area.center() - QPointF(span.width(), span.height()) / 2;
+                return QTransform(span.width(), 0, 0, span.height(), corner.x(), corner.y()).map(shape);
+            }
+        }
+        return QPolygonF(count);  // The view has no area.
+    }
+};
+
+/// Divides the scene into one region per group, from left to right, for one level of detail and one scale.
+class Arrangement {
+public:
+    /// `counts` holds the number of nodes in each group.
+    Arrangement(const LayoutRequest& request, const std::vector<int>& counts, CardDetail detail, qreal scale)
+        : m_request(request),
+          m_detail(detail),
+          m_scale(scale),
+          m_card(detail == CardDetail::Full ? FullCardSize : CompactCardSize),
+          m_hasColumns(request.grouping == Grouping::Roles && counts.size() > 1),
+          m_hasThreeSites(request.grouping == Grouping::Sites && counts.size() == MaxRegions),
+          m_area(QRectF({}, request.size / scale).adjusted(StageMargin, StageMargin / 2, -StageMargin, 0)) {
+        m_area.adjust(0, 0, 0, -(request.hasFootnote ? FootnoteHeight : StageMargin / 2));
+
+        for (const int count : counts) {
+            // Of the Paxos roles, only the proposers have clients.
+            const bool hasChips = request.hasChips && (!m_hasColumns || m_figures.empty());
+            m_figures.push_back({count, m_card + QSizeF(0, hasChips ? ChipSlotHeight : 0), m_hasColumns});
+        }
+    }
+
+    bool fits(const Spacing& spacing) const { return spareWidth(spacing) >= 0; }
+
+    TopologyLayout layout() const {
+        TopologyLayout out;
+        out.scale = m_scale;
+        out.size = m_request.size / m_scale;
+        out.detail = m_detail;
+        out.hasColumns = m_hasColumns;
+        out.regions = regions();
+        if (m_request.hasFootnote) out.footnote = {m_area.bottomLeft(), QSizeF(m_area.width(), FootnoteHeight)};
+
+        for (std::size_t group = 0; group < m_figures.size(); ++group) {
+            QRectF area = out.regions[group].marginsRemoved(frameMargins());
+            if (m_hasThreeSites) stagger(group, area, out.regions[group]);
+            placeCards(out, group, area);
+        }
+        return out;
     }
 
 private:
-    qreal observerStep() const { return 2 * m_nodeRadius + m_labelHeight + Margin; }
-    std::size_t columnsOf(std::size_t count, const QRectF& area) const {
-        const auto fit =
-            static_cast<std::size_t>(std::clamp(area.height() / observerStep(), 1.0, static_cast<qreal>(count)));
-        return (count + fit - 1) / fit;
+    bool isMiddleSite(std::size_t group) const { return m_hasThreeSites && group == MaxRegions - 1; }
+    qreal topOf(std::size_t group) const { return m_area.top() + (isMiddleSite(group) ? RoundTripRowHeight : 0); }
+
+    /// Returns the space between a region's edges and its cards.
+    QMarginsF frameMargins() const {
+        if (m_request.grouping == Grouping::None) return {};
+        return {RegionPadding, RegionTitleHeight, RegionPadding, RegionPadding / 2};
     }
 
-    /// Returns the positions of `count` observers in columns on the right, centered at `fraction` of the area's height.
-    /// `spread` is the distance between observers as a multiple of the minimum distance.
-    std::vector<NodeSlot> observersAt(std::size_t count, const QRectF& area, qreal fraction, qreal spread) const {
-        const std::size_t columns = columnsOf(count, area);
-        const std::size_t rows = (count + columns - 1) / columns;
-        const qreal width = observersWidth(count, area) / static_cast<qreal>(columns);
-        const qreal middle = area.top() + area.height() * fraction - m_labelHeight / 2;
-        std::vector<NodeSlot> out;
-        for (std::size_t i = 0; i < count; ++i) {
-            const std::size_t columnIndex = i / rows;
-            const auto column = static_cast<qreal>(columnIndex);
-            const std::size_t inColumn = std::min(rows, count - columnIndex * rows);
-            const qreal y = static_cast<qreal>(i % rows) - (static_cast<qreal>(inColumn) - 1) / 2;
-            const qreal x = area.right() - width * (static_cast<qreal>(columns) - column - 0.5);
-            out.push_back({{x, middle + y * observerStep() * spread}, LabelSide::Below});
+    qreal minRegionWidth(std::size_t group, QSizeF gap) const {
+        const QMarginsF margins = frameMargins();
+        const qreal height = m_area.bottom() - topOf(group) - margins.top() - margins.bottom();
+        return m_figures[group].minWidth(height, gap) + margins.left() + margins.right();
+    }
+
+    /// Returns the width that the regions do not need. It is negative if they do not fit.
+    qreal spareWidth(const Spacing& spacing) const {
+        // No message crosses a partition.
+        const qreal gap = m_request.grouping == Grouping::Partition ? TightSpacing.regions : spacing.regions;
+        qreal out = m_area.width() + gap;
+        for (std::size_t group = 0; group < m_figures.size(); ++group)
+            out -= minRegionWidth(group, spacing.cards) + gap;
+        return out;
+    }
+
+    /// Returns the share of the spare width that goes to the gaps between the regions, for the messages there.
+    qreal gapShare() const {
+        if (m_hasColumns) return 1;
+        return m_request.grouping == Grouping::Sites && m_figures.size() > 1 ? 0.4 : 0;
+    }
+
+    std::vector<QRectF> regions() const {
+        const qreal spare = std::max(0.0, spareWidth(TightSpacing));
+        const qreal gapCount = std::max(1.0, static_cast<qreal>(m_figures.size()) - 1);
+        const qreal gap = TightSpacing.regions + spare * gapShare() / gapCount;
+
+        // The number of links grows with the square of the number of nodes.
+        const auto weightOf = [](const Figure& figure) { return 1 + figure.count * figure.count; };
+        const int totalWeight = std::transform_reduce(m_figures.begin(), m_figures.end(), 0, std::plus(), weightOf);
+
+        std::vector<std::size_t> leftToRight(m_figures.size());
+        std::iota(leftToRight.begin(), leftToRight.end(), 0);
+        if (m_hasThreeSites) std::swap(leftToRight[1], leftToRight[2]);
+
+        std::vector<QRectF> out(m_figures.size());
+        qreal left = m_area.left();
+        for (const std::size_t group : leftToRight) {
+            const qreal extra = spare * (1 - gapShare()) * weightOf(m_figures[group]) / totalWeight;
+            const qreal width = std::min(minRegionWidth(group, TightSpacing.cards) + extra, m_area.width());
+            out[group] = QRectF(QPointF(left, topOf(group)), QPointF(left + width, m_area.bottom()));
+            left += width + gap;
         }
         return out;
     }
 
-    /// Counts how often a link between a voter and an observer crosses another voter. The last voter's links have a
-    /// higher weight, because that voter becomes the leader when all logs are equal.
-    int crossings(const std::vector<NodeSlot>& voters, const std::vector<NodeSlot>& observers) const {
-        constexpr int LastVoterWeight = 4;
-        int out = 0;
-        for (std::size_t i = 0; i < voters.size(); ++i)
-            for (const NodeSlot& observer : observers)
-                for (std::size_t j = 0; j < voters.size(); ++j)
-                    if (j != i &&
-                        distanceToSegment(voters[j].center, {voters[i].center, observer.center}) < m_nodeRadius + 6)
-                        out += i + 1 == voters.size() ? LastVoterWeight : 1;
-        return out;
+    /// Moves the ring of an outer site up, and the middle site down, if the ring fits into the lower height.
+    void stagger(std::size_t group, QRectF& area, QRectF& region) const {
+        const qreal height = area.height() * StaggeredHeightShare;
+        if (m_figures[group].minWidth(height, TightSpacing.cards) > area.width()) return;
+        if (!isMiddleSite(group)) return area.setHeight(height);
+
+        const qreal drop = area.height() - height;
+        area.adjust(0, drop, 0, 0);
+        region.adjust(0, drop, 0, 0);
     }
 
-    qreal crownHeight() const { return m_nodeRadius * 0.62 + 5; }
-    /// Returns the maximum distance from the area's center that leaves space for a label beside the node.
-    qreal maxHorizontalOffset(const QRectF& area) const {
-        return std::max(m_nodeRadius, area.width() / 2 - m_nodeRadius - NodeLabelWidth * m_scale - Margin);
+    void placeCards(TopologyLayout& out, std::size_t group, const QRectF& area) const {
+        const Figure& figure = m_figures[group];
+        if (figure.count == 0) return;
+
+        std::vector<QRectF> cells;
+        for (const QPointF center : figure.centersIn(area))
+            cells.emplace_back(center - QPointF(figure.cell.width(), figure.cell.height()) / 2, figure.cell);
+
+        const qreal slotHeight = figure.cell.height() - m_card.height();
+        auto cell = cells.begin();
+        for (const NodeId node : m_request.groups[group].nodes()) {
+            const bool isSlotBelow = !figure.isColumn && cell->center().y() > area.center().y() + 1;
+            const QRectF card(cell->topLeft() + QPointF(0, isSlotBelow ? 0 : slotHeight), m_card);
+
+            QRectF slot = widened(*cell, cells, area);
+            slot.setTop(isSlotBelow ? card.bottom() : cell->top());
+            slot.setHeight(slotHeight);
+            out.nodes[node] = {card, slot};
+            ++cell;
+        }
     }
 
-    Group row(std::size_t count, const QRectF& area) const {
-        const qreal y = area.top() + std::max(area.height() * 0.42, m_nodeRadius + crownHeight() + m_labelHeight);
-        const qreal offset = count == 1 ? 0 : std::clamp(area.width() * 0.225, m_nodeRadius * 1.3, m_nodeRadius * 3.4);
-        Group out;
-        for (std::size_t i = 0; i < count; ++i)
-            out.nodeSlots.push_back({{area.center().x() + (i == 0 ? -offset : offset), y}, LabelSide::Above});
-        out.middle = {area.center().x(), y};
-        return out;
-    }
+    /// Widens a cell within `area`, at most halfway to the other cells at its height.
+    static QRectF widened(const QRectF& cell, const std::vector<QRectF>& cells, const QRectF& area) {
+        QRectF out = cell.adjusted(-MaxChipOverhang, 0, MaxChipOverhang, 0) & area;
+        for (const QRectF& other : cells) {
+            const bool isLevel = other.top() < cell.bottom() && cell.top() < other.bottom();
+            if (!isLevel || &other == &cell) continue;
 
-    Group triangle(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - m_labelHeight;
-        const qreal high = std::clamp(free, m_nodeRadius, m_nodeRadius * 6);
-        const qreal top = area.top() + m_nodeRadius + crownHeight() + (free - high) / 2;
-        const qreal offset = std::min(area.width() * 0.286, std::max(high * 0.95, m_nodeRadius * 4.5));
-        const qreal x = area.center().x();
-        // On the right, a tall label would take the tally's place.
-        const LabelSide topLabel = m_hasProcessLabels ? LabelSide::Left : LabelSide::Right;
-        return {{{{x - offset, top + high}, LabelSide::Below},
-                 {{x, top}, topLabel},
-                 {{x + offset, top + high}, LabelSide::Below}},
-                {x, top + high * 0.55}};
-    }
-
-    Group diamond(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - m_labelHeight;
-        const qreal half = std::clamp(free, m_nodeRadius * 2, m_nodeRadius * 7) / 2;
-        const QPointF middle(area.center().x(), area.top() + m_nodeRadius + crownHeight() + free / 2);
-        const qreal offset = std::min(std::max({half * 1.45, m_nodeRadius * 5, 1.8 * NodeLabelWidth * m_scale}),
-                                      area.width() / 2 - m_nodeRadius - NodeLabelWidth * m_scale / 2);
-        // If the area is short, keep the space above the bottom node free for the leader's crown icon.
-        const bool isLow = 2 * half < 2 * m_nodeRadius + crownHeight();
-        const QPointF lean(isLow ? offset * 0.35 : 0, half);
-        return {{{middle - QPointF(offset, 0), LabelSide::Below},
-                 {middle - lean, LabelSide::Right},
-                 {middle + QPointF(offset, 0), LabelSide::Below},
-                 {middle + lean, LabelSide::Below}},
-                middle};
-    }
-
-    Group ring(std::size_t count, const QRectF& area) const {
-        const auto nodes = static_cast<qreal>(count);
-        // Height of a ring of radius 1. With an odd number of nodes, there is no node at the bottom.
-        const qreal whole = 1 + (count % 2 == 0 ? 1 : std::cos(M_PI / nodes));
-        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - Margin;
-        const qreal radius = std::clamp(free / whole, m_nodeRadius, m_nodeRadius * std::max(5.4, nodes * 0.8));
-        // A large ring in a short area becomes wide enough for its labels.
-        const qreal preferredWidth = count > 6 ? std::max(radius * 1.6, 38 * nodes * m_scale) : radius * 1.2;
-        const qreal wide = std::min(preferredWidth, maxHorizontalOffset(area));
-        const QPointF middle(area.center().x(),
-                             area.top() + m_nodeRadius + crownHeight() + (free - radius * whole) / 2 + radius);
-        Group out{{}, middle};
-        for (std::size_t i = 0; i < count; ++i) {
-            const qreal angle = 2 * M_PI * static_cast<qreal>(i) / nodes;
-            const bool left = i * 2 > count;
-            out.nodeSlots.push_back({middle + QPointF(std::sin(angle) * wide, -std::cos(angle) * radius),
-                                     left ? LabelSide::Left : LabelSide::Right});
+            const qreal middle = (cell.center().x() + other.center().x()) / 2;
+            if (other.left() < cell.left()) out.setLeft(std::max(out.left(), middle + 1));
+            if (other.left() > cell.left()) out.setRight(std::min(out.right(), middle - 1));
         }
         return out;
     }
 
-    qreal m_nodeRadius;
-    qreal m_scale;
-    qreal m_labelHeight;
-    bool m_hasProcessLabels;
+    const LayoutRequest& m_request;
+    const CardDetail m_detail;
+    const qreal m_scale;
+    const QSizeF m_card;
+    const bool m_hasColumns;
+    const bool m_hasThreeSites;
+    QRectF m_area;  ///< The part of the scene that the regions share.
+    std::vector<Figure> m_figures;
 };
 
-/// Positions the nodes in the area and returns the center of the voters.
-QPointF placeNodes(TopologyLayout& out, NodeSet nodes, const Membership& membership, const QRectF& area) {
-    const Placer placer(out);
-    std::vector<NodeId> voters = nodes.intersect(membership.voters).nodes();
-    std::vector<NodeId> observers = nodes.intersect(membership.observers).nodes();
-    if (voters.empty()) voters.swap(observers);
-    const auto assignSlots = [&out](const std::vector<NodeId>& ids, const std::vector<NodeSlot>& nodeSlots) {
-        for (std::size_t i = 0; i < ids.size(); ++i) {
-            out.nodeCenters[ids[i]] = nodeSlots[i].center;
-            out.labelSides[ids[i]] = nodeSlots[i].label;
-        }
-    };
-    QRectF forVoters = area;
-    if (!observers.empty()) forVoters.setRight(area.right() - placer.observersWidth(observers.size(), area));
-    const Group group = placer.place(voters.size(), forVoters);
-    assignSlots(voters, group.nodeSlots);
-    const qreal preferred = voters.size() <= 2 ? 0.78 : 0.5;  // one or two voters are placed above the center
-    if (!observers.empty())
-        assignSlots(observers, placer.placeObservers(observers.size(), area, group.nodeSlots, preferred));
-    return group.middle;
-}
+/// Returns every way to divide `total` nodes among `groupCount` groups, each of at least `minCount` nodes.
+std::vector<std::vector<int>> splitsOf(int total, std::size_t groupCount, int minCount) {
+    if (total < minCount) return {};
+    if (groupCount == 1) return {{total}};
 
-/// Divides the area into one box per partition side, from left to right, using as many rows as needed.
-std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal scale) {
-    if (sides.empty()) return {};
-    const qreal gap = SideGap * scale;
-    const qreal narrowest = std::clamp(area.width() * 0.24, 150.0, 200 * scale);
-    const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>((area.width() + gap) / (narrowest + gap)));
-    const std::size_t rows = (sides.size() + fit - 1) / fit;
-    const std::size_t columns = (sides.size() + rows - 1) / rows;
-    const qreal height = (area.height() - gap / 2 * static_cast<qreal>(rows - 1)) / static_cast<qreal>(rows);
-    std::vector<QRectF> out;
-    for (std::size_t first = 0; first < sides.size(); first += columns) {
-        const std::size_t end = std::min(first + columns, sides.size());
-        const auto count = static_cast<qreal>(end - first);
-        const qreal width = area.width() - gap * (count - 1);
-        const qreal members = std::accumulate(sides.begin() + static_cast<std::ptrdiff_t>(first),
-                                              sides.begin() + static_cast<std::ptrdiff_t>(end), qreal{0},
-                                              [](qreal sum, const NodeSet& side) { return sum + side.size(); });
-        // Each side gets the same base width. The remaining width is divided in proportion to node count.
-        const qreal equal = std::min(std::max(SideBaseWidth * scale, width / count * 0.25), width / count);
-        qreal x = area.left();
-        for (std::size_t i = first; i < end; ++i) {
-            const qreal own = equal + (width - equal * count) * sides[i].size() / members;
-            const std::size_t row = first / columns;
-            out.emplace_back(x, area.top() + static_cast<qreal>(row) * (height + gap / 2), own, height);
-            x += own + gap;
+    std::vector<std::vector<int>> out;
+    for (int last = minCount; last <= total; ++last) {
+        for (std::vector<int>& split : splitsOf(total - last, groupCount - 1, minCount)) {
+            split.push_back(last);
+            out.push_back(std::move(split));
         }
     }
     return out;
 }
 
-qreal minNodeDistance(const TopologyLayout& layout) {
-    qreal minimum = std::numeric_limits<qreal>::max();
-    for (const auto& [a, from] : layout.nodeCenters)
-        for (const auto& [b, to] : layout.nodeCenters)
-            if (a < b) minimum = std::min(minimum, std::hypot(from.x() - to.x(), from.y() - to.y()));
-    return minimum;
-}
+/// Returns Full if such cards stay legible however the nodes are partitioned, or moved between the sites.
+CardDetail detailFor(LayoutRequest request, const std::vector<int>& counts) {
+    const auto areAllLegible = [&request](Grouping grouping, const std::vector<std::vector<int>>& splits) {
+        request.grouping = grouping;
+        return std::ranges::all_of(splits, [&request](const std::vector<int>& split) {
+            return Arrangement(request, split, CardDetail::Full, MinLegibleScale).fits(TightSpacing);
+        });
+    };
+    const auto detailIf = [](bool isLegible) { return isLegible ? CardDetail::Full : CardDetail::Compact; };
 
-/// Returns the node radius for a canvas whose shorter edge has length `extent`.
-qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides, qreal extent, qreal scale) {
-    int maxNodes = sides.empty() ? membership.voters.size() : 0;
-    for (const NodeSet& side : sides)
-        maxNodes = std::max(maxNodes, side.size());
-    const qreal radius = std::clamp(extent * RadiusToHeightRatio, MinRadius, MaxRadius * scale);
-    return maxNodes > MaxFullSizeNodes ? radius * std::sqrt(static_cast<qreal>(MaxFullSizeNodes) / maxNodes) : radius;
+    const int total = std::reduce(counts.begin(), counts.end());
+    if (request.grouping == Grouping::Roles) return detailIf(areAllLegible(Grouping::Roles, {counts}));
+    if (request.grouping == Grouping::Sites)
+        return detailIf(areAllLegible(Grouping::Sites, splitsOf(total, counts.size(), 0)));
+
+    return detailIf(areAllLegible(Grouping::None, {{total}}) &&
+                    areAllLegible(Grouping::Partition, splitsOf(total, 2, 1)) &&
+                    areAllLegible(Grouping::Partition, splitsOf(total, MaxRegions, 1)));
 }
 
 }  // namespace
 
-qreal TopologyLayout::labelHeight() const {
-    return (NodeLabelHeight + (hasProcessLabels ? ProcessLinesHeight : 0)) * scale;
-}
+TopologyLayout computeLayout(const LayoutRequest& request) {
+    std::vector<int> counts;
+    std::ranges::transform(request.groups, std::back_inserter(counts), &NodeSet::size);
+    const CardDetail detail = detailFor(request, counts);
 
-const PartitionSideRegion& TopologyLayout::sideOf(NodeId node) const {
-    const auto it = std::find_if(sides.begin(), sides.end(),
-                                 [node](const PartitionSideRegion& i) { return i.nodes.contains(node); });
-    QS_CHECK(it != sides.end());
-    return *it;
-}
+    const qreal viewScale =
+        std::min(request.size.width() / BaseViewSize.width(), request.size.height() / BaseViewSize.height());
+    // The cards shrink a little to make room for messages, and further only if they would overlap.
+    const qreal minRoomyScale = std::max(11.0 / StageTextSize, 0.8 * request.baseScale);
 
-std::vector<QRectF> partitionGaps(const TopologyLayout& layout) {
-    std::vector<QRectF> out;
-    for (std::size_t i = 1; i < layout.sides.size(); ++i) {
-        const QRectF& left = layout.sides[i - 1].box;
-        const QRectF& right = layout.sides[i].box;
-        if (left.right() < right.left()) out.emplace_back(left.topRight(), right.bottomLeft());
+    for (int steps = static_cast<int>(std::max(request.baseScale, viewScale) * ScaleSteps);; --steps) {
+        const qreal scale = static_cast<qreal>(steps) / ScaleSteps;
+        const Arrangement arrangement(request, counts, detail, scale);
+        if (steps <= 1 || arrangement.fits(scale > minRoomyScale ? RoomySpacing : TightSpacing))
+            return arrangement.layout();
     }
-    return out;
-}
-
-TopologyLayout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale,
-                             bool hasProcessLabels) {
-    const qreal extent = std::min(size.height(), size.width());
-    const qreal margin = std::clamp(extent * 0.053, 8.0, 32 * scale);
-    const QRectF area = QRectF({}, size).adjusted(margin, margin, -margin, -margin);
-    const std::vector<QRectF> boxes = boxesOf(sides, area, scale);
-    const auto inside = [scale](const QRectF& box) {
-        return box.adjusted(0, PartitionTitleHeight * scale, 0, -Margin);
-    };
-    TopologyLayout out;
-    out.scale = scale;
-    out.hasProcessLabels = hasProcessLabels;
-    out.nodeRadius = radiusFor(membership, sides, extent, scale);
-    for (const QRectF& box : boxes)
-        out.nodeRadius = std::clamp((inside(box).height() - out.labelHeight()) / 2.8, 1.0, out.nodeRadius);
-    if (sides.empty())
-        out.sides.push_back({membership.allMembers(), {}, placeNodes(out, membership.allMembers(), membership, area)});
-    for (std::size_t i = 0; i < sides.size(); ++i)
-        out.sides.push_back({sides[i], boxes[i], placeNodes(out, sides[i], membership, inside(boxes[i]))});
-    out.nodeRadius = std::min(out.nodeRadius, minNodeDistance(out) * MaxRadiusToDistanceRatio);
-    return out;
 }
 
 TopologyLayout interpolateLayouts(const TopologyLayout& from, const TopologyLayout& to, qreal progress) {
     TopologyLayout out = to;
-    for (auto& [id, center] : out.nodeCenters)
-        if (from.nodeCenters.contains(id)) center = from.nodeCenters.at(id) * (1 - progress) + center * progress;
-    out.nodeRadius = from.nodeRadius * (1 - progress) + to.nodeRadius * progress;
+    out.scale = std::lerp(from.scale, to.scale, progress);
+
+    // The regions and the footnote are at their final pixels from the start.
+    const QTransform rescale = QTransform::fromScale(to.scale / out.scale, to.scale / out.scale);
+    out.footnote = rescale.mapRect(to.footnote);
+    for (QRectF& region : out.regions)
+        region = rescale.mapRect(region);
+
+    for (auto& [node, place] : out.nodes) {
+        const QPointF end = place.card.center() * to.scale;
+        const QPointF start = from.nodes.contains(node) ? from.card(node).center() * from.scale : end;
+        const QPointF shift = (start + (end - start) * progress) / out.scale - place.card.center();
+        place.card.translate(shift);
+        place.chips.translate(shift);
+    }
     return out;
 }
 

@@ -1,80 +1,75 @@
-// Node positions in the topology view. Positions depend only on node IDs and never on roles, so a leader change moves
-// no nodes. All lengths are in device-independent pixels.
+// The layout of the stage. An animation teaches by what changes, so nothing else may move: the layout is a pure
+// function of the view's size and the groups of nodes, and reserves the space for everything that comes and goes.
+// Roles, clients, messages and the selection never affect it.
+//
+// All lengths are in scene coordinates, in which text has its nominal size. TopologyLayout::scale maps them to pixels.
 #pragma once
 
-#include <QLineF>
-#include <QPointF>
 #include <QRectF>
 #include <map>
 #include <vector>
 
-#include "engine/base/membership.h"
+#include "engine/base/ids.h"
 
 namespace qs::views {
 
-/// The side of a node on which its label appears.
-enum class LabelSide { Right, Left, Below, Above };
-
-/// The region of a group of nodes that can reach each other.
-struct PartitionSideRegion {
-    NodeSet nodes;
-    QRectF box;            ///< The frame around this side. Null without a partition, or with sites.
-    QPointF center;        ///< The point between the voters.
-    QRectF tallyBox = {};  ///< Where the side's quorum tally is drawn. Null if there is no space.
+/// What the groups of nodes stand for.
+enum class Grouping {
+    None,       ///< All nodes share one ring.
+    Partition,  ///< Two or three connected components, each in a frame.
+    Sites,      ///< One to three sites, each in a frame. The third site lies between the others.
+    Roles,      ///< The Paxos roles as columns below a headline. If every node has all roles, they share one ring.
 };
 
-struct SiteRegion {
-    NodeSet nodes;
-    QRectF box;
-    QRectF titleBox;  ///< The row at the top of `box` that shows the name and the status.
+enum class CardDetail {
+    Full,
+    Compact,  ///< Only the number, the role's icon and the value.
 };
 
-/// The line between the regions of two sites.
-struct RoundTripLine {
-    QLineF line;
-    QRectF labelBox;
+/// A partition with more sides than this is drawn as one ring.
+constexpr std::size_t MaxRegions = 3;
+constexpr qreal RegionTitleHeight = 30;
+constexpr qreal CardHeaderHeight = 24;
+/// The size of the smallest text on the stage.
+constexpr int StageTextSize = 12;
+
+/// Everything that the layout depends on.
+struct LayoutRequest {
+    QSizeF size;  ///< The size of the view in pixels.
+    Grouping grouping = Grouping::None;
+    std::vector<NodeSet> groups = {};  ///< One to MaxRegions groups. Only a site may be empty.
+    /// The scale of an uncrowded stage in a small view. It exceeds 1 for a large desktop font or a projector.
+    qreal baseScale = 1;
+    bool hasChips = true;
+    bool hasFootnote = true;
+    bool operator==(const LayoutRequest&) const = default;
+};
+
+struct NodePlace {
+    QRectF card;
+    /// The slot for the client chips, on the outer side of the card. It is empty if the node cannot have clients.
+    QRectF chips;
+    bool operator==(const NodePlace&) const = default;
 };
 
 struct TopologyLayout {
-    QSizeF size;  ///< The size of the canvas. If it is empty, labels do not move to avoid each other.
-    std::map<NodeId, QPointF> nodeCenters;
-    std::map<NodeId, LabelSide> labelSides;
-    /// The partition sides from left to right, or a single region if there is no partition.
-    std::vector<PartitionSideRegion> sides;
-    std::vector<SiteRegion> sites;          ///< Empty unless this is a layout of site_layout.h.
-    std::vector<RoundTripLine> roundTrips;  ///< One for each pair of sites, in the order of Sites::pairOf().
-    std::map<NodeId, QSizeF> nodeBoxSizes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
-    QSizeF cardSize;                        ///< The size of every node if nodes are drawn as cards. Otherwise empty.
-    QRectF headlineArea;                    ///< Area for the Paxos status headline. Null if the view has no headline.
-    QRectF tallyArea;                       ///< Area for the ballot tallies. Null if there are none.
-    bool isCompact = false;                 ///< Whether the only label of a node is NodeItem::clientsText.
-    bool hasLabels = true;          ///< False if the sides of a partition are too narrow for the labels of their nodes.
-    bool hasProcessLabels = false;  ///< Whether each node has space beside it for NodeItem::processText.
-    qreal nodeRadius = 0;
-    qreal scale = 1;  ///< Font scale relative to the default size.
+    qreal scale = 1;  ///< Pixels per unit of the scene.
+    QSizeF size;
+    CardDetail detail = CardDetail::Full;
+    std::map<NodeId, NodePlace> nodes;
+    std::vector<QRectF> regions;  ///< One for each group, in the same order. Includes the title row.
+    QRectF footnote;              ///< A line of text below the regions. Empty if there is none.
+    bool hasColumns = false;      ///< Whether the groups are columns instead of rings.
 
-    bool hasCards() const { return !cardSize.isEmpty(); }
-    /// Returns the height of the space for a circle's label, including the gap.
-    qreal labelHeight() const;
-    const PartitionSideRegion& sideOf(NodeId node) const;
+    const QRectF& card(NodeId node) const { return nodes.at(node).card; }
 };
 
-/// Returns the gaps between horizontally adjacent partition sides.
-std::vector<QRectF> partitionGaps(const TopologyLayout& layout);
+/// Arranges each group as a ring in its own region, clockwise by ID. No two cards or slots overlap, however small the
+/// view is. The level of detail is the one that stays legible in the tightest split of the nodes into groups, so a
+/// partition does not change it.
+TopologyLayout computeLayout(const LayoutRequest& request);
 
-/// Height of the title above each side of a partition, in pixels at a font scale of 1.
-constexpr qreal PartitionTitleHeight = 42;
-
-/// Width for the label of a node that is drawn as a circle, including the gap, in pixels at a font scale of 1.
-constexpr qreal NodeLabelWidth = 110;
-
-/// Computes a layout of circles. Three voters form a triangle, four a diamond, and five or more a ring. Observers form
-/// columns on the right. Each partition side in `sides` gets its own region, which is laid out by the same rules.
-/// `sides` is empty if there is no partition.
-TopologyLayout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
-                             qreal scale = 1, bool hasProcessLabels = false);
-
-/// Interpolates between two layouts. `progress` ranges from 0 to 1.
+/// Returns the layout after the fraction `progress` of the glide from one layout to another.
 TopologyLayout interpolateLayouts(const TopologyLayout& from, const TopologyLayout& to, qreal progress);
 
 }  // namespace qs::views

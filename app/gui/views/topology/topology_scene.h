@@ -1,16 +1,17 @@
-// The static part of the topology view: partition sides, links, nodes, faults, proposals and clients. A Scene is a
-// value type, so that scenes can be compared to skip repainting.
+// Everything on the stage that does not move: regions, links, faults, cards and client chips. A scene is a value, so
+// that scenes can be compared to skip repainting.
 #pragma once
 
 #include <QString>
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <vector>
 
-#include "app/gui/views/topology/client_cards.h"
+#include "app/gui/ui/style/value_mark.h"
+#include "app/gui/views/topology/client_chips.h"
 #include "app/gui/views/topology/geometry.h"
 #include "app/gui/views/topology/message_visibility_filter.h"
-#include "app/gui/views/topology/paxos_scene.h"
 #include "app/model/index/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/model/text/partition_sides.h"
@@ -22,23 +23,15 @@ struct NodeItem {
     NodeId id;
     QString name;  ///< The node's number, or a name such as "A2" if each node has one role.
     trace::Role role = trace::Role::Down;
-    bool hasStarted = false;  ///< The node has been started at least once.
+    QString roleText;
     bool alive = false;
     bool frozen = false;
-    bool isVoter = true;
-    bool isSelected = false;
-    QString roleText;
-    QString detailText;             ///< Second line of the label, such as "epoch 2". May be empty.
-    QStringList faultDescriptions;  ///< Descriptions of the node's disk, slowdown and clock faults.
-    std::vector<ClientSymbol> clients;
-    QString clientsText;  ///< Replaces `clients` in a compact view. Set by makeCompact().
-    bool hasSelectedClient = false;
-    model::NodeCardData data;  ///< Set by addNodeCardData().
+    bool isCrashed = false;   ///< The node is down, and was not stopped gracefully.
+    bool isSelected = false;  ///< The node is selected, or has the keyboard focus.
+    model::NodeCardData data;
     std::optional<model::Candidacy> candidacy;
-    bool isCrashed = false;  ///< The node is down, and was not stopped gracefully.
-    QString processText;     ///< The PID and the port of a real process. Set by addProcessLabels().
-    QString note;            ///< Explains why the node cannot follow the leader. Usually empty.
-    QRectF noteBox;          ///< Set by placeNodeNotes(). Null if the note is not drawn.
+    QStringList faultDescriptions;  ///< Descriptions of the node's disk, slowdown and clock faults.
+    NodeClients clients;
     bool operator==(const NodeItem&) const = default;
 };
 
@@ -49,6 +42,7 @@ struct LinkFault {
     bool isScenarioHold = false;
     bool operator==(const LinkFault&) const = default;
 };
+
 /// The line between two nodes. Invariant: from < to.
 struct LinkItem {
     NodeId from;
@@ -60,6 +54,8 @@ struct LinkItem {
     std::vector<LinkFault> faults;
     bool isFaded = false;  ///< The link belongs to the mesh of an election.
     bool hasHalo = false;  ///< The link is hovered or focused, or a drag is about to cut it.
+
+    DirectedLink ends() const { return {from, to}; }
     bool isCut() const { return isCutForward || isCutBackward; }
     /// Returns true if the link has a fault other than a cut.
     bool hasNonCutFault() const {
@@ -68,24 +64,17 @@ struct LinkItem {
     bool operator==(const LinkItem&) const = default;
 };
 
-struct PartitionSideItem {
+/// A side of a partition, or a site.
+struct RegionItem {
     NodeSet nodes;
-    model::SideStatus status = model::SideStatus::NoQuorum;
-    QString title;
-    QString twoLineTitle;  ///< The title split over two lines.
-    bool operator==(const PartitionSideItem&) const = default;
-};
-
-struct SiteItem {
-    NodeSet nodes;
-    QString name;
-    /// The status of the partition side that contains all of the site's nodes, if there is one and any of them runs.
-    std::optional<model::SideStatus> status;
-    QString statusText;          ///< The title of that side, or that all nodes are down. Usually empty.
-    QString shortStatusText;     ///< Replaces `statusText` in a narrow region.
-    QString placeholderText;     ///< Shown in a site without nodes.
-    bool isHighlighted = false;  ///< The site is selected, or a node is being dragged into it.
-    bool operator==(const SiteItem&) const = default;
+    /// For a site, the status of the partition side that contains all of its nodes, if any of them runs.
+    std::optional<model::SideStatus> status = {};
+    QString title = {};            ///< For example, "3 of 5: has quorum". Usually empty for a site.
+    QString shortTitle = {};       ///< Replaces `title` in a narrow region.
+    QString siteName = {};         ///< Empty for a side of a partition.
+    QString placeholderText = {};  ///< Shown in a site without nodes.
+    bool isDropTarget = false;     ///< A node is being dragged into the site.
+    bool operator==(const RegionItem&) const = default;
 };
 
 /// The distance between two sites.
@@ -96,23 +85,31 @@ struct RoundTripItem {
     bool operator==(const RoundTripItem&) const = default;
 };
 
+/// Says which value a Paxos ensemble has chosen, or can still choose.
+struct PaxosHeadline {
+    QString text;
+    ui::IndexedPaxosValue value = {};
+    bool reportsViolation = false;
+    bool operator==(const PaxosHeadline&) const = default;
+};
+
 struct TopologyScene {
-    std::vector<SiteItem> sites;            ///< Empty if the ensemble has no sites or runs Paxos.
+    std::vector<RegionItem> sites;          ///< Empty if the ensemble has no sites or runs Paxos.
     std::vector<RoundTripItem> roundTrips;  ///< One for each pair of sites, in the order of Sites::pairOf().
-    std::vector<PartitionSideItem> sides;   ///< The sides of the partition. Empty if there is no partition.
-    /// Describes the network if links are cut but do not form a partition. Only views without captions set it.
-    std::optional<model::ConnectivitySummary> connectivity;
+    std::vector<RegionItem> sides;          ///< The sides of the partition. Empty if there is no partition.
+    std::vector<NodeSet> roles;             ///< The nodes of each Paxos role. Empty for other protocols.
+    PaxosHeadline headline;
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;
-    /// At most one per partition side: the oldest uncommitted proposal of the newest leader, or else its last proposal.
-    std::vector<model::ProposalItem> proposals;
-    /// The votes for the candidate that is ahead. They replace the proposal of that partition side.
-    std::optional<model::ProposalItem> election;
-    bool hasTallies = false;  ///< Whether the protocol has a leader, whose proposals are tallied.
-    std::vector<ClientCard> cards;
-    std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
+    /// The details of the selected node or client, or else a note on the network. May be empty.
+    QString footnote;
     MessageVisibilityFilter visibleLinks;
-    NodeId focusedNode;  ///< The node that has keyboard focus, or a null ID if no focus ring is shown.
+
+    Grouping grouping() const;
+    /// Returns the sites or the sides that are drawn as frames.
+    std::span<const RegionItem> regions() const;
+    /// Returns the nodes of each group of the layout.
+    std::vector<NodeSet> groups() const;
     bool operator==(const TopologyScene&) const = default;
 };
 
@@ -120,32 +117,27 @@ struct TopologyScene {
 /// communicate.
 bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules);
 
-/// View state that is not part of the trace: focus, hover and pause.
-struct SceneInteractionState {
-    /// The focused link. If the second node ID is null, the first node has the focus instead.
-    DirectedLink focusedItem;
-    /// True if the item was focused with the keyboard. A node shows a focus ring only in this case.
-    bool isKeyboardFocus = false;
-    DirectedLink hoveredItem;  ///< The link or node under the mouse. Both ends are null if there is none.
-    bool isPaused = false;     ///< Whether virtual time is paused.
+/// What a view adds to the trace.
+struct SceneOptions {
+    StageItem focusedItem = {};  ///< A link that has the focus, or a node that has been focused with the keyboard.
+    StageItem hoveredItem = {};
     std::vector<DirectedLink> crossedLinks = {};  ///< The links that the current drag would cut, lower node ID first.
-    std::optional<std::size_t> highlightedSite = {};
+    std::optional<std::size_t> dropSite = {};
     bool canMoveNodes = false;  ///< Whether the user can drag nodes into other sites.
+    bool showsSites = true;
+    /// The PID and the port of each node's current process.
+    std::map<NodeId, QString> processLabels = {};
 };
-/// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
-TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState& state,
-                         const SceneInteractionState& focus, const analysis::RequestTracker& requests = {});
 
-/// Removes the sites, the tallies and the client cards, for which a compact view has no space. Replaces the symbols of
-/// each node's clients with a name or a count, and prefers the name `selectedClient`.
-void makeCompact(TopologyScene& scene, const std::vector<model::PlacedClient>& clients,
-                 const std::string& selectedClient);
+/// Builds the scene at the displayed time. `requests` provides the names and the requests of the clients.
+TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState& state, const SceneOptions& options,
+                         const analysis::RequestTracker& requests = {});
 
-/// Returns the path of the znode whose value the node cards show, or an empty string if nothing has been written.
-std::string displayedZnodePath(const model::TraceIndex& index, const model::ViewState& state);
-/// Sets the data of every node's card. Views that draw circles do not need the data.
-void addNodeCardData(TopologyScene& scene, const model::TraceIndex& index, const model::ViewState& state);
-/// Labels the nodes with their current processes. In history, omits a node that has stopped since the displayed time.
-void addProcessLabels(TopologyScene& scene, const model::TraceIndex& index, const std::map<NodeId, QString>& labels);
+/// Returns the label of the node's process. Returns an empty string if the process that ran at the displayed time has
+/// stopped since.
+QString processLabelOf(NodeId node, const std::map<NodeId, QString>& labels, const model::TraceIndex& index);
+
+/// Returns the link of the scene that is nearest to the point, if the pointer there can select it.
+std::optional<DirectedLink> linkAt(const TopologyScene& scene, const TopologyLayout& layout, QPointF point);
 
 }  // namespace qs::views

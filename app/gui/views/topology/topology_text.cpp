@@ -2,7 +2,7 @@
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
-#include "app/gui/views/topology/timer_arcs.h"
+#include "app/gui/views/topology/timer_bars.h"
 #include "app/model/clients/client_info.h"
 #include "app/model/clients/gui_client.h"
 #include "app/model/store/txn_text.h"
@@ -43,9 +43,9 @@ QStringList TopologyText::describeState(const model::NodeState& n, const model::
 QString TopologyText::toolTip(const model::NodeState& n, const model::TraceIndex& index, VirtualTime now) {
     QStringList lines = describeState(n, index);
     lines << model::faultBadgeTexts(n.id, {}, index);
-    for (const TimerArc& arc : timerArcs(n, now)) {
-        const VirtualTime remaining = std::max(VirtualTime{}, arc.deadline - now);
-        lines << tr("In %1: %2").arg(durationText(remaining), describeTimer(arc.kind));
+    for (const TimerBar& timer : timerBars(n, now)) {
+        const VirtualTime remaining = std::max(VirtualTime{}, timer.deadline - now);
+        lines << tr("In %1: %2").arg(durationText(remaining), describeTimer(timer.kind));
     }
     return lines.join(QLatin1Char('\n'));
 }

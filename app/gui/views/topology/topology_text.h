@@ -15,7 +15,7 @@ class TopologyText {
     Q_DECLARE_TR_FUNCTIONS(TopologyText)
 public:
     /// Returns a node's tooltip: a summary, followed by the votes it has received, its log, its tree digest, its
-    /// faults, and the timers from timerArcs().
+    /// faults, and the timers from timerBars().
     static QString toolTip(const model::NodeState& node, const model::TraceIndex& index, VirtualTime now);
     /// Returns a message's tooltip. `isManual` is true during manual delivery.
     static QString toolTip(const model::InFlightMessage& flight, const model::TraceIndex& index, VirtualTime now,

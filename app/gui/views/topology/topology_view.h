@@ -1,5 +1,5 @@
-// Draws a TopologyScene: partition sides, links and nodes. It owns the layout and the camera, fits the scene to its
-// size, and moves the nodes when a partition forms or heals. TopologyCanvas adds the messages and the input of a run.
+// The stage: draws a TopologyScene. It owns the layout and the zoom, and lets the cards glide when the groups change.
+// TopologyCanvas adds the messages and the input of a run.
 #pragma once
 
 #include <QVariantAnimation>
@@ -13,76 +13,67 @@ namespace qs::views {
 class TopologyView : public QWidget {
     Q_OBJECT
 public:
-    /// `roles` is empty unless the nodes run Paxos.
-    explicit TopologyView(Membership members, PaxosRules roles = {}, QWidget* parent = nullptr);
+    /// The optional spaces of the layout.
+    struct Reservations {
+        bool hasChips = true;
+        bool hasFootnote = true;
+    };
 
-    /// Shows a scene with the nodes `members`. If `animate` is true, nodes move smoothly to their new positions.
-    void setScene(TopologyScene scene, const Membership& members, bool animate);
+    explicit TopologyView(QWidget* parent = nullptr);
+
+    /// If `animate` is true, cards glide to their new positions.
+    void setScene(TopologyScene scene, bool animate);
     const TopologyScene& scene() const { return m_scene; }
-    /// Returns the positions at which the nodes come to rest, in scene coordinates.
+    /// Returns the positions at which the cards come to rest.
     const TopologyLayout& nodeLayout() const { return m_to; }
+    /// Returns the positions at which the cards are drawn, which differ from nodeLayout() while they glide.
+    const TopologyLayout& currentLayout() const { return m_layout; }
+    void reserve(Reservations reservations);
     /// Overrides the theme of the widget's palette.
     void setTheme(const Theme& theme);
-    /// Switches to the layout of compact_layout.h, for a view that shares a page with other content. `hasClients`
-    /// reserves space for NodeItem::clientsText.
-    void setCompact(bool hasClients);
+    /// Magnifies the scene for a projector, as far as the nodes fit.
+    void setEnlarged(bool on);
 
-    const Camera& camera() const { return m_camera; }
-    void setCamera(const Camera& camera);
-    /// Returns true if the camera differs from the one that fits the scene to the widget.
+    /// Returns the user's zoom, which applies on top of the layout's scale.
+    const Camera& zoom() const { return m_zoom; }
+    void setZoom(const Camera& zoom);
     bool isZoomed() const;
-    void resetZoom() { setCamera({m_fitScale, {}}); }
-    /// Returns the center of the node in widget coordinates.
-    QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
-    /// Returns the card of the node, or the bounding square of its circle, in widget coordinates.
-    QRectF nodeBounds(NodeId node) const { return m_camera.transform().mapRect(nodeRect(m_layout, node)); }
-    /// Returns the region of a site of nodeLayout(), in widget coordinates.
-    QRectF siteBounds(std::size_t site) const { return m_camera.transform().mapRect(m_to.sites.at(site).box); }
+    /// Returns the mapping from currentLayout() to the widget.
+    Camera camera() const { return {m_zoom.scale * m_layout.scale, m_zoom.offset}; }
+
+    /// Returns the card of the node in widget coordinates.
+    QRectF nodeBounds(NodeId node) const { return camera().toView(m_layout.card(node)); }
+    QPointF nodePosition(NodeId node) const { return nodeBounds(node).center(); }
+    /// Returns the region of a site or of a partition side in widget coordinates.
+    QRectF regionBounds(std::size_t region) const { return camera().toView(m_layout.regions.at(region)); }
     /// Returns the point at fraction `t` (0 to 1) along the link, in widget coordinates.
     QPointF pointOnLink(DirectedLink link, qreal t) const {
-        return m_camera.toView(linkLine(m_layout, link).pointAt(t));
+        return camera().toView(linkLine(m_layout, link).pointAt(t));
     }
-
-    /// Magnifies the scene for a projector, so that the text on cards is at least 18 pixels high.
-    void setEnlarged(bool on);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
 
-    /// Fits the scene to the size of the widget.
-    virtual void relayout();
-    /// Moves the nodes if the sites or the partition sides of m_scene or the members have changed.
-    void updateLayout(const Membership& members, bool animate);
-    /// Leaves space beside the nodes for NodeItem::processText from now on.
-    void reserveProcessLabels();
-    QSizeF sceneSize() const { return QSizeF(contentsRect().size()) / m_fitScale; }
+    /// Lays out m_scene again if its groups or the view have changed.
+    void updateLayout(bool animate);
     Theme theme() const { return m_theme ? *m_theme : ui::themeOf(palette()); }
 
     TopologyScene m_scene;
-    TopologyLayout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
     SceneCache m_cache;
-    ClientCardLayer m_cards;
 
 private:
-    void placeNodes(bool animate);
     void repaintAll();
-    bool hasRoles() const { return !m_roles.acceptors.empty(); }
 
-    const PaxosRules m_roles;
-    Membership m_members;          ///< The nodes of the current layout.
-    std::vector<NodeSet> m_sides;  ///< The partition sides for which the target layout, m_to, was computed.
-    std::vector<NodeSet> m_sites;  ///< The sites for which m_to was computed.
+    LayoutRequest m_request;  ///< The input from which m_to was computed.
     TopologyLayout m_from;
     TopologyLayout m_to;
+    TopologyLayout m_layout;
     QVariantAnimation m_animation;
-    bool m_isCompact = false;
+    Reservations m_reservations;
     bool m_isEnlarged = false;
-    bool m_hasClientLabels = false;
-    bool m_hasProcessLabels = false;
-    qreal m_fitScale = 1;  ///< The magnification of the whole scene.
-    Camera m_camera;
+    Camera m_zoom;
     std::optional<Theme> m_theme;
 };
 

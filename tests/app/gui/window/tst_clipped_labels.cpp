@@ -73,18 +73,6 @@ QStringList elidedLabels(const QWidget& root) {
     return out;
 }
 
-/// Returns the titles that are too wide for a partition with three sides, even on two lines and in the smallest font.
-QStringList wideSideTitles(const ComparisonState& state) {
-    constexpr int MaxTitleWidth = 108;  // the space next to the icon
-    const QFontMetrics metrics(uiFont(FontSize::Small, true));
-
-    QStringList out;
-    for (const SystemState& system : state.systems)
-        for (const PartitionSideItem& side : system.scene.sides)
-            if (metrics.size(0, side.twoLineTitle).width() > MaxTitleWidth) out << side.twoLineTitle;
-    return out;
-}
-
 }  // namespace
 
 class TestClippedLabels : public QObject {
@@ -215,14 +203,11 @@ private slots:
 
             QStringList problems = problemsAfter(6s, *scene, page);
             problems << elidedLabels(page);
-            if (step.sideCount == 3) problems << wideSideTitles(*page.displayedState());
             QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
 
             // The nodes must not shrink to make room for the texts.
-            constexpr qreal MinNodeRadius = 28;
             for (const CompareTopologyView* view : page.findChildren<CompareTopologyView*>())
-                QVERIFY2(view->nodeLayout().nodeRadius >= MinNodeRadius,
-                         qPrintable(QString::number(view->nodeLayout().nodeRadius)));
+                QVERIFY2(view->nodeLayout().scale >= 1, qPrintable(QString::number(view->nodeLayout().scale)));
         }
         window.presenterMode().setPresenting(false);
     }

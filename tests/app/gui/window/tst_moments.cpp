@@ -10,6 +10,7 @@
 #include "app/gui/views/tally/tally.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "tests/support/runs.h"
+#include "tests/support/scenes.h"
 #include "tests/support/waiting.h"
 
 namespace tst_moments {
@@ -177,14 +178,14 @@ private slots:
         const VirtualTime start = ensemble.simulator.now();
         ensemble.play({"client amy: create /hello a"}, 100ms);
 
-        // The user steps through the write. The card of the client reports it only after the response has arrived.
+        // The user steps through the write. The chip of the client reports it only after the response has arrived.
         ensemble.viewState.setCursor(Cursor{start});
         HistoryPlayer player(ensemble.index, ensemble.viewState, ensemble.live, nullptr);
         QStringList seen;
         for (player.step(); !ensemble.index.isLive(); player.step()) {
             QVERIFY2(!seen.contains(ensemble.caption()), qPrintable(ensemble.caption()));
             seen << ensemble.caption();
-            QCOMPARE(ensemble.scene().cards.at(0).responseText == u"written",
+            QCOMPARE(test::chipOf("amy", ensemble).state == ClientChip::State::Succeeded,
                      seen.contains(u"The client receives the response. "));
         }
         QVERIFY(seen.size() > 8);
@@ -210,8 +211,7 @@ private slots:
 
         // Node 3 has just restarted, and does not know yet what is committed.
         const NodeCardData card = zabPresenter().cardOf(ensemble.index.node(NodeId{3}), "/hello", ensemble.index);
-        const auto& [lastZxid, committed] = card.fields;
-        QCOMPARE(committed.value, NoFieldValue);
+        QCOMPARE(card.commitPoint.value, NoFieldValue);
     }
 
     void apStoreReportsOnlyConcurrentWritesAsLost() {
@@ -229,17 +229,17 @@ private slots:
                  u"An acknowledged write is lost. Node 1 replaces /hello = \"c\" with /hello = \"d\"."_s);
     }
 
-    /// The card of a refused request must not reappear when the quorum is lost again later.
+    /// The text of a refused request must not reappear when the quorum is lost again later.
     void oldRefusalDoesNotReturn() {
         SteppedRun ensemble;
         ensemble.pass(3s);
         ensemble.play({"cut 1<->all", "client amy at 1 send-timeout 1s", "client amy: create /hello a"}, 3s);
-        QCOMPARE(ensemble.scene().cards.at(0).responseText, u"refused: no quorum"_s);
+        QCOMPARE(test::chipOf("amy", ensemble).event.value(0), u"refused: no quorum"_s);
 
         ensemble.play({"heal all"}, 15s);
         const VirtualTime end = ensemble.begin("cut leader<->all", 5s);
         do {
-            QVERIFY(ensemble.scene().cards.empty());
+            QCOMPARE(test::chipOf("amy", ensemble).event, QStringList());
         } while (ensemble.stepBefore(end));
     }
 

@@ -23,9 +23,7 @@ private slots:
         QVERIFY(node.tree.find("/x"));
         QVERIFY(*node.tree.find("/x")->data == "b");
 
-        NodeCardData card;
-        addZnodeValue(card, node, "/x", ensemble.index);
-        QCOMPARE(card.value, QStringLiteral("\"a\""));
+        QCOMPARE(cardWithZnodeValue(node, "/x", ensemble.index).value, QStringLiteral("\"a\""));
     }
 
     void crashedNodeShowsLastZxidOnDisk() {
@@ -38,7 +36,7 @@ private slots:
         QVERIFY(!node.isAlive);
 
         const ProtocolPresenter& presenter = presenterOf(ensemble.index);
-        QCOMPARE(presenter.cardOf(node, {}, ensemble.index).fields[0].value, QStringLiteral("1:2"));
+        QCOMPARE(presenter.cardOf(node, {}, ensemble.index).position.value, QStringLiteral("1:2"));
         QCOMPARE(presenter.describeNode(node, ensemble.index), QStringList{QStringLiteral("On disk: 1:1, 1:2")});
     }
 };

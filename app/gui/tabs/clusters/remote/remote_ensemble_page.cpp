@@ -152,13 +152,11 @@ QWidget* RemoteEnsemblePage::createTopology() {
         tr("Each server is polled every five seconds. The lag is the approximate number of transactions behind the "
            "leader."));
 
-    const views::TopologyScene first = remoteSceneOf(*m_servers);
-    // Observers are placed like voters, so that a server does not move when it stops responding.
-    const Membership members = Membership::ofSize(static_cast<int>(first.nodes.size()), 0);
-    auto* topology = new views::TopologyView(members);
-    topology->setScene(first, members, false);
-    connect(m_servers, &QAbstractItemModel::dataChanged, topology,
-            [this, topology, members] { topology->setScene(remoteSceneOf(*m_servers), members, false); });
+    auto* topology = new views::TopologyView;
+    topology->reserve({.hasChips = false});
+    const auto refresh = [this, topology] { topology->setScene(remoteSceneOf(*m_servers), false); };
+    connect(m_servers, &QAbstractItemModel::dataChanged, topology, refresh);
+    refresh();
 
     ui::vbox(out, {0, 8, 0, 0}, {{topology, 1}, createServerTable(), note});
     return out;

@@ -6,8 +6,8 @@ namespace qs::tabs {
 
 namespace {
 
-/// The layouts have no space for more servers. The table lists all of them.
-constexpr int MaxDrawnServers = 9;
+/// More cards would be illegible. The table lists all servers.
+constexpr int MaxDrawnServers = 18;
 
 struct RemoteSceneText {
     Q_DECLARE_TR_FUNCTIONS(RemoteTopology)
@@ -30,18 +30,15 @@ views::NodeItem nodeOf(const ServerTableModel& servers, int row) {
     out.id = nodeIdOfRow(row);
     out.name = QString::number(row + 1);
     out.roleText = cell(ServerTableModel::Role);
-    out.data.path = RemoteSceneText::tr("address");
     out.data.value = cell(ServerTableModel::Address);
 
     const std::optional<client::ServerReport>& report = servers.reportAt(row);
     if (!report) return out;
 
-    out.hasStarted = out.alive = true;
-    out.isVoter = report->mode != u"observer";
+    out.alive = true;
     out.role = roleOfMode(report->mode);
-    out.detailText = cell(ServerTableModel::Zxid);
-    out.data.fields = {{{RemoteSceneText::tr("last zxid"), cell(ServerTableModel::Zxid)},
-                        {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)}}};
+    out.data.position = {RemoteSceneText::tr("zxid"), cell(ServerTableModel::Zxid)};
+    out.data.remark = {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)};
     return out;
 }
 
@@ -62,6 +59,9 @@ views::TopologyScene remoteSceneOf(const ServerTableModel& servers) {
                                  .isActive = true,
                                  .faults = {}});
     }
+
+    if (count < servers.rowCount())
+        out.footnote = RemoteSceneText::tr("Only the first %1 servers are drawn.").arg(count);
     return out;
 }
 

@@ -312,7 +312,7 @@ private slots:
             HeadlessComparison run(plan);
             run.execute("cut 1<->5");
             run.pass(1s);
-            return run.buildState()->systems[system].scene.connectivity->quorumSummary;
+            return run.buildState()->systems[system].connectivity->quorumSummary;
         };
         QCOMPARE(textFor(Zab), u"Node 1 is cut off from the leader."_s);
         QCOMPARE(textFor(Store), u"Each node serves requests on its own."_s);

@@ -323,7 +323,7 @@ private slots:
     void fiveNodesFormARing() {
         test::SimulatedRun ensemble({.voterCount = 5});
         TopologyCanvas sketch(ensemble.index, ensemble.viewState, ensemble);
-        sketch.setCompact(true);
+        sketch.setOverview();
         sketch.setFixedSize(320, 160);
         test::showWindow(sketch);
 

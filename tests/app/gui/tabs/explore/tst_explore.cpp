@@ -25,14 +25,12 @@ using test::Time;
 
 namespace {
 
-/// Returns each card as "client: response".
-QStringList cardsOf(const test::ViewedRun& viewed, bool isPaused = false) {
-    SceneInteractionState focus;
-    focus.isPaused = isPaused;
-
+/// Returns each chip that shows an event, as "client: event" in its shortest wording.
+QStringList eventsOf(const test::ViewedRun& viewed) {
     QStringList out;
-    for (const ClientCard& card : test::sceneOf(viewed, focus).cards)
-        out << card.title + u": "_s + card.responseText;
+    for (const NodeItem& node : test::sceneOf(viewed).nodes)
+        for (const ClientChip& chip : node.clients.chips)
+            if (!chip.event.isEmpty()) out << chip.name + u": "_s + chip.event.last();
     return out;
 }
 
@@ -47,45 +45,39 @@ private slots:
         test::RunWithWriter ensemble;
         ensemble.writer.writeNextValue();
         ensemble.pass(0ms);
-        QCOMPARE(cardsOf(ensemble, true), QStringList{u"you, not connected: pending (paused)"_s});
+        QCOMPARE(eventsOf(ensemble), QStringList{u"you: create"_s});
 
         ensemble.pass(1s);
-        QCOMPARE(cardsOf(ensemble), QStringList{u"you, on node 1: written"_s});
+        QCOMPARE(eventsOf(ensemble), QStringList{u"you: written"_s});
 
         ensemble.pass(10s);
-        QCOMPARE(cardsOf(ensemble), QStringList());
+        QCOMPARE(eventsOf(ensemble), QStringList());
 
         ensemble.writer.writeNextValue();
         ensemble.pass(0ms);
-        QCOMPARE(cardsOf(ensemble, true), QStringList{u"you, on node 1: pending (paused)"_s});
-        QCOMPARE(cardsOf(ensemble), QStringList{u"you, on node 1: pending"_s});
+        QCOMPARE(eventsOf(ensemble), QStringList{u"you: set"_s});
     }
 
-    /// The card stays for as long as the partition lasts, so that a class can discuss it. After healing, it disappears
-    /// like any other card.
+    /// The refusal stays for as long as the partition lasts, so that a class can discuss it.
     void refusalStaysUntilClientIsServedAgain() {
         test::RunWithWriter ensemble({.voterCount = 5});
-        const QString where = u"client %1, on node %2: "_s;
         const NodeId node = ensemble.node("minority");
-        const QString client = where.arg(QString::fromStdString(pinnedClientName(node, 1))).arg(node.value);
+        const QString client = QString::fromStdString(pinnedClientName(node, 1));
         ensemble.execute("cut minority<->majority");
         ensemble.pass(5s);
         ensemble.writer.writeNextValueToNode(node);
         ensemble.pass(5s);
-        QCOMPARE(cardsOf(ensemble), QStringList{client + u"refused: no quorum"_s});
+        QCOMPARE(eventsOf(ensemble), QStringList{client + u": refused"_s});
 
         ensemble.pass(600s);
-        QCOMPARE(cardsOf(ensemble), QStringList{client + u"refused: no quorum"_s});
+        QCOMPARE(eventsOf(ensemble), QStringList{client + u": refused"_s});
 
         ensemble.execute("heal all");
         ensemble.pass(6s);
-        QCOMPARE(cardsOf(ensemble), QStringList{client + u"was refused: no quorum"_s});
-
-        ensemble.pass(30s);
-        QCOMPARE(cardsOf(ensemble), QStringList());
+        QCOMPARE(eventsOf(ensemble), QStringList());
     }
 
-    /// The client of a crashed node keeps its card while it reconnects. The outcome of the write remains unknown.
+    /// The client of a crashed node keeps its chip while it reconnects. The outcome of the write remains unknown.
     void unknownOutcomeStaysUntilNextRequest() {
         test::RunWithWriter ensemble;
         ensemble.writer.writeNextValue();
@@ -94,20 +86,19 @@ private slots:
         ensemble.pass(3ms);  // the request has arrived at node 1
         ensemble.execute("kill 1");
         ensemble.pass(1ms);
-        QCOMPARE(cardsOf(ensemble), QStringList{u"you, not connected: outcome unknown"_s});
+        QCOMPARE(eventsOf(ensemble), QStringList{u"you: unknown"_s});
 
         ensemble.pass(60s);
-        QCOMPARE(cardsOf(ensemble).size(), 1);
-        QVERIFY2(cardsOf(ensemble).first().endsWith(u": outcome unknown"_s), qPrintable(cardsOf(ensemble).first()));
-        QVERIFY(!cardsOf(ensemble).first().contains(u"not connected"_s));
+        const ClientChip reconnected = test::chipOf("you", ensemble);
+        QVERIFY(reconnected.isConnected && reconnected.state == ClientChip::State::Uncertain);
 
         ensemble.writer.writeNextValue();
         ensemble.pass(1s);
-        QVERIFY2(cardsOf(ensemble).first().endsWith(u": written"_s), qPrintable(cardsOf(ensemble).first()));
+        QVERIFY2(eventsOf(ensemble).first().endsWith(u": written"_s), qPrintable(eventsOf(ensemble).first()));
     }
 
     /// A frozen node keeps its connections open while the client fails over to another node.
-    void clientOfFrozenNodeHasOneCard() {
+    void clientOfFrozenNodeHasOneChip() {
         test::RunWithWriter ensemble;
         ensemble.writer.writeNextValue();
         ensemble.pass(1s);

@@ -1,17 +1,11 @@
 // A property test of the main view. In every frame of a run, the caption, the node cards, the transaction log and the
 // quorum tally must describe the same state, and no label may overlap another or leave its area.
 #include <QDir>
-#include <QPainter>
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/strings/to_qstring.h"
-#include "app/gui/views/topology/card_layout.h"
-#include "app/gui/views/topology/client_card_layer.h"
-#include "app/gui/views/topology/message_card_layer.h"
-#include "app/gui/views/topology/node_notes.h"
-#include "app/gui/views/topology/paxos_layout.h"
-#include "app/gui/views/topology/paxos_painter.h"
+#include "app/gui/views/topology/message_layer.h"
 #include "app/gui/views/topology/scene_painter.h"
 #include "app/gui/views/txn_log/log_snapshot.h"
 #include "app/gui/views/txn_log/raft_log_content.h"
@@ -32,7 +26,7 @@ using trace::Role;
 namespace {
 
 /// The size of the topology view in windows of 1280x720 and 1920x1080 pixels.
-constexpr QSize CanvasSizes[] = {{1204, 310}, {1260, 480}};
+constexpr QSize CanvasSizes[] = {{968, 398}, {1608, 680}};
 
 /// AddressSanitizer makes each frame about ten times slower.
 #ifdef __SANITIZE_ADDRESS__
@@ -40,6 +34,18 @@ constexpr int RandomRunCount = 25;
 #else
 constexpr int RandomRunCount = 200;
 #endif
+
+/// The caption bar shows one of these at a time.
+std::vector<ProposalItem> talliesOfAllSides(const TraceIndex& index) {
+    std::vector<PartitionSide> sides = partitionSides(index.shownState());
+    if (sides.empty()) sides.push_back({index.membership().allMembers(), {}, SideStatus::HasQuorum});
+
+    std::vector<ProposalItem> out;
+    for (const PartitionSide& side : sides)
+        if (const auto tally = presenterOf(index).tallyOf(side.nodes, side.status == SideStatus::HasQuorum, {}, index))
+            out.push_back(*tally);
+    return out;
+}
 
 /// Returns the first way in which the log contradicts the trace, the cards or the tally at the cursor, or an empty
 /// string.
@@ -62,12 +68,11 @@ QString checkLog(const TraceIndex& index, const TxnLogIndex& logIndex, const Top
                 return u"row %1 shows %2 as committed too early"_s.arg(row).arg(toQString(committed));
         }
         const NodeCardData& card = std::ranges::find(scene.nodes, node.id, &NodeItem::id)->data;
-        const bool showsCommitted = card.fields[1].label != u"queue";  // A joining follower shows its queue instead.
-        if (card.fields[0].value != toQString(last) ||
-            (showsCommitted && card.fields[1].value != (committed == Zxid{} ? u"–"_s : toQString(committed))))
+        if (card.position.value != toQString(last) ||
+            card.commitPoint.value != (committed == Zxid{} ? u"–"_s : toQString(committed)))
             return u"row %1 has %2 and %3, but its card has %4 and %5"_s.arg(row).arg(
-                toQString(last), toQString(committed), card.fields[0].value, card.fields[1].value);
-        for (const ProposalItem& tally : scene.proposals) {
+                toQString(last), toQString(committed), card.position.value, card.commitPoint.value);
+        for (const ProposalItem& tally : talliesOfAllSides(index)) {
             const CellState state = snapshot.cellState(row, tally.txn);
             const auto voter = std::ranges::find(tally.voters, node.id, &TallyVoter::id);
             if (voter != tally.voters.end() && voter->isAcknowledged && state != CellState::Logged &&
@@ -91,7 +96,7 @@ QString checkRaftLog(const TraceIndex& index, const TopologyScene& scene) {
         const auto& cells = frame.rows[row].cells;
         const auto committed =
             static_cast<std::uint64_t>(std::ranges::count(cells, CellState::Committed, &LogFrame::Cell::state));
-        const QString onCard = std::ranges::find(scene.nodes, node.id, &NodeItem::id)->data.fields[1].value;
+        const QString onCard = std::ranges::find(scene.nodes, node.id, &NodeItem::id)->data.commitPoint.value;
         if (node.isAlive && (onCard.toULongLong() != committed || node.tree.lastZxid() != Zxid{committed}))
             return u"row %1 has %2 committed entries, but its card has %3"_s.arg(row).arg(committed).arg(onCard);
         for (std::size_t column = 0; column <= frame.rows[row].matchColumn && node.term == leader.currentTerm();
@@ -118,11 +123,11 @@ QString checkSlots(const TraceIndex& index, const TopologyScene& scene) {
             if (chosen.emplace(column, cell.content).first->second != cell.content)
                 return u"row %1 has a different entry in slot %2"_s.arg(row).arg(column + 1);
         }
-        const QString onCard = std::ranges::find(scene.nodes, node.id, &NodeItem::id)->data.fields[1].value;
+        const QString onCard = std::ranges::find(scene.nodes, node.id, &NodeItem::id)->data.commitPoint.value;
         if (onCard != (executed == 0 ? u"–"_s : u"slot %1"_s.arg(executed)) ||
             (node.isServing && node.tree.lastZxid() != Zxid{executed}))
             return u"row %1 has executed %2 slots, but its card has %3"_s.arg(row).arg(executed).arg(onCard);
-        for (const ProposalItem& tally : scene.proposals)
+        for (const ProposalItem& tally : talliesOfAllSides(index))
             if (node.id == tally.leader && tally.title != (tally.isCommitted ? u"slot %1 chosen"_s.arg(executed)
                                                                              : u"slot %1 proposed"_s.arg(executed + 1)))
                 return u"the leader's row contradicts \"%1\""_s.arg(tally.title);
@@ -188,50 +193,29 @@ public:
     Canvas(const Run& run, QSize size) : m_run(run), m_size(size), m_messages(run.index, run.viewState) {}
 
     /// Returns the first label that overlaps another or leaves the canvas, or an empty string.
-    QString checkLabels(TopologyScene scene) {
-        const trace::EnsembleSettings& settings = m_run.index.settings();
-        std::vector<NodeSet> sides;
-        for (const PartitionSideItem& side : scene.sides)
-            sides.push_back(side.nodes);
-        if (m_members != m_run.index.membership() || sides != m_sides) {
-            m_members = m_run.index.membership();
-            m_layout = scene.paxos ? computePaxosLayout(settings.paxosRules, m_size, 1)
-                                   : computeCardLayout(m_members, sides, m_size);
-            m_sides = sides;
-            m_clients.reset();
-        }
-        m_clients.placeAll(scene, m_previous, m_layout, m_size);
-        placeNodeNotes(scene, m_layout, m_clients.positions());
-        m_previous = scene;
+    QString checkLabels(const TopologyScene& scene) {
+        const LayoutRequest request{m_size, scene.grouping(), scene.groups()};
+        if (std::exchange(m_request, request) != request) m_layout = computeLayout(request);
 
         std::vector<std::pair<QString, QRectF>> labels;
-        const auto add = [&labels](const QString& name, const std::vector<QRectF>& boxes) {
-            for (const QRectF& box : boxes)
-                if (!box.isNull()) labels.emplace_back(name, box);
-        };
-        QImage image(1, 1, QImage::Format_RGB32);
-        QPainter painter(&image);
-        std::vector<QRectF> occupied =
-            scene.paxos ? paintPaxosScene(painter, scene, m_layout, m_theme) : occupiedBoxes(scene, m_layout);
-        std::ranges::copy(linkFaultBoxes(scene, m_layout), std::back_inserter(occupied));
-        for (const NodeItem& node : scene.nodes)
-            if (m_layout.hasCards()) add(u"a node card"_s, {nodeRect(m_layout, node.id)});
-        for (const ProposalItem& tally : scene.proposals)
-            add(u"a tally"_s, {quorumTallyBox(m_layout, tally.leader)});
-        if (!scene.paxos) add(u"a node label"_s, labelBoxes(scene, m_layout));
-        add(u"a fault label"_s, linkFaultBoxes(scene, m_layout));
-        for (const auto& [node, box] : m_clients.positions()) {
-            add(u"a client card"_s, {box});
-            occupied.push_back(box);
+        for (const NodeItem& node : scene.nodes) {
+            labels.emplace_back(u"a card"_s, m_layout.card(node.id));
+            for (const PlacedChip& chip : placeChips(node.clients, m_layout.nodes.at(node.id)))
+                labels.emplace_back(chip.text, chip.box);
         }
-        m_messages.placeMessageCards(scene, m_layout, m_run.index.now(), MessageCardLayer::MotionMode::Paused, 0,
-                                     occupied);
-        for (const MessageCardLayer::PlacedCard& card : m_messages.cards())
-            if (!card.isDot) add(card.text, {card.box});
+        for (const FaultLabel& label : placeFaultLabels(scene, m_layout))
+            labels.emplace_back(u"a fault label"_s, label.box);
+
+        MessageLayer::Frame frame{m_run.index.now()};
+        for (const auto& [name, box] : labels)
+            frame.obstacles.push_back(box);
+        m_messages.place(scene, m_layout, frame);
+        for (const MessageLayer::Label& label : m_messages.labels())
+            if (!label.isDot) labels.emplace_back(label.text, label.box);
 
         for (auto label = labels.begin(); label != labels.end(); ++label) {
             const QRectF box = label->second.adjusted(1, 1, -1, -1);
-            if (!QRectF({}, m_size).contains(box)) return label->first + u" leaves the canvas"_s;
+            if (!QRectF({}, m_layout.size).contains(box)) return label->first + u" leaves the canvas"_s;
             for (auto other = labels.begin(); other != label; ++other)
                 if (box.intersects(other->second)) return u"%1 overlaps %2"_s.arg(label->first, other->first);
         }
@@ -241,13 +225,9 @@ public:
 private:
     const Run& m_run;
     const QSize m_size;
-    const Theme m_theme = lightTheme();
-    Membership m_members;
-    std::vector<NodeSet> m_sides;
+    LayoutRequest m_request;
     TopologyLayout m_layout;
-    TopologyScene m_previous;
-    ClientCardLayer m_clients;
-    MessageCardLayer m_messages;
+    MessageLayer m_messages;
 };
 
 }  // namespace
@@ -313,8 +293,7 @@ private:
             if (index.records().at(seq + 1).at == record.at) continue;
             ++m_frameCount;
             index.seekToRecord(seq);
-            TopologyScene scene = buildScene(index, run.viewState, {}, run.clients.requests);
-            if (!scene.paxos) addNodeCardData(scene, index, run.viewState);
+            const TopologyScene scene = buildScene(index, run.viewState, {}, run.clients.requests);
             QString problem = !hasGuarantees ? QString()
                               : isRaft       ? checkRaftLog(index, scene)
                               : hasSlots     ? checkSlots(index, scene)

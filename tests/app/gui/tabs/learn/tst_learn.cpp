@@ -221,21 +221,21 @@ private slots:
         const auto hintText = [](const std::vector<std::string>& task) {
             return hintForTask(task, trace::Tables()).text;
         };
-        QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Click the node, then Isolate"_s);
-        QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}),
-                 u"Click the node, then ··· > Write here"_s);
-        QVERIFY(hintForTask({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
-        QVERIFY(hintForTask({"kill 2"}, {}).node == NodeId{2});
-        QCOMPARE(hintForTask({"kill 2"}, {}).textWhenSelected, u"Click Crash"_s);
+        QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Click ··· > Isolate"_s);
+        QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}), u"Click ··· > Write here"_s);
+        QVERIFY(hintForTask({"client amy at 1", "client amy: create /hello a"}, {}).target ==
+                views::StageItem(NodeId{1}));
+        QVERIFY(hintForTask({"kill 2"}, {}).target == views::StageItem(NodeId{2}));
+        QCOMPARE(hintForTask({"kill 2"}, {}).text, u"Click Crash"_s);
         QCOMPARE(hintText({"heal all"}), QString());
     }
 
     void hintAndMoveNameSites() {
         const std::string placement = "sites East=3,4,5 West=1,2 North=none";
         const Sites sites = std::get<command::SetSites>(command::parse(placement).value()).sites;
-        QCOMPARE(hintForTask({"kill 1,2"}, {}, sites).text, u"Click West, then Fail site"_s);
-        QVERIFY(hintForTask({"kill 1,2"}, {}, sites).site == std::size_t{1});
-        QVERIFY(!hintForTask({"kill 2"}, {}, sites).site);
+        QCOMPARE(hintForTask({"kill 1,2"}, {}, sites).text, u"Click Fail site"_s);
+        QVERIFY(hintForTask({"kill 1,2"}, {}, sites).target == views::StageItem(views::SiteIndex{1}));
+        QVERIFY(hintForTask({"kill 2"}, {}, sites).target == views::StageItem(NodeId{2}));
         QCOMPARE(describeMove({.time = {}, .command = placement}, {}),
                  u"place nodes 3, 4 and 5 in East; nodes 1 and 2 in West"_s);
     }

@@ -75,11 +75,7 @@ private slots:
 
         clickNode(3);
         play(40s);
-        const auto leaderCard = [this] {
-            TopologyScene scene = buildScene(m_simulation->index(), ViewState(), {});
-            addNodeCardData(scene, m_simulation->index(), ViewState());
-            return scene.nodes.back().data;
-        };
+        const auto leaderCard = [this] { return buildScene(m_simulation->index(), ViewState(), {}).nodes.back().data; };
         QVERIFY(m_simulation->index().leader());
         const NodeCardData before = leaderCard();
         play(10s);

@@ -145,18 +145,21 @@ private slots:
     void requestArrivesBeforeItIsProposed() {
         FastCluster cluster;
         cluster.act("client ada: create /a");
-        QList<ClientMessage::Kind> seen;
+
+        // The chip shows the request before the leader proposes it, and the result only after that.
+        QStringList seen;
         do {
             cluster.watch(FrameTime);
-            const TopologyScene scene = test::sceneOf(cluster);
-            const std::optional<ClientMessage>& message = scene.cards.at(0).message;
-            if (!message) continue;
+            const ClientChip::State state = test::chipOf("ada", cluster).state;
+            if (state == ClientChip::State::Idle) continue;
 
-            if (!seen.contains(message->kind)) seen << message->kind;
             const bool isProposed = cluster.index.shownState().lastWrittenPath() == "/a";
-            QCOMPARE(isProposed, message->kind == ClientMessage::Kind::Response);
+            seen << (state == ClientChip::State::Pending ? u"pending"_s : u"answered"_s) +
+                        (isProposed ? u", proposed"_s : QString());
         } while (cluster.viewState.replay());
-        QVERIFY(seen == QList({ClientMessage::Kind::Request, ClientMessage::Kind::Response}));
+
+        seen.removeDuplicates();
+        QCOMPARE(seen, (QStringList{u"pending"_s, u"pending, proposed"_s, u"answered, proposed"_s}));
     }
 
     void tallyCountsLeaderWhoseDiskIsSlowest() {

@@ -1,6 +1,7 @@
 // An animation teaches by what changes, so nothing else may move. Plays every built-in scenario, and checks that the
-// layout of a run changes only when its members do.
+// layout of a run changes only when its members or their groups do.
 #include <QDir>
+#include <QRegularExpression>
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
@@ -32,7 +33,7 @@ struct ShownRun : test::ViewedRun {
         showOffScreen(panes);
     }
 
-    /// Describes the position and the form of the stage, and of each row of the log.
+    /// Describes the position and the form of the stage, of each card, and of each row of the log.
     QStringList layout() {
         // A scroll bar appears in a queued call. Each pass then lays out one more level of nested widgets.
         constexpr int LayoutPasses = 4;
@@ -40,8 +41,16 @@ struct ShownRun : test::ViewedRun {
         for (int pass = 0; pass < LayoutPasses; ++pass)
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
 
-        const TopologyCanvas& stage = panes.currentPane().topology();
+        TopologyCanvas& stage = panes.currentPane().topology();
         QStringList out{u"stage at "_s + rectText(QRect(stage.mapTo(&panes, QPoint()), stage.size()))};
+
+        QImage pixel(1, 1, QImage::Format_RGB32);
+        stage.render(&pixel, {}, pixel.rect());  // The stage follows the cursor when it is painted.
+        for (const auto& [node, place] : stage.nodeLayout().nodes)
+            out << u"card of node %1 at %2 with scale %3 and detail %4"_s.arg(node.value)
+                       .arg(rectText(place.card.toRect()))
+                       .arg(stage.nodeLayout().scale)
+                       .arg(static_cast<int>(stage.nodeLayout().detail));
 
         const auto* log = panes.findChild<LogGrid*>();
         if (!log) return out;
@@ -57,15 +66,29 @@ struct ShownRun : test::ViewedRun {
         return out;
     }
 
-    /// Returns the first change of the layout since the members were last the same, or an empty string.
+    /// Returns the first change of the layout since the groups were last the same, or an empty string. The groups
+    /// affect only the cards.
     QString unexpectedChange() {
         const QStringList now = layout();
-        const QStringList& before = layouts.try_emplace(index.membership().allMembers().bits(), now).first->second;
-        return now == before ? QString() : u"%1 became %2"_s.arg(before.join(u"; "), now.join(u"; "));
+        const QStringList withoutCards = now.filter(QRegularExpression(u"^(stage|row)"_s));
+        const auto changeSince = [this](const std::string& key, const QStringList& state) {
+            const QStringList& before = layouts.try_emplace(key, state).first->second;
+            return state == before ? QString() : u"%1 became %2"_s.arg(before.join(u"; "), state.join(u"; "));
+        };
+
+        const std::string members = std::to_string(index.membership().allMembers().bits());
+        std::string groups = members + " in";
+        const Sites sites = index.shownState().sites();
+        for (const Site& site : sites.list)
+            groups += " site " + std::to_string(site.nodes.bits());
+        if (sites.empty())
+            for (const model::PartitionSide& side : model::partitionSides(index.shownState()))
+                groups += " side " + std::to_string(side.nodes.bits());
+        return changeSince(members, withoutCards) + changeSince(groups, now);
     }
 
     BranchPanes panes{context};
-    std::map<std::uint64_t, QStringList> layouts;  ///< The first layout of each set of members.
+    std::map<std::string, QStringList> layouts;  ///< The first layout of each set of members, and of their groups.
 };
 
 }  // namespace

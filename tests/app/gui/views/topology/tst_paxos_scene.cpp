@@ -1,13 +1,10 @@
-// Tests the Paxos topology view: layout for any number of nodes, message cards, and links.
+// Tests the Paxos topology view: its cards, the labels of its messages, and its links.
 #include <QAction>
 #include <QContextMenuEvent>
 #include <QMenu>
 #include <QTest>
 
-#include "app/gui/ui/style/fonts.h"
-#include "app/gui/views/topology/message_card_layer.h"
-#include "app/gui/views/topology/paxos_layout.h"
-#include "app/gui/views/topology/paxos_painter.h"
+#include "app/gui/views/topology/message_layer.h"
 #include "app/gui/views/topology/scene_painter.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/model/index/caption_causes.h"
@@ -27,114 +24,50 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Two proposers and one learner, and the message cards of their topology view.
+/// Two proposers and one learner, and the message labels of their topology view.
 struct PaxosTopology : test::SimulatedRun {
-    MessageCardLayer layer{index, viewState};
+    MessageLayer layer{index, viewState};
 
     explicit PaxosTopology(int acceptors = 3)
         : SimulatedRun(
               {.protocol = Protocol::Paxos, .paxosSettings = {PaxosRules::withSeparateRoles(2, acceptors, 1)}}) {}
 
-    TopologyLayout layoutIn(QSizeF size = {1204, 456}) const {
-        return computePaxosLayout(index.settings().paxosRules, size, 1);
-    }
-    void placeCards(const TopologyLayout& layout,
-                    MessageCardLayer::MotionMode mode = MessageCardLayer::MotionMode::Paused,
-                    std::uint64_t highlighted = 0) {
-        layer.placeMessageCards(test::sceneOf(*this), layout, index.now(), mode, highlighted);
+    /// The default is the size of a lesson's stage in a window of 1280x720 pixels.
+    TopologyLayout layoutIn(QSizeF size = {880, 430}) const { return test::layoutOf(test::sceneOf(*this), size); }
+    void placeLabels(const TopologyLayout& layout, MessageLayer::Motion motion = MessageLayer::Motion::Paused,
+                     std::uint64_t highlighted = 0) {
+        layer.place(test::sceneOf(*this), layout, {index.now(), motion, highlighted});
     }
 };
-
-QRectF boxOf(const TopologyLayout& layout, NodeId node) {
-    const QPointF center = layout.nodeCenters.at(node);
-    const auto size = layout.nodeBoxSizes.find(node);
-    const QSizeF half =
-        size == layout.nodeBoxSizes.end() ? QSizeF(layout.nodeRadius, layout.nodeRadius) : size->second / 2;
-    return {center - QPointF(half.width(), half.height()), 2 * half};
-}
 
 }  // namespace
 
 class TestPaxosScene : public QObject {
     Q_OBJECT
 private slots:
-    void nodesFitWithoutOverlap_data() {
-        QTest::addColumn<QSizeF>("size");
-        QTest::newRow("1280x720 with a panel") << QSizeF(844, 456);
-        QTest::newRow("1280x720") << QSizeF(1204, 456);
-        QTest::newRow("1440x900") << QSizeF(1364, 600);
-    }
-    void nodesFitWithoutOverlap() {
-        QFETCH(QSizeF, size);
-        for (int count = 1; count <= 9; ++count) {
-            for (const PaxosRules& rules :
-                 {PaxosRules::withSeparateRoles(count, count, count), PaxosRules::withCombinedRoles(count)}) {
-                const TopologyLayout layout = computePaxosLayout(rules, size, 1);
-                const QRectF available(0, layout.headlineArea.bottom(), size.width(),
-                                       layout.tallyArea.top() - layout.headlineArea.bottom());
-                const std::vector<NodeId> nodes = rules.allNodes().nodes();
-                for (const NodeId a : nodes) {
-                    QVERIFY2(available.contains(boxOf(layout, a)), qPrintable(u"%1 of %2"_s.arg(a.value).arg(count)));
-                    for (const NodeId b : nodes)
-                        QVERIFY2(a == b || !boxOf(layout, a).intersects(boxOf(layout, b)),
-                                 qPrintable(u"%1 and %2 of %3"_s.arg(a.value).arg(b.value).arg(count)));
-                }
-            }
-        }
-    }
-
-    void cardsDoNotOverlapNodesOrEachOther() {
-        PaxosTopology ensemble;
-        ensemble.execute("propose P1 tea");
-        ensemble.execute("propose P2 coffee");
-        const TopologyLayout layout = ensemble.layoutIn();
-        std::size_t maxCards = 0;
-        for (int i = 0; i < 200; ++i) {
-            ensemble.pass(1ms);
-            ensemble.placeCards(layout, MessageCardLayer::MotionMode::Moving);
-            maxCards = std::max(maxCards, ensemble.layer.cards().size());
-            for (std::size_t a = 0; a < ensemble.layer.cards().size(); ++a) {
-                for (std::size_t b = 0; b < a; ++b)
-                    QVERIFY(!ensemble.layer.cards()[a].box.intersects(ensemble.layer.cards()[b].box));
-                for (const auto& [node, center] : layout.nodeCenters)
-                    QVERIFY(!boxOf(layout, node).contains(ensemble.layer.cards()[a].box.center()));
-            }
-        }
-        QVERIFY(maxCards >= 6);
-    }
-
-    /// The labels below a proposer stay readable while its messages are held, regardless of the number of acceptors.
-    void cardsDoNotCoverNodeLabels_data() {
+    /// A student delivers the held messages by their labels.
+    void everyHeldMessageHasLabelBesideItsAcceptor_data() {
         QTest::addColumn<int>("acceptors");
-        QTest::addColumn<QSizeF>("size");
-        for (const int acceptors : {3, 5, 6})
-            for (const QSizeF size : {QSizeF(844, 456), QSizeF(1004, 600)})
-                QTest::addRow("%d in %d", acceptors, int(size.width())) << acceptors << size;
+        QTest::newRow("three acceptors") << 3;
+        QTest::newRow("five acceptors") << 5;
     }
-    void cardsDoNotCoverNodeLabels() {
+    void everyHeldMessageHasLabelBesideItsAcceptor() {
         QFETCH(const int, acceptors);
-        QFETCH(const QSizeF, size);
         PaxosTopology ensemble(acceptors);
         ensemble.executeEach({"hold all->all", "propose P1 tea", "propose P2 coffee"});
         ensemble.pass(20ms);
-        const TopologyLayout layout = ensemble.layoutIn(size);
-        const TopologyScene scene = test::sceneOf(ensemble);
-        QPixmap sheet(size.toSize());
-        QPainter painter(&sheet);
-        const std::vector<QRectF> taken = paintPaxosScene(painter, scene, layout, lightTheme());
-        // The nodes, and two lines below each proposer and the learner.
-        QCOMPARE(taken.size(), scene.nodes.size() + 6);
+        const TopologyLayout layout = ensemble.layoutIn();
+        ensemble.placeLabels(layout);
+        QCOMPARE(std::ssize(ensemble.layer.labels()), 2 * acceptors);
 
-        ensemble.layer.placeMessageCards(scene, layout, ensemble.index.now(), MessageCardLayer::MotionMode::Paused, 0,
-                                         taken);
-        QCOMPARE(int(ensemble.layer.cards().size()) + ensemble.layer.omittedMessageCount(), 2 * acceptors);
-        QVERIFY(ensemble.layer.omittedMessageCount() <= (acceptors > 5 ? 2 : 0));
+        std::vector<QRectF> taken;
+        for (const MessageLayer::Label& label : ensemble.layer.labels()) {
+            QVERIFY2(!label.isDot, qPrintable(label.text));
+            QVERIFY(!overlapsAnyCard(layout, label.box) && !overlapsAny(label.box, taken));
+            taken.push_back(label.box);
 
-        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
-            QVERIFY(card.box.top() > layout.headlineArea.bottom());
-            QVERIFY(card.box.bottom() < layout.tallyArea.top());
-            for (const QRectF& box : taken)
-                QVERIFY2(!card.box.intersects(box), qPrintable(card.text));
+            const QRectF receiver = layout.card(ensemble.index.inFlightMessages().at(label.sentSeq).message.to);
+            QVERIFY(receiver.adjusted(-label.box.width(), 0, 0, 0).contains(label.box.center()));
         }
     }
 
@@ -144,11 +77,10 @@ private slots:
         ensemble.execute("hold all->all");
         ensemble.execute("cut P2->L1");
         const TopologyLayout layout = ensemble.layoutIn();
-        const std::vector<QRectF> marks = linkFaultBoxes(test::sceneOf(ensemble), layout);
-        QVERIFY(marks.size() >= 11);
-        for (const QRectF& mark : marks)
-            for (const NodeId acceptor : ensemble.index.settings().paxosRules.acceptors.nodes())
-                QVERIFY(!mark.intersects(boxOf(layout, acceptor)));
+        const std::vector<FaultLabel> marks = placeFaultLabels(test::sceneOf(ensemble), layout);
+        QVERIFY(marks.size() >= 9);
+        for (const FaultLabel& mark : marks)
+            QVERIFY(!overlapsAnyCard(layout, mark.box));
     }
 
     /// A crashed acceptor cannot promise anything, so it shows what is on its disk. In the forgetful variant, the disk
@@ -162,7 +94,7 @@ private slots:
             ensemble.execute("hold PROMISE all->all");
             ensemble.execute("propose P1 tea");
             ensemble.pass(100ms);
-            const auto promised = [&ensemble] { return test::sceneOf(ensemble).paxos->nodes[2].promisedBallot; };
+            const auto promised = [&ensemble] { return test::sceneOf(ensemble).nodes[2].data.position.value; };
             QCOMPARE(promised(), u"1.1"_s);
             ensemble.execute("kill A1");
             QCOMPARE(promised(), variant.isComplete() ? u"1.1"_s : QString());
@@ -173,26 +105,21 @@ private slots:
         }
     }
 
-    void repeatedMessagesShareCardOnTheirLink() {
+    void repeatedMessagesShareLabel() {
         PaxosTopology ensemble;
         ensemble.executeEach({"hold all->all", "propose P1 tea", "propose P2 coffee"});
         ensemble.pass(2s);
         QVERIFY(ensemble.index.inFlightMessages().size() > 12);
         const TopologyLayout layout = ensemble.layoutIn();
-        ensemble.placeCards(layout, MessageCardLayer::MotionMode::Moving);
-        QCOMPARE(ensemble.layer.cards().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
+        ensemble.placeLabels(layout, MessageLayer::Motion::Moving);
+        QCOMPARE(ensemble.layer.labels().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
 
-        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
-            QVERIFY(card.messageCount > 1);
-            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(card.sentSeq);
-            const QLineF line = linkLine(layout, {flight.from, flight.message.to});
-            const double part = (card.box.center().x() - line.x1()) / line.dx();
-            QVERIFY(std::abs(line.pointAt(part).y() - card.box.center().y()) < card.box.height());
-        }
+        for (const MessageLayer::Label& label : ensemble.layer.labels())
+            QVERIFY(label.messageCount > 1);
     }
 
-    /// A card's arrow points to the receiver. The highlighted message represents all messages that share its card.
-    void cardsPointToTheReceiver() {
+    /// A label's arrow points to the receiver. The highlighted message represents all messages that share its label.
+    void labelsPointToTheReceiver() {
         PaxosTopology ensemble;
         ensemble.execute("propose P1 tea");
         ensemble.pass(12ms);  // promises are in flight
@@ -201,63 +128,19 @@ private slots:
         ensemble.pass(2s);
         const std::uint64_t last = ensemble.index.inFlightMessages().rbegin()->first;
         const TopologyLayout layout = ensemble.layoutIn();
-        ensemble.placeCards(layout, MessageCardLayer::MotionMode::Paused, last);
+        ensemble.placeLabels(layout, MessageLayer::Motion::Paused, last);
         bool isThere = false;
-        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
-            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(card.sentSeq);
-            const QPointF direction = layout.nodeCenters.at(flight.message.to) - layout.nodeCenters.at(flight.from);
-            QCOMPARE(std::cos(card.directionAngle) > 0, direction.x() > 0);
-            isThere = isThere || card.sentSeq == last;
+        for (const MessageLayer::Label& label : ensemble.layer.labels()) {
+            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(label.sentSeq);
+            const QPointF direction = layout.card(flight.message.to).center() - layout.card(flight.from).center();
+            QCOMPARE(std::cos(label.directionAngle) > 0, direction.x() > 0);
+            isThere = isThere || label.sentSeq == last;
         }
         QVERIFY(isThere);
     }
 
-    /// Each card is either on its own link and no other, or labeled with its sender and receiver.
-    void cardIsOnOneLinkOrNamesIt_data() {
-        QTest::addColumn<int>("acceptors");
-        QTest::addColumn<QSizeF>("size");
-        QTest::addColumn<bool>("isCrowded");
-        QTest::newRow("enough space") << 3 << QSizeF(1004, 456) << false;
-        QTest::newRow("crowded") << 5 << QSizeF(720, 456) << true;
-    }
-    void cardIsOnOneLinkOrNamesIt() {
-        QFETCH(int, acceptors);
-        QFETCH(QSizeF, size);
-        QFETCH(bool, isCrowded);
-        PaxosTopology ensemble(acceptors);
-        ensemble.execute("propose P1 tea");
-        ensemble.pass(12ms);  // promises for P1's ballot are in flight
-        ensemble.execute("hold all->all");
-        ensemble.execute("propose P2 coffee");
-        ensemble.pass(100ms);
-        ensemble.execute("propose P1 tea");
-        const TopologyLayout layout = ensemble.layoutIn(size);
-        const TopologyScene scene = test::sceneOf(ensemble);
-        ensemble.placeCards(layout);
-        int named = 0;
-        for (const MessageCardLayer::PlacedCard& card : ensemble.layer.cards()) {
-            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(card.sentSeq);
-            const QString route = nodeDisplayName(flight.from, ensemble.index.tables()) + u"→"_s +
-                                  nodeDisplayName(flight.message.to, ensemble.index.tables());
-            QCOMPARE(card.text.startsWith(route + u' '), card.showsRoute);
-            if (card.showsRoute) {
-                ++named;
-                continue;
-            }
-            const QLineF own = linkLine(layout, {flight.from, flight.message.to});
-            QVERIFY(distanceToSegment(card.box.center(), own) < 1);
-            for (const LinkItem& link : scene.links) {
-                const QLineF line = lineBetweenNodes(layout, link.from, link.to);
-                const bool isOwn = line == own || line == QLineF(own.p2(), own.p1());
-                QVERIFY2(isOwn || distanceToSegment(card.box.center(), line) > 8, qPrintable(card.text));
-            }
-        }
-        QVERIFY(ensemble.layer.cards().size() >= 6);
-        QCOMPARE(named > 0, isCrowded);
-    }
-
     /// Going back to the caption "A2 accepted it and reported it in its promise" shows that promise.
-    void messageOfEarlierCaptionHasCard() {
+    void messageOfEarlierCaptionHasLabel() {
         PaxosTopology ensemble;
         ensemble.executeEach({"propose P1 tea", "propose P2 coffee"}, 3s);
         const auto& captions = ensemble.index.captions().captions();
@@ -272,9 +155,9 @@ private slots:
         ensemble.index.seekToRecord(forced->record.seq);
         const TopologyLayout layout = ensemble.layoutIn();
         const auto promiseOf = [&](NodeId acceptor) {
-            ensemble.placeCards(layout);
-            return std::ranges::count_if(ensemble.layer.cards(), [&](const MessageCardLayer::PlacedCard& card) {
-                const trace::Record& record = ensemble.index.records().at(card.sentSeq);
+            ensemble.placeLabels(layout);
+            return std::ranges::count_if(ensemble.layer.labels(), [&](const MessageLayer::Label& label) {
+                const trace::Record& record = ensemble.index.records().at(label.sentSeq);
                 const auto& sent = std::get<trace::MessageSent>(record.event);
                 return record.node == acceptor && sent.kind == MessageKind::Promise && sent.ballot()->value.index != 0;
             });
@@ -305,11 +188,10 @@ private slots:
             const auto described =
                 paxosMessageSeqsOf(each, ensemble.index.records(), ensemble.index.shownState().seq());
             QCOMPARE(static_cast<int>(described.size()), isBegun ? 3 : each.nodes.size());
-            MessageCardLayer fresh(ensemble.index, ensemble.viewState);
-            fresh.placeMessageCards(test::sceneOf(ensemble), layout, ensemble.index.now(),
-                                    MessageCardLayer::MotionMode::Paused);
+            MessageLayer fresh(ensemble.index, ensemble.viewState);
+            fresh.place(test::sceneOf(ensemble), layout, {ensemble.index.now()});
             for (const std::uint64_t sent : described)
-                QCOMPARE(std::ranges::count(fresh.cards(), sent, &MessageCardLayer::PlacedCard::sentSeq), 1);
+                QCOMPARE(std::ranges::count(fresh.labels(), sent, &MessageLayer::Label::sentSeq), 1);
         }
         QCOMPARE(captionCount, 4);
     }
@@ -331,20 +213,20 @@ private slots:
         QVERIFY(!paxosMessageSeqsOf(*before, ensemble.index.records(), command).empty());
 
         const TopologyLayout layout = ensemble.layoutIn();
-        ensemble.placeCards(layout);
-        QCOMPARE(std::ranges::count_if(ensemble.layer.cards(),
-                                       [&](const auto& card) { return ensemble.layer.isHighlighted(card); }),
+        ensemble.placeLabels(layout);
+        QCOMPARE(std::ranges::count_if(ensemble.layer.labels(),
+                                       [&](const auto& label) { return ensemble.layer.isHighlighted(label); }),
                  0);
     }
 
-    void deliveryDoesNotMoveOtherCards() {
+    void deliveryDoesNotMoveOtherLabels() {
         PaxosTopology ensemble;
         ensemble.executeEach({"hold all->all", "propose P1 tea", "propose P2 coffee"});
         ensemble.pass(100ms);
         const TopologyLayout layout = ensemble.layoutIn(QSizeF(844, 456));
         const auto place = [&] {
-            ensemble.placeCards(layout);
-            return ensemble.layer.cards();
+            ensemble.placeLabels(layout);
+            return ensemble.layer.labels();
         };
 
         auto before = place();
@@ -355,31 +237,10 @@ private slots:
             ensemble.execute(command::Drop{deliverCommand(first.from, first.message, first.sentSeq).messages});
             const auto after = place();
             QCOMPARE(after.size(), before.size() - 1);
-            for (const MessageCardLayer::PlacedCard& card : after)
-                QCOMPARE(card.box,
-                         std::ranges::find(before, card.sentSeq, &MessageCardLayer::PlacedCard::sentSeq)->box);
+            for (const MessageLayer::Label& label : after)
+                QCOMPARE(label.box, std::ranges::find(before, label.sentSeq, &MessageLayer::Label::sentSeq)->box);
             before = after;
         }
-    }
-
-    void newestBallotAlwaysHasTally() {
-        const auto titles = [](const std::vector<bool>& chosen, std::size_t capacity) {
-            std::vector<BallotTallyItem> tallies;
-            for (const bool isChosen : chosen) {
-                tallies.emplace_back();
-                tallies.back().title = QString::number(tallies.size());
-                tallies.back().isChosen = isChosen;
-            }
-            QString out;
-            for (const BallotTallyItem& tally : selectTallies(capacity, tallies))
-                out += tally.title;
-            return out;
-        };
-
-        QCOMPARE(titles({true, true, true, false}, 2), u"34"_s);
-        QCOMPARE(titles({true, false, false, false}, 2), u"14"_s);
-        QCOMPARE(titles({true, false}, 1), u"2"_s);
-        QCOMPARE(titles({true, false}, 4), u"12"_s);
     }
 
     void doubleClickDeliversOnlyThatMessage() {
@@ -426,16 +287,29 @@ private slots:
         QCOMPARE(ensemble.index.inFlightMessages().size(), before - 1);
     }
 
+    void cardsShowWhatEachRoleKnows() {
+        PaxosTopology ensemble;
+        ensemble.executeEach({"propose P1 tea", "propose P2 coffee"}, 3s);
+
+        QStringList cards;
+        for (const NodeItem& node : test::sceneOf(ensemble).nodes)
+            cards << u"%1 %2 %3"_s.arg(node.roleText, node.data.subject, node.data.value);
+        QCOMPARE(cards[1], u"Proposer proposes tea"_s);
+        QCOMPARE(cards[2], u"Acceptor accepted 1.2: tea"_s);
+        QCOMPARE(cards[5], u"Learner learned tea"_s);
+        QCOMPARE(test::sceneOf(ensemble).nodes[1].clients.chips.at(0).name, u"wants coffee"_s);
+    }
+
     void linksConnectDifferentRoles() {
         PaxosTopology ensemble;
-        SceneInteractionState focus;
-        focus.hoveredItem = {NodeId{1}, {}};
+        SceneOptions focus;
+        focus.hoveredItem = NodeId{1};
         const TopologyScene scene = test::sceneOf(ensemble, focus);
         QStringList links;
         for (const LinkItem& link : scene.links)
             links << nodeDisplayName(link.from, ensemble.index.tables()) +
                          nodeDisplayName(link.to, ensemble.index.tables());
-        QCOMPARE(links, (QStringList{u"P1A1"_s, u"P1A2"_s, u"P1A3"_s, u"P1L1"_s}));
+        QCOMPARE(links.join(u' '), u"P1A1 P1A2 P1A3 P1L1 P2A1 P2A2 P2A3 A1L1 A2L1 A3L1"_s);
     }
 };
 

@@ -1,11 +1,10 @@
-// Tests the sites in the topology view: their layout, and the mouse actions on them.
+// Tests the sites in the topology view: how they are drawn, and the mouse actions on them.
 #include <QComboBox>
 #include <QMenu>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QTest>
 
-#include "app/gui/views/topology/site_layout.h"
 #include "app/gui/views/topology/site_map_editor.h"
 #include "app/gui/views/topology/sites_dialog.h"
 #include "app/gui/views/topology/topology_canvas.h"
@@ -21,70 +20,32 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns sites with the given numbers of nodes.
-std::vector<NodeSet> sitesOf(const std::vector<int>& counts) {
-    std::vector<NodeSet> out;
-    std::uint8_t next = 1;
-    for (const int count : counts) {
-        out.emplace_back();
-        for (int i = 0; i < count; ++i)
-            out.back().insert(NodeId{next++});
-    }
-    return out;
-}
-
-/// Returns every placement of one to nine nodes in one to three sites.
-std::vector<std::vector<int>> allPlacements() {
-    std::vector<std::vector<int>> out;
-    for (int all = 1; all <= 9; ++all) {
-        out.push_back({all});
-        for (int first = 0; first <= all; ++first) {
-            out.push_back({first, all - first});
-            for (int second = 0; first + second <= all; ++second)
-                out.push_back({first, second, all - first - second});
-        }
-    }
-    return out;
-}
-
-/// Returns the first defect of the layout, or an empty string.
-QString defectOf(const TopologyLayout& layout) {
-    std::vector<QRectF> boxes = siteLabelBoxes(layout);
-    if (layout.sides.front().tallyBox.isNull()) return u"no tally"_s;
-    boxes.push_back(layout.sides.front().tallyBox);
-
-    for (const SiteRegion& site : layout.sites) {
-        if (!QRectF({}, layout.size).contains(site.box)) return u"a region leaves the canvas"_s;
-        for (const SiteRegion& other : layout.sites)
-            if (&other != &site && other.box.intersects(site.box)) return u"regions overlap"_s;
-        for (const NodeId node : site.nodes.nodes())
-            if (!site.box.contains(nodeRect(layout, node))) return u"a node leaves its region"_s;
-    }
-
-    for (const QRectF& box : boxes)
-        if (overlapsAnyNode(layout, box)) return u"a node covers text"_s;
-    for (const auto& [a, from] : layout.nodeCenters)
-        for (const auto& [b, to] : layout.nodeCenters)
-            if (a < b && QLineF(from, to).length() <= 2 * layout.nodeRadius) return u"nodes overlap"_s;
-    return {};
-}
-
 /// The canvas of five nodes in three sites.
 struct ShownSites : test::SimulatedRun {
     TopologyCanvas canvas{index, viewState, *this};
 
     ShownSites() : SimulatedRun({.voterCount = 5}) {
-        test::showWindow(canvas, {1000, 300});
+        test::showWindow(canvas, {968, 398});
         canvas.setReducedMotion(true);
         execute("sites East=3,4,5 West=1,2 North=none East<->West=60ms");
     }
 
-    QPoint titleOf(std::size_t site) const { return canvas.siteBounds(site).topLeft().toPoint() + QPoint(20, 10); }
+    QPoint titleOf(std::size_t site) const { return canvas.regionBounds(site).topLeft().toPoint() + QPoint(20, 10); }
     void clickButton(const char* name) {
         canvas.updateControls();
         auto& button = test::child<QPushButton>(canvas, name);
         QVERIFY2(button.isVisible(), name);
         test::click(button);
+        flush();
+    }
+    void chooseFromMenu(const QString& text) {
+        clickButton("itemMenu");
+        QMenu* menu = canvas.findChildren<QMenu*>(Qt::FindDirectChildrenOnly).last();
+        const QList<QAction*> actions = menu->actions();
+        const auto action = std::ranges::find(actions, text, &QAction::text);
+        QVERIFY2(action != actions.end(), qPrintable(text));
+        (*action)->trigger();
+        menu->close();
         flush();
     }
     Sites sites() const { return index.shownState().sites(); }
@@ -95,29 +56,6 @@ struct ShownSites : test::SimulatedRun {
 class TestSiteView : public QObject {
     Q_OBJECT
 private slots:
-    void everyPlacementFits() {
-        for (const QSizeF size : {QSizeF(1280, 600), QSizeF(1000, 300), QSizeF(900, 230), QSizeF(620, 260)}) {
-            for (const std::vector<int>& counts : allPlacements()) {
-                const QString defect = defectOf(computeSiteLayout(sitesOf(counts), {}, size));
-                if (!defect.isEmpty()) qWarning() << size << counts;
-                QCOMPARE(defect, QString());
-            }
-        }
-    }
-
-    void usualPlacementsKeepLabelsInLowCanvas() {
-        for (const std::vector<int>& counts : {std::vector{3, 2, 0}, {2, 2, 1}, {1, 1, 1}, {3, 2}})
-            QVERIFY(computeSiteLayout(sitesOf(counts), {}, {900, 250}).hasLabels);
-    }
-
-    void tallyIsNearItsPartitionSide() {
-        const std::vector<NodeSet> sites = sitesOf({3, 2});
-        const TopologyLayout layout = computeSiteLayout(sites, sites, {900, 300});
-        QVERIFY(layout.sides[0].tallyBox.left() < layout.sides[1].tallyBox.left());
-        QCOMPARE(defectOf(layout), QString());
-        QVERIFY(!overlapsAny(layout.sides[0].tallyBox, siteLabelBoxes(layout)));
-    }
-
     void distanceIsNoFault() {
         const ShownSites topology;
         const TopologyScene& scene = topology.canvas.scene();
@@ -130,8 +68,12 @@ private slots:
     void buttonsActOnWholeSite() {
         ShownSites topology;
         test::click(topology.canvas, topology.titleOf(1));
-        for (const char* name : {"failSite", "restartSite", "cutOffSite", "reconnectSite"})
+        for (const char* name : {"failSite", "restartSite"})
             topology.clickButton(name);
+        for (const QString& text : {u"Cut off site"_s, u"Reconnect site"_s}) {
+            test::click(topology.canvas, topology.titleOf(1));
+            topology.chooseFromMenu(text);
+        }
 
         const QStringList expected{u"kill site:West"_s, u"restart site:West"_s, u"cut site:West<->all"_s,
                                    u"heal site:West<->all"_s};
@@ -141,11 +83,11 @@ private slots:
     void cutOffSiteIsOneCut() {
         ShownSites topology;
         topology.execute("sites East=4,5 West=1,2 North=3");
-        const auto centers = topology.canvas.nodeLayout().nodeCenters;
+        const auto places = topology.canvas.nodeLayout().nodes;
         topology.execute("cut site:West<->all");
 
         const TopologyScene& scene = topology.canvas.scene();
-        QVERIFY(topology.canvas.nodeLayout().nodeCenters == centers);
+        QVERIFY(topology.canvas.nodeLayout().nodes == places);
         QVERIFY(scene.roundTrips[0].isCut);
         QVERIFY(!scene.roundTrips[1].isCut);
         QVERIFY(scene.roundTrips[2].isCut);
@@ -179,23 +121,18 @@ private slots:
         QCOMPARE(topology.submitted.size(), 1);
     }
 
-    void buttonMovesNode() {
+    void menuMovesNode() {
         ShownSites topology;
         const Sites expected = topology.sites().withNodeIn(NodeId{1}, 2);
         test::click(topology.canvas, topology.canvas.nodePosition(NodeId{1}).toPoint());
-        topology.clickButton("moveNode");
-
-        const QList<QAction*> targets = test::child<QMenu>(topology.canvas).actions();
-        QCOMPARE(targets.size(), 2);
-        targets.last()->trigger();
-        topology.flush();
+        topology.chooseFromMenu(u"Move to North"_s);
         QVERIFY(topology.sites() == expected);
     }
 
     void dialogEditsAndRemovesSites() {
         ShownSites topology;
         test::click(topology.canvas, topology.titleOf(2));
-        topology.clickButton("editSites");
+        topology.chooseFromMenu(u"Sites..."_s);
         auto& dialog = test::child<SitesDialog>(topology.canvas);
         QVERIFY(dialog.sites() == topology.sites());
 

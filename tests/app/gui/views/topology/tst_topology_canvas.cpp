@@ -9,8 +9,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "app/gui/views/topology/card_layout.h"
-#include "app/gui/views/topology/scene_painter.h"
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/gui/views/topology/topology_commands.h"
 #include "tests/support/painted_text.h"
@@ -57,14 +55,12 @@ private:
 struct ShownCanvas : test::HandwrittenRun {
     QString refusal;  ///< The reason why every command is unavailable, or an empty string.
     TopologyCanvas canvas{index, viewState, *this};
-    TopologyLayout layout;
 
     ShownCanvas() {
         startNodes();
         flush();
         test::showWindow(canvas, {900, 600});
         canvas.setFocus();
-        layout = computeCardLayout(index.membership(), {}, canvas.size());
     }
     QString disabledReason(const command::Command&) const override { return refusal; }
 
@@ -101,7 +97,7 @@ struct ShownCanvas : test::HandwrittenRun {
     }
     void clickNode(int node) { test::click(canvas, center(node)); }
     void clickButton(const char* name) const {
-        EVENTUALLY_VERIFY2(button(name).isVisible(), name);
+        EVENTUALLY_VERIFY2(visibleButtons().contains(QLatin1String(name)), name);
         test::click(button(name));
     }
     QMenu* openMenu(int node) {
@@ -111,7 +107,7 @@ struct ShownCanvas : test::HandwrittenRun {
     }
 
     QImage image() { return canvas.grab().toImage(); }
-    QPoint center(int node) const { return layout.nodeCenters.at(test::nodeId(node)).toPoint(); }
+    QPoint center(int node) const { return canvas.nodePosition(test::nodeId(node)).toPoint(); }
     QPushButton& button(const char* name) const { return test::child<QPushButton>(canvas, name); }
     QStringList visibleButtons() const {
         QStringList names;
@@ -138,7 +134,7 @@ private slots:
         QWidget canvas;
         const TopologyCommands commands(election.index, election.viewState, election, canvas);
         QMenu menu;
-        commands.fillItemMenu(menu, {NodeId{1}, NodeId{}});
+        commands.fillItemMenu(menu, NodeId{1});
         for (QAction* action : menu.actions())
             if (action->text() == TopologyCommands::tr("Time out all followers")) action->trigger();
         QVERIFY(election.submitted.value(0).contains(u"all not 2"_s));
@@ -157,7 +153,7 @@ private slots:
 
     void linkIsCutAndHealedByMouseAndKey() {
         ShownCanvas topology;
-        const QPoint on = linkLine(topology.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
+        const QPoint on = topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.2).toPoint();
         test::click(topology.canvas, on);
         topology.press(Qt::Key_X, Qt::ControlModifier);
         topology.press(Qt::Key_H, Qt::ControlModifier);
@@ -166,7 +162,7 @@ private slots:
 
     void clickOnBackgroundDeselectsLink() {
         ShownCanvas topology;
-        const QPoint on = linkLine(topology.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
+        const QPoint on = topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.2).toPoint();
         test::click(topology.canvas, on);
         QCOMPARE(topology.canvas.focusedItem().second.value, 3);
         test::click(topology.canvas, {5, 5});
@@ -232,8 +228,6 @@ private slots:
         topology.kill(1);
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {1, 3}, {3, 1}})
             topology.cut(from, to);
-        topology.layout =
-            computeCardLayout(topology.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, topology.canvas.size());
         menu = topology.openMenu(1);
         QVERIFY(!find(menu, u"kill 1"_s));
         QVERIFY(find(menu, u"restart 1"_s));
@@ -267,6 +261,7 @@ private slots:
         const auto prepare = [&](TopologyCanvas& canvas) {
             canvas.resize(width, 600);
             canvas.setTheme(darkTheme());
+            canvas.setPaused(true);  // While time runs, the votes that have labels depend on the earlier frames.
             canvas.zoomBy(zoom, {width / 2.0, 300});
         };
 
@@ -305,29 +300,6 @@ private slots:
         const QImage early = topology.image();
         topology.canvas.setTime(Time(18ms));
         QVERIFY(early != topology.image());
-    }
-
-    void messagesDoNotCoverTheProposals() {
-        ShownCanvas topology;
-        topology.canvas.resize(560, 380);  // small enough that the moving message's label could cover the proposal
-        topology.layout = computeCardLayout(topology.index.membership(), {}, topology.canvas.size());
-        const auto zxid = Zxid::of(Epoch{1}, 5);
-        topology.makeLeader(3);
-        topology.at(5ms).add(3, trace::Proposed{topology.createTxn(zxid, "/a"), zxid});
-        topology.flush();
-        const TopologyScene scene = test::sceneOf(topology);
-        QCOMPARE(scene.proposals.size(), 1U);
-
-        const QRect tally = quorumTallyBox(topology.layout, NodeId{3}).toAlignedRect();
-        QVERIFY(!tally.isEmpty());
-
-        topology.send(3, 1, trace::MessageKind::Proposal, 30ms);
-        topology.canvas.setTime(Time(10ms));
-        const QImage bare = topology.canvas.grab(tally).toImage();
-        for (int ms = 11; ms < 30; ++ms) {
-            topology.canvas.setTime(VirtualTime::ofMs(ms));
-            QVERIFY2(topology.canvas.grab(tally).toImage() == bare, qPrintable(QString::number(ms)));
-        }
     }
 
     void clickOnMessageSelectsItsRecord() {
@@ -369,7 +341,7 @@ private slots:
         QVERIFY(topology.image() != early);
     }
 
-    void arcDisappearsWithItsTimer() {
+    void barDisappearsWithItsTimer() {
         ShownCanvas topology;
         topology.makeLeader(1);
         topology.clickNode(1);
@@ -434,9 +406,7 @@ private slots:
         QCOMPARE(paintsIn(300), 0);
 
         ensemble.execute("cut 5<->all");
-        const TopologyLayout split =
-            computeCardLayout(ensemble.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
-        EVENTUALLY_COMPARE(canvas.nodePosition(NodeId{5}), split.nodeCenters.at(NodeId{5}));
+        EVENTUALLY_VERIFY(canvas.currentLayout().nodes == canvas.nodeLayout().nodes);
 
         ensemble.pass(20s);
         count.take();
@@ -454,12 +424,10 @@ private slots:
         test::showWindow(canvas, {900, 600});
         canvas.grab();
         const QPointF whole = canvas.nodePosition(NodeId{5});
-        const TopologyLayout split =
-            computeCardLayout(ensemble.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
-        const QPointF there = split.nodeCenters.at(NodeId{5});
         ensemble.execute("cut 1,2,3<->4,5");
         QCOMPARE(canvas.nodePosition(NodeId{5}), whole);
-        EVENTUALLY_COMPARE(canvas.nodePosition(NodeId{5}), there);
+        EVENTUALLY_VERIFY(canvas.currentLayout().nodes == canvas.nodeLayout().nodes);
+        QVERIFY(canvas.regionBounds(1).contains(canvas.nodeBounds(NodeId{5})));
 
         canvas.setReducedMotion(true);
         ensemble.execute("heal all");
@@ -524,35 +492,35 @@ private slots:
         QWheelEvent wheel(at, topology.canvas.mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::NoModifier,
                           Qt::NoScrollPhase, false);
         QCoreApplication::sendEvent(&topology.canvas, &wheel);
-        QVERIFY(topology.canvas.camera().scale > 1);
+        QVERIFY(topology.canvas.zoom().scale > 1);
         QVERIFY((topology.canvas.nodePosition(NodeId{2}) - at).manhattanLength() < 2);
 
         test::click(topology.canvas, topology.canvas.nodePosition(NodeId{3}).toPoint());
         QCOMPARE(topology.canvas.focusedItem().first.value, 3);
 
         topology.press(Qt::Key_0);
-        QCOMPARE(topology.canvas.camera(), Camera{});
+        QCOMPARE(topology.canvas.zoom(), Camera{});
 
         topology.press(Qt::Key_Minus);
-        QVERIFY(topology.canvas.camera().scale < 1);
+        QVERIFY(topology.canvas.zoom().scale < 1);
     }
 
     void pansOnlyWhileZoomed() {
         ShownCanvas topology;
         topology.drag({20, 60}, {80, 90});
         topology.press(Qt::Key_Right, Qt::ShiftModifier);
-        QCOMPARE(topology.canvas.camera(), Camera{});
+        QCOMPARE(topology.canvas.zoom(), Camera{});
 
         topology.canvas.zoomBy(1, {});
         topology.drag({20, 60}, {520, 360});
-        QCOMPARE(topology.canvas.camera().offset, QPointF(500, 300));
+        QCOMPARE(topology.canvas.zoom().offset, QPointF(500, 300));
         topology.press(Qt::Key_Right, Qt::ShiftModifier);
-        QVERIFY(topology.canvas.camera().offset.x() < 500);
+        QVERIFY(topology.canvas.zoom().offset.x() < 500);
         QCOMPARE(topology.submitted, QStringList());
 
         topology.clickButton("resetZoom");
-        QCOMPARE(topology.canvas.camera(), Camera{});
-        EVENTUALLY_COMPARE(topology.visibleButtons(), QStringList());
+        QCOMPARE(topology.canvas.zoom(), Camera{});
+        EVENTUALLY_VERIFY(!topology.button("resetZoom").isVisible());
     }
 
     void dragCutsCrossedLinksUnlessCanceled() {
@@ -565,20 +533,38 @@ private slots:
         QCOMPARE(topology.submitted, QStringList());
 
         topology.drag({20, 300}, {880, 300});
-        QCOMPARE(topology.submitted, (QStringList{u"cut 1<->2"_s, u"cut 2<->3"_s}));
+        QCOMPARE(topology.submitted, (QStringList{u"cut 1<->2"_s, u"cut 1<->3"_s}));
     }
 
-    void hoveredLinkOffersCutAndCutLinksOfferHeal() {
+    void hoveredLinkOffersCutAndThenHeal() {
         ShownCanvas topology;
         topology.hover(topology.canvas.pointOnLink({NodeId{3}, NodeId{1}}, 0.2));
+        QVERIFY(topology.canvas.scene().links.at(1).hasHalo);
         topology.clickButton("cutLink");
 
         topology.cut(1, 3);
-        topology.cut(2, 3);
-        topology.hover({5, 5});
-        QCOMPARE(topology.visibleButtons(), QStringList(2, u"healLink"_s));
         topology.clickButton("healLink");
         QCOMPARE(topology.submitted, (QStringList{u"cut 1<->3"_s, u"heal 1<->3"_s}));
+
+        topology.hover({5, 5});
+        QCOMPARE(topology.visibleButtons(), QStringList());
+    }
+
+    void tooltipCoversNoButton() {
+        ShownCanvas topology;
+        for (const QPointF point : {topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.35),
+                                    topology.canvas.nodeBounds(NodeId{1}).topLeft() + QPointF(10, 2)}) {
+            topology.hover(point);
+            QHelpEvent help(QEvent::ToolTip, point.toPoint(), topology.canvas.mapToGlobal(point.toPoint()));
+            QCoreApplication::sendEvent(&topology.canvas, &help);
+
+            const QWidgetList windows = QApplication::topLevelWidgets();
+            const auto tip = std::ranges::find(windows, Qt::ToolTip, &QWidget::windowType);
+            QVERIFY(tip != windows.end() && (*tip)->isVisible());
+            const QRect buttons =
+                topology.canvas.controlsBox().toRect().translated(topology.canvas.mapToGlobal(QPoint()));
+            QVERIFY(!buttons.isEmpty() && !buttons.intersects((*tip)->geometry()));
+        }
     }
 
     void partitionOffersHeal() {
@@ -588,6 +574,8 @@ private slots:
             topology.cut(other, 3);
         }
 
+        EVENTUALLY_VERIFY(topology.canvas.currentLayout().nodes == topology.canvas.nodeLayout().nodes);
+        topology.hover(topology.canvas.regionBounds(0).topRight() + QPointF(10, 50));
         topology.clickButton("healPartition");
         QCOMPARE(topology.submitted, QStringList{u"heal 1,2<->3"_s});
     }
@@ -596,7 +584,7 @@ private slots:
         ShownCanvas topology;
         topology.cut(3, 1);
         topology.hover(topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.2));
-        topology.clickButton("linkMenu");
+        topology.clickButton("itemMenu");
 
         auto& menu = test::child<QMenu>(topology.canvas);
         for (QAction* action : menu.actions())
@@ -606,93 +594,54 @@ private slots:
                  u"cut 1<->3;cut 1->3;heal 3->1;delay 1->3 200ms;delay 3->1 200ms"_s);
     }
 
-    void linkButtonsDoNotCoverMessage() {
+    void linkButtonsDoNotCoverPausedMessage() {
         ShownCanvas topology;
         topology.send(1, 3, trace::MessageKind::Proposal);
         topology.canvas.setTime(Time(15ms));
+        topology.canvas.setPaused(true);
         topology.canvas.grab();
+
         const QPointF middle = topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.5);
         topology.hover(middle);
         topology.canvas.grab();
-        QVERIFY(topology.button("cutLink").isVisible());
         QVERIFY(topology.canvas.hitTest(middle).message);
-        QVERIFY(!topology.canvas.childAt(middle.toPoint()));
+        QCOMPARE(topology.visibleButtons(), QStringList());
     }
 
-    void selectedNodeOffersItsFaults() {
+    void hoveredCardOffersCrashAndThenRestart() {
         ShownCanvas topology;
-        NodeId watched;
-        topology.canvas.setWatchCallback([&watched](NodeId node) { watched = node; });
-        topology.clickNode(2);
-        for (const char* name : {"watchNode", "isolateNode", "crashNode"})
-            topology.clickButton(name);
-        QCOMPARE(watched.value, 2);
+        topology.hover(topology.center(2));
+        topology.clickButton("crashNode");
 
         topology.kill(2);
+        EVENTUALLY_VERIFY(topology.visibleButtons().contains(u"restartNode"_s));
+        QCOMPARE(topology.button("restartNode").accessibleName(), u"Restart (Node 2)"_s);
         // This is the end of a double-click on Crash.
         QTest::mouseDClick(&topology.button("restartNode"), Qt::LeftButton);
         QTest::mouseRelease(&topology.button("restartNode"), Qt::LeftButton);
         topology.clickButton("restartNode");
-        QCOMPARE(topology.submitted, (QStringList{u"cut 2<->all"_s, u"kill 2"_s, u"restart 2"_s}));
-
-        topology.press(Qt::Key_Escape);
-        EVENTUALLY_COMPARE(topology.visibleButtons(), QStringList());
+        QCOMPARE(topology.submitted, (QStringList{u"kill 2"_s, u"restart 2"_s}));
     }
 
-    void nodeButtonsCoverNoNode() {
-        test::ViewedRun ensemble({Membership::ofSize(5, 0)});
+    void buttonsAreInHeaderOfTheirCard() {
+        ShownCanvas topology;
+        for (const int node : {1, 2, 3}) {
+            topology.hover(topology.center(node));
+            const QRectF card = topology.canvas.nodeBounds(test::nodeId(node));
+            QVERIFY(card.adjusted(0, 0, 0, CardHeaderHeight - card.height()).contains(topology.canvas.controlsBox()));
+        }
+    }
+
+    void clickOnChipShowsDetailsOfClient() {
+        test::SimulatedRun ensemble;
         TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
-        canvas.setWatchCallback([](NodeId) {});
-        test::showWindow(canvas, {820, 330});
-
-        const std::vector<NodeId> nodes = ensemble.index.membership().voters.nodes();
-        for (const NodeId node : nodes) {
-            test::click(canvas, canvas.nodeBounds(node).center().toPoint());
-            canvas.updateControls();
-
-            QRect row;
-            for (const QPushButton* button : canvas.findChildren<QPushButton*>())
-                if (button->isVisible()) row |= button->geometry();
-            QVERIFY(canvas.rect().contains(row));
-            for (const NodeId other : nodes)
-                QVERIFY(!canvas.nodeBounds(other).intersects(row));
-        }
-    }
-
-    void nodeButtonsAndTipCoverNoContent_data() {
-        QTest::addColumn<QSize>("size");
-        QTest::newRow("cards") << QSize(820, 300);
-        QTest::newRow("circles below an exercise") << QSize(820, 230);
-    }
-    void nodeButtonsAndTipCoverNoContent() {
-        QFETCH(QSize, size);
-        test::SimulatedRun ensemble({.voterCount = 5});
-        TopologyCanvas canvas{ensemble.index, ensemble.viewState, ensemble};
         canvas.setRequestTracker(ensemble.run.clients.requests);
-        canvas.setWatchCallback([](NodeId) {});
-        test::showWindow(canvas, size);
-        ensemble.execute("client ada at 5");
+        test::showWindow(canvas, {900, 600});
+        ensemble.executeEach({"client ada at 1", "client ada: create /a"}, 20s);
 
-        for (const NodeId node : ensemble.index.membership().voters.nodes()) {
-            ensemble.viewState.selectNode(node);
-            canvas.updateControls();
-            ensemble.execute("client ada: create -s /a");
-            ensemble.pass(500ms);
-            canvas.grab();
-            canvas.updateControls();
-
-            QRect row;
-            for (const QPushButton* button : canvas.findChildren<QPushButton*>())
-                if (button->isVisible()) row |= button->geometry();
-            const QRectF inner = row.adjusted(1, 1, -1, -1);  // The buttons are at whole pixels.
-            QVERIFY(!overlapsAny(inner, occupiedBoxes(canvas.scene(), canvas.nodeLayout())));
-            for (const QPointF point : {inner.topLeft(), inner.topRight(), inner.bottomLeft(), inner.bottomRight()})
-                QVERIFY(!canvas.hitTest(point).card);
-
-            const QRectF tip = canvas.freeBoxNear(canvas.nodeBounds(node), {110, 30});
-            QVERIFY(!tip.intersects(inner));
-            QVERIFY(!overlapsAny(tip, occupiedBoxes(canvas.scene(), canvas.nodeLayout())));
-        }
+        test::click(canvas, canvas.nodeBounds(NodeId{1}).topLeft().toPoint() + QPoint(15, -13));
+        QCOMPARE(ensemble.viewState.selectedClient(), "ada");
+        EVENTUALLY_VERIFY(canvas.scene().footnote.contains(u"create /a"_s));
     }
 
     void tabReachesButtonsOfFocusedItem() {
@@ -701,8 +650,7 @@ private slots:
         topology.press(Qt::Key_Tab);
         QVERIFY(topology.button("cutLink").hasFocus());
 
-        topology.cut(1, 2);
-        EVENTUALLY_VERIFY(topology.canvas.hasFocus());
+        topology.canvas.setFocus();
         topology.press(Qt::Key_Right);
         topology.press(Qt::Key_Tab);
         QVERIFY(topology.button("crashNode").hasFocus());
@@ -721,7 +669,7 @@ private slots:
         topology.canvas.hide();
         topology.canvas.setAttribute(Qt::WA_DontShowOnScreen);
         topology.canvas.show();
-        topology.cut(1, 2);
+        topology.canvas.suggestItem(NodeId{1});
         topology.canvas.updateControls();
         QCOMPARE(topology.visibleButtons(), QStringList());
     }
@@ -744,52 +692,23 @@ private slots:
         QCOMPARE(topology.canvas.toolTipFor(topology.center(1)), before);
     }
 
-    void cardsNameOnlyTheirOwnProcess() {
+    void detailsOfSelectedCardNameItsOwnProcess() {
         ShownCanvas topology;
         topology.kill(1);
         topology.at(9ms).add(1, trace::NodeStarted{2});
         topology.flush();
         topology.canvas.setProcessLabels({{NodeId{1}, u"restarted"_s}, {NodeId{2}, u"original"_s}});
-        const auto isPainted = [&topology](const QString& text) {
-            return std::ranges::count(test::TextRecorder(topology.canvas).texts, text, &test::PaintedText::text) == 1;
+        const auto namesProcess = [&topology](int node, const QString& label) {
+            topology.viewState.selectNode(test::nodeId(node));
+            const QList<test::PaintedText> texts = test::TextRecorder(topology.canvas).texts;
+            return std::ranges::any_of(texts, [&label](const auto& each) { return each.text.contains(label); });
         };
-        QVERIFY(isPainted(u"restarted"_s));
-        QVERIFY(isPainted(u"original"_s));
+        QVERIFY(namesProcess(1, u"restarted"_s));
+        QVERIFY(!namesProcess(1, u"original"_s));
 
         topology.index.seekToTime(Time(1ms));
-        QVERIFY(!isPainted(u"restarted"_s));
-        QVERIFY(isPainted(u"original"_s));
-    }
-
-    void everyNodeNamesItsProcess_data() {
-        QTest::addColumn<int>("voters");
-        QTest::addColumn<bool>("isPartitioned");
-        QTest::addColumn<QSize>("size");
-        QTest::newRow("cards above a tall log") << 5 << false << QSize(820, 300);
-        QTest::newRow("circles in a partition") << 5 << true << QSize(820, 300);
-        QTest::newRow("a ring of circles") << 9 << false << QSize(1460, 560);
-    }
-    void everyNodeNamesItsProcess() {
-        QFETCH(int, voters);
-        QFETCH(bool, isPartitioned);
-        QFETCH(QSize, size);
-        test::SimulatedRun ensemble({.voterCount = voters});
-        if (isPartitioned) ensemble.execute("cut 1,2,3<->4,5");
-
-        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
-        std::map<NodeId, QString> labels;
-        for (const NodeId node : ensemble.index.membership().voters.nodes())
-            labels[node] = u"PID 29406 · port 2181"_s;
-        canvas.setProcessLabels(labels);
-        canvas.resize(size);
-        canvas.grab();
-
-        QString painted;
-        for (const test::PaintedText& each : QList(test::TextRecorder(canvas).texts))
-            painted += each.text;
-        QCOMPARE(painted.count(u"PID 29406"_s), voters);
-        QCOMPARE(painted.count(u"port 2181"_s), voters);
-        QVERIFY(!canvas.nodeLayout().sides.front().tallyBox.isNull());
+        QVERIFY(!namesProcess(1, u"restarted"_s));
+        QVERIFY(namesProcess(2, u"original"_s));
     }
 
     void returnKeyTooltipUpdatesLive() {
