@@ -1423,6 +1423,30 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>This is a slow replay of a request that took %1.</source>
         <translation>这是慢速回放，该请求实际耗时 %1。</translation>
     </message>
+    <message>
+        <source>Click Propose to suggest a value.</source>
+        <translation>单击“提议”，提出一个值。</translation>
+    </message>
+    <message>
+        <source>Watch how the nodes agree on it.</source>
+        <translation>观察各节点如何就它达成一致。</translation>
+    </message>
+    <message>
+        <source>Then suggest another value, and see which one they keep.</source>
+        <translation>然后再提出另一个值，看看它们保留哪一个。</translation>
+    </message>
+    <message>
+        <source>Click Write to change the data.</source>
+        <translation>单击“写入”来修改数据。</translation>
+    </message>
+    <message>
+        <source>Watch how the change reaches every node.</source>
+        <translation>观察这次修改如何到达每个节点。</translation>
+    </message>
+    <message>
+        <source>Then crash a node or cut the network, and write again.</source>
+        <translation>然后让一个节点崩溃或切断网络，再写入一次。</translation>
+    </message>
 </context>
 <context>
     <name>CaptionFormatter</name>
@@ -4703,6 +4727,14 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>start over</source>
         <translation>重新开始</translation>
     </message>
+    <message>
+        <source>Go to the previous fault or phase (Page Up)</source>
+        <translation>转到上一个故障或阶段（Page Up）</translation>
+    </message>
+    <message>
+        <source>Go to the next fault or phase (Page Down)</source>
+        <translation>转到下一个故障或阶段（Page Down）</translation>
+    </message>
 </context>
 <context>
     <name>ComparePane</name>
@@ -6788,14 +6820,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>缺少规则 %2 的 %1</translation>
     </message>
     <message>
-        <source>One node fewer</source>
-        <translation>减少一个节点</translation>
-    </message>
-    <message>
-        <source>One more node</source>
-        <translation>增加一个节点</translation>
-    </message>
-    <message>
         <source>%1 (another cluster)</source>
         <translation>%1（另一个集群）</translation>
     </message>
@@ -7797,7 +7821,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     </message>
 </context>
 <context>
-    <name>ExploreView</name>
+    <name>ExploreBar</name>
     <message>
         <source>Topology</source>
         <translation>拓扑</translation>
@@ -7807,16 +7831,12 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>显示节点和传输中的消息（Ctrl+D）</translation>
     </message>
     <message>
-        <source>Sequence diagram</source>
+        <source>Sequence</source>
         <translation>时序图</translation>
     </message>
     <message>
-        <source>Show all messages in order (Ctrl+D)</source>
-        <translation>按顺序显示所有消息（Ctrl+D）</translation>
-    </message>
-    <message>
-        <source>Last written znode</source>
-        <translation>最近写入的 znode</translation>
+        <source>Show all messages in a sequence diagram (Ctrl+D)</source>
+        <translation>在时序图中显示所有消息（Ctrl+D）</translation>
     </message>
     <message>
         <source>Show locks, service discovery and other uses of ZooKeeper (Ctrl+Shift+D)</source>
@@ -7831,16 +7851,20 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>典型应用</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>显示</translation>
+        <source>More options</source>
+        <translation>更多选项</translation>
     </message>
     <message>
-        <source>Show heartbeats, or select the znode on the node cards</source>
-        <translation>显示心跳，或选择节点卡片上的 znode</translation>
+        <source>Show &amp;heartbeats</source>
+        <translation>显示心跳(&amp;H)</translation>
     </message>
     <message>
-        <source>Heartbeats</source>
-        <translation>心跳</translation>
+        <source>&amp;Znode on the cards</source>
+        <translation>卡片上的 znode(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>Last written znode</source>
+        <translation>最近写入的 znode</translation>
     </message>
 </context>
 <context>
@@ -8174,8 +8198,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>类型</translation>
     </message>
     <message>
-        <source>Fro&amp;m</source>
-        <translation>发送方(&amp;M)</translation>
+        <source>&amp;From</source>
+        <translation>发送方(&amp;F)</translation>
     </message>
     <message>
         <source>Mode</source>
@@ -8728,6 +8752,13 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Close (Esc)</source>
         <translation>关闭（Esc）</translation>
+    </message>
+</context>
+<context>
+    <name>FrameBody</name>
+    <message>
+        <source>Show panels</source>
+        <translation>显示面板</translation>
     </message>
 </context>
 <context>
@@ -9521,8 +9552,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
 <context>
     <name>InboxPanel</name>
     <message>
-        <source>&amp;Manual delivery: hold every message</source>
-        <translation>手动投递：暂扣每条消息(&amp;M)</translation>
+        <source>M&amp;anual delivery: hold every message</source>
+        <translation>手动投递：暂扣每条消息(&amp;A)</translation>
     </message>
     <message>
         <source>Allow dr&amp;ops and duplicates (outside model)</source>
@@ -10149,14 +10180,14 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     </message>
 </context>
 <context>
-    <name>KeepWritingBox</name>
-    <message>
-        <source>Keep writing</source>
-        <translation>持续写入</translation>
-    </message>
+    <name>KeepWritingAction</name>
     <message>
         <source>Write to %1 repeatedly, one write at a time and at most twice per second</source>
         <translation>反复写入 %1，逐次进行，每秒最多两次</translation>
+    </message>
+    <message>
+        <source>&amp;Keep writing</source>
+        <translation>持续写入(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -11697,14 +11728,22 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>PanelFrame</name>
+    <name>PanelColumn</name>
     <message>
-        <source>Open in separate window</source>
-        <translation>在独立窗口中打开</translation>
+        <source>Show &amp;panels</source>
+        <translation>显示面板(&amp;P)</translation>
     </message>
     <message>
-        <source>Close (Esc returns focus to the main view)</source>
-        <translation>关闭（按 Esc 返回主视图）</translation>
+        <source>Open panel in separate &amp;window</source>
+        <translation>在独立窗口中打开面板(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Close the panel</source>
+        <translation>关闭面板</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
     </message>
 </context>
 <context>
@@ -15064,10 +15103,6 @@ token (czxid) %4</source>
         <translation>暂停；已暂停时处理下一个事件（F10）</translation>
     </message>
     <message>
-        <source>Step</source>
-        <translation>单步</translation>
-    </message>
-    <message>
         <source>The next &amp;proposal</source>
         <translation>下一个提案(&amp;P)</translation>
     </message>
@@ -15108,10 +15143,6 @@ token (czxid) %4</source>
     <message>
         <source>Manual delivery: &amp;hold every message</source>
         <translation>手动投递：暂扣每条消息(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Pau&amp;se at each caption</source>
-        <translation>每条解说出现时暂停(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Other speeds</source>
@@ -15168,6 +15199,10 @@ token (czxid) %4</source>
     <message>
         <source>This part of the history is no longer stored.</source>
         <translation>这部分历史已不再保存。</translation>
+    </message>
+    <message>
+        <source>&amp;Pause at each caption</source>
+        <translation>每条解说出现时暂停(&amp;P)</translation>
     </message>
 </context>
 <context>
@@ -18519,32 +18554,8 @@ token (czxid) %4</source>
         <translation>自动完成任务或继续</translation>
     </message>
     <message>
-        <source>Sidebar</source>
-        <translation>侧边栏</translation>
-    </message>
-    <message>
-        <source>Up, Down</source>
-        <translation>上、下</translation>
-    </message>
-    <message>
-        <source>Previous or next panel</source>
-        <translation>上一个或下一个面板</translation>
-    </message>
-    <message>
         <source>Enter</source>
         <translation>Enter</translation>
-    </message>
-    <message>
-        <source>Open or close the panel</source>
-        <translation>打开或关闭面板</translation>
-    </message>
-    <message>
-        <source>Shift+click</source>
-        <translation>Shift+单击</translation>
-    </message>
-    <message>
-        <source>Open below the current panel</source>
-        <translation>在当前面板下方打开</translation>
     </message>
     <message>
         <source>Esc</source>
@@ -18685,6 +18696,14 @@ token (czxid) %4</source>
     <message>
         <source>Go to the next fault or phase</source>
         <translation>跳到下一个故障或阶段</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Previous or next panel, while the tabs have the focus</source>
+        <translation>焦点位于标签上时，切换到上一个或下一个面板</translation>
     </message>
 </context>
 <context>
@@ -19353,8 +19372,8 @@ token (czxid) %4</source>
         <translation>选择一个 znode 以查看其 stat。</translation>
     </message>
     <message>
-        <source>Show Unix time in &amp;ms</source>
-        <translation>显示毫秒时间戳(&amp;M)</translation>
+        <source>Show Uni&amp;x time in ms</source>
+        <translation>显示毫秒时间戳(&amp;X)</translation>
     </message>
 </context>
 <context>
@@ -19635,6 +19654,10 @@ token (czxid) %4</source>
     <message>
         <source>Exit presenter mode (Esc)</source>
         <translation>退出演示模式（Esc）</translation>
+    </message>
+    <message>
+        <source>Menu (Alt+M)</source>
+        <translation>菜单（Alt+M）</translation>
     </message>
 </context>
 <context>
@@ -20043,6 +20066,18 @@ token (czxid) %4</source>
     <message>
         <source>Always show the present</source>
         <translation>始终显示当前状态</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>slow replay</source>
+        <translation>慢速回放</translation>
+    </message>
+    <message>
+        <source>real time</source>
+        <translation>实时</translation>
     </message>
 </context>
 <context>
@@ -23363,6 +23398,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>Save or copy a picture or a sequence diagram</source>
         <translation>保存或复制图片或时序图</translation>
     </message>
+    <message>
+        <source>Open the menu</source>
+        <translation>打开菜单</translation>
+    </message>
 </context>
 <context>
     <name>WindowPanels</name>
@@ -23583,6 +23622,14 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Isolate the leader during a &amp;write</source>
         <translation>在写入过程中隔离 Leader(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Writing</source>
+        <translation>写入中</translation>
+    </message>
+    <message>
+        <source>Keep writing is on. Click to stop.</source>
+        <translation>正在持续写入。单击可停止。</translation>
     </message>
 </context>
 <context>

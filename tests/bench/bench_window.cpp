@@ -138,7 +138,8 @@ const tree::Znode* atLeader(const LiveSession& session, const std::string& path)
     return index.leader() ? index.node(index.leader()).tree.find(path) : nullptr;
 }
 
-/// Adds data rows for showZnode(): the Explore tab with each of `panels` below the Znodes panel, and the Debug tab.
+/// Adds data rows for showZnode(): the Explore tab with each of `panels` beside a detached Znodes panel, and the Debug
+/// tab.
 void addLayoutRows(std::initializer_list<const char*> panels) {
     QTest::addColumn<QString>("tab");
     QTest::addColumn<QString>("panel");
@@ -153,7 +154,11 @@ ZnodePanel& showZnode(LiveSession& session, const std::string& path) {
     WindowFrame& frame = session.window().frame();
     frame.open(tab);
     if (tab == u"debug") test::openDebugPage(session.window(), "showPrograms");
-    if (!panel.isEmpty()) frame.panelColumn().setOpenPanels({u"znodes"_s, panel});
+    if (!panel.isEmpty()) {
+        frame.panelColumn().open(u"znodes"_s);
+        frame.panelColumn().detachAction()->trigger();
+        frame.panelColumn().open(panel);
+    }
     auto& out = *session.window().findChild<ZnodePanel*>();
     out.findChild<QAbstractButton*>(u"znodeEdit"_s)->click();
     out.refreshNow();
@@ -226,8 +231,9 @@ private slots:
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
         session.window().window()->resize(size);
         QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/counter"), 120'000);
-        const auto measureFrameMs = [&session](const QStringList& panels) {
-            session.window().frame().panelColumn().setOpenPanels(panels);
+        const auto measureFrameMs = [&session](const QString& panel) {
+            session.window().frame().panelColumn().closePanel();
+            session.window().frame().panelColumn().open(panel);
             runEventLoop(1000);
             const FrameCounter counter(*session.window().window());
             const double before = test::cpuMs();
@@ -235,7 +241,7 @@ private slots:
             return std::pair((test::cpuMs() - before) / counter.frames, counter.frames);
         };
         const auto [closedMs, closedFrames] = measureFrameMs({});
-        const auto [openMs, openFrames] = measureFrameMs({u"znodes"_s});
+        const auto [openMs, openFrames] = measureFrameMs(u"znodes"_s);
         QVERIFY(closedFrames > 0 && openFrames > 0);
         qInfo("%.2f ms CPU per frame, %d frames in 5 s; with the tree open %.2f ms (%.2f times), %d frames", closedMs,
               closedFrames, openMs, openMs / closedMs, openFrames);

@@ -139,12 +139,6 @@ QWidget* pendingMessages(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// Shows two stacked panels.
-QWidget* twoPanels(SnapshotWindow& scene) {
-    scene.window().frame().panelColumn().setOpenPanels({u"events"_s, u"faults"_s});
-    return &scene.window();
-}
-
 enum class ComparisonPhase { Partitioned, Healed };
 /// Shows a comparison during a partition, or after healing.
 Arrange comparison(ComparisonPhase what) {
@@ -469,7 +463,7 @@ QList<Shot> shotsOfDebug() {
     QList<Shot> out;
     for (const auto& [name, scenario] : {std::pair(u"debug"_s, services), {u"debug-empty"_s, noClients}}) {
         out += allVariants({name, scenario, ResponseInFlightMs, debugging});
-        out.append({name + u"-minimum"_s, scenario, ResponseInFlightMs, debugging, u"light"_s, u"en"_s, {1024, 640}});
+        out.append({name + u"-minimum"_s, scenario, ResponseInFlightMs, debugging, u"light"_s, u"en"_s, {800, 500}});
     }
 
     const QString slowDisks = services + u"disk all slow 1s\nclient you: set /config x\nwait 5s\n"_s;
@@ -501,10 +495,9 @@ QList<Shot> shots() {
                {u"new-servers"_s, overview, 172, dialog<NewClusterDialog>(quint16{2181}, std::set<quint16>{})},
                {u"new-servers-chinese-dark"_s, overview, 172,
                 dialog<NewClusterDialog>(quint16{2181}, std::set<quint16>{}), u"dark"_s, u"zh_CN"_s},
-               {u"start-minimum"_s, overview, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
+               {u"start-minimum"_s, overview, 172, startPage, u"dark"_s, u"en"_s, {800, 500}},
                {u"learn-search"_s, overview, 172, learnSearch},
-               {u"explore-minimum"_s, partition, 3000, panel(u"faults"_s), u"light"_s, u"en"_s, {1024, 640}},
-               {u"explore-two-panels"_s, partition, 2600, twoPanels},
+               {u"explore-minimum"_s, partition, 3000, panel(u"faults"_s), u"light"_s, u"en"_s, {800, 500}},
            };
 }
 

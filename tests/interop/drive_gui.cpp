@@ -1,6 +1,7 @@
 // Runs the quorumscope GUI with the given arguments, and executes one command per line of standard input:
 //   @tab NAME            opens a tab, or the Recipes view
 //   @click OBJECT        clicks the button with this object name, as soon as it is visible and enabled
+//   @choose OBJECT ITEM  selects the item with this object name from the menu of a button
 //   @type OBJECT TEXT    replaces the text of a field
 //   @path PATH           enters a path on the Recipes view
 //   @close               closes the window, as the user would
@@ -16,9 +17,11 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QSocketNotifier>
 #include <QTest>
+#include <QToolButton>
 
 #include "app/gui/tabs/explore/recipes/recipe_canvas.h"
 #include "app/gui/ui/frame/notice_bar.h"
@@ -66,6 +69,15 @@ void click(const QString& name) {
     };
     if (!test::eventually(isReady)) qFatal("no enabled button is named: %s", qPrintable(name));
     button->click();
+}
+
+void choose(const QString& button, const QString& item) {
+    QMenu* menu = mainWindow().findChild<QToolButton*>(button)->menu();
+    emit menu->aboutToShow();
+
+    auto* action = menu->findChild<QAction*>(item);
+    if (!action || !action->isEnabled()) qFatal("no enabled item is named: %s", qPrintable(item));
+    action->trigger();
 }
 
 QJsonArray rowsOf(const QAbstractItemModel& model) {
@@ -116,6 +128,7 @@ void execute(const QString& line) {
     const QString argument = line.section(u' ', 1, 1);
     if (line.startsWith(u"@tab")) return mainWindow().openPage(argument);
     if (line.startsWith(u"@click")) return click(argument);
+    if (line.startsWith(u"@choose")) return choose(argument, line.section(u' ', 2));
     if (line.startsWith(u"@type")) return mainWindow().findChild<QLineEdit*>(argument)->setText(line.section(u' ', 2));
     if (line.startsWith(u"@path")) return enterPath(argument);
     if (line == u"@close") return void(mainWindow().window()->close());

@@ -191,26 +191,25 @@ class PointerTour : public QObject {
                std::ranges::all_of(index().inFlightMessages(), isQuiet);
     }
 
-    void chooseProtocol(const QString& keyword) {
-        STEP(click("protocolChooser"));
+    /// Selects an item from the menu of a button in the header, and waits for the window of the new ensemble.
+    void switchEnsemble(const char* button, const QString& item) {
+        STEP(click(button));
         AWAIT(QApplication::activePopupWidget());
         auto& menu = *qobject_cast<QMenu*>(QApplication::activePopupWidget());
         const QPointer<MainWindow> before = &window();
-        clickAt(menu, menu.actionGeometry(menu.findChild<QAction*>(u"protocol-"_s + keyword)).center());
+        clickAt(menu, menu.actionGeometry(menu.findChild<QAction*>(item)).center());
         AWAIT(!before);
     }
 
     void chooseEnsemble(const QString& protocol, int nodeCount, bool hasProcesses) {
-        for (int count = 3; count < nodeCount; ++count) {
-            STEP(click("moreNodes"));
-            AWAIT(index().membership().voters.size() == count + 1);
-        }
+        if (index().membership().voters.size() != nodeCount)
+            STEP(switchEnsemble("nodeCount", u"nodes-%1"_s.arg(nodeCount)));
 
         const bool isApache = protocol == u"apache";
-        if (protocol != u"zab" && !isApache) STEP(chooseProtocol(protocol));
+        if (protocol != u"zab" && !isApache) STEP(switchEnsemble("protocolChooser", u"protocol-"_s + protocol));
         if (hasProcesses) STEP(click("realProcesses"));
         AWAIT(window().info().capabilities.hasTimeControl != hasProcesses && isAtRest(nodeCount));
-        if (isApache) STEP(chooseProtocol(protocol));
+        if (isApache) STEP(switchEnsemble("protocolChooser", u"protocol-"_s + protocol));
         AWAIT(isAtRest(nodeCount));
     }
 

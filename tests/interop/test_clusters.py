@@ -160,22 +160,22 @@ class Subcommands(Case):
         window.shows("exploreAddress", address)
 
         # A ZAB cluster is resized, except to a single server. test_window_resize.py tests that.
-        size, away, back = (1, "fewerNodes", "moreNodes") if PROTOCOL == "zab" else (3, "moreNodes", "fewerNodes")
+        size = 1 if PROTOCOL == "zab" else 3
         other = Cluster(self.home, "default-%s-%d" % (PROTOCOL, size))
         self.addCleanup(other, "stop")
-        window.send("@click " + away)
+        window.send("@choose nodeCount nodes-%d" % size)
         window.shows("title", other.name)
         window.shows("notice", "This size needs another cluster")
         window.shows("notice", '"demo" keeps its data')
         require(lambda: other("status").returncode == 0, "the other cluster serves")
         self.assertEqual(len(other.servers()), size)
 
-        window.send("@click " + back)
+        window.send("@choose nodeCount nodes-2")
         window.shows("exploreAddress", address)
         require(lambda: not os.path.exists(other.directory + "/socket"), "the default cluster stops")
 
         window.send("@click simulated")
-        window.shows("sideBySideChooser", "Side by side")
+        require(lambda: "exploreAddress" not in window.read(), "the window shows the simulator")
         window.send("@click realProcesses")
         window.shows("exploreAddress", address)
         self.assertIn(b"mine", self.znode("get", "/kept"))

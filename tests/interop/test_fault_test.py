@@ -282,7 +282,7 @@ class Frontends(FaultTestCase):
         window.send("@click faultTestAccept", "@click faultTestOpen")
         window.shows("verdictMessage", TWICE)
         window.shows("requestTable", "set /counter")
-        window.shows("sentencePresent", "Go to end")
+        window.shows("timeLive", "Go to end")
         window.send("@click showFaultTest")
         window.shows("faultTestGrid", "setData /counter|Passed|Accepted|")
         window.shows("faultTestHeadline", "1 finding in 3 runs (1 accepted)")

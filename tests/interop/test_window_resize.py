@@ -7,8 +7,9 @@ from kazoo_clients import client, stop
 from named_cluster import ClusterCase
 from window import Window
 
-MORE = "@click moreNodes"
-FEWER = "@click fewerNodes"
+
+def choose(count):
+    return "@choose nodeCount nodes-%d" % count
 
 
 class Resize(ClusterCase):
@@ -35,7 +36,7 @@ class Resize(ClusterCase):
         zk.add_listener(states.append)
         window = self.open_window()
 
-        window.send(MORE, MORE)
+        window.send(choose(5))
         self.await_voters(window, 5)
         window.shows("exploreAddress", self.cluster.ok("address"))
         newcomer = client("127.0.0.1:%d" % self.ports()[5])
@@ -43,7 +44,7 @@ class Resize(ClusterCase):
         stop(newcomer)
         self.open_window().shows("nodeCount", "5 nodes")
 
-        window.send(FEWER, FEWER)
+        window.send(choose(3))
         self.await_voters(window, 3)
         self.assertEqual(self.ports(), ports)
         self.assertEqual((zk.get("/mine")[0], states), (b"kept", []))
@@ -52,12 +53,12 @@ class Resize(ClusterCase):
         self.create("--servers", 2, "--observers", 1)
         window = self.open_window()
         with socket.create_server(("127.0.0.1", self.port + 3)):
-            window.send(MORE)
+            window.send(choose(3))
             self.await_voters(window, 3)
         window.shows("nodeCount", "3 + 1 nodes")
         self.assertGreater(self.ports()[4], self.port + 3)
 
-        window.send(FEWER)
+        window.send(choose(2))
         self.await_voters(window, 2)
         window.shows("nodeCount", "2 + 1 nodes")
 
@@ -65,12 +66,12 @@ class Resize(ClusterCase):
         self.create()
         window = self.open_window()
         self.cluster.ok("exec", "kill 1,2")
-        window.send(MORE)
+        window.send(choose(4))
         window.shows("notice", "could not be resized: the cluster has no quorum")
         self.assertEqual((window.read()["nodeCount"], list(self.ports())), ("3 nodes", [1, 2, 3]))
 
         self.cluster.ok("start", 2)
-        window.send(FEWER)
+        window.send(choose(2))
         self.await_voters(window, 2)
         self.assertEqual(list(self.ports()), [2, 3])
 
@@ -80,9 +81,9 @@ class Resize(ClusterCase):
 
         # The first change waits for a quorum until it times out, so it is still running when the second is made.
         self.cluster.ok("exec", "freeze 1,2")
-        window.send(MORE)
+        window.send(choose(4))
         window.shows("notice", "to 4 voters")
-        window.send(MORE)
+        window.send(choose(5))
         window.shows("notice", "to 5 voters")
         self.assertEqual(window.read()["nodeCount"], "3 → 5")
         self.cluster.ok("exec", "thaw 1,2")
@@ -94,10 +95,10 @@ class Resize(ClusterCase):
         self.create()
         self.znode("create", "/kept", "mine")
         window = self.open_window()
-        window.send(MORE)
+        window.send(choose(4))
         window.shows("notice", " 4 voters")
         window.send("@click simulated")
-        window.shows("sideBySideChooser", "Side by side")
+        require(lambda: "exploreAddress" not in window.read(), "the window shows the simulator")
         require(lambda: self.cluster.states() == ["serving"] * 4, "the resize ends without the window")
         require(lambda: self.cluster("stop").returncode == 0, "the cluster stops")
 
@@ -113,7 +114,7 @@ class Resize(ClusterCase):
         window = self.open_window()
         self.cluster.ok("stop")
         require(lambda: str(self.port) not in window.read().get("exploreAddress", ""), "the window notices the stop")
-        window.send(MORE)
+        window.send(choose(4))
         self.await_voters(window, 4)
 
 

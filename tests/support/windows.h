@@ -4,7 +4,9 @@
 
 #include <QAbstractButton>
 #include <QAction>
+#include <QMenu>
 #include <QPointer>
+#include <QToolButton>
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
@@ -43,6 +45,14 @@ public:
 
     void click(QAnyStringView button) { child<QAbstractButton>(button).click(); }
     void trigger(QAnyStringView action) { child<QAction>(action).trigger(); }
+    /// Opens the menu of a button, and selects the item with this object name.
+    void choose(QAnyStringView button, QAnyStringView item) {
+        QMenu& menu = *child<QToolButton>(button).menu();
+        emit menu.aboutToShow();
+        for (QAction* action : menu.actions())
+            if (action->objectName() == item) return action->trigger();
+        qFatal("the menu has no item named \"%s\"", qPrintable(item.toString()));
+    }
     void openTab(QAnyStringView name) { frame().open(name.toString()); }
     void openPanel(QAnyStringView name) {
         panels().open(name.toString());

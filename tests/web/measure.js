@@ -68,7 +68,9 @@ while (elapsedMinutes() < minutes) {
     await use("start-zab", "largeWrite");
   }
   await press("3");
-  await use("largeWrite", "rail_events", "largeCrash", "showSequence", "rail_charts", "largeHeal", "showTopology", "largeWrite");
+  const openPanel = title => ["mainMenu", /^View$/, /^Panels/, title];
+  await use("largeWrite", ...openPanel(/Events$/), "largeCrash", "showSequence", ...openPanel(/Charts$/),
+            "largeHeal", "showTopology", "largeWrite");
   await press("4");
   await use("showPartition", "compareStart", /^Partition/, /^Heal/);
   await press("5");

@@ -95,18 +95,18 @@ test("a run with a crash and a branch can be exported, reloaded and shared", asy
   await tab.click("largeCrash");
   await waitFor("another leader", async () => Math.abs(await findLeader() - first) > 0.15);
   await tab.find("largeCrash");
-  await tab.click("timeBranch", /^Branch from here/);
+  await tab.click("showOptions", /^Branch from here/);
   await tab.find(/^Branch B/);
   const end = await tab.pixelsOf("picture");
-  await tab.click(...Array(3).fill("sentenceBack"));
+  await tab.click(...Array(3).fill("timePrevious"));
   const time = (await tab.find("timeShown")).text;
 
-  await tab.click(/^File$/, "exportView", "exportSave");
+  await tab.click("mainMenu", /^File$/, "exportView", "exportSave");
   const slide = PNG.sync.read(fs.readFileSync(await tab.download(".png")));
   assert.deepEqual([slide.width, slide.height], [1920, 1080]);
   assert.ok(shareOf(slide, (red, green) => green < 128) > 0.005);
 
-  await tab.click(/^File$/, "copyLink");
+  await tab.click("mainMenu", /^File$/, "copyLink");
   const link = await tab.waitUntil("navigator.clipboard.readText()");
   assert.ok(link.startsWith(server.url + "#run/"), link);
   const moment = await tab.pixelsOf("picture");
@@ -129,7 +129,7 @@ test("a run with a crash and a branch can be exported, reloaded and shared", asy
 
 test("a saved run can be opened again", async () => {
   await tab.open(server.url);
-  await tab.click("start-multipaxos", "largeCrash", /^File$/, /^Save run/);
+  await tab.click("start-multipaxos", "largeCrash", "mainMenu", /^File$/, /^Save run/);
   const file = await tab.download(".scenario");
   await tab.open(server.url);
   const chooser = tab.page.waitForFileChooser();
@@ -141,7 +141,7 @@ test("a saved run can be opened again", async () => {
 
 test("Compare and Recipes work offline, in Chinese and in the dark theme", async () => {
   await tab.open(server.url);
-  await tab.click(/^Edit$/, /^Settings/, "settingsTheme");
+  await tab.click("mainMenu", /^Edit$/, /^Settings/, "settingsTheme");
   for (const key of ["End", "Enter"]) await tab.page.keyboard.press(key);
   await tab.waitUntil("caches.match(page.siteUrl).then(Boolean)");
   await server.stop();
@@ -186,7 +186,7 @@ test("a long run keeps its whole history", async () => {
   const text = "ensemble zab replicas=5\nwait 2000s\nview at 1500ms\n";
   await tab.open(`${server.url}#run/0/${deflateSync(text).toString("base64url")}`);
   await tab.find(/^1\.500 s/);
-  await tab.click(/^File$/, "saveRecording");
+  await tab.click("mainMenu", /^File$/, "saveRecording");
   const report = execFileSync(`${root}/build/release/bin/quorumscope-sim`, ["history", "check", await tab.download(".qsrec")]);
   assert.match(report.toString(), /\nok: \d{6,} records/);
 });
@@ -194,9 +194,9 @@ test("a long run keeps its whole history", async () => {
 test("menus, lists and detached panels work", async () => {
   await tab.page.setViewport({width: 1366, height: 630});
   await tab.open(server.url + "#explore");
-  await tab.click(/^View$/, /^Panels/);
+  await tab.click("mainMenu", /^View$/, /^Panels/);
   await tab.find(/1 +Znodes/);
-  await waitFor("both menus to close", async () => {
+  await waitFor("the menus to close", async () => {
     await tab.page.keyboard.press("Escape");
     return (await tab.findAll("QMenu")).length === 0;
   });
@@ -206,11 +206,11 @@ test("menus, lists and detached panels work", async () => {
   const [tree, editor, caption] = [await tab.find("znodeTree"), await tab.find("znodeData"), await tab.find("sentenceBar")];
   assert.ok(editor.y + 20 < caption.y);
   await tab.page.mouse.click(tree.x + 60, tree.y + 35, {button: "right"});
-  await tab.click("znodeCopyPath", "panelWindow");
+  await tab.click("znodeCopyPath", "showOptions", "panelWindow");
   await waitFor("a window", async () => (await tab.find("panel_znodes")).width === 640);
   await tab.open(server.url + "#exercise_paxos_adopt_value");
   await tab.find(/^Paxos without rule/);
-  await tab.click(/^File$/, "exportView", "exportFormat");
+  await tab.click("mainMenu", /^File$/, "exportView", "exportFormat");
   for (const key of ["ArrowDown", "Enter"]) await tab.page.keyboard.press(key);
   await tab.click("exportSave");
   await tab.download(".svg");

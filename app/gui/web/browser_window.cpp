@@ -4,7 +4,7 @@
 #include <QAction>
 #include <QDesktopServices>
 #include <QDir>
-#include <QMenuBar>
+#include <QMenu>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
@@ -54,7 +54,7 @@ void adaptToPage(window::MainWindow& window) {
     }
 
     window.findChild<QAction*>(u"quit"_s)->setVisible(false);
-    QMenu* help = window.menuBar()->actions().constLast()->menu();
+    QMenu* help = window.frame().mainMenu().actions().constLast()->menu();
     help->addAction(BrowserWindow::tr("&Source code and licenses"), [] { QDesktopServices::openUrl(aboutPageUrl()); });
 }
 

@@ -3,7 +3,6 @@
 
 #include <QApplication>
 #include <QMenu>
-#include <QMenuBar>
 #include <QThreadPool>
 
 #include "app/backend/simulator/scenario_file.h"
@@ -86,10 +85,9 @@ val visibleControls() {
         };
 
         add(*widget, widget->rect());
-        for (QAction* action : widget->actions()) {
-            if (const auto* menu = qobject_cast<const QMenu*>(widget)) add(*action, menu->actionGeometry(action));
-            if (const auto* bar = qobject_cast<const QMenuBar*>(widget)) add(*action, bar->actionGeometry(action));
-        }
+        if (const auto* menu = qobject_cast<const QMenu*>(widget))
+            for (QAction* action : menu->actions())
+                add(*action, menu->actionGeometry(action));
     }
     return out;
 }

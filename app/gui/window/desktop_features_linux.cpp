@@ -136,13 +136,15 @@ void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
     addDebugTab(window, panels, *launcher);
 
     constexpr int ClustersTabNumber = 6;
+    constexpr int MinClustersWidth = 1000;
     const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
     window.frame().addTab({.name = u"clusters"_s,
                            .title = MainWindow::tr("Clusters"),
                            .shortcutDigit = ClustersTabNumber,
                            .createView = createTab,
-                           .hasRail = false,
-                           .hasTimeBar = false});
+                           .hasPanels = false,
+                           .hasTimeBar = false,
+                           .minViewSize = {MinClustersWidth, 0}});
 
     QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
                      [&window, remotes] { remotes->showConnectDialog(&window); });

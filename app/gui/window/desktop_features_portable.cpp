@@ -23,7 +23,7 @@ void addDesktopFeatures(MainWindow& window, WindowPanels&) {
                       .title = title,
                       .shortcutDigit = static_cast<int>(frame.tabs().size()) + 1,
                       .createView = createPage,
-                      .hasRail = false,
+                      .hasPanels = false,
                       .hasTimeBar = false});
     };
 

@@ -8,7 +8,6 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/start/protocol_choices.h"
 #include "app/gui/ui/style/event_watcher.h"
-#include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/window/run_files.h"
@@ -21,25 +20,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// How long the stepper waits for another click, so that the ensembles in between never start.
-constexpr int StepperDelayMs = 600;
+/// How long a choice waits during a switch, so that it reaches the next window instead of starting a second switch.
+constexpr int HandoverDelayMs = 600;
+constexpr int MinProtocolWidth = 56;
 
 enum NodeSegment { SimulatedSegment, ProcessesSegment, RecordingSegment };
-
-/// A part of the stepper. It is only as wide as its text needs, whereas the style gives other buttons a minimum width.
-class StepperButton : public QPushButton {
-public:
-    StepperButton(const QString& name, const QString& label, Qt::Edges joined) : QPushButton(label) {
-        setObjectName(name);
-        setFocusPolicy(Qt::TabFocus);
-        setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(joined));
-    }
-
-    QSize sizeHint() const override {
-        constexpr int Padding = 13;
-        return {fontMetrics().horizontalAdvance(text()) + 2 * ui::scaled(Padding), QPushButton::sizeHint().height()};
-    }
-};
 
 /// Only Apache's servers yield an incomplete trace, because their state is inferred from network traffic.
 bool isApache(const trace::EnsembleSettings& settings) {
@@ -76,10 +61,10 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewCont
     ui::openMenuOnPress(*m_protocol);
     m_protocol->setMenu(new QMenu(m_protocol));
     m_protocol->menu()->setToolTipsVisible(true);
-    m_protocol->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    m_protocol->setMinimumWidth(ui::scaled(MinProtocolWidth));  // The last resort in a narrow window.
     connect(m_protocol->menu(), &QMenu::aboutToShow, this, &EnsembleControls::fillProtocolMenu);
     ui::onEvent(m_protocol, QEvent::ToolTip, [this] { m_protocol->setToolTip(summaryText()); });
-    ui::hbox(this, ui::NoMargins, {m_protocol, createStepper(), createNodeSwitch()})->setSpacing(8);
+    ui::hbox(this, ui::NoMargins, {m_protocol, createCountBox(), createNodeSwitch()})->setSpacing(8);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
 
     connect(&files, &RunFiles::openCanceled, this, &EnsembleControls::showRunningChoice);
@@ -89,20 +74,14 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewCont
     showRunningChoice();
 }
 
-QLayout* EnsembleControls::createStepper() {
-    m_fewer = new StepperButton(u"fewerNodes"_s, u"−"_s, Qt::RightEdge);
-    m_count = new StepperButton(u"nodeCount"_s, {}, Qt::LeftEdge | Qt::RightEdge);
-    m_more = new StepperButton(u"moreNodes"_s, u"+"_s, Qt::LeftEdge);
-    m_fewer->setAccessibleName(tr("One node fewer"));
-    m_more->setAccessibleName(tr("One more node"));
-
-    // A press counts at once, because the window may be replaced before the release.
-    connect(m_fewer, &QPushButton::pressed, this, [this] { choose(m_choice.withMoreVoters(-1), StepperDelayMs); });
-    connect(m_more, &QPushButton::pressed, this, [this] { choose(m_choice.withMoreVoters(1), StepperDelayMs); });
-
+QWidget* EnsembleControls::createCountBox() {
+    m_count = ui::makeToolButton(u"nodeCount"_s, {}, {}, this);
     auto* menu = new QMenu(m_count);
     menu->setToolTipsVisible(true);
-    connect(m_count, &QPushButton::clicked, this, [this, menu] {
+    m_count->setMenu(menu);
+    ui::openMenuOnPress(*m_count);
+
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
         menu->clear();
         for (int count = 1; count <= simulator::bounds::VoterCountRange.max; ++count) {
             const EnsembleChoice other = m_choice.withMoreVoters(count - m_choice.voterCount);
@@ -111,13 +90,10 @@ QLayout* EnsembleControls::createStepper() {
 
             QAction* action = ui::addCheckableAction(*menu, text, other == m_choice, [this, other] { choose(other); });
             setAvailability(*action, other.unavailableReason(), warning);
+            action->setObjectName(u"nodes-%1"_s.arg(count));
         }
-        menu->popup(m_count->mapToGlobal(m_count->rect().bottomLeft()));
     });
-
-    QLayout* row = ui::hbox({m_fewer, m_count, m_more});
-    row->setSpacing(0);
-    return row;
+    return m_count;
 }
 
 QWidget* EnsembleControls::createNodeSwitch() {
@@ -218,9 +194,9 @@ void EnsembleControls::followMembership() {
     showRunningChoice();
 }
 
-void EnsembleControls::choose(const EnsembleChoice& choice, int delayMs) {
+void EnsembleControls::choose(const EnsembleChoice& choice) {
     m_choice = choice;
-    m_applyTimer.start(delayMs);
+    m_applyTimer.start(m_isSwitching ? HandoverDelayMs : 0);
     refresh();
 }
 
@@ -329,7 +305,7 @@ void EnsembleControls::continueFrom(const Handover& previous) {
     speed.replaysActions = previous.replaysActions;
     m_context.live.setSpeedSetting(speed);
 
-    if (previous.pendingChoice) choose(*previous.pendingChoice, StepperDelayMs);
+    if (previous.pendingChoice) choose(*previous.pendingChoice);
     if (!previous.notice.isEmpty()) postStartupNotice(m_context.live, previous.notice);
     if (previous.resizeTarget) beginResize(*previous.resizeTarget);
     if (previous.focusedControl.isEmpty()) return;
@@ -343,17 +319,8 @@ void EnsembleControls::refresh() {
         isRecording ? tr("A recording cannot be changed. Select Simulated or Real processes first.") : QString();
     m_protocol->setText(protocolText());
     m_protocol->setEnabled(!isRecording);
-    // The buttons must stay under the pointer between two clicks.
-    m_count->setMinimumWidth(isClusterSizeChanging() ? m_count->width() : 0);
     m_count->setText(nodeCountText());
     setAvailability(*m_count, recordingReason, tr("Select the number of voters"));
-
-    for (const auto& [button, step] : {std::pair(m_fewer, -1), std::pair(m_more, 1)}) {
-        const EnsembleChoice other = m_choice.withMoreVoters(step);
-        const QString warning = otherClusterWarning(other);
-        setAvailability(*button, isRecording ? recordingReason : other.unavailableReason(),
-                        warning.isEmpty() ? button->accessibleName() : warning);
-    }
 
     const NodeSegment segment = m_choice.isSimulated() ? SimulatedSegment : ProcessesSegment;
     const bool staysRecording = isRecording && !hasPendingChoice();
@@ -387,7 +354,7 @@ bool EnsembleControls::isClusterSizeChanging() const {
 QString EnsembleControls::nodeCountText() const {
     if (isClusterSizeChanging()) return u"%1 → %2"_s.arg(runningChoice().voterCount).arg(m_choice.voterCount);
 
-    // If Paxos has separate proposers and learners, the stepper changes only the acceptors. Other protocols have no
+    // If Paxos has separate proposers and learners, the box changes only the acceptors. Other protocols have no
     // roles.
     const PaxosRules& roles = m_context.run.index.settings().paxosRules;
     const bool hasSeparateRoles = roles.proposers != roles.acceptors;

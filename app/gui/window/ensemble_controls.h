@@ -66,7 +66,7 @@ signals:
     void resizeRequested();
 
 private:
-    QLayout* createStepper();
+    QWidget* createCountBox();
     QWidget* createNodeSwitch();
     void fillProtocolMenu();
     void addApacheTo(QMenu& menu);
@@ -74,7 +74,7 @@ private:
     EnsembleChoice runningChoice() const;
     void showRunningChoice();
     void followMembership();
-    void choose(const EnsembleChoice& choice, int delayMs = 0);
+    void choose(const EnsembleChoice& choice);
     bool hasPendingChoice() const { return m_applyTimer.isActive(); }
     void apply();
     void beginResize(int voterCount);
@@ -105,9 +105,7 @@ private:
     ui::SingleShotTimer m_applyTimer{this, &EnsembleControls::apply};
 
     QToolButton* m_protocol;
-    QPushButton* m_fewer = nullptr;
-    QPushButton* m_count = nullptr;
-    QPushButton* m_more = nullptr;
+    QToolButton* m_count = nullptr;
     ui::SegmentedControl* m_nodeSwitch = nullptr;
     QPushButton* m_processes = nullptr;
 };

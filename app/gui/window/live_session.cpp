@@ -207,21 +207,15 @@ void LiveSession::showFirstLessonPage(const backend::SimulatorBackendOptions& si
     const LessonPage& page = isRecap ? lesson.pages.back() : lesson.pages[simulator.lessonPage - 1];
     if (!page.isExercise() || (isRecap && lesson.hasQuestion())) return m_window->frame().open(u"learn"_s);
 
-    openExercisePanels(*page.goalOptions);
+    openExercisePanel(*page.goalOptions);
     connect(&m_run.index, &model::TraceIndex::updated, this, &LiveSession::showLockOfExercise);
 }
 
-void LiveSession::openExercisePanels(const TaskOptions& task) {
-    const QString rulesPanel = u"rules"_s;
+void LiveSession::openExercisePanel(const TaskOptions& task) {
     ui::PanelColumn& column = m_window->frame().panelColumn();
+    if (task.isManual) return column.open(u"events"_s);  // It lists the pending messages.
 
-    // The pending messages get the whole column, unless the student has come from the Rules panel.
-    const bool hasRoomForRules = !task.isManual || column.openPanels().contains(rulesPanel);
-    QStringList panels;
-    if (hasRoomForRules && !m_run.index.settings().variant.disabledRules().empty()) panels << rulesPanel;
-    if (task.isManual) panels << u"events"_s;
-    panels.removeIf([&column](const QString& name) { return !column.isAvailable(name); });
-    if (!panels.isEmpty()) column.setOpenPanels(panels);
+    if (!m_run.index.settings().variant.disabledRules().empty()) column.open(u"rules"_s);
 }
 
 void LiveSession::showLockOfExercise() {

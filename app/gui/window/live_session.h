@@ -70,7 +70,7 @@ private:
     void startLesson(const backend::SimulatorBackendOptions& simulator);
     /// Opens the tab of the page on which the lesson starts.
     void showFirstLessonPage(const backend::SimulatorBackendOptions& simulator);
-    void openExercisePanels(const TaskOptions& task);
+    void openExercisePanel(const TaskOptions& task);
     /// Opens the Recipes view if the exercise turns out to have a lock.
     void showLockOfExercise();
     void openWindow();

@@ -1,6 +1,7 @@
 #include "app/gui/window/main_window.h"
 
 #include <QCloseEvent>
+#include <QMenu>
 #include <QScopedValueRollback>
 #include <QSettings>
 
@@ -53,8 +54,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A protocol without a tree has its own setting, so that a visit to it does not close the tree for the others.
-QString openPanelsKey(ui::WindowFrame& frame) {
-    return frame.panelColumn().isAvailable(u"znodes"_s) ? u"window/panels"_s : u"window/panelsWithoutTree"_s;
+QString openPanelKey(ui::WindowFrame& frame) {
+    return frame.panelColumn().isAvailable(u"znodes"_s) ? u"window/panel"_s : u"window/panelWithoutTree"_s;
 }
 
 /// The banner must not answer the first question of a lesson. An exercise names the disabled rule itself.
@@ -71,7 +72,8 @@ views::RuleBanner::Detail bannerDetailOf(const LessonState& lesson) {
 }
 
 constexpr QSize DefaultSize{1440, 900};
-constexpr QSize MinSize{1024, 640};
+constexpr QSize MinSize{800, 500};
+constexpr int MinStartHeight = 550;
 
 /// Returns a stop condition that is met when a recipe client first acquires the lock, becomes the leader or reads a
 /// result.
@@ -186,9 +188,7 @@ MainWindow::~MainWindow() {
 }
 
 ui::CaptionBar* MainWindow::makeCaptionBar() {
-    auto* bar =
-        new ui::CaptionBar({m_captions->backAction(), m_captions->forwardAction(), m_captions->goToCauseAction(),
-                            m_captions->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
+    auto* bar = new ui::CaptionBar(m_captions->goToCauseAction());
     const auto updateCaption = [this, bar] {
         const views::CaptionController::CaptionParts& text = m_captions->captionText();
         bar->setCaption({text.title, text.description, text.explanation});
@@ -210,7 +210,7 @@ ui::CaptionBar* MainWindow::makeCaptionBar() {
     connect(&m_live, &model::LiveStatus::armedTriggerChanged, bar, updateCaption);
     connect(m_captions, &views::CaptionController::noticeChanged, bar, updateCaption);
     connect(&m_run.viewState, &model::ViewState::mainViewChanged, bar,
-            [this, bar] { bar->setButtonsVisible(!m_run.viewState.isPresenting()); });
+            [this, bar] { bar->setLinkVisible(!m_run.viewState.isPresenting()); });
     updateCaption();
     return bar;
 }
@@ -223,19 +223,12 @@ ui::WindowFrame* MainWindow::makeFrame() {
     band->setClients(m_run.clients);
     band->setBranches(m_live.branches());
 
-    auto* controls = new views::TimeControls(m_run.index, m_run.viewState, m_live, *m_playback);
-    if (m_info.capabilities.canSaveRuns) controls->layout()->addWidget(m_branchActions->createButton());
-
-    auto* timeBar = new QWidget;
-    timeBar->setBackgroundRole(QPalette::Base);
-    timeBar->setAutoFillBackground(true);
-    timeBar->setFocusProxy(band);
-    ui::vbox(timeBar, {16, 0, 0, 0}, {{band, 1}});
-    auto* frame = new ui::WindowFrame(captionBar, controls, timeBar, this);
+    auto* player = new views::TimeControls(m_context, *m_playback, *m_captions, band);
+    auto* frame = new ui::WindowFrame(captionBar, player, this);
 
     auto* wholeHistory = new QWidget;
     ui::hbox(wholeHistory, {16, 0, 0, 0}, {new views::HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
-    frame->addBarAboveControls(wholeHistory);
+    frame->addBarAbovePlayer(wholeHistory);
 
     connect(m_captions, &views::CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_captions->notice()); });
@@ -251,13 +244,14 @@ void MainWindow::addTabs() {
                      .title = tr("Start"),
                      .shortcutDigit = 1,
                      .createView = [this] { return makeStartTab(); },
-                     .hasRail = false,
-                     .hasTimeBar = false});
+                     .hasPanels = false,
+                     .hasTimeBar = false,
+                     .minViewSize = {0, MinStartHeight}});
 
     const tabs::RecipeHooks recipeHooks{
         .resume = [this] { m_playback->setPaused(false); },
         .fastForward = [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }};
-    const auto createLessonView = tabs::exploreTab(m_context, *m_writer, *m_proposing).createView;
+    const auto createLessonView = [this] { return tabs::createLessonStage(m_context, *m_writer, *m_proposing); };
     tabs::LearnHooks learnHooks = makeLearnHooks(*m_files, createLessonView, tabs::recipesView(m_context, recipeHooks));
     learnHooks.toggleRules = [this] { m_panels->toggleRules(); };
     learnHooks.showExercise = [this] { m_frame->open(u"explore"_s); };
@@ -266,12 +260,17 @@ void MainWindow::addTabs() {
     m_frame->addTab(tabs::learnTab(m_context, m_info.lesson.get(), learnHooks));
 
     tabs::ExploreExtras extras{.recipes = tabs::recipesView(m_context, recipeHooks)};
+    extras.bar.addOptions = [this](QMenu& menu) {
+        if (m_info.capabilities.canSaveRuns) m_branchActions->addOptionsTo(menu);
+        menu.addSeparator();
+        menu.addActions({m_frame->panelColumn().showAction(), m_frame->panelColumn().detachAction()});
+    };
     if (m_info.capabilities.canSaveRuns)
-        extras.createSideBySideControl = [this] { return m_branchActions->createSideBySideControl(); };
+        extras.bar.createBranchControls = [this] { return m_branchActions->createControls(); };
     // The Debug tab shows the address of a simulation, but is not available without a leader.
     const bool hasNoDebugTab = platform::HasLocalClusters && m_run.index.liveState().isLeaderless();
     if (!m_info.clusterName.isEmpty() || hasNoDebugTab)
-        extras.createConnectString = [this] {
+        extras.bar.createConnectString = [this] {
             return new views::ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
         };
     if (lesson() && lesson()->lesson().hasGoal())
@@ -312,6 +311,7 @@ void MainWindow::followPage() {
     const QString page = currentPage();
     findChild<views::TimeBand*>()->setShowLockHolders(page == u"recipes" || page == u"debug" || page == u"learn");
     m_playback->setAnimationVisible(page == u"explore");
+    m_captions->setSuggestsFirstAction(page == u"explore" && m_info.isFreeRun);
     m_frame->setOverlaysAllowed(u"explore"_s, !m_run.viewState.areRecipesShown());
 
     const bool showsDiagram = page != u"recipes" && m_frame->currentView()->findChild<views::BranchPanes*>();
@@ -371,7 +371,7 @@ void MainWindow::updateAppearance() {
 }
 
 void MainWindow::refreshBadges() {
-    m_frame->rail().refreshBadges();
+    m_frame->panelColumn().refreshBadges();
 }
 
 void MainWindow::takeUnsavedTextFrom(MainWindow& previous) {
@@ -408,9 +408,9 @@ void MainWindow::restoreLayout() {
     m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, ui::FrameBody::DefaultPanelWidth).toInt());
     m_run.viewState.setLogCollapsed(settings.value(u"window/logCollapsed"_s).toBool());
 
-    QStringList open = settings.value(openPanelsKey(*m_frame), QStringList{u"znodes"_s}).toStringList();
-    open.removeIf([this](const QString& name) { return !m_frame->panelColumn().isAvailable(name); });
-    if (!open.isEmpty()) m_frame->panelColumn().setOpenPanels(open);
+    ui::PanelColumn& column = m_frame->panelColumn();
+    const QString name = settings.value(openPanelKey(*m_frame), column.panels().first().name).toString();
+    if (!name.isEmpty()) column.open(column.isAvailable(name) ? name : column.panels().first().name);
 }
 
 void MainWindow::saveLayout() {
@@ -418,7 +418,7 @@ void MainWindow::saveLayout() {
     QSettings settings;
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
     settings.setValue(u"window/logCollapsed"_s, m_run.viewState.isLogCollapsed());
-    settings.setValue(openPanelsKey(*m_frame), m_frame->body().saveOpenPanels());
+    settings.setValue(openPanelKey(*m_frame), m_frame->body().saveOpenPanel());
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {

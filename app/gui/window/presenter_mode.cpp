@@ -2,7 +2,6 @@
 
 #include <QApplication>
 #include <QKeyEvent>
-#include <QMenuBar>
 #include <QScreen>
 #include <algorithm>
 
@@ -47,13 +46,12 @@ void PresenterMode::enter() {
 
     m_largeFont =
         std::make_unique<ui::ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
-    m_window.menuBar()->hide();
 
     // The Rules panel explains the steps to the audience, so it is the only panel that stays open.
     const QString rules = QStringLiteral("rules");
-    const bool showsRules = m_frame.panelColumn().openPanels().contains(rules);
+    const bool showsRules = m_frame.panelColumn().openPanel() == rules;
     m_frame.setPresenterMode(true);
-    if (showsRules) m_frame.panelColumn().setOpenPanels({rules});
+    if (showsRules) m_frame.panelColumn().open(rules);
 
     m_window.window()->showFullScreen();
     qApp->installEventFilter(this);
@@ -61,7 +59,6 @@ void PresenterMode::enter() {
 
 void PresenterMode::leave() {
     qApp->removeEventFilter(this);
-    m_window.menuBar()->show();
     m_window.window()->setWindowState(m_savedState);
     m_largeFont.reset();
     m_frame.setPresenterMode(false);

@@ -74,10 +74,8 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
                                {tr("Page Up"), tr("Go to the previous fault or phase")},
                                {tr("Ctrl+Shift+H"), tr("Heal all faults")}});
 
-    addSection(tr("Sidebar"), {{tr("Up, Down"), tr("Previous or next panel")},
-                               {tr("Enter"), tr("Open or close the panel")},
-                               {tr("Shift+click"), tr("Open below the current panel")},
-                               {tr("Esc"), tr("Return to the topology view")}});
+    addSection(tr("Panels"), {{tr("Left, Right"), tr("Previous or next panel, while the tabs have the focus")},
+                              {tr("Esc"), tr("Return to the topology view")}});
 
     addSection(tr("Transaction log"), {{tr("Arrow keys"), tr("Select a node and transaction")},
                                        {tr("Enter"), tr("Go to the time of the cell's last change")},

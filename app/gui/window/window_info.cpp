@@ -38,6 +38,7 @@ WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
     out.exposureWarning = net::exposureWarning(address);
     if (const auto* local = std::get_if<cluster::DaemonBackendOptions>(&backendOptions)) {
         out.clusterName = local->cluster.name();
+        out.isFreeRun = true;
         return out;
     }
 #endif
@@ -50,7 +51,8 @@ WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
 
     const auto& simulator = std::get<backend::SimulatorBackendOptions>(backendOptions);
     out.seed = backend::configOf(simulator).seed;
-    if (!simulator.scenario) return out;
+    out.isFreeRun = !simulator.scenario;
+    if (out.isFreeRun) return out;
 
     const scenario::Scenario& scenario = *simulator.scenario;
     out.title = titleOf(scenario, simulator.isReplay);

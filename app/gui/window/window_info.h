@@ -24,6 +24,7 @@ struct WindowInfo {
     QString clientHost = QStringLiteral("127.0.0.1");  ///< The host to which external clients connect.
     QString exposureWarning = {};                      ///< Set if other computers can connect.
     QString recordingFile = {};                        ///< The recording or trace file that is shown, if any.
+    bool isFreeRun = false;  ///< True if the ensemble is live, and no scenario or saved run drives it.
     backend::HistoryCopier history = {};
     /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<tabs::SharedComparison> comparison = std::make_shared<tabs::SharedComparison>();

@@ -3,7 +3,6 @@
 #include <QApplication>
 #include <QFileInfo>
 #include <QMenu>
-#include <QMenuBar>
 #include <QPlainTextEdit>
 #include <QTextEdit>
 
@@ -44,11 +43,10 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     addPresenterKeys();
 
-    QMenuBar* bar = window.menuBar();
     addFileMenu(info.lesson.get());
     addEditMenu(info.lesson.get());
 
-    QMenu* ensemble = bar->addMenu(tr("E&nsemble"));
+    QMenu* ensemble = m_frame.mainMenu().addMenu(tr("E&nsemble"));
     m_runActions.addAction(ensemble->menuAction());
     targets.ensembleActions.addCommandsTo(*ensemble);
     if (targets.live.capabilities().canSaveRuns) {
@@ -62,19 +60,19 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     addViewMenu(traits.hasLeader);
     addHelpMenu();
 
-    m_frame.showNoticesIn(*bar);
     connect(&m_frame, &ui::WindowFrame::tabOpened, this, &WindowMenus::updateFor);
     updateFor(m_frame.currentTab());
 
-    // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
-    window.addActions(bar->actions());
+    // The shortcuts must also work in presenter mode, which hides the menu button, and in detached panels.
+    window.addAction(tr("Open the menu"), QKeySequence(u"Alt+M"_s), &m_frame, &ui::WindowFrame::openMainMenu);
+    window.addActions(m_frame.mainMenu().actions());
     connect(&m_frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
             [this](QWidget* panel) { panel->addActions(m_window.actions()); });
 }
 
 void WindowMenus::updateFor(const ui::Tab& tab) {
     m_runActions.setEnabled(tab.hasTimeBar || tab.showsEnsemble);
-    m_panelActions.setEnabled(tab.hasRail);
+    m_panelActions.setEnabled(tab.hasPanels);
 
     if (m_createZnode && tab.showsEnsemble) {
         m_window.addAction(m_createZnode);
@@ -82,11 +80,11 @@ void WindowMenus::updateFor(const ui::Tab& tab) {
         m_window.removeAction(m_createZnode);
     }
 
-    m_find->setEnabled(tab.hasRail || tab.name == u"learn" || dynamic_cast<ui::Searchable*>(m_frame.currentView()));
+    m_find->setEnabled(tab.hasPanels || tab.name == u"learn" || dynamic_cast<ui::Searchable*>(m_frame.currentView()));
 }
 
 void WindowMenus::addFileMenu(const LessonState* lesson) {
-    QMenu& menu = *m_window.menuBar()->addMenu(tr("&File"));
+    QMenu& menu = *m_frame.mainMenu().addMenu(tr("&File"));
     menu.setToolTipsVisible(true);
     m_targets.files.addOpenActionsTo(menu);
     menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested)
@@ -121,7 +119,7 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
 }
 
 void WindowMenus::addEditMenu(LessonState* lesson) {
-    QMenu& menu = *m_window.menuBar()->addMenu(tr("&Edit"));
+    QMenu& menu = *m_frame.mainMenu().addMenu(tr("&Edit"));
     if (lesson && lesson->lesson().hasGoal()) {
         QAction* undo = menu.addAction(tr("Und&o last move"), QKeySequence::Undo, lesson, &LessonState::undoMove);
         undo->setObjectName(u"undoMove"_s);
@@ -141,7 +139,7 @@ void WindowMenus::addEditMenu(LessonState* lesson) {
 }
 
 void WindowMenus::addViewMenu(bool hasRecipes) {
-    QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
+    QMenu& menu = *m_frame.mainMenu().addMenu(tr("&View"));
     for (int i = 0; i < m_frame.tabs().size(); ++i) {
         const ui::Tab& tab = m_frame.tabs().at(i);
         m_window.addAction(tab.title, QKeySequence(u"Ctrl+%1"_s.arg(tab.shortcutDigit)), this,
@@ -163,7 +161,7 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
 
     if (hasRecipes) addRecipesTo(menu);
 
-    // Like the other panels, this one is in the sidebar and not in a menu. Lessons hide the sidebar.
+    // This shortcut also works in lessons and in presenter mode, which have no tabs for the panels.
     auto* rules = new QAction(tr("Ru&les"), &menu);
     rules->setShortcut(QKeySequence(u"Ctrl+Shift+U"_s));
     connect(rules, &QAction::triggered, &m_targets.panels, &WindowPanels::toggleRules);
@@ -201,22 +199,23 @@ void WindowMenus::addRecipesTo(QMenu& menu) {
 void WindowMenus::addPanelsTo(QMenu& menu) {
     int number = 0;
     for (const ui::Panel& panel : m_frame.panelColumn().panels()) {
-        if (!panel.isAvailable) continue;
-
         QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this,
                                          [this, name = panel.name] { m_frame.panelColumn().toggle(name); });
         action->setCheckable(true);
 
         const auto refresh = [this, action, name = panel.name] {
-            action->setChecked(m_frame.panelColumn().openPanels().contains(name));
+            action->setChecked(m_frame.panelColumn().openPanel() == name);
         };
-        connect(&m_frame.panelColumn(), &ui::PanelColumn::openPanelsChanged, action, refresh);
+        connect(&m_frame.panelColumn(), &ui::PanelColumn::openPanelChanged, action, refresh);
         refresh();
     }
+
+    menu.addSeparator();
+    menu.addAction(m_frame.panelColumn().detachAction());
 }
 
 void WindowMenus::addHelpMenu() {
-    QMenu& menu = *m_window.menuBar()->addMenu(tr("&Help"));
+    QMenu& menu = *m_frame.mainMenu().addMenu(tr("&Help"));
     menu.addAction(tr("&Guide"), this, [this] {
         auto* guide = new GuideWindow(&m_window);
         guide->setAttribute(Qt::WA_DeleteOnClose);

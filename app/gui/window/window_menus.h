@@ -1,4 +1,4 @@
-// The main window's menu bar and the presenter mode shortcuts. Entries that do not apply to the current tab are
+// The main menu of the window and the presenter mode shortcuts. Entries that do not apply to the current tab are
 // disabled.
 #pragma once
 
@@ -46,7 +46,7 @@ public:
         model::LiveStatus& live;
     };
 
-    /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a tab is open.
+    /// Populates the main menu of `window`, which takes ownership of this object. Requires: a tab is open.
     WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, const ProtocolTraits& traits);
 
 signals:

@@ -25,7 +25,7 @@ WindowPanels::WindowPanels(const model::ViewContext& context, ui::WindowFrame& f
       m_live(context.live),
       m_frame(frame),
       m_column(frame.panelColumn()) {
-    m_frame.setPanels(describePanels());
+    m_column.setPanels(describePanels());
 
     // Return the timeline to the live view when the user leaves the panel in which a record was selected.
     connect(&m_column, &ui::PanelColumn::focusReleased, this, [this] {
@@ -60,7 +60,7 @@ void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {
 }
 
 void WindowPanels::reveal(const QString& name) {
-    if (!m_frame.currentTab().hasRail) m_frame.open(u"explore"_s);
+    if (!m_frame.currentTab().hasPanels) m_frame.open(u"explore"_s);
     m_column.open(name);
 }
 
@@ -113,26 +113,25 @@ QList<ui::Panel> WindowPanels::describePanels() {
     };
 
     QList<ui::Panel> panels{
-        {u"znodes"_s, tr("Znodes"), ui::Icon::Znodes, tr("Browse and edit the ensemble's data"),
-         [this] { return makeZnodes(); }},
-        {u"faults"_s, tr("Faults"), ui::Icon::Fault, tr("Inject faults and see which are active"),
+        {u"znodes"_s, tr("Znodes"), tr("Browse and edit the ensemble's data"), [this] { return makeZnodes(); }},
+        {u"rules"_s, tr("Rules"), tr("The rules of the protocol, and what they guarantee"),
+         [this] { return makeRules(); }, countViolatedRules},
+        {u"faults"_s, tr("Faults"), tr("Inject faults and see which are active"),
          [this] { return new views::FaultsPanel(m_context); }, countFaults},
-        {u"events"_s, tr("Events"), ui::Icon::Events, tr("The event log, the console and pending messages"),
+        {u"events"_s, tr("Events"), tr("The event log, the console and pending messages"),
          [this] {
              return new views::EventsPanel(m_context, new views::InboxPanel(m_index, m_state, m_context.sink, m_live));
          }},
-        {u"charts"_s, tr("Charts"), ui::Icon::Charts, tr("Throughput, latency and other metrics"),
-         [this] { return new views::ChartsPanel(m_index, m_state, m_live); }},
-        {u"rules"_s, tr("Rules"), ui::Icon::Invariants, tr("The rules of the protocol, and what they guarantee"),
-         [this] { return makeRules(); }, countViolatedRules}};
+        {u"charts"_s, tr("Charts"), tr("Throughput, latency and other metrics"),
+         [this] { return new views::ChartsPanel(m_index, m_state, m_live); }}};
 
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &ui::Panel::name); };
     const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
     if (hasRoles || m_index.liveState().isLeaderless()) findPanel(u"znodes"_s)->isAvailable = false;
     if (hasRoles) {
-        panels.insert(findPanel(u"events"_s), {u"ballots"_s, tr("Ballots"), ui::Icon::TransactionLog,
-                                               tr("What each acceptor has promised and accepted"),
-                                               [this] { return new views::BallotGrid(m_index, m_state); }});
+        panels.insert(findPanel(u"rules"_s),
+                      {u"ballots"_s, tr("Ballots"), tr("What each acceptor has promised and accepted"),
+                       [this] { return new views::BallotGrid(m_index, m_state); }});
     }
 
     if (listedRules(m_index.settings().protocol).empty()) {

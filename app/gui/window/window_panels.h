@@ -24,7 +24,8 @@ public:
     views::EventsPanel& eventsPanel();
     /// Opens the Events panel at its log, and returns the panel.
     views::EventsPanel& openEventLog();
-    /// Opens or closes the Rules panel. This also works without the sidebar, in a lesson and in presenter mode.
+    /// Opens or closes the Rules panel. This also works without the tabs of the panels, in a lesson and in presenter
+    /// mode.
     void toggleRules();
     /// Copies the user's unsaved text input from the panels in `previous`, which are about to be deleted.
     void takeUnsavedTextFrom(WindowPanels& previous);
@@ -34,11 +35,11 @@ signals:
     void sessionListRequested();
 
 private:
-    /// Returns the panels in sidebar order.
+    /// Returns the panels in the order of their tabs.
     QList<ui::Panel> describePanels();
     QWidget* makeZnodes();
     QWidget* makeRules();
-    /// Opens the panel, switching to the Explore tab first if the current tab has no sidebar.
+    /// Opens the panel, switching to the Explore tab first if the current tab has no panels.
     void reveal(const QString& name);
 
     const model::ViewContext& m_context;

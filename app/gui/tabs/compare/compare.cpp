@@ -9,6 +9,7 @@ namespace qs::tabs {
 
 ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                    std::function<void(const scenario::Scenario&)> explore) {
+    constexpr int MinHeight = 550;
     const auto createTab = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
         auto* tab = new CompareTab(*comparison, live);
         QObject::connect(tab, &CompareTab::exploreRequested, tab, explore);
@@ -18,8 +19,9 @@ ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> co
             .title = ComparePage::tr("Compare"),
             .shortcutDigit = 4,
             .createView = createTab,
-            .hasRail = false,
-            .hasTimeBar = false};
+            .hasPanels = false,
+            .hasTimeBar = false,
+            .minViewSize = {0, MinHeight}};
 }
 
 }  // namespace qs::tabs

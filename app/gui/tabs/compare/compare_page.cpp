@@ -4,7 +4,6 @@
 #include <QActionGroup>
 #include <QMenu>
 #include <QPainter>
-#include <QShortcut>
 #include <algorithm>
 #include <set>
 
@@ -14,7 +13,6 @@
 #include "app/gui/tabs/compare/compare_pane.h"
 #include "app/gui/tabs/compare/compare_text.h"
 #include "app/gui/tabs/compare/compare_timeline.h"
-#include "app/gui/ui/frame/control_bar.h"
 #include "app/gui/ui/frame/playback_controls.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
@@ -34,7 +32,7 @@ constexpr std::size_t MaxListedLostWrites = 4;
 constexpr int ConclusionHeight = 28;
 constexpr int CompareTimelineHeight = 66;
 constexpr int MinHeightForDetails = 680;  ///< Minimum window height at which metric details are shown.
-constexpr int MinHeightForTimeBar = 640;  ///< Minimum window height at which presenter mode shows the time bar.
+constexpr int MinHeightForPlayer = 640;   ///< Minimum window height at which presenter mode shows the player.
 constexpr int TimeMargin = 16;
 constexpr int CompactHeightThreshold = 800;  ///< Shorter windows use compact panes.
 
@@ -103,16 +101,14 @@ ComparePage::ComparePage(ComparisonSession& session, model::LiveStatus& live, QW
       m_live(live),
       m_session(session),
       m_pause(new ui::PauseAction(this)),
-      m_why(ui::named(new QAction(ui::lineIcon(ui::Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
-      m_goLive(ui::named(new QAction(ui::lineIcon(ui::Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
-      // Created before the buttons so that the panes come first in the tab order.
+      m_why(ui::named(new QAction(tr("Why?"), this), u"compareWhy"_s)),
+      m_goLive(ui::named(new QAction(tr("Go to live"), this), u"comparePresent"_s)),
+      m_row(new CompareButtonRow(session.thread.plan().workload, this)),
       m_panes(createPanes(session.thread.plan(), this)),
       m_conclusion(ui::named(new ui::ElidedLabel(this), u"compareConclusion"_s)),
-      m_caption(new ui::CaptionBar({.explain = m_why, .goLive = m_goLive}, this)),
-      m_row(new CompareButtonRow(session.thread.plan().workload, this)),
-      m_playback(new ui::PlaybackControls(u"compare"_s, m_pause, this)),
+      m_caption(new ui::CaptionBar(m_why, this)),
       m_timeline(new CompareTimeline(this)),
-      m_timeBar(createTimeBar()) {
+      m_playback(createPlayer()) {
     setObjectName(u"comparePage"_s);
     m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
     m_conclusion->setAutoFillBackground(true);
@@ -121,9 +117,7 @@ ComparePage::ComparePage(ComparisonSession& session, model::LiveStatus& live, QW
     panes->setSpacing(1);  // leaves space for the separator line
     for (ComparePane* pane : m_panes)
         panes->addWidget(pane, 1);
-    ui::vbox(this, ui::NoMargins,
-             {{panes, 1}, m_conclusion, m_caption, new ui::ControlBar(m_playback, m_row), m_timeBar})
-        ->setSpacing(0);
+    ui::vbox(this, ui::NoMargins, {m_row, {panes, 1}, m_conclusion, m_caption, m_playback})->setSpacing(0);
 
     connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::startOver);
     connect(m_row, &CompareButtonRow::presetRequested, this, &ComparePage::injectPreset);
@@ -198,8 +192,6 @@ void ComparePage::setUpActions() {
             [this] { setRunState(m_session.isPaused() ? RunState::Running : RunState::PausedByUser); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
     connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
-    new QShortcut(Qt::Key_PageDown, this, [this] { goToNextMoment(); });
-    new QShortcut(Qt::Key_PageUp, this, [this] { goToPreviousMoment(); });
 }
 
 void ComparePage::execute(const QStringList& commands) {
@@ -211,14 +203,20 @@ void ComparePage::execute(const QStringList& commands) {
     m_session.thread.execute(timedCommands);
 }
 
-QWidget* ComparePage::createTimeBar() {
-    auto* out = new QWidget(this);
-    out->setBackgroundRole(QPalette::Base);
-    out->setAutoFillBackground(true);
+ui::PlaybackControls* ComparePage::createPlayer() {
+    auto* previous = new QAction(ui::lineIcon(ui::Icon::Back), tr("Go to the previous fault or phase (Page Up)"), this);
+    previous->setShortcut(Qt::Key_PageUp);
+    connect(previous, &QAction::triggered, this, &ComparePage::goToPreviousMoment);
 
-    addAction(m_pause);
-    m_playback->clockLabel().setToolTip(tr("Virtual time, shared by both systems"));
-    ui::hbox(out, {TimeMargin, 0, 0, 0}, {{m_timeline, 1}});
+    auto* next = new QAction(ui::lineIcon(ui::Icon::Forward), tr("Go to the next fault or phase (Page Down)"), this);
+    next->setShortcut(Qt::Key_PageDown);
+    connect(next, &QAction::triggered, this, &ComparePage::goToNextMoment);
+
+    addActions({m_pause, previous, next});  // The shortcuts also work while presenter mode hides the player.
+    const ui::PlaybackControls::Actions actions{
+        .pause = m_pause, .previous = previous, .next = next, .goLive = m_goLive};
+    auto* out = new ui::PlaybackControls(u"compare"_s, actions, m_timeline, this);
+    out->clockLabel().setToolTip(tr("Virtual time, shared by both systems"));
     return out;
 }
 
@@ -231,10 +229,8 @@ void ComparePage::updateHeights() {
 
     m_conclusion->setFont(ui::uiFont(ui::FontSize::Body));
     m_conclusion->setFixedHeight(ui::scaled(ConclusionHeight));
-    m_timeBar->setVisible(!m_isPresenting || windowHeight >= ui::scaled(MinHeightForTimeBar));
-    m_playback->setHidden(m_timeBar->isHidden());
-    m_caption->setFixedHeight(ui::scaled(ui::CaptionBar::Height));
-    m_timeBar->setFixedHeight(ui::scaled(CompareTimelineHeight));
+    m_playback->setVisible(!m_isPresenting || windowHeight >= ui::scaled(MinHeightForPlayer));
+    m_timeline->setFixedHeight(ui::scaled(CompareTimelineHeight));
 }
 
 void ComparePage::setPresenterMode(bool on) {
@@ -362,7 +358,7 @@ void ComparePage::showWhyMenu() {
     }
 
     const QSize size = menu->sizeHint();
-    menu->popup(m_caption->mapToGlobal(m_caption->rect().topRight()) - QPoint(size.width(), size.height()));
+    menu->popup(m_caption->mapToGlobal(m_caption->textRect().topLeft()) - QPoint(0, size.height()));
 }
 
 /// Shows a notice and returns true while the worker thread is replaying the run on a newly selected system. Reading the
@@ -409,7 +405,7 @@ bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* state
 /// Updates everything that depends on the displayed state or on whether the simulation is running.
 void ComparePage::refresh() {
     m_row->refresh(m_displayedState.get());
-    if (m_timeBar->isHidden() && m_session.isPaused()) m_row->setStatusText(tr("Paused. Press Space to resume."));
+    if (m_playback->isHidden() && m_session.isPaused()) m_row->setStatusText(tr("Paused. Press Space to resume."));
 
     const auto hasEvidence = [](const SystemState& system) {
         return !system.counterexample.empty() || !system.lostWrites.empty();

@@ -61,7 +61,7 @@ private:
     void populateSystemMenu(std::size_t pane);
     /// Replaces the system in a pane and replays the current run on the new system.
     void selectSystem(std::size_t pane, const compare::SystemPlan& system);
-    QWidget* createTimeBar();
+    ui::PlaybackControls* createPlayer();
     void setUpActions();
     void updateHeights();
     void startOver();
@@ -103,13 +103,12 @@ private:
     ui::PauseAction* m_pause;
     QAction* m_why;
     QAction* m_goLive;
+    CompareButtonRow* m_row;
     std::vector<ComparePane*> m_panes;
     QLabel* m_conclusion;
     ui::CaptionBar* m_caption;
-    CompareButtonRow* m_row;
-    ui::PlaybackControls* m_playback;
     CompareTimeline* m_timeline;
-    QWidget* m_timeBar;
+    ui::PlaybackControls* m_playback;
     QTimer m_pollTimer;
 };
 

@@ -253,7 +253,7 @@ ui::Tab DebugTab::describe(const model::ViewContext& context, const DebugTabHook
             .title = tr("Debug"),
             .shortcutDigit = DebugTabNumber,
             .createView = [=] { return new DebugTab(context, hooks); },
-            .hasRail = false,
+            .hasPanels = false,
             .hasTimeBar = false,
             .showsEnsemble = hasSessions(context)};
 }

@@ -38,7 +38,7 @@ struct DebugTabHooks {
     std::function<void(const QString&)> openFile;
     std::function<void(VirtualTime)> replayFrom;
     std::function<void()> startZab;
-    /// Reports whether the tab now shows the ensemble, and whether it needs the caption and the time bar.
+    /// Reports whether the tab now shows the ensemble, and whether it needs the caption and the player.
     std::function<void(bool shown, bool hasTimeBar)> setEnsembleShown;
     std::shared_ptr<DebugTabState> state;
 };

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "app/gui/tabs/explore/explore_view.h"
 #include "app/gui/tabs/explore/paxos_button_row.h"
 #include "app/gui/tabs/explore/zab_button_row.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -17,61 +18,57 @@ struct Explore {
     Q_DECLARE_TR_FUNCTIONS(Explore)
 };
 
-/// Creates a row that shows the buttons of either the ensemble or the recipes, to match the main view.
-QWidget* createSwitchingRow(const model::ViewState* state, const std::function<QWidget*()>& createEnsembleRow,
-                            const ui::ViewFactory& recipes) {
-    auto* both = new QWidget;
-    QWidget* ensembleRow = createEnsembleRow();
-    QLayout* rows = ui::hbox(both, ui::NoMargins, {ensembleRow});
-
-    QWidget* recipeRow = nullptr;  // Created when it is first shown.
-    auto followView = [=]() mutable {
-        const bool showsRecipes = state->areRecipesShown();
-        if (showsRecipes && !recipeRow) {
-            recipeRow = recipes.createButtonRow();
-            rows->addWidget(recipeRow);
-        }
-
-        // Hide first, so that the window never has to fit both rows.
-        if (showsRecipes) ensembleRow->hide();
-        if (recipeRow) recipeRow->setVisible(showsRecipes);
-        if (!showsRecipes) ensembleRow->show();
-    };
-    followView();
-    QObject::connect(state, &model::ViewState::mainViewChanged, both, followView);
-    return both;
-}
-
 }  // namespace
 
 ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteController& writer,
                    views::ProposalController& proposing, const ExploreExtras& extras) {
     ui::Tab out{.name = u"explore"_s, .title = Explore::tr("Explore"), .shortcutDigit = 3};
+    const auto createView = [context, extras] {
+        return new ExploreView(context, extras.createHeader ? extras.createHeader() : nullptr,
+                               extras.recipes.createView);
+    };
+    ExploreBarParts bar = extras.bar;
+    bar.createRecipeButtons = extras.recipes.createButtonRow;
+
     if (traitsOf(context.run.index.settings().protocol).hasRoles) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
         };
-        out.createView = [context, extras, fillMenu] {
-            auto* view = new ExploreView(context, extras);
+        out.createView = [createView, fillMenu] {
+            ExploreView* view = createView();
             view->topology().setNodeMenuCallback(fillMenu);
             return view;
         };
-        out.createButtonRow = [context, &proposing] { return new PaxosButtonRow(context, proposing); };
+        bar.createEnsembleButtons = [context, &proposing] { return new PaxosButtonRow(context, proposing); };
     } else {
         const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillNodeMenu(menu, node); };
-        out.createView = [context, extras, fillMenu, &writer] {
-            auto* view = new ExploreView(context, extras);
+        out.createView = [context, createView, fillMenu, &writer] {
+            ExploreView* view = createView();
             view->topology().setNodeMenuCallback(fillMenu);
             view->topology().setClientMenuCallback(
                 [&writer](QMenu& menu, const model::SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;
         };
-        out.createButtonRow = [context, &writer] { return new ZabButtonRow(context, writer); };
+        bar.createEnsembleButtons = [context, &writer] { return new ZabButtonRow(context, writer); };
     }
 
-    if (extras.recipes.createButtonRow)
-        out.createButtonRow =
-            std::bind_front(createSwitchingRow, &context.run.viewState, out.createButtonRow, extras.recipes);
+    out.createButtonRow = [context, bar] { return new ExploreBar(context, bar); };
+    out.hasWideButtonRow = bar.createConnectString != nullptr;
+    return out;
+}
+
+QWidget* createLessonStage(const model::ViewContext& context, views::QuickWriteController& writer,
+                           views::ProposalController& proposing) {
+    auto* out = new QWidget;
+    auto* bar = new ExploreBar(context);
+    QWidget* view = exploreTab(context, writer, proposing).createView();
+    ui::vbox(out, ui::NoMargins, {bar, {view, 1}})->setSpacing(0);
+    out->setFocusProxy(view);
+
+    const model::ViewState& state = context.run.viewState;
+    const auto followPresenter = [bar, &state] { bar->setHidden(state.isPresenting()); };
+    QObject::connect(&state, &model::ViewState::mainViewChanged, bar, followPresenter);
+    followPresenter();
     return out;
 }
 

@@ -1,8 +1,8 @@
-// The Explore tab. Its main view (explore_view.h) shows the ensemble's nodes, logs, messages and clients. Its main
-// buttons (zab_button_row.h, paxos_button_row.h) write to the ensemble, inject faults and clear them.
+// The Explore tab. Its main view (explore_view.h) shows the ensemble's nodes, logs, messages and clients. The buttons
+// in the bar above it (explore_bar.h) write to the ensemble, inject faults and clear them.
 #pragma once
 
-#include "app/gui/tabs/explore/explore_view.h"
+#include "app/gui/tabs/explore/explore_bar.h"
 #include "app/gui/ui/frame/tab.h"
 #include "app/gui/views/playback/proposal_controller.h"
 #include "app/gui/views/playback/quick_write_controller.h"
@@ -10,8 +10,19 @@
 
 namespace qs::tabs {
 
+/// The parts of the tab that other modules provide.
+struct ExploreExtras {
+    ui::ViewFactory recipes = {};
+    ExploreBarParts bar = {};                     ///< exploreTab() adds the buttons.
+    std::function<QWidget*()> createHeader = {};  ///< Creates a widget between the bar and the view. Optional.
+};
+
 /// `writer` and `proposing` must outlive the tab.
 ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteController& writer,
                    views::ProposalController& proposing, const ExploreExtras& extras = {});
+
+/// Creates the tab's view for a lesson. Its bar has no actions, and is hidden in presenter mode.
+QWidget* createLessonStage(const model::ViewContext& context, views::QuickWriteController& writer,
+                           views::ProposalController& proposing);
 
 }  // namespace qs::tabs

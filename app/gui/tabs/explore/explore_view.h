@@ -1,14 +1,11 @@
-// The main view of the Explore tab and of lessons. A switch selects the topology with the transaction log below it,
-// the sequence diagram, or the recipes.
+// The main view of the Explore tab and of lessons. It shows the topology with the transaction log below it, the
+// sequence diagram, or the recipes. An ExploreBar switches among them.
 #pragma once
 
 #include <QWidget>
+#include <functional>
 
-#include "app/gui/ui/frame/tab.h"
-#include "app/gui/ui/widgets/segmented_control.h"
 #include "app/model/run/view_context.h"
-
-class QMenu;
 
 namespace qs::views {
 class BranchPanes;
@@ -17,33 +14,20 @@ class TopologyCanvas;
 
 namespace qs::tabs {
 
-/// The optional parts of the view, which lessons leave out.
-struct ExploreExtras {
-    ui::ViewFactory recipes = {};
-    std::function<QWidget*()> createSideBySideControl = {};
-    std::function<QWidget*()> createConnectString = {};
-    std::function<QWidget*()> createHeader = {};  ///< Creates a widget above everything else.
-};
-
 class ExploreView : public QWidget {
     Q_OBJECT
 public:
-    explicit ExploreView(const model::ViewContext& context, ExploreExtras extras = {});
+    /// Both `header`, which goes above everything else, and `createRecipes` may be null.
+    ExploreView(const model::ViewContext& context, QWidget* header, std::function<QWidget*()> createRecipes);
 
     /// Returns the topology view of the current branch.
     views::TopologyCanvas& topology() const;
 
 private:
-    QWidget* createToolBar();
-    void createViewSwitch();
-    void fillShowMenu(QMenu& menu);
     void showMode();
 
-    const model::TraceIndex& m_index;
-    model::ViewState& m_state;
-    const ExploreExtras m_extras;
-    ui::SegmentedControl* m_modes = nullptr;
-    QWidget* m_diagramControls = nullptr;
+    const model::ViewState& m_state;
+    const std::function<QWidget*()> m_createRecipes;
     views::BranchPanes* m_panes;
     QWidget* m_recipes = nullptr;  ///< Created when it is first shown.
 };

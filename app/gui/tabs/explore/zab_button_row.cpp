@@ -3,7 +3,7 @@
 #include <QAction>
 #include <QMenu>
 
-#include "app/gui/tabs/explore/keep_writing_box.h"
+#include "app/gui/tabs/explore/keep_writing_action.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/text/protocol_presenter.h"
 
@@ -21,15 +21,20 @@ const command::Command CrashLeader = command::Kill{{command::NodeSelector::leade
 ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_writer(writer),
+      m_keepWriting(new KeepWritingAction(context, writer, this)),
       m_write(addLargeButton(ui::Icon::Write, u"largeWrite"_s, tr("Write"))),
       m_crash(addLargeButton(ui::Icon::Fault, u"largeCrash"_s,
                              context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
-    addOption(new KeepWritingBox(context, writer, this));
+    m_write->reserveWidthFor(tr("Writing"));
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     addDivergingWriteTo(addPartitionButton());
 
-    connect(m_write, &ui::LargeButton::clicked, &m_writer, &views::QuickWriteController::writeNextValue);
+    connect(m_write, &ui::LargeButton::clicked, this, [this] {
+        if (m_keepWriting->isChecked()) return m_keepWriting->setChecked(false);
+        m_writer.writeNextValue();
+    });
+    connect(m_keepWriting, &QAction::toggled, this, &ZabButtonRow::refreshWriteButton);
     connect(m_crash, &ui::LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
     connect(&context.run.viewState, &model::ViewState::selectionChanged, this, &ZabButtonRow::refresh);
     finishSetup();
@@ -37,6 +42,10 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
 
 QMenu* ZabButtonRow::makeWriteMenu() {
     auto* menu = new QMenu(this);
+    menu->setToolTipsVisible(true);
+    menu->addAction(m_keepWriting);
+    menu->addSeparator();
+
     for (const auto& [id, node] : m_context.run.index.nodes())
         menu->addAction(tr("Via node &%1").arg(id.value), this,
                         [this, node = id] { m_writer.writeNextValueToNode(node); });
@@ -66,10 +75,19 @@ QString ZabButtonRow::writeTip() const {
         .arg(path, QString::number(node.value));
 }
 
+void ZabButtonRow::refreshWriteButton() {
+    const bool keepsWriting = m_keepWriting->isChecked();
+    m_write->setText(keepsWriting ? tr("Writing") : tr("Write"));
+    m_write->setLineIcon(keepsWriting ? ui::Icon::Pause : ui::Icon::Write);
+    if (keepsWriting) return setButtonState(*m_write, {}, tr("Keep writing is on. Click to stop."));
+
+    setButtonState(*m_write, m_writer.disabledReason(), writeTip());
+}
+
 void ZabButtonRow::refreshButtons(const QString& historyReason) {
     const bool isLeaderless = m_context.run.index.liveState().isLeaderless();
     const QString noLeaderReason = targetState().leader() || isLeaderless ? QString() : tr("There is no leader.");
-    setButtonState(*m_write, m_writer.disabledReason(), writeTip());
+    refreshWriteButton();
     setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, model::commandText(CrashLeader));
 }
 

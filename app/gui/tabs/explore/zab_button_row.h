@@ -1,4 +1,5 @@
-// The main buttons of the Explore tab for ZAB: Write, Crash leader, Partition and Heal.
+// The main buttons of the Explore tab for ZAB: Write, Crash leader, Partition and Heal. While Keep writing is
+// on, the Write button says so, and turns it off.
 #pragma once
 
 #include "app/gui/tabs/explore/ensemble_button_row.h"
@@ -17,9 +18,11 @@ private:
     void refreshButtons(const QString& historyReason) override;
     QMenu* makeWriteMenu();
     void addDivergingWriteTo(QMenu& menu);
+    void refreshWriteButton();
     QString writeTip() const;
 
     views::QuickWriteController& m_writer;
+    QAction* m_keepWriting;
     ui::LargeButton* m_write;
     ui::LargeButton* m_crash;
 };

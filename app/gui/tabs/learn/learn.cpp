@@ -25,7 +25,7 @@ ui::Tab learnTab(const model::ViewContext& context, LessonState* lesson, const L
     ui::Tab out{.name = QStringLiteral("learn"),
                 .title = LessonList::tr("Learn"),
                 .shortcutDigit = 2,
-                .hasRail = false,
+                .hasPanels = false,
                 .hasTimeBar = lesson != nullptr};
     if (lesson) {
         out.createView = [context, lesson, hooks] { return new LessonView(context, *lesson, hooks); };

@@ -5,7 +5,6 @@
 #include "app/gui/tabs/learn/lesson_panel.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/task_hint_overlay.h"
-#include "app/gui/ui/frame/button_row.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -112,9 +111,7 @@ void LessonView::showLock() {
     // Hide the recipe selector, because the lesson chooses the recipe.
     clients->findChild<QWidget*>(u"recipeHead"_s)->hide();
 
-    QWidget* buttons = m_hooks.lockView.createButtonRow();
-    buttons->setFixedHeight(ui::scaled(ui::ButtonRow::Height));
-    ui::vbox(m_lock, ui::NoMargins, {{clients, 1}, buttons})->setSpacing(0);
+    ui::vbox(m_lock, ui::NoMargins, {m_hooks.lockView.createButtonRow(), {clients, 1}})->setSpacing(0);
 
     delete m_player->layout()->replaceWidget(m_mainView, m_lock);
 

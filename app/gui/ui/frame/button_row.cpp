@@ -1,47 +1,96 @@
 #include "app/gui/ui/frame/button_row.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 
-#include "app/gui/ui/frame/control_bar.h"
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/elided_label.h"
 #include "app/gui/ui/widgets/large_button.h"
 
 namespace qs::ui {
 
-ButtonRow::ButtonRow(QWidget* parent)
-    : QWidget(parent), m_row(new QHBoxLayout(this)), m_statusLabel(muted(new ElidedLabel(this))) {
-    m_row->setContentsMargins(0, 0, 12, 0);
-    m_row->setSpacing(6);
+namespace {
 
-    m_statusLabel->setObjectName(QStringLiteral("rowWords"));
-    m_statusLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_statusLabel->setContentsMargins(8, 0, 4, 0);
-    m_statusLabel->setFont(uiFont(FontSize::Body));
+constexpr int RowMargin = 12;
+constexpr int RowSpacing = 8;
+constexpr int PreferredStatusWidth = 80;
+
+/// Wraps its text, and shows nothing rather than a part of it. The tooltip then has the text.
+class StatusLabel : public ElidedLabel {
+public:
+    using ElidedLabel::ElidedLabel;
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        constexpr int Flags = Qt::AlignVCenter | Qt::TextWordWrap;
+        const QRect needed = fontMetrics().boundingRect(contentsRect(), Flags, text());
+        if (!contentsRect().contains(needed)) return;
+
+        QPainter p(this);
+        drawText(p, font(), palette().color(QPalette::PlaceholderText), contentsRect(), Flags, text());
+    }
+};
+
+}  // namespace
+
+ButtonRow::ButtonRow(QWidget* parent)
+    : QWidget(parent),
+      m_row(new QHBoxLayout(this)),
+      m_statusLabel(named(new StatusLabel(this), QStringLiteral("rowWords"))) {
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+
+    m_row->setContentsMargins(RowMargin, 0, 0, 0);
+    m_row->setSpacing(RowSpacing);
     m_row->addWidget(m_statusLabel, 1);
-    onFontChange(this, [this] { m_statusLabel->setFont(uiFont(FontSize::Body)); });
+
+    m_statusLabel->setFont(uiFont(FontSize::Small));
+    onFontChange(this, [this] { m_statusLabel->setFont(uiFont(FontSize::Small)); });
 }
 
 LargeButton* ButtonRow::addLargeButton(Icon icon, const QString& name, const QString& text) {
     auto* button = named(new LargeButton(icon, text, this), name);
-    m_row->addWidget(button);
+    m_row->insertWidget(m_row->indexOf(m_statusLabel), button);
     return button;
 }
 
-void ButtonRow::addOption(QWidget* control) {
-    QWidget* firstButton = m_row->itemAt(1)->widget();
-    m_row->insertWidget(1, control);
-
-    // setTabOrder() can only move a widget behind another one.
-    setTabOrder(firstButton, control);
-    setTabOrder(control, firstButton);
+QList<LargeButton*> ButtonRow::shownButtons() const {
+    QList<LargeButton*> out = findChildren<LargeButton*>();
+    out.removeIf([this](const LargeButton* button) { return !button->isVisibleTo(this); });
+    return out;
 }
 
-int ButtonRow::availableWidth() const {
-    for (const QWidget* ancestor = this; ancestor; ancestor = ancestor->parentWidget())
-        if (dynamic_cast<const ControlBar*>(ancestor)) return ancestor->width();
-    return width();
+int ButtonRow::buttonsWidth(bool withLabels) const {
+    int out = RowMargin;
+    for (const LargeButton* button : shownButtons())
+        out += button->widthWithoutLabel() + (withLabels ? button->labelWidth() : 0) + RowSpacing;
+    return out;
+}
+
+QSize ButtonRow::sizeHint() const {
+    return {buttonsWidth(/*withLabels=*/true) + scaled(PreferredStatusWidth), scaled(Height)};
+}
+
+QSize ButtonRow::minimumSizeHint() const {
+    return {buttonsWidth(/*withLabels=*/false), scaled(Height)};
+}
+
+void ButtonRow::fitLabels() {
+    int missingWidth = buttonsWidth(/*withLabels=*/true) - width();
+    const QList<LargeButton*> buttons = shownButtons();
+    for (auto button = buttons.rbegin(); button != buttons.rend(); ++button) {
+        (*button)->setLabelShown(missingWidth <= 0);
+        missingWidth -= (*button)->labelWidth();
+    }
+}
+
+bool ButtonRow::event(QEvent* event) {
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Resize || type == QEvent::Show || type == QEvent::LayoutRequest) fitLabels();
+    return QWidget::event(event);
 }
 
 void ButtonRow::setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip) {

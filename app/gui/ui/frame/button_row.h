@@ -1,4 +1,5 @@
-// A short status text, followed by up to four large buttons.
+// The buttons of the main actions, which are above the view that they act on, followed by a short status text. In a
+// narrow row, the status disappears first. Then the buttons drop their labels, starting with the last one.
 #pragma once
 
 #include <QWidget>
@@ -15,24 +16,29 @@ class LargeButton;
 class ButtonRow : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 42;  ///< Unscaled pixels.
+    static constexpr int Height = 44;  ///< Unscaled pixels.
 
     explicit ButtonRow(QWidget* parent = nullptr);
 
-    /// Appends a large button and returns it. `name` becomes the button's object name.
+    /// Appends a button and returns it. `name` becomes the button's object name.
     LargeButton* addLargeButton(Icon icon, const QString& name, const QString& text);
-    /// Inserts a control before the buttons. Requires: the row has a button.
-    void addOption(QWidget* control);
     void setStatusText(const QString& text);
 
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
 protected:
-    /// Returns the greatest width that the row can get. In a ControlBar, the row can move to its own line.
-    int availableWidth() const;
+    bool event(QEvent* event) override;
     /// If `disabledReason` is empty, enables the button and uses `tip` as its tooltip. Otherwise, disables the button
     /// and uses the reason as its tooltip.
     static void setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip);
 
 private:
+    QList<LargeButton*> shownButtons() const;
+    /// Returns the width that the buttons need, including the margin and the gaps.
+    int buttonsWidth(bool withLabels) const;
+    void fitLabels();
+
     QHBoxLayout* m_row;
     QLabel* m_statusLabel;
 };

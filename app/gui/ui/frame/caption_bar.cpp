@@ -1,12 +1,12 @@
 #include "app/gui/ui/frame/caption_bar.h"
 
+#include <QAbstractButton>
 #include <QAction>
 #include <QHelpEvent>
-#include <QPushButton>
-#include <QToolButton>
 #include <QToolTip>
 #include <algorithm>
 
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
@@ -20,10 +20,32 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int BarMargin = 16;
-constexpr int StepButtonSize = 32;
+constexpr int LinkGap = 8;
 constexpr int TitleGap = 8;
 /// Do not clip: a line of mixed Chinese and Latin text is taller than the font metrics report.
 constexpr int TextFlags = Qt::AlignVCenter | Qt::TextDontClip;
+
+/// A button that looks like a link in running text.
+class CaptionLink : public QAbstractButton {
+public:
+    explicit CaptionLink(QWidget* parent) : QAbstractButton(parent) {
+        setFocusPolicy(Qt::TabFocus);
+        setCursor(Qt::PointingHandCursor);
+        setAttribute(Qt::WA_Hover);
+    }
+
+    QSize sizeHint() const override { return {fontMetrics().horizontalAdvance(text()), fontMetrics().height()}; }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        if (hasFocus()) p.fillRect(rect(), palette().color(QPalette::Midlight));
+
+        QFont shown = font();
+        shown.setUnderline(underMouse() || hasFocus());
+        drawText(p, shown, palette().color(QPalette::Link), rect(), TextFlags, text());
+    }
+};
 
 /// Returns the offset just past the sentence that starts at `from`, or the text length for the last sentence.
 qsizetype endOfSentence(const QString& text, qsizetype from) {
@@ -70,72 +92,48 @@ QString firstLineOf(const QString& text, int width, const QFont& font) {
     return text.left(end).trimmed();
 }
 
-CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent), m_textArea(new QWidget(this)) {
+CaptionBar::CaptionBar(QAction* explain, QWidget* parent)
+    : QWidget(parent), m_textArea(new QWidget(this)), m_link(named(new CaptionLink(m_textArea), u"sentenceWhy"_s)) {
     setObjectName(u"sentenceBar"_s);
     setAccessibleName(tr("Caption"));
-    m_textArea->setAttribute(Qt::WA_TransparentForMouseEvents);
+    hbox(this, {BarMargin, 0, BarMargin, 0}, {{m_textArea, 1}})->setSpacing(12);
 
-    hbox(this, {BarMargin, 0, BarMargin, 0}, {m_leftButtons, {m_textArea, 1}, m_rightButtons})->setSpacing(12);
-    QHBoxLayout* left = hbox(m_leftButtons, NoMargins, {});
-    QHBoxLayout* right = hbox(m_rightButtons, NoMargins, {});
-    left->setSpacing(4);
+    m_link->setEnabled(false);
+    if (explain) {
+        const auto followAction = [this, explain] {
+            m_link->setEnabled(explain->isEnabled());
+            m_link->setText(explain->iconText());
+            m_link->setToolTip(explain->toolTip());
+            updateText();
+        };
+        connect(explain, &QAction::changed, this, followAction);
+        connect(m_link, &QAbstractButton::clicked, explain, &QAction::trigger);
+        followAction();
+    }
 
-    if (actions.back) left->addWidget(makeStepButton(actions.back, u"sentenceBack"_s));
-    if (actions.forward) left->addWidget(makeStepButton(actions.forward, u"sentenceForward"_s));
-    if (actions.pauseAtCaptions) left->addWidget(makeStepButton(actions.pauseAtCaptions, u"sentenceStops"_s));
-    if (actions.goLive) right->addWidget(makeGoLiveButton(actions.goLive));
-    if (actions.explain) right->addWidget(makeButton(actions.explain, u"sentenceWhy"_s));
-
-    setButtonsVisible(true);
     updateAppearance();
     onFontChange(this, [this] { updateAppearance(); });
-}
-
-QToolButton* CaptionBar::makeStepButton(QAction* action, const QString& name) {
-    auto* button = makeToolButton(name, {}, {}, this);
-    button->setDefaultAction(action);
-    button->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    button->setAutoRaise(true);
-    button->setAccessibleName(action->iconText());
-    return button;
-}
-
-QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
-    auto* button = named(new QPushButton(action->icon(), action->iconText(), this), name);
-    button->setFocusPolicy(Qt::TabFocus);
-
-    const auto refresh = [button, action] {
-        button->setEnabled(action->isEnabled());
-        button->setText(action->iconText());
-        button->setToolTip(action->toolTip());
-    };
-
-    connect(action, &QAction::changed, button, refresh);
-    connect(button, &QAbstractButton::clicked, action, &QAction::trigger);
-    refresh();
-    return button;
-}
-
-/// Creates the "Go to live" button. The button keeps its space while hidden, so the layout does not shift.
-QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
-    QAbstractButton* button = makeButton(action, u"sentencePresent"_s);
-    keepSpaceWhenHidden(*button);
-
-    const auto refresh = [button, action] { button->setVisible(action->isEnabled()); };
-    connect(action, &QAction::changed, button, refresh);
-    refresh();
-    return button;
+    onEvent(m_textArea, QEvent::Resize, [this] { updateText(); });
 }
 
 void CaptionBar::updateAppearance() {
     setFixedHeight(scaled(Height));
+    updateText();
+}
 
-    const int side = scaled(StepButtonSize);
-    for (auto* step : findChildren<QToolButton*>()) {
-        step->setFixedSize(side, side);
-        step->setIconSize({scaled(20), scaled(20)});
-    }
+bool CaptionBar::showsLink() const {
+    return m_allowsLink && m_link->isEnabled();
+}
+
+void CaptionBar::updateText() {
     update();
+    m_link->setVisible(showsLink());
+    if (!showsLink()) return;
+
+    const TextRun last = layOutText().last();
+    const int gap = last.text.isEmpty() ? 0 : scaled(LinkGap);
+    m_link->setFont(last.font);
+    m_link->setGeometry(last.box.width() + gap, last.box.y(), m_link->sizeHint().width(), last.box.height());
 }
 
 void CaptionBar::setCaption(const CaptionContent& caption) {
@@ -144,14 +142,14 @@ void CaptionBar::setCaption(const CaptionContent& caption) {
     m_caption = caption;
     setAccessibleDescription(
         QStringList{caption.title, caption.description, caption.explanation}.join(u' ').simplified());
-    update();
+    updateText();
     refreshToolTip(*this);
 }
 
 void CaptionBar::setRunQuestion(const QString& question) {
     if (question == m_question) return;
     m_question = question;
-    update();
+    updateText();
 }
 
 void CaptionBar::setTally(QWidget* tally) {
@@ -160,23 +158,16 @@ void CaptionBar::setTally(QWidget* tally) {
     layout()->addWidget(tally);
 }
 
-void CaptionBar::setButtonsVisible(bool visible) {
-    for (QWidget* buttons : {m_leftButtons, m_rightButtons})
-        buttons->setVisible(visible && buttons->layout()->count() > 0);
-    update();
+void CaptionBar::setLinkVisible(bool visible) {
+    m_allowsLink = visible;
+    updateText();
 }
 
 QRect CaptionBar::textRect() const {
     return QRect(m_textArea->x(), 0, m_textArea->width(), height());
 }
 
-void CaptionBar::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    const Theme theme = themeOf(palette());
-    p.fillRect(rect(), theme.surface);
-    p.fillRect(0, 0, width(), 1, theme.border);
-    if (m_tally && m_tally->isVisible()) p.fillRect(m_tally->x(), height() / 6, 1, height() * 2 / 3, theme.border);
-
+QList<CaptionBar::TextRun> CaptionBar::layOutText() const {
     // A question takes a separate line. Three lines fit only in smaller fonts.
     const QRect box = textRect();
     const bool hasQuestion = !m_question.isEmpty();
@@ -199,25 +190,40 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const bool overflows = !overflow.isEmpty();
     const QString& secondLine = overflows ? overflow : m_caption.explanation;
     const QFont& secondFont = overflows ? plain : small;
+    const int linkWidth =
+        showsLink() ? scaled(LinkGap) + QFontMetrics(secondFont).horizontalAdvance(m_link->text()) : 0;
 
-    // The lines are centered vertically as one block.
+    // The lines are centered vertically as one block. An empty second line counts, so that the headline does not jump.
     const int gap = scaled(hasQuestion ? 1 : 4);
     const int questionHeight = hasQuestion ? QFontMetrics(questionFont).height() + gap : 0;
-    const int firstHeight = QFontMetrics(plain).height();
-    const int secondHeight = secondLine.isEmpty() ? 0 : gap + QFontMetrics(secondFont).height();
-    int y = (height() - questionHeight - firstHeight - secondHeight) / 2;
-    const auto draw = [&](const QFont& font, const QColor& color, const QString& text, int x) {
-        drawText(p, font, color, QRect(box.x() + x, y, box.width() - x, QFontMetrics(font).height()), TextFlags, text);
+    const int firstHeight = QFontMetrics(plain).height() + gap;
+    int y = (height() - questionHeight - firstHeight - QFontMetrics(secondFont).height()) / 2;
+
+    QList<TextRun> out;
+    const auto add = [&](const QString& text, const QFont& font, QPalette::ColorRole color, int x) {
+        const QFontMetrics metrics(font);
+        out.append({text, font, color, QRect(x, y, metrics.horizontalAdvance(text), metrics.height())});
     };
 
-    if (hasQuestion) draw(questionFont, theme.accent, elideWords(m_question, questionFont, box.width()), 0);
+    if (hasQuestion) add(elideWords(m_question, questionFont, box.width()), questionFont, QPalette::Link, 0);
     y += questionHeight;
-    draw(bold, theme.text, title, 0);
-    draw(plain, theme.text, firstLine, indent);
-    if (secondLine.isEmpty()) return;
+    add(title, bold, QPalette::Text, 0);
+    add(firstLine, plain, QPalette::Text, indent);
+    y += firstHeight;
+    add(fitSentences(secondLine, box.width() - linkWidth, secondFont), secondFont,
+        overflows ? QPalette::Text : QPalette::PlaceholderText, 0);
+    return out;
+}
 
-    y += firstHeight + gap;
-    draw(secondFont, overflows ? theme.text : theme.mutedText, fitSentences(secondLine, box.width(), secondFont), 0);
+void CaptionBar::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    p.fillRect(rect(), theme.surface);
+    p.fillRect(0, 0, width(), 1, theme.border);
+    if (m_tally && m_tally->isVisible()) p.fillRect(m_tally->x(), height() / 6, 1, height() * 2 / 3, theme.border);
+
+    for (const TextRun& run : layOutText())
+        drawText(p, run.font, palette().color(run.color), run.box.translated(textRect().x(), 0), TextFlags, run.text);
 }
 
 bool CaptionBar::event(QEvent* event) {

@@ -1,12 +1,12 @@
-// The caption below the main view. The first line describes what happened, and the second explains why. Text that
-// overflows the first line continues on the second. The height is fixed, and the tooltip shows the full text.
+// The caption below the main view. The first line describes what happened, and the second explains why and ends with a
+// link. Text that overflows the first line continues on the second. The height is fixed, and the tooltip shows the full
+// text.
 #pragma once
 
 #include <QWidget>
 
 class QAction;
 class QAbstractButton;
-class QToolButton;
 
 namespace qs::ui {
 
@@ -28,18 +28,10 @@ QString firstLineOf(const QString& text, int width, const QFont& font);
 class CaptionBar : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 58;  ///< Unscaled pixels.
+    static constexpr int Height = 62;  ///< Unscaled pixels.
 
-    /// Each non-null action gets a button. The button for `goLive` is visible only while the action is enabled.
-    struct Actions {
-        QAction* back = nullptr;
-        QAction* forward = nullptr;
-        QAction* explain = nullptr;
-        QAction* goLive = nullptr;
-        /// Toggles pausing the run at each new caption. Its button is next to the step buttons.
-        QAction* pauseAtCaptions = nullptr;
-    };
-    CaptionBar(const Actions& actions, QWidget* parent = nullptr);
+    /// While `explain` is enabled, it is a link after the text. It may be null.
+    explicit CaptionBar(QAction* explain = nullptr, QWidget* parent = nullptr);
 
     void setCaption(const CaptionContent& caption);
     /// Sets the question that the current run illustrates. The question is shown above every caption. An empty string
@@ -47,8 +39,8 @@ public:
     void setRunQuestion(const QString& question);
     /// Shows `tally` at the right end, behind a divider, and takes ownership of it.
     void setTally(QWidget* tally);
-    /// Without the buttons, the text has the full width.
-    void setButtonsVisible(bool visible);
+    /// Without the link, the explanation has the full width.
+    void setLinkVisible(bool visible);
     /// Returns the area in which the text is drawn.
     QRect textRect() const;
     const CaptionContent& caption() const { return m_caption; }
@@ -58,17 +50,27 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    QToolButton* makeStepButton(QAction* action, const QString& name);
-    QAbstractButton* makeButton(QAction* action, const QString& name);
-    QAbstractButton* makeGoLiveButton(QAction* action);
+    /// A piece of text. The box is relative to textRect(), and only as wide as the text.
+    struct TextRun {
+        QString text;
+        QFont font;
+        QPalette::ColorRole color;
+        QRect box;
+    };
+
+    bool showsLink() const;
+    /// The last run is the second line, which may be empty.
+    QList<TextRun> layOutText() const;
+    /// Repaints the text, and moves the link to its end.
+    void updateText();
     void updateAppearance();
 
     CaptionContent m_caption;
-    QString m_question;  ///< See setRunQuestion().
-    QWidget* m_leftButtons = new QWidget(this);
-    QWidget* m_rightButtons = new QWidget(this);
+    QString m_question;   ///< See setRunQuestion().
     QWidget* m_tally = nullptr;
     QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.
+    QAbstractButton* m_link;
+    bool m_allowsLink = true;
 };
 
 }  // namespace qs::ui

@@ -1,30 +1,46 @@
 #include "app/gui/ui/frame/frame_body.h"
 
+#include <QAction>
+#include <QScrollArea>
 #include <algorithm>
 #include <utility>
 
+#include "app/gui/ui/frame/button_row.h"
+#include "app/gui/ui/frame/icon_button.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/widgets/builders.h"
 
 namespace qs::ui {
 
 namespace {
 
-/// In a window narrower than this, the sidebar buttons show icons without labels.
-constexpr int MinWidthForLabels = 1280;
 constexpr int MinDiagramWidth = 560;
+/// A view with only one diagram shrinks further, because a small diagram is better than a half-covered one.
+constexpr int MinSingleViewWidth = 400;
+/// Above a narrower view, the row of buttons takes the whole width, so that the buttons keep their labels.
+constexpr int MinButtonRowWidth = 860;
 
 }  // namespace
 
 FrameBody::FrameBody(QWidget* parent)
-    : QWidget(parent), m_rail(new NavigationRail(this)), m_column(new PanelColumn(this)), m_grip(new ResizeGrip(this)) {
-    m_grip->hide();
+    : QWidget(parent),
+      m_scrollArea(new QScrollArea(this)),
+      m_columnOpener(new QWidget(this)),
+      m_column(new PanelColumn(this)),
+      m_grip(new ResizeGrip(this)) {
+    m_scrollArea->setFrameShape(QFrame::NoFrame);
+    m_scrollArea->setFocusPolicy(Qt::NoFocus);
+    m_scrollArea->setWidgetResizable(true);
+    m_scrollArea->hide();
 
-    connect(m_rail, &NavigationRail::panelClicked, m_column, &PanelColumn::toggle);
-    connect(m_column, &PanelColumn::openPanelsChanged, this, [this] {
-        m_rail->highlightOpenPanels(m_column->openPanels());
-        updateLayout();
-    });
+    QToolButton* opener = makeIconButton(QStringLiteral("openPanels"), Icon::Panels, tr("Show panels"), this);
+    connect(opener, &QToolButton::clicked, m_column->showAction(), &QAction::trigger);
+    hbox(m_columnOpener, {0, 0, 12, 0}, {opener});
+    m_columnOpener->setBackgroundRole(QPalette::Base);
+    m_columnOpener->setAutoFillBackground(true);
+
+    connect(m_column, &PanelColumn::openPanelChanged, this, &FrameBody::updateLayout);
     connect(m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_view) m_view->setFocus(Qt::OtherFocusReason);
     });
@@ -35,39 +51,47 @@ FrameBody::FrameBody(QWidget* parent)
 
     onFontChange(this, [this] { updateLayout(); });
     onEvent(this, QEvent::Resize, [this] { updateLayout(); });
+    onEvent(this, QEvent::LayoutRequest, [this] { updateLayout(); });
+    updateLayout();
 }
 
-void FrameBody::setPanels(const QList<Panel>& panels) {
-    m_column->setPanels(panels);
-    m_rail->setPanels(panels);
-}
-
-void FrameBody::setMainView(QWidget* view) {
+void FrameBody::setMainView(QWidget* view, QSize minSize) {
+    setViewScrolls(false);
     if (m_view) m_view->hide();
-    if (m_rail->isHidden()) m_column->closeAll();
+    if (!m_offersPanels) m_column->closePanel();
 
     m_view = view;
+    m_minViewSize = minSize;
     m_view->setParent(this);
     m_view->lower();
     updateLayout();
     m_view->show();
 }
 
-QStringList FrameBody::saveOpenPanels() {
-    if (!m_rail->isHidden()) m_savedPanels = m_column->openPanels();
-    if (m_savedPanels.isEmpty()) m_savedPanels = m_displacedPanels;
-    return m_savedPanels;
+void FrameBody::setButtonRow(QWidget* row, bool isWide) {
+    m_buttonRow = row;
+    m_isRowWide = isWide;
+    if (row && row->parentWidget() != this) row->setParent(this);
+
+    updateLayout();
+    if (row) row->show();
 }
 
-void FrameBody::setRailVisible(bool shown) {
-    const bool wasShown = !m_rail->isHidden();
-    if (!shown && !wasShown) return;  // A panel that was opened by its shortcut stays open.
+QString FrameBody::saveOpenPanel() {
+    if (m_offersPanels) m_savedPanel = m_column->openPanel();
+    if (m_savedPanel.isEmpty()) m_savedPanel = m_displacedPanel;
+    return m_savedPanel;
+}
 
-    if (shown && !wasShown) m_column->setOpenPanels(m_savedPanels);
-    m_rail->setVisible(shown);
-    if (!shown) m_column->closeAll();
+void FrameBody::setPanelsOffered(bool offered) {
+    if (std::exchange(m_offersPanels, offered) == offered) return;
+
+    m_column->closePanel();
+    m_column->setTabsShown(offered);
+    if (offered) m_column->open(m_savedPanel);
+
     updateLayout();
-    displaceCoveringPanels();
+    displaceCoveringPanel();
 }
 
 void FrameBody::setPanelWidth(int width) {
@@ -78,11 +102,10 @@ void FrameBody::setPanelWidth(int width) {
 void FrameBody::setDiagramCount(int count) {
     m_diagramCount = count;
     updateLayout();
-    if (count > 1) return displaceCoveringPanels();
+    if (count > 1) return displaceCoveringPanel();
 
-    const QStringList displaced = std::exchange(m_displacedPanels, {});
-    const bool isColumnFree = !m_rail->isHidden() && m_column->openPanels().isEmpty();
-    if (isColumnFree && !displaced.isEmpty()) m_column->setOpenPanels(displaced);
+    const QString displaced = std::exchange(m_displacedPanel, {});
+    if (m_offersPanels && m_column->openPanel().isEmpty()) m_column->open(displaced);
 }
 
 void FrameBody::setViewColumnWidth(int width) {
@@ -90,39 +113,79 @@ void FrameBody::setViewColumnWidth(int width) {
     updateLayout();
 }
 
-void FrameBody::displaceCoveringPanels() {
+void FrameBody::displaceCoveringPanel() {
     const bool coversDiagram =
-        m_diagramCount != 1 && !m_rail->isHidden() && m_view->geometry().intersects(m_column->geometry());
+        m_diagramCount != 1 && m_offersPanels && m_view->geometry().intersects(m_column->geometry());
     if (!coversDiagram) return;
 
-    m_displacedPanels = m_column->openPanels();
-    m_column->closeAll();
+    m_displacedPanel = m_column->openPanel();
+    m_column->closePanel();
 }
 
 QSize FrameBody::minimumSizeHint() const {
-    return {scaled(MinPanelWidth) + scaled(NavigationRail::Width), MinHeight};
+    return {scaled(MinPanelWidth), MinHeight};
 }
 
-/// Gives the main view all the space that the sidebar and the panels do not use. The widths depend only on the window
+int FrameBody::minViewWidth() const {
+    if (m_diagramCount == 1 && m_viewColumnWidth == 0) return scaled(MinSingleViewWidth);
+    return m_diagramCount * scaled(MinDiagramWidth) + scaled(m_viewColumnWidth);
+}
+
+/// Gives the main view all the space that the buttons and the panels do not use. The widths depend only on the window
 /// size, never on a panel's content.
 void FrameBody::updateLayout() {
-    m_rail->setShowLabels(width() >= scaled(MinWidthForLabels));
-    const int railWidth = m_rail->isHidden() ? 0 : m_rail->preferredWidth();
-    const int available = width() - railWidth;
-    m_rail->setGeometry(available, 0, railWidth, height());
-
-    const bool isColumnOpen = !m_column->isHidden();
-    const int neededByView = m_diagramCount * scaled(MinDiagramWidth) + scaled(m_viewColumnWidth);
-    const bool fitsBesideView = available - scaled(m_panelWidth) >= neededByView;
+    const bool isColumnOpen = !m_column->openPanel().isEmpty();
+    const bool fitsBesideView = width() - scaled(m_panelWidth) >= minViewWidth();
     const int wantedWidth = !fitsBesideView && m_viewColumnWidth > 0 ? m_viewColumnWidth : m_panelWidth;
-    const int columnWidth = isColumnOpen ? std::min(scaled(wantedWidth), available) : 0;
-    const int columnLeft = available - columnWidth;
+    const int columnWidth = isColumnOpen ? std::min(scaled(wantedWidth), width()) : 0;
+    const int columnLeft = width() - columnWidth;
 
-    m_column->setGeometry(columnLeft, 0, columnWidth, height());
+    const bool isRowAboveColumn = m_isRowWide || !fitsBesideView || columnLeft < scaled(MinButtonRowWidth);
+    const int viewTop = placeButtonRow(isRowAboveColumn ? width() : columnLeft);
+    if (m_view) placeView({0, viewTop, fitsBesideView ? columnLeft : width(), height() - viewTop});
+
+    const int columnTop = isRowAboveColumn ? viewTop : 0;
+    m_column->setGeometry(columnLeft, columnTop, columnWidth, height() - columnTop);
+    m_grip->setGeometry(columnLeft, columnTop, ResizeGrip::Thickness, height() - columnTop);
     m_grip->setVisible(isColumnOpen);
-    m_grip->setGeometry(columnLeft, 0, ResizeGrip::Thickness, height());
-    m_grip->raise();
-    if (m_view) m_view->setGeometry(0, 0, fitsBesideView ? columnLeft : available, height());
+}
+
+void FrameBody::placeView(const QRect& area) {
+    const bool fits = area.width() >= m_minViewSize.width() && area.height() >= m_minViewSize.height();
+    setViewScrolls(!fits);
+
+    QWidget* outermost = fits ? m_view : m_scrollArea;
+    outermost->setGeometry(area);
+}
+
+void FrameBody::setViewScrolls(bool scrolls) {
+    const bool hasScrolled = m_scrollArea->widget() != nullptr;
+    if (scrolls == hasScrolled) return;
+
+    QWidget* focused = window()->focusWidget();  // A widget loses the focus when its ancestor gets a new parent.
+    m_view->setMinimumSize(scrolls ? m_minViewSize : QSize(0, 0));
+    if (scrolls) {
+        m_scrollArea->setWidget(m_view);
+    } else {
+        m_scrollArea->takeWidget();
+        m_view->setParent(this);
+        m_view->show();
+    }
+
+    m_scrollArea->setVisible(scrolls);
+    if (m_view->isAncestorOf(focused)) focused->setFocus();
+}
+
+int FrameBody::placeButtonRow(int width) {
+    const bool showsOpener = m_buttonRow && m_offersPanels && m_column->openPanel().isEmpty();
+    m_columnOpener->setVisible(showsOpener);
+    if (!m_buttonRow) return 0;
+
+    const int height = scaled(ButtonRow::Height);
+    const int openerWidth = showsOpener ? m_columnOpener->sizeHint().width() : 0;
+    m_buttonRow->setGeometry(0, 0, width - openerWidth, height);
+    m_columnOpener->setGeometry(width - openerWidth, 0, openerWidth, height);
+    return height;
 }
 
 }  // namespace qs::ui

@@ -25,6 +25,7 @@ constexpr int OneLineHeight = 32;
 constexpr int TwoLineHeight = 36;
 constexpr int NoticeMargin = 12;
 constexpr int CloseButtonSize = 24;
+constexpr int MinLineWidth = 120;
 constexpr int MaxLineWidth = 400;  ///< A longer notice wraps to two lines.
 constexpr int WrapSlack = 60;      ///< Space that word wrapping may leave unused on the first line.
 
@@ -55,7 +56,6 @@ QString elideToTwoLines(const QString& text, int width) {
 NoticeBar::NoticeBar(QWidget* parent)
     : QWidget(parent), m_close(makeToolButton(u"noticeClose"_s, {}, tr("Dismiss notice (Esc)"), this)) {
     setObjectName(u"notice"_s);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 
     m_close->setIcon(lineIcon(Icon::Close));
     m_close->setAutoRaise(true);
@@ -95,6 +95,11 @@ int NoticeBar::textWidth() const {
 
 int NoticeBar::preferredWidth() const {
     return m_message.isEmpty() ? 0 : textWidth() + scaled(2 * NoticeMargin + CloseButtonSize);
+}
+
+bool NoticeBar::fitsIn(int width) const {
+    const int available = width - scaled(2 * NoticeMargin + CloseButtonSize);
+    return available >= scaled(MinLineWidth) && elideToTwoLines(m_message, available) == m_message;
 }
 
 QRect NoticeBar::noticeRect() const {

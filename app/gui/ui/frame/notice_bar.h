@@ -1,5 +1,5 @@
-// Shows notices that are unrelated to the events of the run, such as a port being in use. The size of the bar
-// is the same with or without a notice, so the layout never shifts.
+// Shows notices that are unrelated to the events of the run, such as a port being in use. The bar is in no layout, so a
+// notice never moves another widget.
 #pragma once
 
 #include <QWidget>
@@ -18,6 +18,8 @@ public:
     const QString& notice() const { return m_message; }
     /// Returns the width needed to show the whole notice in at most two lines, or 0 if there is no notice.
     int preferredWidth() const;
+    /// Returns whether a bar of this width would show the whole notice.
+    bool fitsIn(int width) const;
     /// Returns the box around the notice, at the right end of the bar. The rest of the widget is blank.
     QRect noticeRect() const;
 

@@ -1,4 +1,5 @@
-// The playback controls that every tab shows above its time strip: a pause button and a clock.
+// The player, which is one row at the bottom of every tab that shows a run: pause, previous, next, the timeline and the
+// clock. No state of the run changes the position or the size of a control.
 #pragma once
 
 #include <QAction>
@@ -7,7 +8,6 @@
 
 class QHBoxLayout;
 class QLabel;
-class QPushButton;
 
 namespace qs::ui {
 
@@ -34,23 +34,26 @@ private:
 class PlaybackControls : public QWidget {
     Q_OBJECT
 public:
-    /// `name` is the prefix of the object names of the button and the clock.
-    PlaybackControls(const QString& name, QAction* pause, QWidget* parent = nullptr);
+    struct Actions {
+        QAction* pause;
+        QAction* previous;
+        QAction* next;
+        QAction* goLive;  ///< Its button is visible only while it is enabled.
+    };
+
+    /// `name` is the prefix of the object names of the buttons and the clock. Takes ownership of `timeline`.
+    PlaybackControls(const QString& name, const Actions& actions, QWidget* timeline, QWidget* parent = nullptr);
 
     QLabel& clockLabel() { return *m_clock; }
     /// Shows the time in seconds, with milliseconds.
     void showTime(std::int64_t timeUs);
 
 protected:
-    /// Adds a button for `action` at position `column`. The button mirrors the action's text, icon and state.
-    QPushButton* addButton(const QString& name, QAction* action, int column);
-    /// Sets the fixed widths, which depend on the font size.
-    virtual void updateSizes();
+    void paintEvent(QPaintEvent* event) override;
 
     QHBoxLayout* const m_row;
 
 private:
-    QPushButton* m_pause;
     QLabel* m_clock;
 };
 

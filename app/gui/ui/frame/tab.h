@@ -1,6 +1,7 @@
 // Describes a tab of the main window. Each tab has one main view.
 #pragma once
 
+#include <QSize>
 #include <QString>
 #include <functional>
 
@@ -8,7 +9,7 @@ class QWidget;
 
 namespace qs::ui {
 
-/// Creates a view and its row of large buttons for a tab that embeds them.
+/// Creates a view and the row of buttons above it, for a tab that embeds them.
 struct ViewFactory {
     std::function<QWidget*()> createView;
     std::function<QWidget*()> createButtonRow;
@@ -19,15 +20,17 @@ struct Tab {
     QString title;
     int shortcutDigit = 0;                           ///< Ctrl plus this digit opens the tab.
     std::function<QWidget*()> createView = {};       ///< Creates the main view on first use.
-    std::function<QWidget*()> createButtonRow = {};  ///< Creates the row of large buttons on first use. Optional.
-    bool hasRail = true;                             ///< Whether the sidebar and the panels are shown next to the view.
-    bool hasTimeBar = true;                          ///< Whether the caption and the time bar are shown below the view.
+    std::function<QWidget*()> createButtonRow = {};  ///< Creates the row of buttons above the view. Optional.
+    bool hasWideButtonRow = false;                   ///< Whether that row also needs the space above the panels.
+    bool hasPanels = true;                           ///< Whether the panels are offered next to the view.
+    bool hasTimeBar = true;                          ///< Whether the caption and the player are shown below the view.
     /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's controls, and menu
     /// commands apply to the ensemble.
-    bool showsEnsemble = hasRail;
+    bool showsEnsemble = hasPanels;
     /// Whether the bars may cover the edges of the view in presenter mode, because it has no controls there. Otherwise,
-    /// the lower bars stay visible.
+    /// the buttons and the player stay visible.
     bool allowsOverlays = false;
+    QSize minViewSize{0, 0};  ///< In less space, the view scrolls instead of being squeezed.
 };
 
 }  // namespace qs::ui

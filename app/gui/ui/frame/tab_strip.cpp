@@ -1,88 +1,46 @@
 #include "app/gui/ui/frame/tab_strip.h"
 
+#include <QCoreApplication>
 #include <QHBoxLayout>
-#include <QMenuBar>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
 
-#include "app/gui/ui/frame/notice_bar.h"
-#include "app/gui/ui/style/event_watcher.h"
-#include "app/gui/ui/style/fonts.h"
-#include "app/gui/ui/style/painting.h"
-#include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/frame/flat_tab_bar.h"
+#include "app/gui/ui/frame/icon_button.h"
 #include "app/gui/ui/widgets/builders.h"
 
 namespace qs::ui {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-constexpr int TabMargin = 16;  ///< Padding around a tab title and at both ends of the strip.
-constexpr int LineHeight = 3;
-
-/// Frameless tabs. The current tab is bold and underlined.
-class FlatTabBar : public QTabBar {
-public:
-    explicit FlatTabBar(QWidget* parent) : QTabBar(parent) {
-        setDrawBase(false);
-        setExpanding(false);
-        setUsesScrollButtons(false);
-        setFocusPolicy(Qt::TabFocus);
-        setMouseTracking(true);
-    }
-
-protected:
-    /// Reserves space for the bold title, so that tabs do not shift when selected.
-    QSize tabSizeHint(int index) const override {
-        const int titleWidth = QFontMetrics(boldFont(FontSize::Body)).horizontalAdvance(tabText(index));
-        return {titleWidth + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
-    }
-    /// Keeps a quarter of the padding in a narrow window.
-    QSize minimumTabSizeHint(int index) const override {
-        return tabSizeHint(index) - QSize(scaled(TabMargin * 3 / 2), 0);
-    }
-    void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        const Theme theme = themeOf(palette());
-        for (int i = 0; i < count(); ++i) {
-            const QRect tab = tabRect(i);
-            const bool current = i == currentIndex();
-            drawText(p, uiFont(FontSize::Body, current), current ? theme.text : theme.mutedText, tab, Qt::AlignCenter,
-                     tabText(i));
-
-            const int line = scaled(LineHeight);
-            if (current) p.fillRect(tab.left(), tab.bottom() + 1 - line, tab.width(), line, theme.accent);
-            if (!current || !hasFocus()) continue;
-
-            p.setPen(QPen(theme.accent, 2));
-            p.drawRoundedRect(QRectF(tab).adjusted(5, 7, -5, -8), 4, 4);
-        }
-    }
-};
+constexpr int WorkspaceTabPadding = 14;
+constexpr QMargins StripMargins{8, 0, 12, 0};
 
 }  // namespace
 
 TabStrip::TabStrip(QWidget* parent)
     : QWidget(parent),
-      m_tabs(named(new FlatTabBar(this), QStringLiteral("workspaces"))),
-      m_row(new QHBoxLayout(this)),
-      m_notice(new NoticeBar(this)),
-      m_exitButton(named(new QPushButton(tr("Exit"), this), QStringLiteral("leaveStage"))) {
+      m_tabs(named(new FlatTabBar(FontSize::Button, WorkspaceTabPadding, this), u"workspaces"_s)),
+      m_gap(new QWidget(this)),
+      m_exitButton(named(new QPushButton(tr("Exit"), this), u"leaveStage"_s)),
+      m_menuButton(makeIconButton(u"mainMenu"_s, Icon::Menu, tr("Menu (Alt+M)"), this)),
+      m_row(hbox(this, StripMargins, {m_tabs, {m_gap, 1}, m_exitButton, m_menuButton})) {
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_tabs->setAccessibleName(tr("Workspaces"));
-
-    m_row->setContentsMargins(TabMargin, 0, TabMargin, 0);
-    m_row->addWidget(m_tabs, 0, Qt::AlignBottom);
-    m_row->addWidget(m_notice, 1, Qt::AlignVCenter);
-    m_row->addStretch();
-    m_row->addWidget(m_exitButton, 0, Qt::AlignVCenter);
+    connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::currentChanged);
 
     m_exitButton->setToolTip(tr("Exit presenter mode (Esc)"));
     m_exitButton->setFocusPolicy(Qt::TabFocus);
     m_exitButton->hide();
     connect(m_exitButton, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
 
-    setFixedHeight(scaled(Height));
-    connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::currentChanged);
-    onFontChange(this, [this] { setFixedHeight(scaled(Height)); });
+    m_menuButton->setMenu(new QMenu(m_menuButton));
+    openMenuOnPress(*m_menuButton);
 }
 
 void TabStrip::addTab(const QString& title, const QString& tip) {
@@ -94,39 +52,29 @@ void TabStrip::addTab(const QString& title, const QString& tip) {
 
 void TabStrip::setCornerWidget(QWidget* corner) {
     m_corner = corner;
-    m_row->addWidget(corner, 0, Qt::AlignVCenter);
+    m_row->insertWidget(m_row->indexOf(m_exitButton), corner, 0, Qt::AlignVCenter);
+
+    // A widget that gets a new parent moves to the end of the focus chain, so the menu button follows the corner.
+    m_menuButton->setParent(nullptr);
+    m_row->addWidget(m_menuButton);
 }
 
 void TabStrip::setCornerVisible(bool shown) {
     if (m_corner) m_corner->setVisible(shown);
 }
 
+QMenu& TabStrip::mainMenu() {
+    return *m_menuButton->menu();
+}
+
+void TabStrip::openMainMenu() {
+    emit m_menuButton->pressed();  // See openMenuOnPress().
+    QKeyEvent down(QEvent::KeyPress, Qt::Key_Down, Qt::NoModifier);
+    QCoreApplication::sendEvent(&mainMenu(), &down);  // setActiveAction() would also open the submenu.
+}
+
 void TabStrip::setPresenterMode(bool on) {
     m_exitButton->setVisible(on);
-    if (on) setCornerVisible(false);
-    placeNotice();
-}
-
-void TabStrip::showNoticesIn(QMenuBar& menuBar) {
-    if (menuBar.isNativeMenuBar()) return;  // The desktop draws it outside the window.
-
-    m_menuBar = &menuBar;
-    onEvent(m_menuBar, QEvent::Resize, [this] { placeNotice(); });
-    placeNotice();
-}
-
-void TabStrip::placeNotice() {
-    if (!m_menuBar) return;
-
-    m_row->removeWidget(m_notice);
-    const bool isPresenting = !m_exitButton->isHidden();
-    if (isPresenting) {
-        m_row->insertWidget(1, m_notice, 1, Qt::AlignVCenter);
-    } else {
-        m_notice->setParent(m_menuBar);
-        m_notice->setGeometry(m_menuBar->rect().adjusted(m_menuBar->sizeHint().width() + TabMargin, 2, -TabMargin, 0));
-    }
-    m_notice->show();
 }
 
 void TabStrip::paintEvent(QPaintEvent*) {

@@ -1,32 +1,31 @@
-// The main window's tabs, with space for a notice and a corner widget on the right. In presenter mode, an exit button
-// replaces the corner widget.
+// The top row of the main window: its tabs, a gap for notices, a corner widget and the button of the main menu. In
+// presenter mode, an exit button replaces the corner widget.
 #pragma once
 
 #include <QTabBar>
 
 class QHBoxLayout;
-class QMenuBar;
+class QMenu;
 class QPushButton;
+class QToolButton;
 
 namespace qs::ui {
-
-class NoticeBar;
 
 class TabStrip : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 44;  ///< Unscaled pixels.
-
     explicit TabStrip(QWidget* parent);
 
     void addTab(const QString& title, const QString& tip);
     void setCurrentIndex(int index) { m_tabs->setCurrentIndex(index); }
-    /// Places the widget at the right end of the strip.
+    /// Places the widget before the menu button.
     void setCornerWidget(QWidget* corner);
     void setCornerVisible(bool shown);
-    NoticeBar& noticeBar() { return *m_notice; }
-    /// Moves the notice to the free end of the menu bar, which has more space. Presenter mode moves it back.
-    void showNoticesIn(QMenuBar& menuBar);
+    /// Returns the empty widget that fills the space after the tabs.
+    QWidget& gap() { return *m_gap; }
+    QMenu& mainMenu();
+    /// Opens the main menu with its first item highlighted, as the keyboard needs.
+    void openMainMenu();
     void setPresenterMode(bool on);
 
 signals:
@@ -37,14 +36,12 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void placeNotice();
-
     QTabBar* m_tabs;
-    QHBoxLayout* m_row;
-    NoticeBar* m_notice;
+    QWidget* m_gap;
     QPushButton* m_exitButton;
+    QToolButton* m_menuButton;
+    QHBoxLayout* m_row;
     QWidget* m_corner = nullptr;
-    QMenuBar* m_menuBar = nullptr;
 };
 
 }  // namespace qs::ui

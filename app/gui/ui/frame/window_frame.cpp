@@ -4,9 +4,10 @@
 #include <QEvent>
 #include <utility>
 
-#include "app/gui/ui/frame/control_bar.h"
+#include "app/gui/ui/frame/button_row.h"
 #include "app/gui/ui/frame/notice_bar.h"
 #include "app/gui/ui/frame/tab_strip.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 
@@ -34,16 +35,14 @@ QList<QWidget*> inTabOrder(QWidget& area) {
 
 }  // namespace
 
-WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent)
+WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* player, QWidget* parent)
     : QWidget(parent),
       m_tabStrip(new TabStrip(this)),
+      m_notice(new NoticeBar(&m_tabStrip->gap())),
       m_body(new FrameBody(this)),
       m_captionBar(captionBar),
-      m_buttonArea(new QWidget(this)),
-      m_playbackControls(playbackControls),
-      m_timeBar(timeBar),
       m_lowerBars(new QWidget(this)) {
-    vbox(m_lowerBars, NoMargins, {new ControlBar(playbackControls, m_buttonArea), m_timeBar})->setSpacing(0);
+    vbox(m_lowerBars, NoMargins, {player})->setSpacing(0);
     m_lowerBars->setAutoFillBackground(true);
     m_tabStrip->setAutoFillBackground(true);
     keepSpaceWhenHidden(*m_tabStrip);
@@ -56,15 +55,14 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWid
         updateBarVisibility();
     });
 
-    vbox(m_buttonArea, NoMargins, {});
     vbox(this, NoMargins, {m_tabStrip, {m_body, 1}, m_captionBar, m_lowerBars})->setSpacing(0);
 
     connect(m_tabStrip, &TabStrip::currentChanged, this, [this](int index) { open(index); });
     connect(m_tabStrip, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
-    connect(&m_tabStrip->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
+    connect(m_notice, &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
 
-    updateTimelineHeight();
-    onFontChange(this, [this] { updateTimelineHeight(); });
+    onEvent(&m_tabStrip->gap(), QEvent::Resize, [this] { placeNotice(); });
+    onEvent(m_body, QEvent::Resize, [this] { placeNotice(); });
 }
 
 void WindowFrame::addTab(const Tab& tab) {
@@ -78,18 +76,23 @@ void WindowFrame::setCornerWidget(QWidget* corner) {
     m_tabStrip->setCornerWidget(corner);
 }
 
-void WindowFrame::showNoticesIn(QMenuBar& menuBar) {
-    m_tabStrip->showNoticesIn(menuBar);
+QMenu& WindowFrame::mainMenu() {
+    return m_tabStrip->mainMenu();
+}
+
+void WindowFrame::openMainMenu() {
+    revealBars(Qt::TopEdge);
+    m_tabStrip->openMainMenu();
 }
 
 void WindowFrame::open(int index) {
     if (std::exchange(m_current, index) == index) return;
 
-    m_body->saveOpenPanels();  // Save the list of open panels first, because the new view may embed one of them.
+    m_body->saveOpenPanel();  // Save the open panel first, because the new view may embed it.
     ensureView(index);
 
     const bool isFocusInTabStrip = m_tabStrip->isAncestorOf(QApplication::focusWidget());
-    m_body->setMainView(m_views.at(index));
+    m_body->setMainView(m_views.at(index), m_tabs.at(index).minViewSize);
     if (!isFocusInTabStrip) m_views.at(index)->setFocus();
 
     m_tabStrip->setCurrentIndex(index);
@@ -109,8 +112,7 @@ void WindowFrame::setOverlaysAllowed(const QString& name, bool allowed) {
     if (std::exchange(m_tabs[indexOf(name)].allowsOverlays, allowed) != allowed) updateBarVisibility();
 }
 
-void WindowFrame::addBarAboveControls(QWidget* bar) {
-    m_upperBar = bar;
+void WindowFrame::addBarAbovePlayer(QWidget* bar) {
     static_cast<QBoxLayout*>(m_lowerBars->layout())->insertWidget(0, bar);
 }
 
@@ -121,9 +123,9 @@ void WindowFrame::setFooter(QWidget* footer) {
 
 /// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
 bool WindowFrame::focusNextPrevChild(bool next) {
-    const std::initializer_list<QWidget*> areas{m_tabStrip,         currentView(), m_buttonArea, m_captionBar,
-                                                m_playbackControls, m_upperBar,    m_timeBar,    &rail(),
-                                                &panelColumn(),     m_footer};
+    QWidget* opener = &m_body->columnOpener();
+    const std::initializer_list<QWidget*> areas{m_tabStrip,     m_rows.at(m_current), opener,      currentView(),
+                                                &panelColumn(), m_captionBar,         m_lowerBars, m_footer};
     QList<QWidget*> stops;
     for (QWidget* area : areas)
         if (area) stops << inTabOrder(*area);
@@ -146,7 +148,8 @@ void WindowFrame::ensureView(int index) {
     if (!wanted.createButtonRow) return;
 
     m_rows[index] = wanted.createButtonRow();
-    m_buttonArea->layout()->addWidget(m_rows.at(index));
+    m_rows[index]->setParent(m_body);
+    m_rows[index]->hide();
 }
 
 int WindowFrame::indexOf(const QString& name) const {
@@ -164,11 +167,7 @@ QWidget* WindowFrame::view(const QString& name) {
 void WindowFrame::updateBarVisibility() {
     const Tab& shown = m_tabs.at(m_current);
     m_tabStrip->setCornerVisible(shown.showsEnsemble && !m_presenterMode);
-    m_body->setRailVisible(shown.hasRail && !m_presenterMode);
-
-    for (qsizetype i = 0; i < m_rows.size(); ++i)
-        if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
-    m_buttonArea->setVisible(m_rows.at(m_current) != nullptr);
+    m_body->setPanelsOffered(shown.hasPanels && !m_presenterMode);
     m_captionBar->setVisible(shown.hasTimeBar);
 
     // Hide the lower bars when a lesson is presented in a short window. The lesson needs the space and has its own
@@ -179,16 +178,28 @@ void WindowFrame::updateBarVisibility() {
     const bool showsLowerBars = !m_presenterMode || m_revealedEdges.testFlag(Qt::BottomEdge);
 
     // Hiding the focused widget would act like the Tab key, and draw a focus ring.
-    if (!showsTabs && m_tabStrip->isAncestorOf(focusWidget())) currentView()->setFocus();
+    const bool overlaysBars = m_presenterMode && shown.allowsOverlays;
+    QWidget* row = m_rows.at(m_current);
+    const bool isFocusAtTop =
+        m_tabStrip->isAncestorOf(focusWidget()) || (overlaysBars && row && row->isAncestorOf(focusWidget()));
+    if (!showsTabs && isFocusAtTop) currentView()->setFocus();
     if (!showsLowerBars && m_lowerBars->isAncestorOf(focusWidget())) currentView()->setFocus();
     m_tabStrip->setVisible(showsTabs);
     m_lowerBars->setVisible((showsLowerBars || !shown.allowsOverlays) && shown.hasTimeBar && !isTight);
+
+    for (QWidget* other : std::as_const(m_rows))
+        if (other && other != row) other->hide();
+    m_body->setButtonRow(overlaysBars ? nullptr : row, shown.hasWideButtonRow);
+    if (overlaysBars && row) {
+        if (row->parentWidget() != this) row->setParent(this);
+        row->setVisible(showsTabs);
+    }
 
     // An overlaid bar is not in the layout, so that the view keeps its size when the bar appears.
     auto* column = static_cast<QBoxLayout*>(layout());
     column->removeWidget(m_tabStrip);
     column->removeWidget(m_lowerBars);
-    if (m_presenterMode && shown.allowsOverlays) return placeOverlays();
+    if (overlaysBars) return placeOverlays();
     column->insertWidget(0, m_tabStrip);
     column->insertWidget(column->indexOf(m_captionBar) + 1, m_lowerBars);
 }
@@ -201,17 +212,24 @@ void WindowFrame::placeOverlays() {
     const int footerHeight = m_footer && !m_footer->isHidden() ? m_footer->height() : 0;
     const int captionTop = height() - footerHeight - m_captionBar->height();
 
-    m_tabStrip->setGeometry(0, 0, width(), m_tabStrip->height());
+    m_tabStrip->setGeometry(0, 0, width(), m_tabStrip->sizeHint().height());
     m_lowerBars->setGeometry(0, captionTop - lowerHeight, width(), lowerHeight);
 
     m_tabStrip->raise();
     m_lowerBars->raise();
+
+    QWidget* row = m_rows.at(m_current);
+    if (!row) return;
+
+    row->setGeometry(0, m_tabStrip->height(), width(), scaled(ButtonRow::Height));
+    row->raise();
 }
 
 void WindowFrame::revealBars(Qt::Edges edges) {
     if (!m_presenterMode) return;
 
-    const bool isHovered = m_tabStrip->underMouse() || m_lowerBars->underMouse();
+    const QWidget* row = m_rows.at(m_current);
+    const bool isHovered = m_tabStrip->underMouse() || m_lowerBars->underMouse() || (row && row->underMouse());
     m_revealTimer.start(isHovered ? HoveredRevealMs : RevealMs);
     if (std::exchange(m_revealedEdges, edges) != edges) updateBarVisibility();
 }
@@ -220,7 +238,8 @@ void WindowFrame::trackPointer(QPoint position) {
     constexpr int EdgeHeight = 8;
     int top = scaled(EdgeHeight);
     int bottom = height() - scaled(EdgeHeight);
-    if (m_revealedEdges.testFlag(Qt::TopEdge)) top = m_tabStrip->height();
+    const int rowHeight = m_rows.at(m_current) ? m_rows.at(m_current)->height() : 0;
+    if (m_revealedEdges.testFlag(Qt::TopEdge)) top = m_tabStrip->height() + rowHeight;
     if (m_revealedEdges.testFlag(Qt::BottomEdge) && m_lowerBars->isVisible()) bottom = m_lowerBars->y();
 
     if (position.y() < top) revealBars(Qt::TopEdge);
@@ -231,26 +250,40 @@ void WindowFrame::setPresenterMode(bool on) {
     if (on == m_presenterMode) return;
 
     m_presenterMode = on;
-    m_body->saveOpenPanels();
+    m_body->saveOpenPanel();
     m_tabStrip->setPresenterMode(on);
     updateBarVisibility();
+    placeNotice();
 }
 
 void WindowFrame::setNotice(const QString& message) {
-    m_tabStrip->noticeBar().setNotice(message);
+    m_notice->setNotice(message);
+    placeNotice();
+
     // A visible caption shows the notice itself.
     if (!message.isEmpty() && m_captionBar->isHidden()) revealBars(Qt::TopEdge);
 }
 
-/// Sets the height of the timeline, which depends only on the font size.
-void WindowFrame::updateTimelineHeight() {
-    m_timeBar->focusProxy()->setFixedHeight(scaled(TimeBarHeight));
+/// A notice goes into the gap of the tab strip. If it is too long for that, it floats in the bottom left corner of the
+/// main view. In presenter mode, the audience must see the whole view.
+void WindowFrame::placeNotice() {
+    constexpr int FloatingMargin = 8;
+    QWidget* gap = &m_tabStrip->gap();
+    const bool floats = !m_notice->notice().isEmpty() && !m_presenterMode && !m_notice->fitsIn(gap->width());
+
+    QWidget* parent = floats ? this : gap;
+    if (m_notice->parentWidget() != parent) m_notice->setParent(parent);
+    m_notice->show();
+    if (!floats) return m_notice->setGeometry(gap->rect());
+
+    const QRect area = m_body->geometry().marginsRemoved(QMargins() + FloatingMargin);
+    QRect box(0, 0, std::min(m_notice->preferredWidth(), area.width()), m_notice->sizeHint().height());
+    box.moveBottomLeft(area.bottomLeft());
+    m_notice->setGeometry(box);
+    m_notice->raise();
 }
 
-/// Reapplies the height on every layout request, because the widgets in a bar react to a font change one at a
-/// time.
 bool WindowFrame::event(QEvent* event) {
-    if (event->type() == QEvent::LayoutRequest) updateTimelineHeight();
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) placeOverlays();
     return QWidget::event(event);
 }

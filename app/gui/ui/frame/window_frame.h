@@ -1,6 +1,5 @@
-// Lays out the main window. The tabs, the main view, the sidebar and the panels are at the top. The caption, the
-// control bar and the time bar have fixed positions below them. The frame only arranges widgets and does not depend on
-// the ensemble or the trace.
+// Lays out the main window. From top to bottom, it has the tab strip, the main view with its buttons and panels, the
+// caption and the player. The frame only arranges widgets and does not depend on the ensemble or the trace.
 #pragma once
 
 #include <QList>
@@ -11,36 +10,36 @@
 #include "app/gui/ui/frame/frame_body.h"
 #include "app/gui/ui/frame/tab.h"
 
-class QMenuBar;
+class QMenu;
 
 namespace qs::ui {
 
+class NoticeBar;
 class TabStrip;
 
 class WindowFrame : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int TimeBarHeight = 52;  ///< Height of the time bar in unscaled pixels.
+    /// Takes ownership of both widgets.
+    WindowFrame(CaptionBar* captionBar, QWidget* player, QWidget* parent = nullptr);
 
-    /// Takes ownership of the three widgets. The focus proxy of `timeBar` is the timeline, which gets TimeBarHeight.
-    WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent = nullptr);
-
-    void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
     void addTab(const Tab& tab);
     void setCornerWidget(QWidget* corner);
-    /// Adds a bar that can appear at any time. Above the controls, it never moves a button away from the pointer.
-    void addBarAboveControls(QWidget* bar);
+    /// Adds a bar that can appear at any time. Above the player, it never moves a button away from the pointer.
+    void addBarAbovePlayer(QWidget* bar);
     /// Adds a bar below all others. It is visible on every tab and in presenter mode, unless it hides itself.
     void setFooter(QWidget* footer);
-    /// Moves the notice from the tab strip to the free end of the menu bar, which has more space.
-    void showNoticesIn(QMenuBar& menuBar);
+    /// Returns the menu of the button at the right end of the tab strip.
+    QMenu& mainMenu();
+    /// Opens that menu for the keyboard, also in presenter mode.
+    void openMainMenu();
 
     const QList<Tab>& tabs() const { return m_tabs; }
     /// Opens the tab, creating its view on first use.
     void open(int index);
     /// Opens the named tab, which must exist.
     void open(const QString& name) { open(indexOf(name)); }
-    /// Reports whether the current tab now shows the ensemble, and whether it needs the caption and the time bar.
+    /// Reports whether the current tab now shows the ensemble, and whether it needs the caption and the player.
     void setEnsembleShown(bool shown, bool hasTimeBar);
     /// Changes Tab::allowsOverlays of the named tab.
     void setOverlaysAllowed(const QString& name, bool allowed);
@@ -52,11 +51,10 @@ public:
     QWidget* view(const QString& name);
     PanelColumn& panelColumn() { return m_body->panelColumn(); }
     FrameBody& body() { return *m_body; }
-    NavigationRail& rail() { return m_body->rail(); }
 
     /// Turns presenter mode on or off. Presenter mode hides everything but the main view and the caption.
     void setPresenterMode(bool on);
-    /// In presenter mode, shows the tabs at the top, or the controls and the time bar at the bottom, for a few seconds.
+    /// In presenter mode, shows the tabs and the buttons at the top, or the player at the bottom, for a few seconds.
     void revealBars(Qt::Edges edges = Qt::TopEdge | Qt::BottomEdge);
     /// Reveals the bars of the edge that the pointer reaches, and keeps them visible while it moves over them.
     void trackPointer(QPoint position);
@@ -69,27 +67,23 @@ signals:
     void noticeCloseRequested();
 
 protected:
-    /// Moves through the tabs, the main view, the large buttons, the caption, the playback controls, the time bar, the
-    /// sidebar, the open panels and the footer.
+    /// Moves through the tabs, the buttons, the main view, the panels, the caption, the player and the footer.
     bool focusNextPrevChild(bool next) override;
     bool event(QEvent* event) override;
 
 private:
     int indexOf(const QString& name) const;
     void ensureView(int index);
-    void updateTimelineHeight();
     void updateBarVisibility();
     void placeOverlays();
+    void placeNotice();
 
     TabStrip* m_tabStrip;
+    NoticeBar* m_notice;
     FrameBody* m_body;
     CaptionBar* m_captionBar;
-    QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
-    QWidget* m_playbackControls;
-    QWidget* m_timeBar;
-    QWidget* m_upperBar = nullptr;
     QWidget* m_footer = nullptr;
-    QWidget* m_lowerBars;  ///< The control bar and the time bar.
+    QWidget* m_lowerBars;  ///< The player and the bars above it.
     QTimer m_revealTimer;  ///< Hides the revealed bars.
     Qt::Edges m_revealedEdges;
     QList<Tab> m_tabs;

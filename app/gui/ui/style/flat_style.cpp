@@ -30,10 +30,7 @@ constexpr int MaxMenuItemWidth = 720;
 constexpr int MaxComboBoxWidth = 440;
 constexpr qreal Radius = 6;
 constexpr int ControlHeight = 32;
-constexpr int MenuHeight = 28;
 constexpr int MenuInset = 4;       ///< Padding between a menu's frame and its items, in pixels.
-constexpr int MenuGap = 20;        ///< Spacing between menu bar items, in pixels.
-constexpr int MenuMargin = 16;     ///< Margin before the first menu bar item, in pixels.
 constexpr int FieldInset = 8;      ///< Padding between an input field's frame and its text, in pixels.
 constexpr int BuiltInInset = 2;    ///< The part of FieldInset that Qt already adds.
 constexpr int CellInset = 6;       ///< Padding between the edge of a list or table cell and its text, in pixels.
@@ -134,16 +131,6 @@ void paintTab(QPainter& painter, const QStyleOption& option) {
 void paintBottomLine(QPainter& painter, const QStyleOption& option) {
     painter.fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1,
                      option.palette.color(QPalette::Mid));
-}
-
-void paintMenuBarItem(QPainter& painter, const QStyleOptionMenuItem& item, const QStyle& style) {
-    painter.fillRect(item.rect, item.palette.color(QPalette::Window));
-    const bool selected = item.state & (QStyle::State_Selected | QStyle::State_Sunken);
-    const QColor fill = item.palette.color(QPalette::Midlight);
-    if (selected) paintRoundedBox(painter, item.rect.adjusted(0, 3, 0, -3), fill, fill);
-
-    style.drawItemText(&painter, item.rect, Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextSingleLine, item.palette,
-                       isEnabled(item), item.text, QPalette::WindowText);
 }
 
 /// Returns the mask of a rounded popup.
@@ -385,12 +372,6 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             return paintTab(*painter, *option);
         case CE_MenuEmptyArea:
             return;  // PE_PanelMenu has already painted the empty area of the menu.
-        case CE_MenuBarEmptyArea:
-            return painter->fillRect(option->rect, option->palette.color(QPalette::Window));
-        case CE_MenuBarItem:
-            if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option))
-                return paintMenuBarItem(*painter, *item, *this);
-            break;
         case CE_MenuItem:
             if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option)) {
                 QStyleOptionMenuItem shown = *item;
@@ -508,7 +489,6 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
     if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option); button && type == CT_PushButton)
         out.setWidth(std::max(out.width(), size.width() + scaled(20) + (button->icon.isNull() ? 0 : LabelGap / 2)));
 
-    if (type == CT_MenuBarItem) out = {size.width() + scaled(MenuGap), std::max(out.height(), scaled(MenuHeight))};
     if (type == CT_MenuItem) {
         const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
         if (!item || item->menuItemType != QStyleOptionMenuItem::Separator) out.rheight() += scaled(6);
@@ -559,12 +539,6 @@ int FlatStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, const
         case PM_MenuHMargin:
         case PM_MenuVMargin:
             return MenuInset;
-        case PM_MenuBarHMargin:
-            return scaled(MenuMargin) - scaled(MenuGap) / 2;
-        case PM_MenuBarVMargin:
-        case PM_MenuBarPanelWidth:
-        case PM_MenuBarItemSpacing:
-            return 0;
         default:
             return QProxyStyle::pixelMetric(metric, option, widget);
     }

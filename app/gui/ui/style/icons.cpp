@@ -22,10 +22,10 @@ constexpr int MaxCachedRenderers = 512;
 
 /// The files in resources/icons, in the order of the Icon enumerators.
 constexpr std::array IconFiles{
-    "znodes", "client", "fault",    "inbox", "logs",       "events",       "charts",     "promises", "lock",
+    "menu",   "client", "fault",    "inbox", "logs",       "events",       "panels",     "promises", "lock",
     "write",  "split",  "heal",     "pause", "continue",   "step_message", "step_event", "back",     "forward",
     "cause",  "open",   "close",    "tick",  "own_window", "freeze",       "slow",       "disk",     "clock",
-    "search", "watch",  "question", "book",  "plug",       "compare",      "sentence",   "lab",      "servers",
+    "search", "watch",  "question", "book",  "plug",       "compare",      "more",       "lab",      "servers",
     "folder", "file",   "warning",  "key",   "topology",   "add",          "branch"};
 static_assert(IconFiles.size() == static_cast<std::size_t>(Icon::Branch) + 1);
 

@@ -8,13 +8,13 @@
 namespace qs::ui {
 
 enum class Icon {
-    Znodes,
+    Menu,
     Client,
     Fault,
     Messages,
     TransactionLog,
     Events,
-    Charts,
+    Panels,
     Invariants,
     Lock,
     Write,
@@ -41,7 +41,7 @@ enum class Icon {
     Book,
     Plug,
     Compare,
-    Caption,  ///< The icon for the option that pauses the run at each caption.
+    More,  ///< Three dots, for a menu of rare options.
     Simulator,
     Servers,
     Folder,

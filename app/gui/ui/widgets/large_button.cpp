@@ -3,7 +3,9 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QMouseEvent>
+#include <QToolTip>
 #include <algorithm>
+#include <utility>
 
 #include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
@@ -29,6 +31,14 @@ LargeButton::LargeButton(Icon icon, const QString& text, QWidget* parent) : QAbs
     setAttribute(Qt::WA_Hover);
 }
 
+void LargeButton::setLineIcon(Icon icon) {
+    if (std::exchange(m_icon, icon) != icon) update();
+}
+
+void LargeButton::setLabelShown(bool shown) {
+    if (std::exchange(m_showsLabel, shown) != shown) updateGeometry();
+}
+
 void LargeButton::setPrimary(bool primary) {
     m_primary = primary;
     update();
@@ -49,12 +59,26 @@ int LargeButton::menuWidth() const {
     return m_menu ? scaled(MenuWidth) : 0;
 }
 
+int LargeButton::widthWithoutLabel() const {
+    return 2 * scaled(Margin) + scaled(IconSize) + menuWidth();
+}
+
 /// Reserves space for bold text, so that the width is the same in every state.
-QSize LargeButton::sizeHint() const {
+int LargeButton::labelWidth() const {
     const QFontMetrics metrics(boldFont(FontSize::Body));
-    const int textWidth = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
-                                   metrics.size(Qt::TextShowMnemonic, m_alternativeText).width());
-    return {2 * scaled(Margin) + scaled(IconSize + IconGap) + textWidth + menuWidth(), scaled(Height)};
+    return scaled(IconGap) + std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
+                                      metrics.size(Qt::TextShowMnemonic, m_alternativeText).width());
+}
+
+QSize LargeButton::sizeHint() const {
+    return {widthWithoutLabel() + (m_showsLabel ? labelWidth() : 0), scaled(Height)};
+}
+
+bool LargeButton::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip || m_showsLabel) return QAbstractButton::event(event);
+
+    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), (text() + u'\n' + toolTip()).trimmed(), this);
+    return true;
 }
 
 void LargeButton::paintEvent(QPaintEvent*) {
@@ -80,13 +104,15 @@ void LargeButton::paintEvent(QPaintEvent*) {
 
     const int side = scaled(IconSize);
     const QFont font = uiFont(FontSize::Body, filled);
-    const int textWidth = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
+    const QString label = m_showsLabel ? text() : QString();
+    const int textWidth = m_showsLabel ? QFontMetrics(font).size(Qt::TextShowMnemonic, label).width() : 0;
+    const int gap = m_showsLabel ? scaled(IconGap) : 0;
     const int available = width() - menuWidth();
 
-    const int left = (available - side - scaled(IconGap) - textWidth) / 2;
+    const int left = (available - side - gap - textWidth) / 2;
     paintIcon(p, m_icon, QRectF(left, (height() - side) / 2.0, side, side), ink);
-    drawText(p, font, ink, QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),
-             Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
+    drawText(p, font, ink, QRect(left + side + gap, 0, textWidth + 1, height()),
+             Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, label);
     if (!m_menu) return;
 
     p.fillRect(available, height() / 4, 1, height() / 2, filled ? theme.textOnAccent : theme.border);
@@ -97,7 +123,7 @@ void LargeButton::paintEvent(QPaintEvent*) {
 }
 
 void LargeButton::openMenu() {
-    if (m_menu && isEnabled()) m_menu->popup(mapToGlobal(QPoint(0, -m_menu->sizeHint().height())));
+    if (m_menu && isEnabled()) m_menu->popup(mapToGlobal(QPoint(0, height())));
 }
 
 void LargeButton::mousePressEvent(QMouseEvent* event) {

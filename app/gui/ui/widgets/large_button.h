@@ -1,4 +1,4 @@
-// A large button with an icon, used for the most common actions. With a menu, it becomes a split button. The menu opens
+// A button with an icon, used for the most common actions. With a menu, it becomes a split button. The menu opens
 // on clicking the arrow, right-clicking, or pressing Down.
 #pragma once
 
@@ -17,12 +17,18 @@ public:
 
     LargeButton(Icon icon, const QString& text, QWidget* parent = nullptr);
 
+    void setLineIcon(Icon icon);
+    /// Without its label, the button shows only its icon, and the label moves to the tooltip.
+    void setLabelShown(bool shown);
+    int widthWithoutLabel() const;
+    /// Returns the width that the label adds.
+    int labelWidth() const;
     /// A primary button is filled with the accent color.
     void setPrimary(bool primary);
     /// Takes ownership of the menu.
     void setMenu(QMenu* menu);
     QMenu* menu() const { return m_menu; }
-    /// Opens the menu above the button. Does nothing if the button is disabled, or has no menu.
+    /// Opens the menu below the button. Does nothing if the button is disabled, or has no menu.
     void openMenu();
     /// Reserves space for an alternative label, so that the width stays constant when the label changes.
     void reserveWidthFor(const QString& text);
@@ -31,6 +37,7 @@ public:
     QSize minimumSizeHint() const override { return sizeHint(); }
 
 protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
@@ -41,7 +48,8 @@ private:
     /// Returns the width of the drop-down section, or 0 if there is no menu.
     int menuWidth() const;
 
-    const Icon m_icon;
+    Icon m_icon;
+    bool m_showsLabel = true;
     bool m_primary = false;
     QMenu* m_menu = nullptr;
     QString m_alternativeText;

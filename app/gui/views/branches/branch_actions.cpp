@@ -63,9 +63,20 @@ void BranchActions::addTo(QMenu& menu) {
     menu.addActions({m_fork, m_sideBySide});
 }
 
-QWidget* BranchActions::createButton() {
+void BranchActions::addOptionsTo(QMenu& menu) {
+    menu.addMenu(createSideBySideMenu(&menu));
+    menu.addAction(m_fork);
+}
+
+QWidget* BranchActions::createControls() {
+    auto* out = new QWidget;
+    ui::hbox(out, ui::NoMargins, {createBranchButton(out), createSideBySideControl(out)});
+    return out;
+}
+
+QWidget* BranchActions::createBranchButton(QWidget* parent) {
     QToolButton* button =
-        ui::makeToolButton(u"timeBranch"_s, {}, tr("Start a branch, or switch to another one"), nullptr);
+        ui::makeToolButton(u"timeBranch"_s, {}, tr("Start a branch, or switch to another one"), parent);
 
     ui::openMenuOnPress(*button);
     button->setMenu(new QMenu(button));
@@ -74,6 +85,7 @@ QWidget* BranchActions::createButton() {
     const auto showBranch = [this, button] {
         button->setText(tr("Branch %1").arg(model::BranchState::letterOf(m_branches.current())));
         button->setFixedWidth(ui::scaled(92));
+        button->setVisible(m_branches.all().size() > 1);
         // The end of a replay can remove a branch, which would invalidate the index that a menu or dialog holds.
         button->setEnabled(m_branches.mode() == model::BranchState::Mode::Ready);
     };
@@ -98,16 +110,25 @@ void BranchActions::fillMenu(QMenu& menu) {
         ->setEnabled(m_branches.all().size() > 1);
 }
 
-QWidget* BranchActions::createSideBySideControl() {
-    auto* control = new QWidget;
+QMenu* BranchActions::createSideBySideMenu(QWidget* parent) {
+    auto* menu = ui::named(new QMenu(m_sideBySide->text(), parent), u"sideBySideMenu"_s);
+    auto* variants = new QMenu(tr("&Variants"), menu);
+    variants->setToolTipsVisible(true);
+    menu->setIcon(m_sideBySide->icon());
+    connect(menu, &QMenu::aboutToShow, this, [this, menu, variants] { fillSideBySideMenu(*menu, *variants); });
+
+    const auto followAction = [this, menu] { menu->setEnabled(m_sideBySide->isEnabled()); };
+    connect(m_sideBySide, &QAction::changed, menu, followAction);
+    followAction();
+    return menu;
+}
+
+QWidget* BranchActions::createSideBySideControl(QWidget* parent) {
+    auto* control = new QWidget(parent);
     QToolButton* chooser =
         ui::makeToolButton(u"sideBySideChooser"_s, tr("Side by side"), m_sideBySide->toolTip(), control);
-    auto* menu = new QMenu(chooser);
-    auto* variants = new QMenu(tr("&Variants"), chooser);
-    variants->setToolTipsVisible(true);
-    chooser->setMenu(menu);
+    chooser->setMenu(createSideBySideMenu(chooser));
     ui::openMenuOnPress(*chooser);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu, variants] { fillSideBySideMenu(*menu, *variants); });
 
     QToolButton* close = ui::makeToolButton(u"closeSideBySide"_s, {}, tr("Close the second run"), control);
     close->setIcon(ui::lineIcon(ui::Icon::Close));
@@ -115,9 +136,9 @@ QWidget* BranchActions::createSideBySideControl() {
     connect(close, &QToolButton::clicked, m_sideBySide, &QAction::trigger);
     ui::hbox(control, ui::NoMargins, {chooser, close})->setSpacing(2);
 
-    const auto followAction = [this, control, close] {
+    const auto followAction = [this, control] {
         control->setEnabled(m_sideBySide->isEnabled());
-        close->setVisible(m_sideBySide->isChecked());
+        control->setVisible(m_sideBySide->isChecked());
     };
     connect(m_sideBySide, &QAction::changed, control, followAction);
     followAction();

@@ -18,12 +18,16 @@ public:
 
     /// Adds the actions that have shortcuts.
     void addTo(QMenu& menu);
-    /// Returns a button that names the current branch, with a menu of all branches.
-    QWidget* createButton();
-    /// Returns a chooser of the run to show side by side, with a button that closes that run.
-    QWidget* createSideBySideControl();
+    /// Adds the item that starts a branch, and a submenu of the runs that can be shown side by side.
+    void addOptionsTo(QMenu& menu);
+    /// Returns the controls that select the current branch and the run beside it. Each is visible only while there is a
+    /// second branch or a second run.
+    QWidget* createControls();
 
 private:
+    QWidget* createBranchButton(QWidget* parent);
+    QWidget* createSideBySideControl(QWidget* parent);
+    QMenu* createSideBySideMenu(QWidget* parent);
     void refresh();
     void fillMenu(QMenu& menu);
     void fillSideBySideMenu(QMenu& menu, QMenu& variants);

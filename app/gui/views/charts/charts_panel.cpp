@@ -49,7 +49,7 @@ ChartsPanel::ChartsPanel(const model::TraceIndex& index, model::ViewState& state
     });
 
     QLayout* bar = ui::hbox({makeMenuButton(), ui::Stretch{}, m_range, freeze});
-    ui::vbox(this, {16, 0, 16, 8}, {bar, m_emptyState, {m_area, 1}})->setSpacing(8);
+    ui::vbox(this, {16, 8, 16, 8}, {bar, m_emptyState, {m_area, 1}})->setSpacing(8);
     m_row->setSpacing(8);
 
     for (TimeChart*& chart : m_charts) {

@@ -3,7 +3,6 @@
 #include <QPushButton>
 
 #include "app/gui/ui/style/fonts.h"
-#include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/code_snippet_box.h"
 
@@ -30,11 +29,17 @@ void ConnectStringField::refresh() {
 
     if (m_address->toPlainText() != address) m_address->setPlainText(address);
 
-    m_address->setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small)));
+    m_address->setFont(ui::uiFont(ui::FontSize::Small));
     constexpr int Padding = 24;  // The margins of the box, and the gap before the button.
-    const int textWidth =
-        m_address->fontMetrics().horizontalAdvance(address.isEmpty() ? m_address->placeholderText() : address);
-    setMaximumWidth(std::max(minimumSizeHint().width(), textWidth + ui::scaled(Padding + m_copy->minimumWidth())));
+    const auto widthFor = [this](const QString& shown) {
+        return m_address->fontMetrics().horizontalAdvance(shown) + ui::scaled(Padding + m_copy->minimumWidth());
+    };
+
+    // A narrow field still shows the first address, which is enough to connect.
+    const QString whole = address.isEmpty() ? m_address->placeholderText() : address;
+    const QString first = whole.section(u',', 0, 0) + QStringLiteral(",…");
+    setMinimumWidth(std::max(minimumSizeHint().width(), widthFor(first)));
+    setMaximumWidth(std::max(minimumWidth(), widthFor(whole)));
 }
 
 }  // namespace qs::views

@@ -72,7 +72,7 @@ CommandConsole::CommandConsole(const model::TraceIndex& index, model::CommandSin
       m_historyIndex(m_history.size()) {
     makeLog();
     makeInput();
-    ui::vbox(this, {16, 0, 16, 16}, {m_log, ui::hbox({m_logToggle, {m_line, 1}}), m_response})->setSpacing(4);
+    ui::vbox(this, {8, 0, 8, 8}, {m_log, ui::hbox({m_logToggle, {m_line, 1}}), m_response})->setSpacing(4);
 
     connect(&m_live, &model::LiveStatus::consoleLineAppended, this,
             [this] { m_flushTimer.startIfIdle(FlushIntervalMs); });

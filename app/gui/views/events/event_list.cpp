@@ -78,7 +78,7 @@ EventList::EventList(const model::RecordStore& records, model::EventLogModel& mo
     ui::vbox(m_view->viewport(), {m_empty});
 
     // The spacer absorbs the space that fitTable() does not use.
-    ui::vbox(this, {16, 0, 16, 8}, {m_filter, m_showAll, {m_view, 1}, ui::Stretch{}});
+    ui::vbox(this, {8, 0, 8, 8}, {m_filter, m_showAll, {m_view, 1}, ui::Stretch{}});
 
     connect(m_filter, &QLineEdit::textChanged, this, [this] { m_filterTimer.start(FilterDelayMs); });
     connect(m_filter, &QLineEdit::returnPressed, this, &EventList::applyFilter);

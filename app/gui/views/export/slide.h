@@ -43,7 +43,7 @@ private:
     const quint64 m_selectedRecord = m_context.run.viewState.selectedRecord();
     CaptionController m_captions;
     BranchPanes m_panes;
-    ui::CaptionBar m_captionBar{ui::CaptionBar::Actions{}};
+    ui::CaptionBar m_captionBar;
 };
 
 }  // namespace qs::views

@@ -227,7 +227,7 @@ void FaultPalette::makeForm() {
     addChoices(FaultCategory::Slow, u"faultSlow"_s, tr("Type"), tr("Slowdown type"));
 
     addRow(tr("No&des"), m_nodes);
-    addRow(tr("Fro&m"), m_from);
+    addRow(tr("&From"), m_from);
     addRow(tr("To"), m_to);
     m_bothWays->setChecked(true);
     connect(m_bothWays, &QCheckBox::toggled, this, &FaultPalette::refresh);

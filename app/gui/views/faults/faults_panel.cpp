@@ -19,7 +19,8 @@ FaultsPanel::FaultsPanel(const model::ViewContext& context, QWidget* parent)
       m_active(new ActiveFaultList(context.sink)),
       m_sites(ui::named(new QPushButton(tr("Sites...")), QStringLiteral("editSitesInPanel"))) {
     auto* content = new QWidget;
-    ui::vbox(content, panelMargins(), {m_active, m_palette, ui::hbox({m_sites, ui::Stretch{}}), ui::Stretch{}})
+    ui::vbox(content, panelMargins() + QMargins(0, 8, 0, 0),
+             {m_active, m_palette, ui::hbox({m_sites, ui::Stretch{}}), ui::Stretch{}})
         ->setSpacing(16);
     setWidget(content);
 

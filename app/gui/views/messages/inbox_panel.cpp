@@ -26,7 +26,7 @@ InboxPanel::InboxPanel(const model::TraceIndex& index, model::ViewState& view, m
       m_sink(sink),
       m_live(live),
       m_model(new InboxModel(index, view, this)),
-      m_manualDelivery(ui::named(new QCheckBox(tr("&Manual delivery: hold every message"), this), u"inboxByHand"_s)),
+      m_manualDelivery(ui::named(new QCheckBox(tr("M&anual delivery: hold every message"), this), u"inboxByHand"_s)),
       m_outOfModel(
           ui::named(new QCheckBox(tr("Allow dr&ops and duplicates (outside model)"), this), u"inboxOutside"_s)),
       m_hint(ui::muted(ui::named(ui::wrappingLabel(this), u"inboxHint"_s))),
@@ -36,7 +36,7 @@ InboxPanel::InboxPanel(const model::TraceIndex& index, model::ViewState& view, m
            "later violations are marked as outside the fault model."));
     m_outOfModel->setVisible(model::presenterOf(index).hasOrderedLinks());
     setUpList();
-    ui::vbox(this, {16, 8, 16, 8}, {m_manualDelivery, m_outOfModel, m_hint, {m_list, 1}, createButtons()});
+    ui::vbox(this, {8, 8, 8, 8}, {m_manualDelivery, m_outOfModel, m_hint, {m_list, 1}, createButtons()});
 
     constexpr int RefreshIntervalMs = 100;
     connect(&index, &model::TraceIndex::updated, this, [this] {

@@ -153,7 +153,8 @@ void CaptionController::refreshNow() {
     }
     m_goToLiveAction->setEnabled(!m_index.isLive());
     const bool isExplained = subjectToExplain().has_value();
-    m_whyAction->setEnabled(isExplained || displayedCause() != 0);
+    if (!m_readyCaptionSeq && isEnsembleReady()) m_readyCaptionSeq = liveCaptionSeq();
+    m_whyAction->setEnabled(!awaitsFirstAction() && (isExplained || displayedCause() != 0));
     if (isExplained) {
         m_whyAction->setToolTip(tr("Show the explanation on the Debug tab (Ctrl+Left)"));
     } else if (m_whyAction->isEnabled()) {
@@ -187,12 +188,45 @@ const model::Caption* CaptionController::shownCaption(quint64 seq) const {
     return caption;
 }
 
+void CaptionController::setSuggestsFirstAction(bool suggests) {
+    if (std::exchange(m_suggestsFirstAction, suggests) != suggests) refreshNow();
+}
+
+quint64 CaptionController::liveCaptionSeq() const {
+    const auto& captions = m_index.captions().captions();
+    return captions.empty() ? 0 : captions.back().firstSeq;
+}
+
+bool CaptionController::isEnsembleReady() const {
+    const bool hasLeader = traitsOf(m_index.settings().protocol).hasLeader;
+    return std::ranges::all_of(m_index.liveState().nodes(), [hasLeader](const auto& each) {
+        return hasLeader ? each.second.isServing : each.second.isAlive;
+    });
+}
+
+bool CaptionController::awaitsFirstAction() const {
+    if (!m_suggestsFirstAction || !m_index.isLive() || m_live.branches().comparison()) return false;
+
+    const bool hasUserActed = m_index.captions().isLastCommandFromUser(m_index.liveState().seq());
+    return !hasUserActed && m_readyCaptionSeq == liveCaptionSeq();
+}
+
+CaptionController::CaptionParts CaptionController::firstActionText() const {
+    if (!traitsOf(m_index.settings().protocol).hasZnodes)
+        return {tr("Click Propose to suggest a value."), tr("Watch how the nodes agree on it."),
+                tr("Then suggest another value, and see which one they keep.")};
+
+    return {tr("Click Write to change the data."), tr("Watch how the change reaches every node."),
+            tr("Then crash a node or cut the network, and write again.")};
+}
+
 CaptionController::CaptionParts CaptionController::currentText() const {
     const quint64 seq = m_index.shownState().seq();
     if (m_index.isLive() && !m_live.failureReason().isEmpty())
         return {tr("The ensemble has stopped."), asSentence(m_live.failureReason()), {}};
     if (m_state.isReplayingAction()) return replayText(*m_state.replay());
     if (m_scope == Scope::Pane) return eventText(seq);
+    if (awaitsFirstAction()) return firstActionText();
     const model::BranchComparison* comparison = m_live.branches().comparison();
     CaptionParts event = comparison ? CaptionParts{{}, comparison->outcome(), comparison->summary()} : eventText(seq);
     const QString brief = joinSentences({event.title, event.description}).trimmed();

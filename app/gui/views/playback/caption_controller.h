@@ -44,6 +44,8 @@ public:
     using Explainer = std::function<void(const model::CaptionSubject&)>;
     /// Lets Why? continue where the captions end. `explainer` shows what the analysis of the history has found.
     void setExplainer(Explainer explainer);
+    /// If `suggests` is true, the caption of a new ensemble suggests a first action, until anything happens.
+    void setSuggestsFirstAction(bool suggests);
     void refreshNow();
     void dismissNotice();
     /// Dismisses the status message, unless it has only just appeared and therefore belongs to the user's current
@@ -64,6 +66,11 @@ private:
     void refreshForward();
     /// Returns the latest caption up to record `seq` that is not about a hidden recipe, or null.
     const model::Caption* shownCaption(quint64 seq) const;
+    /// Returns the first record of the live state's caption, or 0 if there is none.
+    quint64 liveCaptionSeq() const;
+    bool isEnsembleReady() const;
+    bool awaitsFirstAction() const;
+    CaptionParts firstActionText() const;
     CaptionParts currentText() const;
     CaptionParts eventText(quint64 seq) const;
     /// Describes the step at which the user has stopped, if it follows the caption `latest`. Otherwise the title is
@@ -103,6 +110,8 @@ private:
     QAction* m_whyAction;
     QAction* m_goToLiveAction;
     Explainer m_explainer;
+    bool m_suggestsFirstAction = false;
+    std::optional<quint64> m_readyCaptionSeq;  ///< liveCaptionSeq() when the ensemble first became ready.
     CaptionParts m_captionText;
     QString m_notice;
     /// The sequence number of the caption that was displayed when the current notice appeared.

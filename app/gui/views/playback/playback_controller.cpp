@@ -77,7 +77,6 @@ PlaybackController::PlaybackController(const model::TraceIndex& index, model::Vi
       m_speedMenu(ui::named(new QMenu(tr("Sp&eed"), &window), u"transportPaceMenu"_s)) {
     m_stepEvent->setShortcut(Qt::Key_F10);
     m_stepEvent->setToolTip(tr("Pause, or process the next event if already paused (F10)"));
-    m_stepMessage->setIconText(tr("Step"));
     m_stepMessage->setShortcut(Qt::Key_F9);
     m_stepMessage->setToolTip(
         tr("Pause, or run to the next request, message, fsync or response if already paused (F9)"));
@@ -106,7 +105,7 @@ PlaybackController::PlaybackController(const model::TraceIndex& index, model::Vi
 QList<QAction*> PlaybackController::actions() const {
     QList<QAction*> out{m_pause, m_stepMessage, m_stepEvent};
     for (QAction* action : m_speedMenu->actions() + m_untilMenu->actions())
-        if (!action->shortcut().isEmpty()) out << action;
+        if (!action->shortcut().isEmpty() && !out.contains(action)) out << action;
     return canControlTime() ? out : QList<QAction*>{m_pause, m_stepMessage, m_replayActions};
 }
 
@@ -213,10 +212,8 @@ void PlaybackController::makeSpeedMenu() {
                                        &PlaybackController::setManualDelivery);
     makeExclusive(*m_speedMenu);
     m_speedMenu->addSeparator();
-    m_pauseAtCaptions = addToggleAction(tr("Pau&se at each caption"), &SpeedSettings::pausesAtCaptions,
-                                        &PlaybackController::setPauseAtCaptions);
-    m_pauseAtCaptions->setIcon(ui::lineIcon(ui::Icon::Caption));
-    m_pauseAtCaptions->setIconVisibleInMenu(false);
+    addToggleAction(tr("&Pause at each caption"), &SpeedSettings::pausesAtCaptions,
+                    &PlaybackController::setPauseAtCaptions);
     m_replayActions = addToggleAction(tr("Repla&y my actions"), &SpeedSettings::replaysActions,
                                       &PlaybackController::setReplaysActions);
     m_speedMenu->addSeparator();
@@ -227,6 +224,7 @@ void PlaybackController::makeSpeedMenu() {
     m_speedMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { stepSpeed(-1); });
     m_speedMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { stepSpeed(1); });
     m_speedMenu->addSeparator();
+    m_speedMenu->addActions({m_stepMessage, m_stepEvent});
     m_speedMenu->addMenu(m_untilMenu);
 }
 
@@ -454,14 +452,14 @@ void PlaybackController::refreshPause() {
 }
 
 void PlaybackController::refresh() {
-    refreshPause();
-
     const bool runs = canControlTime() && m_live.failureReason().isEmpty();
     for (QAction* action : m_speedMenu->actions() + QList{m_speedMenu->menuAction()})
         action->setEnabled(runs || !canControlTime());
     for (QAction* action : m_untilMenu->actions() + QList{m_stepEvent})
         action->setEnabled(runs);
+    refreshPause();
 
+    m_stepEvent->setVisible(canControlTime());
     m_manualDelivery->setVisible(canControlTime());
     m_untilMenu->menuAction()->setVisible(canControlTime());
     m_replayActions->setVisible(!canControlTime() && !m_live.capabilities().isReadOnly);

@@ -38,8 +38,6 @@ public:
     QMenu* speedMenu() const { return m_speedMenu; }
     /// Returns the action that sets the playback speed to real time.
     QAction* realTimeAction() const { return m_realTime; }
-    /// Returns the checkable action that makes the run pause at each new caption.
-    QAction* pauseAtCaptionsAction() const { return m_pauseAtCaptions; }
     /// Returns the checkable action that turns the replays of real processes on and off.
     QAction* replayActionsAction() const { return m_replayActions; }
     /// See AutoReplay::setAnimationVisible().
@@ -120,7 +118,6 @@ private:
     QMenu* m_untilMenu;
     QMenu* m_speedMenu;
     QAction* m_realTime = nullptr;
-    QAction* m_pauseAtCaptions = nullptr;
     QAction* m_manualDelivery = nullptr;
     QAction* m_replayActions = nullptr;
     quint64 m_latestCaptionSeq = 0;  ///< The last result of latestCaptionSeq().

@@ -1,16 +1,16 @@
 #include "app/gui/views/playback/time_controls.h"
 
 #include <QAction>
+#include <QActionGroup>
 #include <QLocale>
 #include <QMenu>
-#include <QPushButton>
 #include <QToolButton>
 #include <cmath>
 
 #include "app/common/strings/translation.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/gui/ui/widgets/segmented_control.h"
+#include "app/gui/views/playback/caption_controller.h"
 
 namespace qs::views {
 
@@ -20,36 +20,36 @@ namespace {
 
 constexpr int ClockIntervalMs = 1000;
 constexpr int SlowMotionClockIntervalMs = 100;
-constexpr int StepWidth = 80;
+constexpr int TimelineHeight = 52;
 constexpr int SpeedWidth = 108;  ///< Fits the widest speed label and the menu arrow.
 
 }  // namespace
 
-TimeControls::TimeControls(const model::TraceIndex& index, const model::ViewState& state, const model::LiveStatus& live,
-                           const PlaybackController& playback, QWidget* parent)
-    : ui::PlaybackControls(u"time"_s, playback.pauseAction(), parent),
-      m_index(index),
-      m_state(state),
-      m_live(live),
-      m_step(addButton(u"timeStep"_s, playback.stepAction(), 1)),
+TimeControls::TimeControls(const model::ViewContext& context, const PlaybackController& playback,
+                           const CaptionController& captions, QWidget* timeline, QWidget* parent)
+    : ui::PlaybackControls(u"time"_s,
+                           {.pause = playback.pauseAction(),
+                            .previous = captions.backAction(),
+                            .next = captions.forwardAction(),
+                            .goLive = captions.goToLiveAction()},
+                           timeline, parent),
+      m_index(context.run.index),
+      m_state(context.run.viewState),
+      m_live(context.live),
       m_speedButton(ui::makeToolButton(u"timePace"_s, {}, {}, this)),
       m_speedMenu(playback.speedMenu()),
-      m_replaySwitch(new ui::SegmentedControl(this)) {
+      m_replayMenu(makeReplayMenu(playback.replayActionsAction())) {
     ui::openMenuOnPress(*m_speedButton);
-    m_speedButton->setMenu(playback.speedMenu());
+    m_speedButton->setAccessibleDescription(tr("Speed"));
     m_row->addWidget(m_speedButton);
 
-    m_replaySwitch->addSegment(
-        u"replayActions"_s, tr("Replay my actions"),
-        tr("Replay your actions and every election in slow motion. The servers are not slowed down."));
-    m_replaySwitch->addSegment(u"showRealTime"_s, tr("Real time"), tr("Always show the present"));
-    m_row->addWidget(m_replaySwitch);
-    connect(m_replaySwitch, &ui::SegmentedControl::activated, this,
-            [action = playback.replayActionsAction()](int segment) {
-                if (action->isChecked() != (segment == 0)) action->trigger();
-            });
+    const auto updateSizes = [this, timeline] {
+        timeline->setFixedHeight(ui::scaled(TimelineHeight));
+        m_speedButton->setFixedWidth(ui::scaled(SpeedWidth));
+    };
+    updateSizes();
+    ui::onFontChange(this, updateSizes);
 
-    TimeControls::updateSizes();
     connect(&m_live, &model::LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
     connect(m_speedButton, &QToolButton::clicked, playback.realTimeAction(), &QAction::trigger);
     m_throttleTimer.setObjectName(u"clockTimer"_s);
@@ -63,13 +63,33 @@ TimeControls::TimeControls(const model::TraceIndex& index, const model::ViewStat
     refreshSpeed();
 }
 
-void TimeControls::updateSizes() {
-    ui::PlaybackControls::updateSizes();
-    m_step->setFixedWidth(ui::scaled(StepWidth));
-    m_speedButton->setFixedWidth(ui::scaled(SpeedWidth));
+QMenu* TimeControls::makeReplayMenu(QAction* replayActions) {
+    auto* menu = ui::named(new QMenu(this), u"replayMenu"_s);
+    auto* choices = new QActionGroup(menu);
+    menu->setToolTipsVisible(true);
+
+    const auto add = [&](bool replays, const QString& text, const QString& tip) {
+        QAction* choice = ui::addCheckableAction(*menu, text, false, [replayActions, replays] {
+            if (replayActions->isChecked() != replays) replayActions->trigger();
+        });
+        choice->setToolTip(tip);
+        choice->setActionGroup(choices);
+        connect(menu, &QMenu::aboutToShow, choice,
+                [choice, replayActions, replays] { choice->setChecked(replayActions->isChecked() == replays); });
+    };
+    add(true, tr("Replay my actions"),
+        tr("Replay your actions and every election in slow motion. The servers are not slowed down."));
+    add(false, tr("Real time"), tr("Always show the present"));
+    return menu;
 }
 
-/// Returns an empty string if the speed button has nothing to say or to offer.
+bool TimeControls::followsRealProcesses() const {
+    const Capabilities& capabilities = m_live.capabilities();
+    if (capabilities.hasTimeControl || capabilities.isReadOnly) return false;
+
+    return m_index.isLive() || m_state.isReplayingAction();
+}
+
 QString TimeControls::speedButtonText() const {
     const model::SpeedStatus& speed = m_live.speed();
     const SpeedSettings& setting = m_live.speedSetting();
@@ -78,10 +98,8 @@ QString TimeControls::speedButtonText() const {
     if (isRealTime && !speed.reason.empty()) return tr("not updating");
     if (m_showsCatchingUp) return tr("catching up");
 
-    if (isRealTime) {
-        const bool isViewingHistory = !m_index.isLive() && !m_state.isReplayingAction();
-        return isViewingHistory || m_live.capabilities().isReadOnly ? speedLabel(setting) : QString();
-    }
+    if (followsRealProcesses()) return setting.replaysActions ? tr("slow replay") : tr("real time");
+    if (isRealTime) return speedLabel(setting);
 
     if (m_live.isExternalClientWaiting()) return tr("use real time");
     // Automatic slow motion varies the speed, so show the factor that currently applies.
@@ -93,13 +111,8 @@ void TimeControls::refreshSpeed() {
     const model::SpeedStatus& speed = m_live.speed();
     const bool waits = m_live.isExternalClientWaiting();
     m_showsCatchingUp = m_index.extent().isCatchingUp;
-    offerRealTime(waits);
-
-    const QString text = speedButtonText();
-    m_speedButton->setText(text);
-    m_speedButton->setVisible(!text.isEmpty());
-    m_replaySwitch->setVisible(text.isEmpty());
-    m_replaySwitch->setCurrentIndex(m_live.speedSetting().replaysActions ? 0 : 1);
+    updateSpeedMenu();
+    m_speedButton->setText(speedButtonText());
 
     QStringList tip;
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
@@ -112,12 +125,16 @@ void TimeControls::refreshSpeed() {
     refreshTime();
 }
 
-/// If `offered` is true, clicking the speed button switches to real time instead of opening the speed menu.
-void TimeControls::offerRealTime(bool offered) {
-    if (offered == (m_speedButton->menu() == nullptr)) return;
-    m_speedButton->setMenu(offered ? nullptr : m_speedMenu);
+/// While an external client waits, the button has no menu, so that a click switches to real time.
+void TimeControls::updateSpeedMenu() {
+    const bool offersRealTime = m_live.isExternalClientWaiting();
+    QMenu* menu = followsRealProcesses() ? m_replayMenu : m_speedMenu;
+    if (offersRealTime) menu = nullptr;
+    if (menu == m_speedButton->menu()) return;
+
+    m_speedButton->setMenu(menu);
     QPalette colors;
-    if (offered) colors.setColor(QPalette::ButtonText, colors.color(QPalette::Link));
+    if (offersRealTime) colors.setColor(QPalette::ButtonText, colors.color(QPalette::Link));
     m_speedButton->setPalette(colors);
 }
 

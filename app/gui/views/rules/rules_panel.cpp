@@ -113,7 +113,7 @@ void RulesPanel::addRules(QVBoxLayout& column) {
 
 ui::Label* RulesPanel::makeHeading(const QString& text) {
     ui::Label* heading = ui::muted(new ui::Label(text));
-    heading->setContentsMargins(16, m_headings.empty() ? 0 : 8, 0, 3);
+    heading->setContentsMargins(16, 8, 0, 3);
     m_headings.push_back(heading);
     return heading;
 }

@@ -68,7 +68,7 @@ void BranchPanes::showComparison() {
 }
 
 QWidget* BranchPanes::createHeader(const model::ViewContext& context, bool isCurrent) {
-    auto* header = ui::named(new ui::CaptionBar({}), u"branchCaption"_s);
+    auto* header = ui::named(new ui::CaptionBar, u"branchCaption"_s);
     auto* captions = new CaptionController(context, header, CaptionController::Scope::Pane);
     const auto refresh = [this, header, captions, isCurrent] {
         const CaptionController::CaptionParts& text = captions->captionText();

@@ -55,10 +55,11 @@ struct BranchingWindow : test::LiveWindow {
     /// Selects an item from the menus of a button.
     void choose(const QString& text, const char* buttonName = "timeBranch") {
         const auto* button = find<QToolButton>(buttonName);
-        emit button->menu()->aboutToShow();
         QList<QAction*> items;
-        for (const QMenu* menu : button->findChildren<QMenu*>())
+        for (QMenu* menu : button->findChildren<QMenu*>()) {
+            emit menu->aboutToShow();
             items << menu->actions();
+        }
         const auto item = std::ranges::find(items, text, &QAction::text);
         QVERIFY(item != items.end());
         (*item)->trigger();
@@ -286,7 +287,7 @@ private slots:
 
     void anotherProtocolGetsSameCommands() {
         BranchingWindow app("at 2s kill leader\nat 4s\n");
-        app.choose(u"Multi-Paxos"_s, "sideBySideChooser");
+        app.choose(u"Multi-Paxos"_s, "showOptions");
         EVENTUALLY_COMPARE(app.caption().explanation.count(u"has led since 2."_s), 2);
         const TraceIndex& other = app.otherIndex();
         QVERIFY(other.settings().protocol == Protocol::MultiPaxos);
@@ -297,17 +298,17 @@ private slots:
     void secondRunDisplacesPanelUntilItIsClosed() {
         BranchingWindow app("at 1s\n");
         PanelColumn& panels = app.panels();
-        panels.setOpenPanels({u"faults"_s});
+        panels.open(u"faults"_s);
         auto& close = app.child<QToolButton>("closeSideBySide");
-        QVERIFY(close.isHidden());
+        QVERIFY(!close.isVisible());
 
-        app.choose(u"Raft"_s, "sideBySideChooser");
+        app.choose(u"Raft"_s, "showOptions");
         QVERIFY(close.isVisible());
-        QVERIFY(panels.openPanels().isEmpty());
+        QVERIFY(panels.openPanel().isEmpty());
 
         close.click();
         QVERIFY(!app.branches().comparison());
-        QCOMPARE(panels.openPanels(), QStringList{u"faults"_s});
+        QCOMPARE(panels.openPanel(), u"faults"_s);
     }
 
     void otherProtocolWaitsForCommandAtSameInstant() {
@@ -325,7 +326,7 @@ private slots:
         BranchingWindow app("at 1s\n");
         const auto& banner = app.child<QLabel>("ruleBanner");
         QVERIFY(banner.isHidden());
-        app.choose(u"ZAB without rule 12 (ZOOKEEPER-4643)"_s, "sideBySideChooser");
+        app.choose(u"ZAB without rule 12 (ZOOKEEPER-4643)"_s, "showOptions");
         EVENTUALLY_VERIFY(banner.isVisible() && banner.text().startsWith(u"(Right) Rule 12 is off: A follower"));
     }
 

@@ -31,14 +31,15 @@ int widthOf(const QString& text, const QFont& font) {
 }
 
 struct CaptionArea {
-    int width = 0;  ///< width of each of the two lines, in pixels
+    int width = 0;      ///< width of each of the two lines, in pixels
+    int linkWidth = 0;  ///< the part of the second line that the link takes
 
     /// Returns the line that does not fit, or an empty string if both fit.
     QString tooLong(const CaptionText& text) const {
         const int title = widthOf(text.title + u'.', uiFont(FontSize::Caption, true)) + scaled(8);
         if (title + widthOf(text.summary, uiFont(FontSize::Caption)) > width)
             return text.title + u". "_s + text.summary;
-        return widthOf(text.explanation, uiFont(FontSize::Body)) > width ? text.explanation : QString();
+        return widthOf(text.explanation, uiFont(FontSize::Body)) > width - linkWidth ? text.explanation : QString();
     }
 };
 
@@ -70,15 +71,13 @@ private slots:
         QVERIFY(translator.load(u":/translations/quorumscope_%1.qm"_s.arg(language)));
 
         QCoreApplication::installTranslator(&translator);
-        QAction back;
-        QAction forward;
         QAction why(QCoreApplication::translate("qs::views::CaptionController", "Why?"));
-        QAction goToLive(QCoreApplication::translate("qs::views::CaptionController", "Go to live"));
-        CaptionBar bar({&back, &forward, &why, &goToLive});
+        CaptionBar bar(&why);
         bar.resize(Width, CaptionBar::Height);
         bar.show();
         CaptionArea area;
         area.width = bar.textRect().width();
+        area.linkWidth = widthOf(why.text(), uiFont(FontSize::Body)) + scaled(8);
         QVERIFY(area.width > Width / 2);
         m_tooLong.clear();
 

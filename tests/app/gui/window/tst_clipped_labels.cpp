@@ -103,11 +103,7 @@ private slots:
         if (isSmallest) test::makeSmall(*scene);
 
         QStringList problems;
-        const auto inspect = [&] {
-            problems << test::clippedTexts(scene->window());
-            // In a narrow window, the panels overlay the topology view.
-            if (!isSmallest) problems << test::misplacedWidgets(scene->window());
-        };
+        const auto inspect = [&] { problems << layoutProblems(scene->window()); };
 
         test::eachPage(*scene, inspect);
         // The test screen is smaller than the minimum window size, so the Start tab would be too small.

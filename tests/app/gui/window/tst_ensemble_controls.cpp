@@ -27,10 +27,10 @@ struct ControlledEnsemble : test::LiveWindow {
     }
 
     const simulator::SimulatorConfig& config() { return window().runFiles().initialOptions()->simulatorConfig; }
-    QAction* protocolItem(const QString& keyword) {
-        QMenu* menu = child("protocolChooser").findChild<QMenu*>();
-        emit menu->aboutToShow();
-        return menu->findChild<QAction*>(u"protocol-"_s + keyword);
+    QAction& item(const char* button, const char* name) {
+        QMenu& menu = *child<QToolButton>(button).menu();
+        emit menu.aboutToShow();
+        return test::child<QAction>(menu, name);
     }
 };
 
@@ -39,18 +39,17 @@ struct ControlledEnsemble : test::LiveWindow {
 class TestEnsembleControls : public QObject {
     Q_OBJECT
 private slots:
-    void twoClicksGiveFiveNodesOfSameProtocol_data() {
+    void changingSizeKeepsProtocol_data() {
         QTest::addColumn<QString>("ensemble");
         for (const char* each : {"zab", "multipaxos", "raft basic=on", "paxos", "eventual"})
             QTest::newRow(each) << QString::fromLatin1(each);
     }
-    void twoClicksGiveFiveNodesOfSameProtocol() {
+    void changingSizeKeepsProtocol() {
         QFETCH(QString, ensemble);
         ControlledEnsemble app(ensemble.toStdString());
         const simulator::SimulatorConfig before = app.config();
 
-        app.click("moreNodes");
-        app.click("moreNodes");
+        app.choose("nodeCount", "nodes-5");
         EVENTUALLY_COMPARE(app.replaced.size(), 1);
         QCOMPARE(app.config().membership().voters.size(), 5);
         QVERIFY(app.config().protocol == before.protocol);
@@ -77,7 +76,7 @@ private slots:
         EVENTUALLY_VERIFY(app.window().runFiles().hasUnsaved());
 
         app.child("protocolChooser").setFocus();
-        app.protocolItem(u"raft"_s)->trigger();
+        app.choose("protocolChooser", "protocol-raft");
         EVENTUALLY_COMPARE(app.replaced.size(), 1);
         QVERIFY(app.config().protocol == Protocol::Raft);
         QCOMPARE(app.config().voterCount, 5);
@@ -87,18 +86,19 @@ private slots:
         QVERIFY(app.child<NoticeBar>().notice().contains(u"Open recent"));
     }
 
-    void clickDuringSwitchIsNotLost() {
+    void choiceDuringSwitchIsNotLost() {
         ControlledEnsemble app("zab");
-        connect(&app.window().runFiles(), &RunFiles::openRequested, app.find<QAbstractButton>("moreNodes"),
-                &QAbstractButton::click);
-        app.click("moreNodes");
+        connect(
+            &app.window().runFiles(), &RunFiles::openRequested, &app.window(),
+            [&app] { app.choose("nodeCount", "nodes-5"); }, Qt::SingleShotConnection);
+        app.choose("nodeCount", "nodes-4");
         EVENTUALLY_COMPARE(app.config().voterCount, 5);
     }
 
     void cancelingShowsRunningEnsembleAgain() {
         ControlledEnsemble app("zab");
         app.window().runFiles().setUnsavedEditsProvider([] { return u"/draft"_s; });
-        app.click("moreNodes");
+        app.choose("nodeCount", "nodes-4");
         EVENTUALLY_VERIFY(app.find<QMessageBox>("discardText"));
 
         app.child<QMessageBox>("discardText").reject();
@@ -106,12 +106,12 @@ private slots:
     }
 
     void disablesMissingCombinationsWithReason() {
-        ControlledEnsemble app("paxos acceptors=9");
+        ControlledEnsemble app("paxos without=majority");
         QVERIFY(!app.child("realProcesses").isEnabled());
-        QCOMPARE(app.child("realProcesses").toolTip(), u"Paxos runs only in the simulator."_s);
-        QVERIFY(!app.child("moreNodes").isEnabled());
-        QVERIFY(app.child("fewerNodes").isEnabled());
-        QVERIFY(!app.protocolItem(u"apache"_s)->isEnabled());
+        QVERIFY(app.child("realProcesses").toolTip().endsWith(u"runs only in the simulator."));
+        QVERIFY(!app.item("nodeCount", "nodes-5").isEnabled());
+        QVERIFY(app.item("nodeCount", "nodes-6").isEnabled());
+        QVERIFY(!app.item("protocolChooser", "protocol-apache").isEnabled());
     }
 };
 

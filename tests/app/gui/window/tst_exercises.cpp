@@ -246,13 +246,14 @@ private slots:
         Student student("");
         student.openTab("explore");
         ui::PanelColumn& column = student.panels();
-        const QStringList panels{u"rules"_s, u"events"_s};
-        column.setOpenPanels(panels);
+        for (const QString& panel : {u"rules"_s, u"events"_s}) {
+            column.open(panel);
+            student.setPresenting(true);
+            QCOMPARE(column.openPanel(), panel == u"rules" ? panel : QString());
 
-        student.setPresenting(true);
-        QCOMPARE(column.openPanels(), QStringList{u"rules"_s});
-        student.setPresenting(false);
-        QCOMPARE(column.openPanels(), panels);
+            student.setPresenting(false);
+            QCOMPARE(column.openPanel(), panel);
+        }
     }
 
     void basicRaftOffersNoWatch() {

@@ -45,7 +45,7 @@ private slots:
         app.openTab("start");
         QVERIFY(app.isReplacedBy([&] { app.uiSettings.language.setLanguage(u"zh_CN"_s); }));
         app.openTab("explore");
-        QCOMPARE(app.panels().openPanels(), QStringList{u"znodes"_s});
+        QCOMPARE(app.panels().openPanel(), u"znodes"_s);
     }
 
     /// A single key opens the highlighted lesson, and the window that plays it stays in presenter mode.

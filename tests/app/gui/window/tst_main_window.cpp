@@ -10,7 +10,7 @@
 #include <QFileInfo>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMenuBar>
+#include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -77,7 +77,7 @@ QString describe(const QWidget& widget) {
 
 /// Returns the menu item with this shortcut, or null.
 QAction* menuItem(test::OfflineWindow& app, const char* keys) {
-    for (QAction* each : entriesOf(app.window().menuBar()->actions()))
+    for (QAction* each : entriesOf(app.frame().mainMenu().actions()))
         if (each->shortcut() == QKeySequence(QLatin1String(keys))) return each;
     return nullptr;
 }
@@ -85,6 +85,14 @@ QAction* menuItem(test::OfflineWindow& app, const char* keys) {
 void triggerShortcut(test::OfflineWindow& app, const char* keys) {
     QVERIFY2(menuItem(app, keys), keys);
     menuItem(app, keys)->trigger();
+}
+
+void clickPanelTab(test::OfflineWindow& app, const QString& name) {
+    test::finishLayout();
+    const QList<Panel>& panels = app.panels().panels();
+    const auto index = std::ranges::find(panels, name, &Panel::name) - panels.begin();
+    auto& tabs = app.child<QTabBar>("panelTabs");
+    test::click(tabs, tabs.tabRect(static_cast<int>(index)).center());
 }
 
 }  // namespace
@@ -130,7 +138,7 @@ private slots:
     void everyActionIsReachableFromTheKeyboard() {
         test::OfflineWindow app;
         QStringList unreachable;
-        for (const QAction* menu : app.window().menuBar()->actions()) {
+        for (const QAction* menu : app.frame().mainMenu().actions()) {
             QVERIFY2(menu->text().contains(u'&'), qPrintable(menu->text()));
             for (const QAction* entry : entriesOf(menu->menu()->actions())) {
                 QVERIFY(!entry->text().isEmpty());
@@ -140,8 +148,8 @@ private slots:
         QVERIFY2(unreachable.isEmpty(), qPrintable(unreachable.join(u", "_s)));
     }
 
-    /// Qt treats a mnemonic that the menu bar also uses as ambiguous, even if that menu is disabled.
-    void widgetsDoNotShareMnemonicsWithTheMenuBar() {
+    /// Qt ignores a shortcut that is also the mnemonic of a widget.
+    void noMnemonicTakesShortcutOfMenu() {
         test::OfflineWindow app;
         for (const Panel& panel : app.panels().panels())
             app.openPanel(panel.name);
@@ -154,9 +162,8 @@ private slots:
             for (int i = 0; i < bar->count(); ++i)
                 texts << bar->tabText(i);
         QStringList shared;
-        for (const QAction* menu : app.window().menuBar()->actions())
-            for (const QString& text : std::as_const(texts))
-                if (QKeySequence::mnemonic(text) == QKeySequence::mnemonic(menu->text())) shared << text;
+        for (const QString& text : std::as_const(texts))
+            if (QKeySequence::mnemonic(text) == QKeySequence(u"Alt+M"_s)) shared << text;
         QVERIFY2(shared.isEmpty(), qPrintable(shared.join(u", "_s)));
     }
 
@@ -256,7 +263,7 @@ private slots:
         const auto geometries = [&] {
             QList<QRect> out;
             for (const QWidget* each : app.frame().findChildren<QWidget*>())
-                if (each->isVisible() && each->objectName() != u"noticeClose") out << each->geometry();
+                if (each->isVisible() && !each->objectName().startsWith(u"notice")) out << each->geometry();
             return out;
         };
 
@@ -401,7 +408,7 @@ private slots:
         QSignalSpy closed(&app.window(), &MainWindow::closed);
         const QSignalSpy asked(&app.window().runFiles(), &RunFiles::scenarioTextRequested);
 
-        for (QAction* each : entriesOf(app.window().menuBar()->actions()))
+        for (QAction* each : entriesOf(app.frame().mainMenu().actions()))
             if (each->text() == u"&Quit") each->trigger();
         QCOMPARE(asked.count(), 1);
         QCOMPARE(closed.count(), 0);
@@ -434,8 +441,7 @@ private slots:
         QCOMPARE(app.uiSettings.language.languageName(), u"zh_CN"_s);
     }
 
-    /// The window fits a 1280x720 screen, where the topology view is 456 pixels high, less if the sequence diagram of
-    /// three nodes is open. The minimum window size is 1024x640.
+    /// The window fits a 1280x720 screen. Its minimum size is 800x500.
     void fitsSmallScreen_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("en") << u"en"_s;
@@ -447,7 +453,7 @@ private slots:
         app.uiSettings.language.setLanguage(language);
         app.rebuild();
         const QSize minimum = app.window().centralWidget()->minimumSizeHint();
-        QVERIFY2(minimum.width() <= 1024 && minimum.height() <= 612,
+        QVERIFY2(minimum.width() <= 800 && minimum.height() <= 500,
                  qPrintable(u"%1x%2"_s.arg(minimum.width()).arg(minimum.height())));
 
         app.window().resize(1280, 720);
@@ -460,7 +466,7 @@ private slots:
         QVERIFY(log.isVisible());
         QVERIFY(!sequence.isVisible());
         QVERIFY(log.gridGeometry().contentHeight() <= log.viewport()->height());
-        EVENTUALLY_COMPARE(app.frame().height() - app.frame().body().geometry().bottom() - 1, 152);
+        EVENTUALLY_COMPARE(app.frame().height() - app.frame().body().geometry().bottom() - 1, 114);
 
         QTest::mouseDClick(&band, Qt::LeftButton, {}, {20, 20});
         EVENTUALLY_VERIFY(sequence.isVisible() && !topology.isVisible());
@@ -498,7 +504,8 @@ private slots:
                 bool scrolls = false;
                 for (QWidget* ancestor = each->parentWidget(); ancestor; ancestor = ancestor->parentWidget())
                     scrolls = scrolls || qobject_cast<QAbstractScrollArea*>(ancestor);
-                if (each->isVisible() && !scrolls) out.insert(each, each->geometry());
+                const bool followsText = each->objectName() == u"sentenceWhy";
+                if (each->isVisible() && !scrolls && !followsText) out.insert(each, each->geometry());
             }
             out.insert(&app.window(), app.window().geometry());
             return out;
@@ -526,39 +533,33 @@ private slots:
         QVERIFY2(moved.isEmpty(), qPrintable(moved.join(u'\n')));
     }
 
-    /// Clicking a rail button toggles its panel. Shift+click opens a second panel below the first. Esc returns focus to
-    /// the topology view.
-    void railShowsOnePanelAtATime() {
+    /// Esc returns focus to the topology view.
+    void tabsShowOnePanelAtATime() {
         test::OfflineWindow app;
         PanelColumn& panels = app.panels();
-        const auto click = [&](const QString& name, Qt::KeyboardModifiers keys = {}) {
-            // A synthetic click does not set QApplication::keyboardModifiers(), so emit the rail's signal directly.
-            if (keys == Qt::NoModifier) return test::click(app.child(u"rail_"_s + name));
-            emit app.frame().rail().panelClicked(name, true);
-        };
-
         app.window().resize(1280, 720);
-        QApplication::processEvents();
-        QVERIFY(panels.openPanels().isEmpty());
+        test::finishLayout();
+        QVERIFY(panels.openPanel().isEmpty());
         const int topologyWidth = app.child("picture").width();
-        click(u"faults"_s);
-        QCOMPARE(panels.openPanels(), QStringList{u"faults"_s});
-        QVERIFY(app.child("picture").width() < topologyWidth);
 
-        click(u"events"_s);
-        QCOMPARE(panels.openPanels(), QStringList{u"events"_s});
-        click(u"faults"_s, Qt::ShiftModifier);
-        QCOMPARE(panels.openPanels(), (QStringList{u"events"_s, u"faults"_s}));
+        test::click(app.child("openPanels"));
+        QCOMPARE(panels.openPanel(), u"znodes"_s);
+        QCOMPARE(app.child("picture").width(), topologyWidth - FrameBody::DefaultPanelWidth);
+        QVERIFY(!app.child("openPanels").isVisible());
 
-        click(u"events"_s);
-        QCOMPARE(panels.openPanels(), QStringList{u"events"_s});
+        clickPanelTab(app, u"events"_s);
+        QCOMPARE(panels.openPanel(), u"events"_s);
+        QVERIFY(!panels.panel(u"znodes"_s)->isVisible());
         test::child(*panels.panel(u"events"_s), "eventShowAll").setFocus();
         QTest::keyClick(app.window().focusWidget(), Qt::Key_Escape);
         QCOMPARE(app.window().focusWidget()->objectName(), u"picture"_s);
 
-        click(u"events"_s);
-        QVERIFY(panels.openPanels().isEmpty());
+        app.choose("showOptions", "showPanels");
+        QVERIFY(panels.openPanel().isEmpty());
         QCOMPARE(app.child("picture").width(), topologyWidth);
+
+        test::click(app.child("openPanels"));
+        QCOMPARE(panels.openPanel(), u"events"_s);
     }
 
     void manualDeliveryShowsPendingMessagesInEventsPanel() {
@@ -583,17 +584,17 @@ private slots:
     }
 
     /// The Debug tab temporarily takes over the Znodes panel.
-    void restoresPanelAfterTabWithoutRail() {
+    void restoresPanelAfterTabWithoutPanels() {
         test::OfflineWindow app;
         WindowFrame& frame = app.frame();
         app.openPanel("znodes");
         for (const QString& other : {u"start"_s, u"debug"_s}) {
             frame.open(other);
             if (other == u"debug") test::openDebugPage(app.window(), "showPrograms");
-            QVERIFY(frame.panelColumn().openPanels().isEmpty());
+            QVERIFY(frame.panelColumn().openPanel().isEmpty());
             frame.open(u"learn"_s);
             frame.open(u"explore"_s);
-            QCOMPARE(frame.panelColumn().openPanels(), QStringList{u"znodes"_s});
+            QCOMPARE(frame.panelColumn().openPanel(), u"znodes"_s);
             QVERIFY(frame.panelColumn().panel(u"znodes"_s)->isVisible());
         }
     }
@@ -602,7 +603,8 @@ private slots:
     void focusFollowsPanels() {
         test::OfflineWindow app;
         PanelColumn& panels = app.panels();
-        const auto click = [&](const QString& name) { test::click(app.child(u"rail_"_s + name)); };
+        const auto click = [&](const QString& name) { clickPanelTab(app, name); };
+        app.openPanel("events");
         for (const Panel& panel : panels.panels()) {
             click(u"events"_s);
             app.child("eventShowAll").setFocus();
@@ -617,15 +619,15 @@ private slots:
 
         click(u"events"_s);
         app.child("eventShowAll").setFocus();
-        click(u"events"_s);
+        app.trigger("showPanels");
         QCOMPARE(app.window().focusWidget()->objectName(), u"picture"_s);
     }
 
-    /// In a window that is 720 pixels high, a panel gets 456 pixels including its title. A taller panel would get an
+    /// In a window that is 720 pixels high, a panel gets at least 473 pixels below its tab. A taller panel would get an
     /// outer scroll bar in addition to the scroll bars of its lists.
     void everyPanelFitsASmallWindow() {
         test::OfflineWindow app;
-        constexpr int MaxHeight = 456 - 40;
+        constexpr int MaxHeight = 473;
         QStringList tooTall;
         for (const Panel& panel : app.panels().panels()) {
             app.openPanel(panel.name);
@@ -639,18 +641,6 @@ private slots:
                 tooTall << u"%1: %2"_s.arg(panel.name).arg(height());
         }
         QVERIFY2(tooTall.isEmpty(), qPrintable(tooTall.join(u", "_s)));
-    }
-
-    /// Two panels share the height according to their needs, so the Transaction log panel shows all three nodes even
-    /// below another panel.
-    void twoPanelsShareTheHeightByNeed() {
-        test::OfflineWindow app;
-        PanelColumn& panels = app.panels();
-        app.window().resize(1280, 900);
-        panels.setOpenPanels({u"events"_s, u"faults"_s});
-        QApplication::processEvents();
-        const QWidget* faults = panels.panel(u"faults"_s);
-        QVERIFY(faults->parentWidget()->height() >= faults->minimumSizeHint().height());
     }
 
     /// The topology view zooms only while it is visible and no text field has focus.
@@ -699,7 +689,7 @@ private slots:
         QCOMPARE(app.viewState.cursor()->recordSeq, app.viewState.selectedRecord());
         QVERIFY(app.viewState.selectedRecord() != clicked);
 
-        test::click(app.child("sentencePresent"));
+        test::click(app.child("timeLive"));
         QVERIFY(!app.viewState.cursor());
     }
 
@@ -711,19 +701,19 @@ private slots:
         app.seek(300ms);
         QVERIFY(app.viewState.selectedRecord() != 0);
 
-        test::click(app.child("sentencePresent"));
+        test::click(app.child("timeLive"));
         QCOMPARE(app.viewState.selectedRecord(), quint64{0});
         QVERIFY(!events.selectionModel()->hasSelection());
         QCOMPARE(events.verticalScrollBar()->value(), events.verticalScrollBar()->maximum());
     }
 
-    /// A detached panel leaves the column. Clicking its rail button docks it again.
+    /// A detached panel leaves the column. Clicking its tab docks it again.
     void panelCanBeDetached() {
         test::OfflineWindow app;
         PanelColumn& panels = app.panels();
         app.openPanel("faults");
-        test::click(test::child(app.child("panel_faults"), "panelWindow"));
-        QVERIFY(panels.openPanels().isEmpty());
+        app.choose("showOptions", "panelWindow");
+        QCOMPARE(panels.openPanel(), u"znodes"_s);
         const QPointer<QWidget> detached = panels.panel(u"faults"_s)->window();
         QVERIFY(detached != &app.window());
         QVERIFY(detached->isVisible());
@@ -738,14 +728,14 @@ private slots:
         detached->close();
         QVERIFY(!panels.panel(u"faults"_s)->isVisible());
 
-        panels.toggle(u"faults"_s, false);
+        clickPanelTab(app, u"faults"_s);
         QCOMPARE(panels.panel(u"faults"_s)->window(), &app.window());
         QVERIFY(panels.panel(u"faults"_s)->isVisible());
     }
 
     void viewsHistoryAndReturnsToLive() {
         test::OfflineWindow app;
-        auto& goToLive = app.child<QAbstractButton>("sentencePresent");
+        auto& goToLive = app.child<QAbstractButton>("timeLive");
         QVERIFY(!goToLive.isVisible());
 
         app.seek(300ms);
@@ -769,7 +759,7 @@ private slots:
         QVERIFY(app.submitted.empty());
 
         app.setPresenting(true);
-        QVERIFY(!app.window().menuBar()->isVisible());
+        QVERIFY(!app.child("mainMenu").isVisible());
         QTest::keyClick(&app.window(), Qt::Key_K);
         QTest::keyClick(&app.window(), Qt::Key_H);
         QCOMPARE(app.submitted, (QStringList{u"kill leader"_s, u"heal all"_s}));
@@ -794,7 +784,7 @@ private slots:
         QVERIFY(app.live.armedTriggerText().isEmpty());
         QTest::keyClick(&app.window(), Qt::Key_Escape);
         QVERIFY(!app.isPresenting());
-        QVERIFY(app.window().menuBar()->isVisible());
+        QVERIFY(app.child("mainMenu").isVisible());
     }
 
     void menuShortcutsWorkInPresenterMode() {
@@ -805,7 +795,7 @@ private slots:
         }
     }
 
-    /// Presenter mode uses large fonts and keeps the controls below the topology view. Leaving it restores the geometry
+    /// Presenter mode uses large fonts and shows the controls only on request. Leaving it restores the geometry
     /// and font of every widget.
     void leavingPresenterModeRestoresLayout() {
         test::OfflineWindow app;
@@ -823,7 +813,7 @@ private slots:
         app.setPresenting(true);
         state();
         QVERIFY(QFontInfo(QApplication::font()).pixelSize() * 4 >= usual * 5);
-        QVERIFY(app.panels().openPanels().isEmpty());
+        QVERIFY(app.panels().openPanel().isEmpty());
         QVERIFY(!app.child("timeBand").isVisible());
 
         app.frame().revealBars();
@@ -845,6 +835,7 @@ private slots:
         app.setPresenting(true);
         test::finishLayout();
         const auto& tabs = app.child("workspaces");
+        const QSize stageSize = app.child("picture").size();
 
         QTest::mouseMove(app.window().windowHandle(), app.window().rect().center());
         QVERIFY(!tabs.isVisible());
@@ -862,7 +853,10 @@ private slots:
 
         QTest::mouseMove(app.window().windowHandle(), QPoint(100, 1));
         QVERIFY(tabs.isVisible());
+        QVERIFY(app.child("largeWrite").isVisible());
         QVERIFY(!timeline.isVisible());
+        test::finishLayout();
+        QCOMPARE(app.child("picture").size(), stageSize);
     }
 
     void valuesOfRuleFitInSmallWindow() {
@@ -878,10 +872,11 @@ private slots:
         app.setPresenting(true);
         QTest::keyClick(app.frame().currentView(), Qt::Key_U);
         app.frame().revealBars(Qt::TopEdge);
-        QCOMPARE(app.panels().openPanels(), QStringList{u"rules"_s});
+        QCOMPARE(app.panels().openPanel(), u"rules"_s);
+        QVERIFY(app.child("panelClose").isVisible());
 
         app.openTab("compare");
-        QVERIFY(app.panels().openPanels().isEmpty());
+        QVERIFY(app.panels().openPanel().isEmpty());
     }
 
     void bannerDoesNotAnswerFirstQuestion() {
@@ -913,15 +908,15 @@ private slots:
         QVERIFY(!app.isPresenting());
         app.rebuild();
         app.window().restoreLayout();
-        QCOMPARE(app.panels().openPanels(), QStringList{u"rules"_s});
-        QVERIFY(app.window().menuBar()->isVisible());
+        QCOMPARE(app.panels().openPanel(), u"rules"_s);
+        QVERIFY(app.child("mainMenu").isVisible());
     }
 
     void rebuiltWindowKeepsViewingHistory() {
         test::OfflineWindow app;
         app.seek(300ms);
         app.rebuild();
-        QVERIFY(app.child("sentencePresent").isVisible());
+        QVERIFY(app.child("timeLive").isVisible());
         QCOMPARE(app.index.now().ms(), 300);
         for (const QAction* entry : app.window().actions()) {
             if (entry->shortcut() == QKeySequence(u"Ctrl+I"_s)) QVERIFY(!entry->isEnabled());
@@ -956,17 +951,17 @@ private slots:
     /// A window that is rebuilt for another language still has the whole run.
     void rebuildsWindowInAnotherLanguage() {
         test::OfflineWindow app;
-        const QString english = app.window().menuBar()->actions().first()->text();
+        const QString english = app.frame().mainMenu().actions().first()->text();
         const auto records = app.index.records().lastSeq();
         QVERIFY(records > 100);
 
         app.uiSettings.language.setLanguage(u"zh_CN"_s);
         app.rebuild();
         QCOMPARE(app.index.records().lastSeq(), records);
-        QVERIFY(app.window().menuBar()->actions().first()->text() != english);
+        QVERIFY(app.frame().mainMenu().actions().first()->text() != english);
 
         QStringList untranslated;
-        for (const QAction* entry : entriesOf(app.window().menuBar()->actions())) {
+        for (const QAction* entry : entriesOf(app.frame().mainMenu().actions())) {
             QString text = entry->text();
             text.remove(QRegularExpression(u"\\(&.\\)"_s)).remove(u'…').remove(QRegularExpression(u"^&\\d  "_s));
             // A speed such as "1/20x" does not count as English.

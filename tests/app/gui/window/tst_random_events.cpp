@@ -16,7 +16,6 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QMenu>
-#include <QMenuBar>
 #include <QMessageBox>
 #include <QTemporaryDir>
 #include <QTest>
@@ -171,7 +170,7 @@ private:
 
     void triggerEntry() {
         QList<QAction*> entries;
-        for (QMenu* menu : m_window.menuBar()->findChildren<QMenu*>()) {
+        for (QMenu* menu : m_window.frame().mainMenu().findChildren<QMenu*>()) {
             if (!canOpen(*menu)) continue;
             for (QAction* action : menu->actions()) {
                 const bool quits = action->shortcut() == QKeySequence(QKeySequence::Quit);

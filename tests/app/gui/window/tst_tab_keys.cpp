@@ -2,7 +2,6 @@
 // reading order.
 #include <QAbstractButton>
 #include <QMenu>
-#include <QMenuBar>
 #include <QTest>
 #include <algorithm>
 #include <functional>
@@ -47,7 +46,7 @@ QStringList keysOf(const QWidget& window) {
 auto stateOf(test::OfflineWindow& app) {
     const SpeedSettings& speed = app.live.speedSetting();
     return std::tuple(app.submitted, speed.paused, speed.factor, speed.autoSlowMotion, app.index.isLive(),
-                      app.viewState.isSequenceDiagramShown(), app.panels().openPanels());
+                      app.viewState.isSequenceDiagramShown(), app.panels().openPanel());
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 // presenter mode, a projector and a large screen, both languages, and 3, 5 and 9 nodes. Also renders the lessons, and
 // two runs side by side.
 #include <QDirIterator>
-#include <QMenuBar>
+#include <QMenu>
 #include <QTemporaryFile>
 #include <QTest>
 
@@ -178,8 +178,8 @@ class TestWindowLayout : public QObject {
             window.frame().open(tab.name);
             window.frame().revealBars();
             inspect(scene);
-            if (tab.hasRail && !presents) test::eachPage(scene, [&] { inspect(scene); });
-            window.frame().panelColumn().closeAll();
+            if (tab.hasPanels && !presents) test::eachPage(scene, [&] { inspect(scene); });
+            window.frame().panelColumn().closePanel();
         }
 
         test::openDeploymentsPage(window);
@@ -377,7 +377,7 @@ private slots:
 
     void menusHaveAtMost55Items() {
         const auto scene = openRun(3);
-        const QList<QAction*> menus = scene->window().menuBar()->actions();
+        const QList<QAction*> menus = scene->window().frame().mainMenu().actions();
         const qsizetype count = countItems(menus) - menus.size();
         QVERIFY2(count <= 55, qPrintable(QString::number(count)));
     }

@@ -1,7 +1,5 @@
 #include "app/gui/tabs/explore/recipes/recipe_button_row.h"
 
-#include <QLayout>
-
 #include <utility>
 
 #include "app/common/strings/to_qstring.h"
@@ -67,13 +65,9 @@ void RecipeButtonRow::refresh() {
     const QString reason =
         isExternal ? tr("These clients belong to another program.") : m_context.sink.disabledReason(example);
 
-    int remainingWidth = availableWidth() - 2 * layout()->contentsMargins().right();
     for (const RecipeAction& action : m_actions) {
         const bool isShown = action.recipe == m_shown->recipe;
-        if (isShown) remainingWidth -= action.button->sizeHint().width() + layout()->spacing();
-        // If the row is too narrow, hide the last buttons so that the first ones keep their labels. This happens next
-        // to the lesson panel in presenter mode.
-        action.button->setVisible(isShown && (remainingWidth >= 0 || !isVisible()));
+        action.button->setVisible(isShown);
         if (!isShown) continue;
 
         const ButtonState buttonState = action.getButtonState();
@@ -84,11 +78,6 @@ void RecipeButtonRow::refresh() {
     }
 
     setStatusText(index.isLive() ? QString() : reason);
-}
-
-void RecipeButtonRow::resizeEvent(QResizeEvent* event) {
-    ui::ButtonRow::resizeEvent(event);
-    m_refreshTimer.start(0);
 }
 
 // --- All recipes ---------------------------------------------------------------------------------------------------

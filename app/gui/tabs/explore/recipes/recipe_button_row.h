@@ -18,9 +18,6 @@ public:
     RecipeButtonRow(const model::ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
                     QWidget* parent = nullptr);
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     /// What a button does in the current state.
     struct ButtonState {

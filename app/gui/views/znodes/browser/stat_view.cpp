@@ -26,7 +26,7 @@ StatView::StatView(QWidget* parent, model::TxnNotation notation)
       m_notation(notation),
       m_empty(ui::wrappingLabel(tr("Select a znode to see its stat."), this)),
       m_form(new QFormLayout),
-      m_epoch(ui::named(new QCheckBox(tr("Show Unix time in &ms"), this), u"statEpoch"_s)) {
+      m_epoch(ui::named(new QCheckBox(tr("Show Uni&x time in ms"), this), u"statEpoch"_s)) {
     m_form->setHorizontalSpacing(10);
     m_form->setVerticalSpacing(4);
     m_form->setRowWrapPolicy(QFormLayout::DontWrapRows);

@@ -1,9 +1,12 @@
 // Tests the caption bar. Its height never changes, and it shows complete sentences as long as they fit.
+#include <QAbstractButton>
 #include <QAction>
 #include <QFontMetrics>
+#include <QSignalSpy>
 #include <QTest>
 
 #include "app/gui/ui/frame/caption_bar.h"
+#include "tests/support/widgets.h"
 
 namespace tst_caption_bar {
 
@@ -39,19 +42,36 @@ private slots:
         QCOMPARE(firstLineOf(u"甲；乙。"_s, metrics.horizontalAdvance(u"甲；乙"_s), QFont()), u"甲；"_s);
     }
 
-    void captionDoesNotChangeSize() {
-        QAction back;
-        QAction forward;
+    void linkFollowsTextAndStaysInside() {
         QAction why(u"Why?"_s);
-        QAction present(u"Go to live"_s);
-        CaptionBar bar({&back, &forward, &why, &present});
+        CaptionBar bar(&why);
+        test::showWindow(bar, {600, CaptionBar::Height});
+        auto& link = test::child<QAbstractButton>(bar, "sentenceWhy");
+
+        bar.setCaption({u"A title."_s, {}, u"Short."_s});
+        const int afterShortText = link.x();
+        bar.setCaption({u"A title."_s, {}, u"Many things happened. "_s.repeated(20)});
+        QVERIFY(link.x() > afterShortText);
+        QVERIFY(link.parentWidget()->rect().contains(link.geometry()));
+
+        const QSignalSpy asked(&why, &QAction::triggered);
+        test::click(link);
+        QCOMPARE(asked.size(), 1);
+
+        why.setEnabled(false);
+        QVERIFY(!link.isVisible());
+    }
+
+    void captionDoesNotChangeSize() {
+        QAction why(u"Why?"_s);
+        CaptionBar bar(&why);
         bar.setCaption({u"A title."_s, u"What happened."_s, u"Why."_s});
         const QSize hint = bar.sizeHint();
         const QSize minHint = bar.minimumSizeHint();
         const QString longText = u"Many things happened to many nodes. "_s.repeated(100);
 
         bar.setCaption({longText, longText, longText});
-        present.setEnabled(false);
+        why.setEnabled(false);
         QCOMPARE(bar.sizeHint(), hint);
         QCOMPARE(bar.minimumSizeHint(), minHint);
         QVERIFY(bar.accessibleDescription().contains(longText.trimmed()));

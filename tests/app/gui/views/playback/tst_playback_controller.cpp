@@ -12,6 +12,7 @@
 #include <QTimer>
 #include <QToolButton>
 
+#include "app/gui/views/playback/caption_controller.h"
 #include "app/gui/views/playback/history_player.h"
 #include "app/gui/views/playback/run_until_dialog.h"
 #include "app/gui/views/playback/time_controls.h"
@@ -34,11 +35,12 @@ namespace {
 struct ShownControls : test::HandwrittenRun {
     QWidget window;
     PlaybackController& playback = *new PlaybackController(index, viewState, live, window);
-    TimeControls& row = *new TimeControls(index, viewState, live, playback, &window);
+    CaptionController& captions = *new CaptionController(context, &window);
+    TimeControls& row = *new TimeControls(context, playback, captions, new QWidget, &window);
     QSignalSpy speeds{&playback, &PlaybackController::speedRequested};
     QSignalSpy goals{&playback, &PlaybackController::runUntilRequested};
-    QPushButton& pause = test::child<QPushButton>(row, "timePause");
-    QPushButton& step = test::child<QPushButton>(row, "timeStep");
+    QToolButton& pause = test::child<QToolButton>(row, "timePause");
+    QAction& step = *playback.stepAction();
     QLabel& shown = test::child<QLabel>(row, "timeShown");
     QToolButton& speed = test::child<QToolButton>(row, "timePace");
 
@@ -57,14 +59,12 @@ class TestPlaybackController : public QObject {
     Q_OBJECT
 
 private slots:
-    /// A local cluster runs in real time, so Pause and Step are disabled but stay in place.
+    /// A local cluster runs in real time, so Pause and Step are disabled, and Pause stays in place.
     void localClusterCannotBePaused() {
         ShownControls controls;
         const QRect place = controls.pause.geometry();
         controls.live.setCapabilities({});
         controls.live.setSpeed({1.0, {}, 120});
-        QVERIFY(!controls.speed.isVisible());
-        QVERIFY(test::child<QPushButton>(controls.row, "replayActions").isVisible());
         QVERIFY(!controls.pause.isEnabled());
         QVERIFY(!controls.step.isEnabled());
         QCOMPARE(controls.pause.geometry(), place);
@@ -76,6 +76,16 @@ private slots:
         QVERIFY(!controls.playback.speedSetting().paused);
         QVERIFY(controls.speeds.isEmpty());
         QVERIFY(controls.goals.isEmpty());
+    }
+
+    void speedButtonOfLocalClusterTurnsReplaysOff() {
+        ShownControls controls;
+        controls.live.setCapabilities({});
+        QCOMPARE(controls.speed.text(), u"slow replay"_s);
+
+        controls.speed.menu()->actions().last()->trigger();
+        QVERIFY(!controls.playback.speedSetting().replaysActions);
+        QCOMPARE(controls.speed.text(), u"real time"_s);
     }
 
     void pauseAndResumeHaveSameWidth() {
@@ -98,10 +108,10 @@ private slots:
     void stepPausesFirst() {
         ShownControls controls;
         const QSignalSpy messages(&controls.playback, &PlaybackController::stepMessageRequested);
-        test::click(controls.step);
+        controls.step.trigger();
         QVERIFY(controls.playback.speedSetting().paused);
         QCOMPARE(messages.size(), 0);
-        test::click(controls.step);
+        controls.step.trigger();
         QCOMPARE(messages.size(), 1);
     }
 
@@ -254,7 +264,7 @@ private slots:
         QVERIFY(controls.playback.speedSetting().paused);  // it was paused before
 
         controls.viewState.setCursor(past);
-        test::click(controls.step);
+        controls.step.trigger();
         QVERIFY(controls.playback.speedSetting().paused);
         QVERIFY(controls.index.isLive());
 
@@ -462,7 +472,7 @@ private slots:
 
     void buttonsDoNotTakeFocusOnClick() {
         ShownControls controls;
-        for (const QWidget* button : QWidgetList{&controls.pause, &controls.step, &controls.speed})
+        for (const QWidget* button : QWidgetList{&controls.pause, &controls.speed})
             QCOMPARE(button->focusPolicy(), Qt::TabFocus);
     }
 };

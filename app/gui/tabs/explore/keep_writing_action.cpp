@@ -1,4 +1,4 @@
-#include "app/gui/tabs/explore/keep_writing_box.h"
+#include "app/gui/tabs/explore/keep_writing_action.h"
 
 #include <QTimer>
 
@@ -12,12 +12,13 @@ constexpr int KeepWritingIntervalMs = 500;
 
 }  // namespace
 
-KeepWritingBox::KeepWritingBox(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent)
-    : QCheckBox(tr("Keep writing"), parent), m_context(context), m_writer(writer) {
+KeepWritingAction::KeepWritingAction(const model::ViewContext& context, views::QuickWriteController& writer,
+                                     QObject* parent)
+    : QAction(tr("&Keep writing"), parent), m_context(context), m_writer(writer) {
     setObjectName(u"keepWriting"_s);
     setToolTip(tr("Write to %1 repeatedly, one write at a time and at most twice per second")
                    .arg(QLatin1String(views::QuickWriteController::DefaultPath)));
-    setFocusPolicy(Qt::TabFocus);  // After a click, Space still pauses the run.
+    setCheckable(true);
     setEnabled(!context.live.capabilities().isReadOnly);
 
     context.run.viewState.setKeepsWriting(false);  // The run outlives a window that is rebuilt.
@@ -28,7 +29,7 @@ KeepWritingBox::KeepWritingBox(const model::ViewContext& context, views::QuickWr
         if (isWriteDue()) m_context.sink.forwardFollowUps([this] { m_writer.writeNextValueToNode({}); });
     };
     connect(timer, &QTimer::timeout, this, writeIfDue);
-    connect(this, &QCheckBox::toggled, this, [this, timer, writeIfDue](bool isOn) {
+    connect(this, &QAction::toggled, this, [this, timer, writeIfDue](bool isOn) {
         m_context.run.viewState.setKeepsWriting(isOn);
         if (!isOn) return timer->stop();
         timer->start(KeepWritingIntervalMs);
@@ -39,7 +40,7 @@ KeepWritingBox::KeepWritingBox(const model::ViewContext& context, views::QuickWr
     connect(&context.live, &model::LiveStatus::ensembleFailed, this, [this] { setChecked(false); });
 }
 
-bool KeepWritingBox::isWriteDue() const {
+bool KeepWritingAction::isWriteDue() const {
     const model::TraceIndex& index = m_context.run.index;
     const bool isViewingHistory = !index.isLive() && !m_context.sink.isReplayingLiveCluster();
     if (isViewingHistory || m_context.live.branches().mode() == model::BranchState::Mode::Replaying) return false;
@@ -60,4 +61,4 @@ bool KeepWritingBox::isWriteDue() const {
 
 }  // namespace qs::tabs
 
-#include "moc_keep_writing_box.cpp"
+#include "moc_keep_writing_action.cpp"

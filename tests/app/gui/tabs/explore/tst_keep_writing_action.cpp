@@ -1,18 +1,18 @@
 // Tests when Keep writing sends a write.
 #include <QTest>
 
-#include "app/gui/tabs/explore/keep_writing_box.h"
+#include "app/gui/tabs/explore/keep_writing_action.h"
 #include "tests/support/run_with_writer.h"
 #include "tests/support/timers.h"
 
-namespace tst_keep_writing_box {
+namespace tst_keep_writing_action {
 
 using namespace qs;
 using namespace qs::tabs;
 using namespace Qt::StringLiterals;
 using test::Time;
 
-/// Lets `span` pass, and returns the number of writes that the next tick of the box sends.
+/// Lets `span` pass, and returns the number of writes that the next tick of the timer sends.
 qsizetype tickAfter(test::RunWithWriter& ensemble, Time span) {
     ensemble.pass(span);
     ensemble.submitted.clear();
@@ -20,34 +20,34 @@ qsizetype tickAfter(test::RunWithWriter& ensemble, Time span) {
     return ensemble.submitted.size();
 }
 
-class TestKeepWritingBox : public QObject {
+class TestKeepWritingAction : public QObject {
     Q_OBJECT
 
 private slots:
     void writesOneAtATimeWhileChecked() {
         test::RunWithWriter ensemble;
-        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
+        KeepWritingAction action(ensemble.context, ensemble.writer, &ensemble.window);
         QCOMPARE(tickAfter(ensemble, 500ms), 0);
-        box.click();
+        action.trigger();
         QCOMPARE(tickAfter(ensemble, 500ms), 1);
         QCOMPARE(tickAfter(ensemble, 0ms), 0);
         QCOMPARE(tickAfter(ensemble, 500ms), 1);
-        box.click();
+        action.trigger();
         QCOMPARE(tickAfter(ensemble, 500ms), 0);
     }
 
     void anotherViewCanTurnItOn() {
         test::RunWithWriter ensemble;
-        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
+        KeepWritingAction action(ensemble.context, ensemble.writer, &ensemble.window);
         emit ensemble.live.keepWritingRequested();
-        QVERIFY(box.isChecked());
+        QVERIFY(action.isChecked());
         QCOMPARE(tickAfter(ensemble, 500ms), 1);
     }
 
     void waitsInHistoryAndWhilePaused() {
         test::RunWithWriter ensemble;
-        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
-        box.click();
+        KeepWritingAction action(ensemble.context, ensemble.writer, &ensemble.window);
+        action.trigger();
         ensemble.index.seekToTime(Time(1s));
         QCOMPARE(tickAfter(ensemble, 500ms), 0);
         ensemble.index.goLive();
@@ -61,16 +61,16 @@ private slots:
 
     void continuesAfterAFailover() {
         test::RunWithWriter ensemble;
-        KeepWritingBox box(ensemble.context, ensemble.writer, &ensemble.window);
-        box.click();
+        KeepWritingAction action(ensemble.context, ensemble.writer, &ensemble.window);
+        action.trigger();
         QCOMPARE(tickAfter(ensemble, 500ms), 1);
         ensemble.execute("kill leader");
         QCOMPARE(tickAfter(ensemble, 10s), 1);
     }
 };
 
-QTEST_MAIN(TestKeepWritingBox)
+QTEST_MAIN(TestKeepWritingAction)
 
-}  // namespace tst_keep_writing_box
+}  // namespace tst_keep_writing_action
 
-#include "tst_keep_writing_box.moc"
+#include "tst_keep_writing_action.moc"
