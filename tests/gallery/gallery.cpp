@@ -18,6 +18,7 @@
 #include <QTreeView>
 #include <functional>
 
+#include "app/backend/simulator/scenario_file.h"
 #include "app/gui/tabs/clusters/new_cluster_dialog.h"
 #include "app/gui/tabs/compare/compare_page.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
@@ -470,11 +471,27 @@ QList<Shot> shotsOfDebug() {
     return out + allVariants({u"debug-incident"_s, slowDisks, 30'000, newestIncident});
 }
 
+/// Every page of every lesson on a projector. `montage presented-*.png` turns them into contact sheets.
+QList<Shot> shotsOfPresentedLessons() {
+    QList<Shot> out;
+    for (const BuiltInScenario& each : listBuiltInScenarios()) {
+        const QString lesson = QFileInfo(each.file).baseName();
+        for (std::size_t page = 1; page <= each.pageCount; ++page)
+            out << Shot{.name = u"presented-%1-%2"_s.arg(lesson).arg(page),
+                        .scenario = lesson,
+                        .millis = 0,
+                        .arrange = presenterMode,
+                        .size = {1280, 720},
+                        .lesson = {page, LessonPosition::Stage::Explanation}};
+    }
+    return out;
+}
+
 QList<Shot> shots() {
     const QString overview = u"zab_overview"_s;
     const QString partition = u"minority_partition"_s;
     return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfLessonPages() +
-           shotsOfRecipes() + shotsOfDebug() +
+           shotsOfPresentedLessons() + shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
                {u"window-light"_s, overview, 172, panel(u"znodes"_s)},
                {u"window-dark"_s, partition, 6000, wholeWindow, u"dark"_s},
