@@ -66,7 +66,7 @@ private:
     void updateAppearance();
 
     CaptionContent m_caption;
-    QString m_question;   ///< See setRunQuestion().
+    QString m_question;  ///< See setRunQuestion().
     QWidget* m_tally = nullptr;
     QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.
     QAbstractButton* m_link;

@@ -45,8 +45,8 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link, QSizeF box) {
 
     // Between columns, a link joins the facing edges. A line to the center would pass behind the neighboring cards.
     if (layout.hasColumns) {
-        const QPointF toEdge(std::copysign(from.width() / 2, line.dx()), 0);
-        line = {line.p1() + toEdge, line.p2() - toEdge};
+        const QPointF half(std::copysign(0.5, line.dx()), 0);
+        line = {line.p1() + half * from.width(), line.p2() - half * to.width()};
         reach = {box.width() / 2, qInf()};
     }
 
@@ -57,12 +57,11 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link, QSizeF box) {
 }
 
 QPointF linkAnchor(const TopologyLayout& layout, DirectedLink link) {
-    constexpr QSizeF MarkSize(24, 24);
     const DirectedLink ends = std::minmax(link.first, link.second);
     const QLineF line = linkLine(layout, ends);
     for (const qreal fraction : {0.5, 0.35, 0.65, 0.2, 0.8}) {
         const QPointF point = line.pointAt(fraction);
-        if (!overlapsAnyCard(layout, boxAround(point, MarkSize)) && !isAtMiddleOfOtherLink(layout, ends, point))
+        if (!overlapsAnyCard(layout, boxAround(point, ScissorsSize)) && !isAtMiddleOfOtherLink(layout, ends, point))
             return point;
     }
     return line.center();

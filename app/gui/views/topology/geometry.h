@@ -13,6 +13,9 @@
 
 namespace qs::views {
 
+/// The size of the icon on a cut.
+constexpr QSizeF ScissorsSize(20, 20);
+
 /// A directed link: sender, receiver.
 using DirectedLink = std::pair<NodeId, NodeId>;
 

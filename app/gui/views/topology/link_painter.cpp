@@ -37,8 +37,7 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
     if (!link.isCutBackward) paintArrow(p, line, theme.statusError);
     if (!link.isCutForward) paintArrow(p, {line.p2(), line.p1()}, theme.statusError);
     ui::drawCircle(p, Qt::NoPen, theme.surface, c, ScissorsRadius);
-    const qreal half = ScissorsRadius * 0.8;
-    ui::paintIcon(p, ui::Icon::Partition, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.statusError);
+    ui::paintIcon(p, ui::Icon::Partition, boxAround(c, ScissorsSize), theme.statusError);
 }
 
 void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
@@ -128,7 +127,7 @@ void paintCuttingStroke(QPainter& p, const QLineF& stroke, const Theme& theme) {
     p.setPen(QPen(theme.statusError, 2, Qt::DotLine, Qt::RoundCap));
     p.drawLine(stroke);
 
-    QRectF icon({}, QSizeF(1.6, 1.6) * ScissorsRadius);
+    QRectF icon({}, ScissorsSize);
     icon.moveBottomLeft(stroke.p2());
     ui::paintIcon(p, ui::Icon::Partition, icon, theme.statusError);
 }

@@ -12,7 +12,6 @@ namespace qs::views {
 namespace {
 
 constexpr int RegionTitleSize = 14;
-constexpr QSizeF ScissorsSize(20, 20);
 
 struct RegionStyle {
     QColor color;

@@ -71,13 +71,17 @@ void SceneCache::render(const TopologyScene& scene, const TopologyLayout& layout
 
 void SceneCache::paintBackground(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout,
                                  const Theme& theme) {
-    m_faultLabels = placeFaultLabels(scene, layout);
+    const std::vector<FaultLabel> labels = placeFaultLabels(scene, layout);
+    m_faultBoxes.clear();
+    std::ranges::transform(labels, std::back_inserter(m_faultBoxes), &FaultLabel::box);
+    for (const LinkItem& link : scene.links)
+        if (link.isCut()) m_faultBoxes.push_back(boxAround(linkAnchor(layout, link.ends()), ScissorsSize));
 
     p.setRenderHint(QPainter::Antialiasing);
     paintRegions(p, scene, layout, theme);
     paintLinks(p, scene, layout, theme);
     paintTitles(p, scene, layout, theme);
-    paintFaultLabels(p, m_faultLabels, theme);
+    paintFaultLabels(p, labels, theme);
 }
 
 void SceneCache::paintForeground(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout,
@@ -100,8 +104,7 @@ void SceneCache::paintForeground(QPainter& p, const TopologyScene& scene, const 
 }
 
 std::vector<QRectF> SceneCache::labelBoxes() const {
-    std::vector<QRectF> out;
-    std::ranges::transform(m_faultLabels, std::back_inserter(out), &FaultLabel::box);
+    std::vector<QRectF> out = m_faultBoxes;
     for (const NodeItem& node : m_scene.nodes)
         if (m_chipBoxes.contains(node.id)) out.push_back(m_chipBoxes.at(node.id));
     return out;

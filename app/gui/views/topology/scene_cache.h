@@ -20,13 +20,13 @@ public:
 
     /// Returns the scene that was painted last.
     const TopologyScene& scene() const { return m_scene; }
-    /// Returns the boxes of its fault labels and chips, in scene coordinates.
+    /// Returns the boxes of its scissors, fault labels and chips, in scene coordinates.
     std::vector<QRectF> labelBoxes() const;
 
 private:
     void render(const TopologyScene& scene, const TopologyLayout& layout, const Camera& camera, const Theme& theme,
                 const QPaintDevice& device);
-    /// Paints the regions, the links and their faults, and updates m_faultLabels.
+    /// Paints the regions, the links and their faults, and updates m_faultBoxes.
     void paintBackground(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
     /// Paints the cards, the chips and the footnote as far as they overlap `area`, and updates m_chipBoxes.
     void paintForeground(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme,
@@ -37,7 +37,7 @@ private:
     TopologyScene m_scene;
     QPixmap m_background;  ///< Null if the cache is invalid.
     QPixmap m_pixmap;      ///< m_background, overlaid with the cards, the chips and the footnote.
-    std::vector<FaultLabel> m_faultLabels;
+    std::vector<QRectF> m_faultBoxes;
     std::map<NodeId, QRectF> m_chipBoxes;
 };
 

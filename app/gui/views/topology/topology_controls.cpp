@@ -3,6 +3,7 @@
 #include <QPushButton>
 #include <algorithm>
 
+#include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/widgets/builders.h"
 
 namespace qs::views {
@@ -14,7 +15,7 @@ namespace {
 // The following lengths are in scene coordinates.
 constexpr qreal StageButtonHeight = 20;
 constexpr qreal StageButtonPadding = 8;
-constexpr qreal StageButtonGap = 2;
+constexpr qreal StageButtonMargin = 3;
 
 /// After Crash, Restart appears in the same place. The second click of a double-click must not undo the fault.
 class SingleClickButton : public QPushButton {
@@ -73,11 +74,13 @@ void TopologyControls::showFor(const StageItem& item) {
     const bool hasMenu = !std::holds_alternative<PartitionGap>(item);
     const QSizeF actionSize = action ? sizeOf(m_action) : QSizeF(0, 0);
     const QSizeF menuSize = sizeOf(m_menu);
-    const qreal menuSpace = hasMenu ? menuSize.width() + StageButtonGap * scale : 0;
+    const qreal menuSpace = hasMenu ? menuSize.width() : 0;
     m_box = boxFor(item, {actionSize.width() + menuSpace, menuSize.height()});
     m_item = m_box.isNull() ? StageItem() : item;
 
     m_menu->setAccessibleName(tr("More actions (%1)").arg(m_commands.titleOf(m_item)));
+    m_action->setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(hasMenu ? Qt::RightEdge : Qt::Edges()));
+    m_menu->setProperty(ui::JoinedEdgesProperty, QVariant::fromValue(action ? Qt::LeftEdge : Qt::Edges()));
     place(m_action, {m_box.topLeft(), actionSize}, action && !m_box.isNull());
     place(m_menu, {m_box.topRight() - QPointF(menuSize.width(), 0), menuSize}, hasMenu && !m_box.isNull());
 }
@@ -91,7 +94,7 @@ QRectF TopologyControls::boxFor(const StageItem& item, QSizeF size) const {
     const TopologyScene& scene = m_view.scene();
     const Camera camera = m_view.camera();
     const auto atRightOf = [&](const QRectF& row) {
-        const QPointF end = camera.toView(QPointF(row.right() - StageButtonGap - 1, row.center().y()));
+        const QPointF end = camera.toView(QPointF(row.right() - StageButtonMargin, row.center().y()));
         return boxAround(end - QPointF(size.width() / 2, 0), size);
     };
 
@@ -118,7 +121,7 @@ QRectF TopologyControls::boxFor(const StageItem& item, QSizeF size) const {
 }
 
 void TopologyControls::place(QPushButton* button, const QRectF& box, bool isVisible) {
-    if (isVisible) button->setGeometry({box.topLeft().toPoint(), box.size().toSize()});
+    if (isVisible) button->setGeometry({box.topLeft().toPoint(), box.bottomRight().toPoint() - QPoint(1, 1)});
     if (!isVisible && button->hasFocus()) m_view.setFocus();
     button->setVisible(isVisible);
 }

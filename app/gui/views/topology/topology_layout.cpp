@@ -3,6 +3,7 @@
 #include <QPolygonF>
 #include <QTransform>
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <numbers>
 #include <numeric>
@@ -13,6 +14,8 @@ namespace {
 
 constexpr QSizeF FullCardSize(176, 62);
 constexpr QSizeF CompactCardSize(104, 30);
+/// The Paxos columns need the width for their messages. Only an acceptor has a ballot beside its value.
+constexpr std::array<qreal, MaxRegions> ColumnCardWidths{136, 164, 136};
 constexpr qreal ChipSlotHeight = 22;
 /// How far a slot may extend beyond each side of its card.
 constexpr qreal MaxChipOverhang = 70;
@@ -35,10 +38,12 @@ constexpr QSizeF BaseViewSize(1100, 480);
 struct Spacing {
     QSizeF cards;
     qreal regions;
+    /// Whether a ring of three or more may be upright. If it is only roomy that way, smaller cards look more familiar.
+    bool allowsUprightRings;
 };
-constexpr Spacing TightSpacing{{12, 6}, 32};
+constexpr Spacing TightSpacing{.cards = {12, 6}, .regions = 32, .allowsUprightRings = true};
 /// Leaves room for the label of a message on every link.
-constexpr Spacing RoomySpacing{{120, 16}, 180};
+constexpr Spacing RoomySpacing{.cards = {120, 16}, .regions = 124, .allowsUprightRings = false};
 
 /// The positions of a group's cards, from 0 to 1 in both directions.
 using Shape = QPolygonF;
@@ -82,7 +87,7 @@ struct Figure {
     }
 
     /// Returns the distances between the outermost cards. A few cards do not spread over a huge area.
-    QSizeF spanIn(QSizeF area) const { return (area - cell).boundedTo(QSizeF(110 + 120 * count, 90 * count)); }
+    QSizeF spanIn(QSizeF area) const { return (area - cell).boundedTo(QSizeF(110 + 120 * count, 40 + 95 * count)); }
 
     /// Returns the width that the shape needs in the given height, which is infinite if no width is enough.
     qreal minWidth(const Shape& shape, qreal height, QSizeF gap) const {
@@ -104,13 +109,13 @@ struct Figure {
         return span + cell.width();
     }
 
-    qreal minWidth(qreal height, QSizeF gap) const {
+    qreal minWidth(qreal height, const Spacing& spacing) const {
         if (count == 0) return EmptyRegionWidth;
 
-        qreal out = qInf();
-        for (const Shape& shape : shapes())
-            out = std::min(out, minWidth(shape, height, gap));
-        return out;
+        const std::vector<Shape> all = shapes();
+        const qreal preferred = minWidth(all.front(), height, spacing.cards);
+        if (count > 2 && !spacing.allowsUprightRings) return preferred;
+        return std::min(preferred, minWidth(all.back(), height, spacing.cards));
     }
 
     /// Returns the centers of the cells. Requires: the figure fits into `area` with TightSpacing.
@@ -147,7 +152,9 @@ public:
         for (const int count : counts) {
             // Of the Paxos roles, only the proposers have clients.
             const bool hasChips = request.hasChips && (!m_hasColumns || m_figures.empty());
-            m_figures.push_back({count, m_card + QSizeF(0, hasChips ? ChipSlotHeight : 0), m_hasColumns});
+            QSizeF cell = m_card + QSizeF(0, hasChips ? ChipSlotHeight : 0);
+            if (m_hasColumns) cell.setWidth(std::min(cell.width(), ColumnCardWidths.at(m_figures.size())));
+            m_figures.push_back({count, cell, m_hasColumns});
         }
     }
 
@@ -180,10 +187,10 @@ private:
         return {RegionPadding, RegionTitleHeight, RegionPadding, RegionPadding / 2};
     }
 
-    qreal minRegionWidth(std::size_t group, QSizeF gap) const {
+    qreal minRegionWidth(std::size_t group, const Spacing& spacing) const {
         const QMarginsF margins = frameMargins();
         const qreal height = m_area.bottom() - topOf(group) - margins.top() - margins.bottom();
-        return m_figures[group].minWidth(height, gap) + margins.left() + margins.right();
+        return m_figures[group].minWidth(height, spacing) + margins.left() + margins.right();
     }
 
     /// Returns the width that the regions do not need. It is negative if they do not fit.
@@ -192,7 +199,7 @@ private:
         const qreal gap = m_request.grouping == Grouping::Partition ? TightSpacing.regions : spacing.regions;
         qreal out = m_area.width() + gap;
         for (std::size_t group = 0; group < m_figures.size(); ++group)
-            out -= minRegionWidth(group, spacing.cards) + gap;
+            out -= minRegionWidth(group, spacing) + gap;
         return out;
     }
 
@@ -219,7 +226,7 @@ private:
         qreal left = m_area.left();
         for (const std::size_t group : leftToRight) {
             const qreal extra = spare * (1 - gapShare()) * weightOf(m_figures[group]) / totalWeight;
-            const qreal width = std::min(minRegionWidth(group, TightSpacing.cards) + extra, m_area.width());
+            const qreal width = std::min(minRegionWidth(group, TightSpacing) + extra, m_area.width());
             out[group] = QRectF(QPointF(left, topOf(group)), QPointF(left + width, m_area.bottom()));
             left += width + gap;
         }
@@ -229,7 +236,7 @@ private:
     /// Moves the ring of an outer site up, and the middle site down, if the ring fits into the lower height.
     void stagger(std::size_t group, QRectF& area, QRectF& region) const {
         const qreal height = area.height() * StaggeredHeightShare;
-        if (m_figures[group].minWidth(height, TightSpacing.cards) > area.width()) return;
+        if (m_figures[group].minWidth(height, TightSpacing) > area.width()) return;
         if (!isMiddleSite(group)) return area.setHeight(height);
 
         const qreal drop = area.height() - height;
@@ -249,7 +256,8 @@ private:
         auto cell = cells.begin();
         for (const NodeId node : m_request.groups[group].nodes()) {
             const bool isSlotBelow = !figure.isColumn && cell->center().y() > area.center().y() + 1;
-            const QRectF card(cell->topLeft() + QPointF(0, isSlotBelow ? 0 : slotHeight), m_card);
+            const QRectF card =
+                isSlotBelow ? cell->adjusted(0, 0, 0, -slotHeight) : cell->adjusted(0, slotHeight, 0, 0);
 
             QRectF slot = widened(*cell, cells, area);
             slot.setTop(isSlotBelow ? card.bottom() : cell->top());
@@ -328,7 +336,9 @@ TopologyLayout computeLayout(const LayoutRequest& request) {
     const qreal viewScale =
         std::min(request.size.width() / BaseViewSize.width(), request.size.height() / BaseViewSize.height());
     // The cards shrink a little to make room for messages, and further only if they would overlap.
-    const qreal minRoomyScale = std::max(11.0 / StageTextSize, 0.8 * request.baseScale);
+    // In Paxos, the messages are the subject, and no label can step aside from a narrow gap between two columns.
+    const qreal minProjectedScale = request.grouping == Grouping::Roles ? 1 : 0.8 * request.baseScale;
+    const qreal minRoomyScale = request.baseScale > 1 ? std::max(1.0, minProjectedScale) : 11.0 / StageTextSize;
 
     for (int steps = static_cast<int>(std::max(request.baseScale, viewScale) * ScaleSteps);; --steps) {
         const qreal scale = static_cast<qreal>(steps) / ScaleSteps;
