@@ -285,6 +285,12 @@ class BadInput(Case):
         self.assertFalse(os.path.exists(self.cluster.directory + "/3"))
 
     @needs_zab
+    def test_resize_removes_no_voter_during_a_fault(self):
+        self.create()
+        self.cluster.ok("exec", "cut 1<->all")
+        self.refused(1, "active faults", "resize", "--servers", 2)
+
+    @needs_zab
     def test_daemon_crashes_during_a_membership_change(self):
         zk = client(self.create())
         zk.create("/kept")

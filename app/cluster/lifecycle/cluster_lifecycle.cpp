@@ -339,35 +339,42 @@ Result<void> ClusterLifecycle::resize(int voterCount) {
     if (const Text reason = set->fixedMembershipReason(); !reason.empty()) return Error{{}, reason};
 
     for (;;) {
-        const auto voters = votersOfQuorum();
-        QS_TRY(voters);
-        if (voters->size() == voterCount) return {};
+        const auto now = waitForStableMembership();
+        QS_TRY(now);
 
-        if (voters->size() < voterCount) {
+        QList<ServerStatus> voters = now->servers;
+        voters.removeIf([this](const ServerStatus& server) { return m_membership.observers.contains(server.id); });
+        if (voters.size() == voterCount) return {};
+
+        if (voters.size() < voterCount) {
             const auto added = addServer(/*isObserver=*/false);
             QS_TRY(added);
             process::printDiagnostic(tr("Added server %1.").arg(added->value));
         } else {
-            const NodeId leaving = chooseVoterToRemove(*voters);
+            // A server that has just been cut off still looks healthy, so the wrong one might be removed.
+            if (!now->faults.isEmpty()) return plainError(tr("the cluster has active faults; heal them first"));
+
+            const NodeId leaving = chooseVoterToRemove(voters);
             QS_TRY(removeServer(leaving));
             process::printDiagnostic(tr("Removed server %1.").arg(leaving.value));
         }
     }
 }
 
-Result<QList<ServerStatus>> ClusterLifecycle::votersOfQuorum() {
+Result<ServersReport> ClusterLifecycle::waitForStableMembership() {
     QS_TRY(checkConfig());
 
-    for (const QDeadlineTimer deadline(ElectionTimeoutMs); !deadline.hasExpired(); QThread::msleep(PollIntervalMs)) {
-        const auto now = report();
+    for (const QDeadlineTimer deadline(ElectionTimeoutMs);; QThread::msleep(PollIntervalMs)) {
+        auto now = report();
         QS_TRY(now);
+        if (now->hasQuorum && std::ranges::all_of(now->servers, &ServerStatus::isMember)) return now;
 
-        QList<ServerStatus> out = now->servers;
-        out.removeIf([this](const ServerStatus& s) { return !s.isMember || m_membership.observers.contains(s.id); });
-        if (now->hasQuorum) return out;
-        if (!m_membership.isQuorum(serversWhere(*now, isUp))) break;
+        const bool canRecover = m_membership.isQuorum(serversWhere(*now, isUp));
+        if (canRecover && !deadline.hasExpired()) continue;
+
+        if (now->hasQuorum) return plainError(tr("another server is still joining or leaving the cluster"));
+        return plainError(tr("the cluster has no quorum; restart its crashed servers or heal its faults first"));
     }
-    return plainError(tr("the cluster has no quorum; restart its crashed servers or heal its faults first"));
 }
 
 Result<void> ClusterLifecycle::launchServers(NodeSet servers) {

@@ -42,8 +42,9 @@ public:
 
 private:
     Result<ServersReport> report();
-    /// Returns the voters once a quorum is serving. Waits for an election, but not for servers that are down.
-    Result<QList<ServerStatus>> votersOfQuorum();
+    /// Returns the report once a quorum is serving and no server is joining or leaving. Waits for an election, but not
+    /// for servers that are down.
+    Result<ServersReport> waitForStableMembership();
     Result<void> execute(const command::Command& command);
     Result<void> launchDaemon();
     /// Returns an error if the configuration files do not allow a server to rejoin the others, or do not allow one of
