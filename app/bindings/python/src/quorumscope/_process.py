@@ -29,6 +29,9 @@ class QuorumscopeError(Exception):
 
 class RunProcess:
     def __init__(self, options: Sequence[str], settings: Sequence[str]) -> None:
+        for setting in settings:
+            if "\n" in setting:
+                raise ValueError(f"the setting {setting.partition('=')[0]!r} contains a line break")
         self.lock = threading.RLock()
         self.is_stopped = False
         self._owner = os.getpid()
@@ -39,9 +42,7 @@ class RunProcess:
         self._socket, peer = socket.socketpair()
         command = [find_program(), "run", "-", "--json", "--owner", str(self._owner), *options]
         if settings:
-            # Every user can read a command line, and a setting may be secret. The empty line ends the settings.
-            command.append("--set=-")
-            self._socket.sendall(("\n".join(settings) + "\n\n").encode())
+            command.append("--set=-")  # Every user can read a command line, and a setting may be secret.
         try:
             with peer:
                 os.set_blocking(peer.fileno(), True)
@@ -51,6 +52,10 @@ class RunProcess:
             self._log.close()
             raise QuorumscopeError(f"cannot run {command[0]}: {error.strerror}; install the wheel, or set "
                                    "QUORUMSCOPE_PROGRAM to the path of quorumscope") from None
+        if settings:
+            # If the program has exited, the first exchange() reports why.
+            with contextlib.suppress(OSError):
+                self._socket.sendall(("\n".join(settings) + "\n\n").encode())  # The empty line ends the settings.
 
     @property
     def is_inherited(self) -> bool:

@@ -31,6 +31,11 @@ final class RunProcess {
     private final ExecutorService worker = Executors.newSingleThreadExecutor(RunProcess::daemon);
 
     RunProcess(List<String> options, List<String> settings) {
+        for (String setting : settings) {
+            if (setting.isEmpty() || setting.contains("\n")) {
+                throw new IllegalArgumentException("each setting must be one line, such as \"maxClientCnxns=10\"");
+            }
+        }
         String program = System.getenv().getOrDefault("QUORUMSCOPE_PROGRAM", "");
         List<String> command = new ArrayList<>(List.of(program.isEmpty() ? "quorumscope" : program, "run", "-", "--json",
                 "--owner", Long.toString(ProcessHandle.current().pid())));
