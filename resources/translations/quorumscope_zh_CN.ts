@@ -4063,6 +4063,14 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>the cluster has no quorum; restart its crashed servers or heal its faults first</source>
         <translation>集群未形成多数派；请先重启崩溃的服务器或消除故障</translation>
     </message>
+    <message>
+        <source>the cluster has active faults; heal them first</source>
+        <translation>集群存在故障；请先恢复</translation>
+    </message>
+    <message>
+        <source>another server is still joining or leaving the cluster</source>
+        <translation>另一台服务器仍在加入或离开集群</translation>
+    </message>
 </context>
 <context>
     <name>ClusterList</name>
@@ -5505,8 +5513,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>%1。%2</translation>
     </message>
     <message>
-        <source>read %1</source>
-        <translation>读到 %1</translation>
+        <source>last read %1</source>
+        <translation>上次读到 %1</translation>
     </message>
 </context>
 <context>
@@ -6760,10 +6768,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>%1（未安装）</translation>
     </message>
     <message>
-        <source>Your previous run was saved under File &gt; Open recent.</source>
-        <translation>上一个运行已保存到“文件 &gt; 最近打开”。</translation>
-    </message>
-    <message>
         <source>A recording cannot be changed. Select Simulated or Real processes first.</source>
         <translation>录制文件无法更改。请先选择“模拟”或“真实进程”。</translation>
     </message>
@@ -6852,6 +6856,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>
             <numerusform>此集群保持了原有的规模，即 %n 个投票节点。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Your previous run was saved. To return to it, select File &gt; Open recent in the main menu.</source>
+        <translation>上一次运行已保存。如需返回，请在主菜单中选择“文件 &gt; 最近打开”。</translation>
     </message>
 </context>
 <context>
@@ -11692,6 +11700,11 @@ token (czxid) %4</source>
         <source>votes for %1</source>
         <translation>投给 %1</translation>
     </message>
+    <message>
+        <source>for %1</source>
+        <comment>a vote</comment>
+        <translation>投 %1</translation>
+    </message>
 </context>
 <context>
     <name>NoticeBar</name>
@@ -15267,6 +15280,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 not found</source>
         <translation>%1 不存在</translation>
+    </message>
+    <message>
+        <source>log not applied yet</source>
+        <translation>日志尚未应用</translation>
     </message>
 </context>
 <context>
@@ -20153,6 +20170,10 @@ token (czxid) %4</source>
         <source>Copy as &amp;text</source>
         <translation>复制为文本(&amp;T)</translation>
     </message>
+    <message>
+        <source>Scroll to zoom in.</source>
+        <translation>滚动滚轮可放大。</translation>
+    </message>
 </context>
 <context>
     <name>TopologyCommands</name>
@@ -20582,6 +20603,10 @@ token (czxid) %4</source>
     <message>
         <source>The network has %1 sides: %2.</source>
         <translation>网络分成了 %1 个分区：%2。</translation>
+    </message>
+    <message>
+        <source>disk wiped</source>
+        <translation>磁盘已清空</translation>
     </message>
 </context>
 <context>
@@ -23631,6 +23656,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>Keep writing is on. Click to stop.</source>
         <translation>正在持续写入。单击可停止。</translation>
     </message>
+    <message>
+        <source>Write via %1</source>
+        <translation>经 %1 写入</translation>
+    </message>
 </context>
 <context>
     <name>ZabLogContent</name>
@@ -23859,10 +23888,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>zxid</source>
         <translation>zxid</translation>
-    </message>
-    <message>
-        <source>log not applied yet</source>
-        <translation>日志尚未应用</translation>
     </message>
 </context>
 <context>

@@ -223,7 +223,8 @@ void EnsembleControls::apply() {
     if (!warning.isEmpty()) emit m_context.live.noticePosted(warning);
 
     // If both notices apply, the one about the cluster wins.
-    if (m_files.hasUnsaved()) m_notice = tr("Your previous run was saved under File > Open recent.");
+    if (m_files.hasUnsaved())
+        m_notice = tr("Your previous run was saved. To return to it, select File > Open recent in the main menu.");
     if (isRunning && showsCluster())
         m_notice = tr("\"%1\" keeps its data, and runs until you stop it on the Clusters tab.").arg(m_info.clusterName);
 

@@ -5,6 +5,7 @@
 #include "app/model/store/history_walk.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
+#include "engine/invariants/opcodes.h"
 
 namespace qs::model {
 
@@ -134,6 +135,7 @@ std::string ClusterState::statusLine(NodeId id) const {
 
 void ClusterState::startProcess(NodeState& node) {
     node.hasStarted = true;
+    node.isDiskWiped = false;
     node.exitKind.reset();
     m_paxos.onNodeStarted(node.id);
 }
@@ -182,6 +184,15 @@ void ClusterState::noteWrite(trace::TxnRef txn) {
         if (!path.empty() && !std::holds_alternative<tree::ReconfigTxn>(change)) m_lastWrittenPath = path;
         return false;
     });
+}
+
+/// A request log has no transaction before the commit, so the request itself tells which znode is about to change.
+void ClusterState::noteRequest(const trace::ClientCall& call, const NodeState& node) {
+    const bool setsData = call.opcode == invariants::opcode::SetData;
+    if (!setsData || !traitsOf(m_protocol).hasRequestLog) return;
+
+    const std::string& path = m_tables->text(call.path);
+    if (node.tree.find(path)) m_lastWrittenPath = path;
 }
 
 // --- Messages ------------------------------------------------------------------------------------------------------
@@ -313,7 +324,9 @@ void ClusterState::applyEvent(const trace::Record& r, NodeState& node) {
                    [&](const trace::TraceGap&) { m_zab.endLeadership(node.id); },
                    [&](const trace::DiskLost&) { loseDisk(node); },
                    [&](const trace::DiskDamaged& e) {
-                       if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
+                       if (tables.translatableText(e.what).phrase != Phrase::DiskWiped) return;
+                       node.isDiskWiped = true;
+                       m_paxos.onDiskLost(node.id);
                    },
 
                    // The network and the clients.
@@ -326,6 +339,10 @@ void ClusterState::applyEvent(const trace::Record& r, NodeState& node) {
                    [&](const trace::MessageReleased& e) { release(e, r.at); },
                    [&](const trace::MessageReceived& e) { receive(r, e, node); },
                    [&](const trace::MessageDropped& e) { m_inFlightMessages.erase(e.sent); },
+                   [&](const trace::ClientCall& e) {
+                       trackClients(r);
+                       noteRequest(e, node);
+                   },
                    [&](const trace::InFamily<trace::ClientEvents> auto&) { trackClients(r); },
                    [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
 

@@ -41,6 +41,7 @@ struct NodeState : trace::LogPosition, analysis::NodeRole {
     enum class Standing : std::uint8_t { Member, Joining, Removed } standing = Standing::Member;
     std::optional<trace::ExitKind> exitKind;  ///< How the node went down. Nullopt while it is running.
     bool hasStarted = false;                  ///< Whether the replica has ever been started.
+    bool isDiskWiped = false;                 ///< Whether its disk has been wiped since it last ran.
     NodeId leader;            ///< The node itself if it is leading or a candidate, or null if it has no leader.
     bool isReadOnly = false;  ///< Whether the node is serving reads without a leader.
     ZabNodeState zab;         ///< The ZAB state. It keeps its default value if the node runs another protocol.
@@ -166,6 +167,7 @@ private:
     void loseDisk(NodeState& node);
     const StoredVersions& diskAtOriginOf(trace::TxnRef txn) const;
     void noteWrite(trace::TxnRef txn);
+    void noteRequest(const trace::ClientCall& call, const NodeState& node);
 
     void send(const trace::Record& r, const trace::MessageSent& e);
     void hold(std::uint64_t sent, VirtualTime at);

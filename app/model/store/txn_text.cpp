@@ -16,14 +16,23 @@ namespace qs::model {
 
 namespace {
 
+constexpr qsizetype MaxTextLength = 24;
+
+/// Returns the start of the data as text, or nullopt if it is empty or not printable.
+std::optional<QString> previewOf(const tree::Data& data) {
+    constexpr std::size_t MaxBytesPerCharacter = 4;
+    if (data.size() == 0) return std::nullopt;
+
+    const QString text = toQString(std::string_view(*data).substr(0, (MaxTextLength + 1) * MaxBytesPerCharacter));
+    const QString shown = text.left(MaxTextLength);
+    const auto isPrintable = [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; };
+    if (!std::ranges::all_of(shown, isPrintable)) return std::nullopt;
+    return shown == text ? shown : shown + u'…';
+}
+
 /// Returns the data as text, or nullopt if it is empty, too long for a caption, or not printable.
 std::optional<QString> textOf(const tree::Data& data) {
-    constexpr std::size_t MaxLength = 24;
-    if (data.size() == 0 || data.size() > MaxLength) return std::nullopt;
-    QString text = toQString(*data);
-    const bool printable =
-        std::ranges::all_of(text, [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; });
-    return printable ? std::optional(std::move(text)) : std::nullopt;
+    return data.size() <= MaxTextLength ? previewOf(data) : std::nullopt;
 }
 
 }  // namespace
@@ -86,12 +95,12 @@ QString TxnText::summarize(const tree::TxnBody& body) {
 
     const auto change = changeOf(body);
     if (!change) return abbreviated(describeBriefly(body));
-    const auto text = textOf(change->data);
+    const auto text = previewOf(change->data);
     return text ? elidedPath(change->path) + u'=' + *text : elidedPath(change->path);
 }
 
 QString TxnText::describeData(const tree::Data& data) {
-    const auto text = data.size() == 0 ? QString() : textOf(data);
+    const auto text = data.size() == 0 ? QString() : previewOf(data);
     return text ? u'"' + *text + u'"' : tr("%n byte(s)", nullptr, static_cast<int>(data.size()));
 }
 

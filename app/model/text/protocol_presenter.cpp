@@ -45,6 +45,13 @@ NodeCardData cardWithZnodeValue(const NodeState& node, const std::string& path, 
 
     const tree::Tree data = effectiveTreeOf(index, node);
     const tree::Znode* znode = data.find(path);
+
+    // A restarted node applies its log only after it has joined a leader.
+    const bool isLogPending = node.lastCommittedTxn && !knownCommitPoint(node, index.tables());
+    if (isLogPending && (!znode || !node.isServing)) {
+        out.placeholder = QCoreApplication::translate("ProtocolPresenter", "log not applied yet");
+        return out;
+    }
     if (!znode) return out;
 
     out.value = TxnText::describeData(znode->data);

@@ -32,12 +32,6 @@ public:
         out.position = {tr("zxid"), toQString(last)};
         out.commitPoint = {tr("committed"), committed ? toQString(tables.zxid(committed)) : NoFieldValue};
         if (const auto queue = proposalQueueOf(node, index)) out.remark = {tr("queue"), queueText(*queue)};
-
-        // A restarted node applies its log only after it has joined a leader.
-        if (node.lastCommittedTxn && !committed) {
-            out.value.clear();
-            out.placeholder = tr("log not applied yet");
-        }
         return out;
     }
 

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ValueHeight = 26;
-constexpr int MinValueWidth = 132;  ///< Keeps the label's width stable as the register value changes.
+constexpr int MinValueWidth = 150;  ///< Keeps the label's width stable as the register value changes.
 constexpr int ValueMargin = 12;     ///< Space around the text of a value label, and below the label.
 constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay offered in a link's context menu.
 
@@ -61,7 +61,7 @@ QString CompareTopologyView::accessibleText() const {
 /// Without a partition, the label is at the right end, and the status takes the rest of the strip. Sides that share one
 /// ring also share the strip equally.
 QRectF CompareTopologyView::valueArea(std::size_t side) const {
-    const QRectF strip(0, contentsRect().bottom(), width(), ui::scaled(ValueHeight));
+    const QRectF strip(0, contentsRect().bottom() + ValueMargin / 4.0, width(), ui::scaled(ValueHeight));
     if (m_scene.sides.empty())
         return strip.adjusted(strip.width() - ui::scaled(MinValueWidth + 2 * ValueMargin), 0, 0, 0);
 
@@ -92,7 +92,7 @@ bool CompareTopologyView::event(QEvent* event) {
 
 QString CompareTopologyView::valueText(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
-    if (values && !values->isEmpty()) return tr("read %1").arg(values->join(u" | "_s));
+    if (values && !values->isEmpty()) return tr("last read %1").arg(values->join(u" | "_s));
     const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].status == model::SideStatus::NoQuorum;
     return isRefused ? tr("refused") : tr("no response");
 }

@@ -25,7 +25,7 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
       m_write(addLargeButton(ui::Icon::Write, u"largeWrite"_s, tr("Write"))),
       m_crash(addLargeButton(ui::Icon::Fault, u"largeCrash"_s,
                              context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
-    m_write->reserveWidthFor(tr("Writing"));
+    m_write->reserveWidthFor(tr("Write via %1").arg(0));
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     addDivergingWriteTo(addPartitionButton());
@@ -77,7 +77,9 @@ QString ZabButtonRow::writeTip() const {
 
 void ZabButtonRow::refreshWriteButton() {
     const bool keepsWriting = m_keepWriting->isChecked();
-    m_write->setText(keepsWriting ? tr("Writing") : tr("Write"));
+    const NodeId selected = m_writer.selectedRunningNode();
+    const QString writeText = selected ? tr("Write via %1").arg(selected.value) : tr("Write");
+    m_write->setText(keepsWriting ? tr("Writing") : writeText);
     m_write->setLineIcon(keepsWriting ? ui::Icon::Pause : ui::Icon::Write);
     if (keepsWriting) return setButtonState(*m_write, {}, tr("Keep writing is on. Click to stop."));
 

@@ -155,7 +155,8 @@ QRectF TaskHintOverlay::ringRect() const {
     return m_topologyView.camera().toView(views::titleRowOf(layout.regions[site->value]));
 }
 
-/// The label of a card takes the place of its chips, where it covers no other card. Without chips, it is on the right.
+/// The label of a card is at the end of the slot for its chips, where it covers no other card. Without chips, it is on
+/// the right.
 QRect TaskHintOverlay::labelRect() const {
     const QRect ring = ringRect().toAlignedRect();
     const int textWidth = QFontMetrics(ui::boldFont(ui::FontSize::Table)).horizontalAdvance(m_hint.text);
@@ -166,8 +167,9 @@ QRect TaskHintOverlay::labelRect() const {
         const views::NodePlace& place = m_topologyView.currentLayout().nodes.at(*node);
         if (place.chips.isEmpty()) {
             out.moveTopLeft(ring.topRight());
-        } else if (place.chips.top() < place.card.top()) {
-            out.moveBottom(ring.top());
+        } else {
+            out.moveRight(qRound(m_topologyView.camera().toView(place.chips).right()));
+            if (place.chips.top() < place.card.top()) out.moveBottom(ring.top());
         }
     }
 

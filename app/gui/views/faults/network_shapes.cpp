@@ -46,6 +46,18 @@ std::vector<command::Command> bridge(const std::vector<NodeId>& nodes, const std
     return {cutBetween(toNodeSelection({nodes.begin(), middle}), toNodeSelection({middle + 1, nodes.end()}))};
 }
 
+/// The first proposer of Paxos takes the place of the leader. All other nodes without a vote stay with the majority.
+command::Command partition(const model::ClusterState& state) {
+    using Kind = NodeSelector::Kind;
+    command::NodeSelection minority{NodeSelector{Kind::Minority, {}}};
+    if (state.membership().observers.empty()) return cutBetween(minority, {NodeSelector{Kind::Majority, {}}});
+
+    if (!state.paxos().rules().proposers.empty()) minority.set.push_back({Kind::Proposer, NodeId{1}});
+    command::NodeSelection others{NodeSelector::all()};
+    others.excluded = minority.set;
+    return cutBetween(minority, others);
+}
+
 std::size_t minNodeCountOf(NetworkShape shape) {
     if (shape == NetworkShape::Ring) return 4;
     if (shape == NetworkShape::Bridge || shape == NetworkShape::Chain) return 3;
@@ -70,12 +82,11 @@ QString unmetRequirement(NetworkShape shape, const model::ClusterState& state) {
 
 /// Requires: unmetRequirement() is empty.
 std::vector<command::Command> cutsFor(NetworkShape shape, const model::ClusterState& state) {
-    using Kind = NodeSelector::Kind;
     switch (shape) {
         case NetworkShape::IsolatedLeader:
             return {cutBetween({NodeSelector::leader()}, {NodeSelector::all()})};
         case NetworkShape::Partition:
-            return {cutBetween({NodeSelector{Kind::Minority, {}}}, {NodeSelector{Kind::Majority, {}}})};
+            return {partition(state)};
         case NetworkShape::Bridge:
             return bridge(nodesOf(state), state.runningVoters().nodes());
         case NetworkShape::Ring:

@@ -94,7 +94,6 @@ void QuickWriteController::writeNextValue() {
     writeNextValueToNode(selectedRunningNode());
 }
 
-/// A node stays selected after the user has crashed it, but is then no longer meant as the target of a write.
 NodeId QuickWriteController::selectedRunningNode() const {
     const model::TraceIndex& index = m_context.run.index;
     const NodeId node = m_context.run.viewState.selectedNode();
@@ -109,6 +108,8 @@ NodeId QuickWriteController::defaultWriteNode() const {
 }
 
 void QuickWriteController::writeNextValueToNode(NodeId node) {
+    // The cards would otherwise stay with the znode that the user has browsed last.
+    if (!m_context.run.viewState.keepsWriting()) m_context.run.viewState.displayZnode({});
     submitNextValue(WriteRequest{DefaultPath, {}, node});
 }
 

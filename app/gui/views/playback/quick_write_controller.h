@@ -33,6 +33,9 @@ public:
 
     /// Writes the next value through the selected node if it is running, and otherwise through any serving node.
     void writeNextValue();
+    /// Returns the selected node, unless it is down. A node stays selected after the user has crashed it, but is then
+    /// no longer meant as the target of a write.
+    NodeId selectedRunningNode() const;
     /// Returns the node that receives a write by default, or a null ID if any serving node may receive it.
     NodeId defaultWriteNode() const;
     /// Writes the next value through `node`, or through any serving node if `node` is null.
@@ -61,7 +64,6 @@ private:
         std::string client = {};  ///< The client to write with. If empty, a client is selected for the node.
     };
 
-    NodeId selectedRunningNode() const;
     void write(const WriteRequest& params);
     /// Writes the next value to DefaultPath, using the node and client in `params`.
     void submitNextValue(WriteRequest params);

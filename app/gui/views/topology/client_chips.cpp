@@ -42,6 +42,11 @@ bool wasNotified(const model::PlacedClient& client) {
     return client.watches.lastEvent && client.watches.lastEvent->at >= lastRequestTime(client);
 }
 
+bool hasReadStaleValue(const model::PlacedClient& client) {
+    const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
+    return last && last->getResult && last->getResult->unappliedWriteCount > 0;
+}
+
 VirtualTime lastActivityTime(const model::PlacedClient& client) {
     return wasNotified(client) ? client.watches.lastEvent->at : lastRequestTime(client);
 }
@@ -119,7 +124,8 @@ private:
 
         if (wasNotified(m_client)) {
             const VirtualTime at = m_client.watches.lastEvent->at;
-            if (isRecent(at) && at >= m_context.lastChangeTime) return notification();
+            if (isRecent(at) && at >= std::max(m_context.lastCutTime, m_context.lastRoleChangeTime))
+                return notification();
         } else if (m_client.lastRequest && isResponseTheSubject()) {
             return response();
         }
@@ -136,11 +142,13 @@ private:
         if (last().respondedAt.isNever() || isWriteLost()) return true;
         if (!last().isOutcomeKnown) return isRecent(last().respondedAt);
         if (last().cancelReason) return !wasServedSince(last().respondedAt);
+        if (hasReadStaleValue(m_client)) return isRecent(last().respondedAt);
 
         // Beside a partition or another node, an earlier success would look as if it had happened there.
-        const bool precedesChange = std::max(last().requestedAt, last().receivedAt) < m_context.lastChangeTime;
-        const bool precedesConnection = last().respondedAt < m_client.connectedSince;
-        return isRecent(last().respondedAt) && !precedesChange && !precedesConnection;
+        const bool precedesCut = std::max(last().requestedAt, last().receivedAt) < m_context.lastCutTime;
+        const bool precedesChange =
+            last().respondedAt < std::max(m_client.connectedSince, m_context.lastRoleChangeTime);
+        return isRecent(last().respondedAt) && !precedesCut && !precedesChange;
     }
 
     bool isWriteLost() const {
@@ -263,12 +271,11 @@ NodeClients chipsOf(std::vector<model::PlacedClient> clients, const ChipContext&
 
     // A stale read is what a lesson is about, although other clients write at the same time.
     const auto notability = [&context](const model::PlacedClient& client) {
-        const std::optional<analysis::RequestOutcome>& last = client.lastRequest;
-        const bool isStale = last && last->getResult && last->getResult->unappliedWriteCount > 0;
-        const bool isRecentlyStale = isStale && context.now - lastRequestTime(client) < SubjectDuration;
+        const bool isRecentlyStale =
+            hasReadStaleValue(client) && context.now - lastRequestTime(client) < SubjectDuration;
         const bool isImpaired = client.isFrozen || client.linkState != model::ClientLinkState::Good;
         return std::tuple(client.name == context.selectedClient, isReplayed(client, context), isRecentlyStale,
-                          isImpaired, lastActivityTime(client));
+                          !client.hasCrashed, isImpaired, lastActivityTime(client));
     };
     std::ranges::stable_sort(clients, std::greater(), notability);
 

@@ -46,8 +46,9 @@ enum class ClientFlight { None, Request, Response, Notification };
 struct ChipContext {
     VirtualTime now;
     std::string selectedClient = {};
-    /// When a link was last cut or the node last changed its role. An earlier success is no longer the subject.
-    VirtualTime lastChangeTime = {};
+    /// When a link was last cut, and the node last changed its role. An earlier success is no longer the subject.
+    VirtualTime lastCutTime = {};
+    VirtualTime lastRoleChangeTime = {};
     /// Returns true if the node has served clients after the given time. May be unset.
     std::function<bool(VirtualTime)> hasServedSince = {};
     /// Returns true if the ensemble has lost the transaction. May be unset.

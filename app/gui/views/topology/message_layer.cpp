@@ -56,14 +56,15 @@ bool isDuplicate(const model::InFlightMessage& a, const model::InFlightMessage& 
     return std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
 }
 
-/// Returns three places for a label beside the acceptor's card, on the side of the other node.
-std::array<QRectF, 3> boxesBeside(const QRectF& acceptor, const QRectF& other, QSizeF size) {
+/// Returns the places for a label beside the acceptor's card, on the side of the other node.
+std::array<QRectF, 5> boxesBeside(const QRectF& acceptor, const QRectF& other, QSizeF size) {
     const QPointF toOther = other.center() - acceptor.center();
     const qreal distance = (acceptor.width() + size.width()) / 2 + 2 * PillGap;
     const QRectF middle = boxAround(acceptor.center() + QPointF(std::copysign(distance, toOther.x()), 0), size);
 
     const qreal step = std::copysign(size.height() + PillGap, toOther.y());
-    return {middle, middle.translated(0, step), middle.translated(0, -step)};
+    return {middle, middle.translated(0, step), middle.translated(0, -step), middle.translated(0, 2 * step),
+            middle.translated(0, -2 * step)};
 }
 
 /// Returns what follows the label of `first` on a pill that `count` messages share.
@@ -153,7 +154,9 @@ std::vector<MessageLayer::Stack> MessageLayer::stackMessages(const TopologyScene
 void MessageLayer::selectVotes(std::vector<Stack>& stacks) {
     const auto isVote = [](const Stack& stack) { return stack.first->message.vote() != nullptr; };
     const auto isSelected = [&](const Stack& stack) {
-        return isVote(stack) && stack.first->from == m_voter && stack.first->sentSeq <= m_lastVoteSeq;
+        const model::InFlightMessage& flight = *stack.first;
+        const bool isSameVote = isVote(stack) && flight.from == m_voter && candidateOf(flight.message) == m_candidate;
+        return isSameVote && flight.sentSeq <= m_lastVoteSeq;
     };
     if (std::ranges::count_if(stacks, isVote) <= MaxLabeledVotes) return;
 
@@ -165,7 +168,9 @@ void MessageLayer::selectVotes(std::vector<Stack>& stacks) {
             const qreal order = isPaused ? static_cast<qreal>(flight.endAt.us) : progressOf(flight);
             return std::tuple(!isVote(stack), flight.isBlocked, order);
         };
-        m_voter = std::ranges::min(stacks, {}, rank).first->from;
+        const model::InFlightMessage& vote = *std::ranges::min(stacks, {}, rank).first;
+        m_voter = vote.from;
+        m_candidate = candidateOf(vote.message);
         m_lastVoteSeq = m_index.shownState().seq();
     }
 
@@ -235,7 +240,10 @@ std::optional<QRectF> MessageLayer::findPillBox(const Label& label, const model:
 
     const QLineF path = linkLine(layout, linkOf(flight), label.pillSize + QSizeF(2, 2) * PillGap);
     const qreal sidestep = std::copysign(label.pillSize.height() + PillGap, std::cos(label.directionAngle));
-    for (const qreal aside : {0.0, 0.5, -0.5, 1.0, -1.0}) {
+    for (const qreal aside : {0.0, 0.5, -0.5, 1.0, -1.0, 2.0, -2.0}) {
+        // Only between columns is it clear to which link a label belongs that is so far from it.
+        if (std::abs(aside) > 1 && !layout.hasColumns) break;
+
         for (int step = 0; step <= (isStill ? 2 * SlideSteps : 0); ++step) {
             // The slides alternate between forward and backward.
             const qreal slide = (step % 2 == 0 ? -step : step + 1) / (2.0 * SlideSteps);

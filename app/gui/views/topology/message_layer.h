@@ -104,8 +104,10 @@ private:
     Frame m_frame;
     std::vector<Label> m_labels;
     int m_omittedCount = 0;
-    /// The votes that have labels in a large election: those that m_voter has sent up to the record m_lastVoteSeq.
+    /// The votes that have labels in a large election: those for m_candidate that m_voter has sent up to the record
+    /// m_lastVoteSeq.
     NodeId m_voter;
+    NodeId m_candidate;
     std::uint64_t m_lastVoteSeq = 0;
     std::vector<std::uint64_t> m_captionMessages;  ///< The messages that the caption describes while viewing history.
     /// The messages that the current caption describes and that have already arrived, keyed by the sequence numbers of

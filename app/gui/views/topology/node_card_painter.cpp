@@ -22,6 +22,8 @@ public:
           m_node(node),
           m_box(layout.card(node.id)),
           m_isCompact(layout.detail == CardDetail::Compact),
+          m_isNarrow(layout.detail == CardDetail::Narrow),
+          m_isInColumn(layout.hasColumns),
           m_theme(theme) {}
 
     void paint() {
@@ -32,7 +34,9 @@ public:
         paintBadge(takeLeft(header, QSizeF(std::max(BadgeSize, widthOf(m_node.name, m_bold) + 5), BadgeSize)));
 
         if (m_isCompact) {
-            paintRoleIcon(takeLeft(header, IconSize));
+            // A Paxos value needs the space for its marker. Its node has an icon only while it is not running.
+            paintRoleIcon(m_isInColumn ? boxAround(m_box.topLeft() - QPointF(2, 2), IconSize)
+                                       : takeLeft(header, IconSize));
             paintValue(header);
         } else {
             paintHeader(header);
@@ -69,9 +73,16 @@ private:
                Qt::TextElideMode elision = Qt::ElideRight) {
         if (text.isEmpty()) return;
 
+        // A part of a path or a value identifies it better than nothing, even if it is no whole word.
+        QString shown = text;
+        if (widthOf(text, font) > line.width() + 1) {
+            shown = ui::elideWords(text, font, line.width(), elision);
+            if (shown.isEmpty()) shown = QFontMetricsF(font).elidedText(text, elision, line.width());
+        }
+
         m_p.setFont(font);
         m_p.setPen(color);
-        line.setLeft(line.left() + ui::drawTextLine(m_p, line, text, elision) + Gap);
+        line.setLeft(line.left() + ui::drawTextLine(m_p, line, shown, Qt::ElideNone) + Gap);
     }
 
     /// Draws the text at the right end of `line`, unless it does not fit.
@@ -142,21 +153,39 @@ private:
     }
 
     void paintHeader(QRectF line) {
-        write(line, m_node.roleText, m_bold, roleColor());
-
         const bool isVoting = m_node.candidacy && m_node.role == trace::Role::Looking;
-        const QString detail = isVoting ? tr("votes for %1").arg(m_node.candidacy->votesFor.value) : m_node.data.term;
-        const bool hasIcon = m_node.role == trace::Role::Leading || m_node.frozen;
+        QString detail = m_node.data.term;
+        if (isVoting)
+            detail = (m_isNarrow ? tr("for %1", "a vote") : tr("votes for %1")).arg(m_node.candidacy->votesFor.value);
+        if (!faultText().isEmpty() && !doFaultsFitBesidePosition()) detail = faultText();
+
+        bool hasIcon = m_node.role == trace::Role::Leading || m_node.frozen;
+        if (m_isNarrow && !detail.isEmpty()) {
+            hasIcon = m_node.role != trace::Role::Following || m_node.frozen || !m_node.alive;
+        } else {
+            write(line, m_node.roleText, m_isNarrow ? stageFont(StageTextSize, true) : m_bold, roleColor());
+        }
+
         if (hasIcon && line.width() >= IconSize.width()) paintRoleIcon(takeLeft(line, IconSize));
-        writeRight(line, detail, m_theme.mutedText);
+        writeRight(line, detail, detail == faultText() ? m_theme.statusError : m_theme.mutedText);
+    }
+
+    QString faultText() const { return m_node.faultDescriptions.join(u", "); }
+
+    bool doFaultsFitBesidePosition() const {
+        return widthOf(m_node.data.position.text() + faultText(), m_small) + Gap <= bodyLine(1).width();
+    }
+
+    QString placeholderFor(const QRectF& line) const {
+        const bool isSmall = m_isCompact || m_isNarrow;
+        const QString& text = m_node.data.placeholder;
+        return isSmall && widthOf(text, m_small) > line.width() ? model::NoFieldValue : text;
     }
 
     /// The value takes priority over its subject. A node that is down shows its last value in gray.
     void paintValue(QRectF line) {
         const model::NodeCardData& data = m_node.data;
-        if (data.value.isEmpty())
-            return write(line, m_isCompact ? model::NoFieldValue : data.placeholder, m_small, m_theme.mutedText,
-                         Qt::ElideLeft);
+        if (data.value.isEmpty()) return write(line, placeholderFor(line), m_small, m_theme.mutedText, Qt::ElideLeft);
 
         if (data.isValueNew)
             ui::drawRoundedRect(m_p, Qt::NoPen, m_theme.okTint,
@@ -164,8 +193,9 @@ private:
 
         QColor color = m_node.alive ? m_theme.text : m_theme.mutedText;
         const QSizeF markerSize = data.paxosValueIndex ? QSizeF(9, 9) : QSizeF(0, 0);
-        if (!m_isCompact) {
-            const qreal valueWidth = widthOf(data.value, m_bold) + markerSize.width() + 2 * Gap;
+        const qreal valueWidth = widthOf(data.value, m_bold) + markerSize.width() + 2 * Gap;
+        const bool doesSubjectFit = widthOf(data.subject, stageFont(StageTextSize + 1)) + valueWidth <= line.width();
+        if (!m_isCompact && (!m_isNarrow || doesSubjectFit)) {
             QRectF subject = line;
             subject.setWidth(std::max(line.width() * 0.35, line.width() - valueWidth));
             write(subject, data.subject, stageFont(StageTextSize + 1), color, Qt::ElideLeft);
@@ -177,23 +207,19 @@ private:
             ui::paintValueMarker(m_p, *data.paxosValueIndex, takeLeft(line, markerSize).center(), 4, color);
         }
 
-        // The ends of a value identify it better than nothing, even if they are no whole words.
-        QString value = ui::elideWords(data.value, m_bold, line.width());
-        if (value.isEmpty()) value = QFontMetricsF(m_bold).elidedText(data.value, Qt::ElideMiddle, line.width());
-        write(line, value, m_bold, color, Qt::ElideNone);
+        write(line, data.value, m_bold, color);
     }
 
     void paintFields(QRectF line) {
         if (m_node.candidacy) return paintCandidacy(line, *m_node.candidacy);
 
-        const QString position = m_node.data.position.text();
-        const QString faults = m_node.faultDescriptions.join(u", ");
-        const bool areFaultsTooLong = widthOf(position + faults, m_small) + Gap > line.width();
-        if (!faults.isEmpty() && areFaultsTooLong) return write(line, faults, m_small, m_theme.statusError);
+        const model::NodeCardData::Field& position = m_node.data.position;
+        const bool hasLabel = widthOf(position.text(), m_small) <= line.width();
+        write(line, hasLabel ? position.text() : position.value, m_small, m_theme.mutedText);
 
-        write(line, position, m_small, m_theme.mutedText);
-        if (faults.isEmpty()) return writeRight(line, m_node.data.remark.text(), m_theme.mutedText);
-        writeRight(line, faults, m_theme.statusError);
+        const bool showsFaults = !faultText().isEmpty() && doFaultsFitBesidePosition();
+        if (showsFaults) return writeRight(line, faultText(), m_theme.statusError);
+        writeRight(line, m_node.data.remark.text(), m_theme.mutedText);
     }
 
     /// Paints the fields that votes compare, and frames the one that has decided.
@@ -204,7 +230,7 @@ private:
         const bool hasLabels = spare > 2 * Gap;
 
         for (std::size_t i = 0; i < candidacy.fields.size(); ++i) {
-            const QString text = hasLabels ? candidacy.fields[i].text() : candidacy.fields[i].value;
+            const QString text = hasLabels || i == 0 ? candidacy.fields[i].text() : candidacy.fields[i].value;
             const bool hasDecided = i == candidacy.decidingField;
             if (hasDecided) {
                 const QRectF box(line.left() - 3, line.top() + 1, widthOf(text, m_small) + 6, line.height() - 2);
@@ -226,6 +252,8 @@ private:
     const NodeItem& m_node;
     const QRectF m_box;
     const bool m_isCompact;
+    const bool m_isNarrow;
+    const bool m_isInColumn;
     const Theme& m_theme;
     const QFont m_small = stageFont();
     const QFont m_bold = stageFont(StageTextSize + 1, true);

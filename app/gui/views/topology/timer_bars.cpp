@@ -63,8 +63,8 @@ std::vector<TimerBar> visibleTimerBars(const model::NodeState& node, VirtualTime
 void paintTimerBars(QPainter& p, const std::vector<TimerBar>& bars, const QRectF& card, const Theme& theme) {
     constexpr qreal Inset = 8;
     // A single bar is thick enough for a projector.
-    const qreal height = bars.size() == 1 ? 3 : 1.4;
-    QPointF corner = card.bottomLeft() + QPointF(Inset, -1);
+    const qreal height = bars.size() == 1 ? 2.6 : 1.3;
+    QPointF corner = card.bottomLeft() + QPointF(Inset, 0);
     for (const TimerBar& bar : bars) {
         corner.ry() -= height;
         p.fillRect(QRectF(corner, QSizeF((card.width() - 2 * Inset) * bar.remainingFraction, height)),

@@ -231,6 +231,12 @@ void TopologyCanvas::paintTimes(QPainter& p, const Theme& theme) {
     }
 }
 
+void TopologyCanvas::paintZoomHint(QPainter& p, const Theme& theme) const {
+    if (!isOnScreen() || isZoomed()) return;
+    ui::drawText(p, stageFont(), theme.mutedText, QRectF(rect()).adjusted(8, 0, 0, 0), Qt::AlignBottom,
+                 tr("Scroll to zoom in."));
+}
+
 void TopologyCanvas::placeMessages() {
     using enum MessageLayer::Motion;
     MessageLayer::Frame frame{.time = m_time,
@@ -265,6 +271,7 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
         placeMessages();
         m_messages.paint(p, currentLayout(), colors);
         p.restore();
+        if (camera().scale < MinLegibleScale) paintZoomHint(p, colors);
     }
     m_paintedTime = m_time;
     m_paintedTraffic = m_traffic;
@@ -350,7 +357,7 @@ StageItem TopologyCanvas::hoverTargetAt(QPointF point) const {
     if (hit.chip || (hit.message && !m_messages.isMoving(*hit.message))) return {};
 
     const auto* link = std::get_if<DirectedLink>(&current);
-    const bool followsLink = link && std::holds_alternative<DirectedLink>(hit.item) &&
+    const bool followsLink = link && m_scene.hasLink(*link) && std::holds_alternative<DirectedLink>(hit.item) &&
                              distanceToSegment(point, {pointOnLink(*link, 0), pointOnLink(*link, 1)}) < HoverReach;
     return followsLink ? current : hit.item;
 }

@@ -98,6 +98,7 @@ private:
     void invalidateScene();
     void refreshScene(bool animate = false);
     void repaintChanges(bool animate);
+    void paintZoomHint(QPainter& p, const Theme& theme) const;
     void placeMessages();
     void paintTimes(QPainter& p, const Theme& theme);
     void repaintTimes();

@@ -102,12 +102,14 @@ QRectF TopologyControls::boxFor(const StageItem& item, QSizeF size) const {
     if (const auto* node = std::get_if<NodeId>(&item); node && layout.nodes.contains(*node)) {
         const QRectF& card = layout.card(*node);
         out = atRightOf({card.topLeft(), QSizeF(card.width(), CardHeaderHeight)});
-        // A compact card has no header, and its value must stay visible.
-        if (layout.detail == CardDetail::Compact) out.moveBottom(camera.toView(card).top());
-    } else if (const auto* link = std::get_if<DirectedLink>(&item)) {
-        const DirectedLink ends = std::minmax(link->first, link->second);
-        if (std::ranges::count(scene.links, ends, &LinkItem::ends) > 0)
-            out = boxAround(camera.toView(linkAnchor(layout, ends)), size);
+        if (layout.detail != CardDetail::Full) {
+            // The number and the value of a small card must stay visible, and so must its chips.
+            const QRectF& chips = layout.nodes.at(*node).chips;
+            const bool areChipsAbove = !chips.isEmpty() && chips.top() < card.top();
+            out.moveTop(areChipsAbove ? camera.toView(card).bottom() : camera.toView(card).top() - out.height());
+        }
+    } else if (const auto* link = std::get_if<DirectedLink>(&item); link && scene.hasLink(*link)) {
+        out = boxAround(camera.toView(linkAnchor(layout, std::minmax(link->first, link->second))), size);
     } else if (const auto* site = std::get_if<SiteIndex>(&item); site && site->value < scene.sites.size()) {
         out = atRightOf(titleRowOf(layout.regions[site->value]).adjusted(0, 0, -4, 0));
     } else if (const auto* gap = std::get_if<PartitionGap>(&item); gap && scene.grouping() == Grouping::Partition) {

@@ -103,7 +103,8 @@ StageItem TopologyInputHandler::focus() const {
 StageItem TopologyInputHandler::visibleFocus() const {
     // The Tab key moves the focus on to the buttons of the item.
     const bool hasKeyboard = m_canvas.hasFocus() || m_canvas.isAncestorOf(QApplication::focusWidget());
-    return m_focused.second || (m_isFocusVisible && hasKeyboard) ? focus() : StageItem();
+    const bool isShown = m_isFocusVisible ? hasKeyboard : static_cast<bool>(m_focused.second);
+    return isShown ? focus() : StageItem();
 }
 
 QPoint TopologyInputHandler::focusPosition() const {

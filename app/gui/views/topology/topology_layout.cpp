@@ -12,8 +12,8 @@ namespace qs::views {
 
 namespace {
 
-constexpr QSizeF FullCardSize(176, 62);
-constexpr QSizeF CompactCardSize(104, 30);
+/// Indexed by CardDetail.
+constexpr std::array CardSizes{QSizeF(176, 62), QSizeF(100, 62), QSizeF(104, 30)};
 /// The Paxos columns need the width for their messages. Only an acceptor has a ballot beside its value.
 constexpr std::array<qreal, MaxRegions> ColumnCardWidths{136, 164, 136};
 constexpr qreal ChipSlotHeight = 22;
@@ -30,7 +30,6 @@ constexpr qreal StaggeredHeightShare = 0.62;
 
 /// The scale is a multiple of 1 / ScaleSteps, so that a small change of the view's size does not rescale the text.
 constexpr int ScaleSteps = 60;
-constexpr qreal MinLegibleScale = 10.0 / StageTextSize;
 /// A larger view magnifies the whole scene.
 constexpr QSizeF BaseViewSize(1100, 480);
 
@@ -143,7 +142,7 @@ public:
         : m_request(request),
           m_detail(detail),
           m_scale(scale),
-          m_card(detail == CardDetail::Full ? FullCardSize : CompactCardSize),
+          m_card(CardSizes.at(static_cast<std::size_t>(detail))),
           m_hasColumns(request.grouping == Grouping::Roles && counts.size() > 1),
           m_hasThreeSites(request.grouping == Grouping::Sites && counts.size() == MaxRegions),
           m_area(QRectF({}, request.size / scale).adjusted(StageMargin, StageMargin / 2, -StageMargin, 0)) {
@@ -306,24 +305,27 @@ std::vector<std::vector<int>> splitsOf(int total, std::size_t groupCount, int mi
     return out;
 }
 
-/// Returns Full if such cards stay legible however the nodes are partitioned, or moved between the sites.
-CardDetail detailFor(LayoutRequest request, const std::vector<int>& counts) {
-    const auto areAllLegible = [&request](Grouping grouping, const std::vector<std::vector<int>>& splits) {
+/// Returns true if such cards stay legible however the nodes are partitioned, or moved between the sites.
+bool isAlwaysLegible(CardDetail detail, LayoutRequest request, const std::vector<int>& counts) {
+    const auto areAllLegible = [&](Grouping grouping, const std::vector<std::vector<int>>& splits) {
         request.grouping = grouping;
-        return std::ranges::all_of(splits, [&request](const std::vector<int>& split) {
-            return Arrangement(request, split, CardDetail::Full, MinLegibleScale).fits(TightSpacing);
+        return std::ranges::all_of(splits, [&](const std::vector<int>& split) {
+            return Arrangement(request, split, detail, MinLegibleScale).fits(TightSpacing);
         });
     };
-    const auto detailIf = [](bool isLegible) { return isLegible ? CardDetail::Full : CardDetail::Compact; };
 
     const int total = std::reduce(counts.begin(), counts.end());
-    if (request.grouping == Grouping::Roles) return detailIf(areAllLegible(Grouping::Roles, {counts}));
-    if (request.grouping == Grouping::Sites)
-        return detailIf(areAllLegible(Grouping::Sites, splitsOf(total, counts.size(), 0)));
+    if (request.grouping == Grouping::Roles) return areAllLegible(Grouping::Roles, {counts});
+    if (request.grouping == Grouping::Sites) return areAllLegible(Grouping::Sites, splitsOf(total, counts.size(), 0));
 
-    return detailIf(areAllLegible(Grouping::None, {{total}}) &&
-                    areAllLegible(Grouping::Partition, splitsOf(total, 2, 1)) &&
-                    areAllLegible(Grouping::Partition, splitsOf(total, MaxRegions, 1)));
+    return areAllLegible(Grouping::None, {{total}}) && areAllLegible(Grouping::Partition, splitsOf(total, 2, 1)) &&
+           areAllLegible(Grouping::Partition, splitsOf(total, MaxRegions, 1));
+}
+
+CardDetail detailFor(const LayoutRequest& request, const std::vector<int>& counts) {
+    for (const CardDetail detail : {CardDetail::Full, CardDetail::Narrow})
+        if (isAlwaysLegible(detail, request, counts)) return detail;
+    return CardDetail::Compact;
 }
 
 }  // namespace
@@ -336,9 +338,7 @@ TopologyLayout computeLayout(const LayoutRequest& request) {
     const qreal viewScale =
         std::min(request.size.width() / BaseViewSize.width(), request.size.height() / BaseViewSize.height());
     // The cards shrink a little to make room for messages, and further only if they would overlap.
-    // In Paxos, the messages are the subject, and no label can step aside from a narrow gap between two columns.
-    const qreal minProjectedScale = request.grouping == Grouping::Roles ? 1 : 0.8 * request.baseScale;
-    const qreal minRoomyScale = request.baseScale > 1 ? std::max(1.0, minProjectedScale) : 11.0 / StageTextSize;
+    const qreal minRoomyScale = request.baseScale > 1 ? std::max(1.0, 0.8 * request.baseScale) : 11.0 / StageTextSize;
 
     for (int steps = static_cast<int>(std::max(request.baseScale, viewScale) * ScaleSteps);; --steps) {
         const qreal scale = static_cast<qreal>(steps) / ScaleSteps;

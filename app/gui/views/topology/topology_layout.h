@@ -23,6 +23,7 @@ enum class Grouping {
 
 enum class CardDetail {
     Full,
+    Narrow,   ///< The same lines, with an icon instead of the role, and without the path.
     Compact,  ///< Only the number, the role's icon and the value.
 };
 
@@ -32,6 +33,8 @@ constexpr qreal RegionTitleHeight = 30;
 constexpr qreal CardHeaderHeight = 24;
 /// The size of the smallest text on the stage.
 constexpr int StageTextSize = 12;
+/// Below this scale, the text has less than 10 pixels.
+constexpr qreal MinLegibleScale = 10.0 / StageTextSize;
 
 /// Everything that the layout depends on.
 struct LayoutRequest {

@@ -36,6 +36,10 @@ NodeItem nodeItem(const model::NodeState& node, const std::string& path, const m
     out.frozen = node.isFrozen;
     out.isCrashed = node.hasStarted && !node.isAlive && node.exitKind != trace::ExitKind::Shutdown;
     out.data = model::presenterOf(index).cardOf(node, path, index);
+    if (node.isDiskWiped) {
+        out.data = {};
+        out.data.placeholder = TopologyText::tr("disk wiped");
+    }
     out.candidacy = model::presenterOf(index).candidacyOf(node, index);
     out.faultDescriptions = model::faultBadgeTexts(node.id, {}, index);
 
@@ -110,6 +114,7 @@ void addClients(TopologyScene& scene, const model::TraceIndex& index, const mode
         clientsByNode[client.node].push_back(std::move(client));
 
     ChipContext context{.now = index.now(), .selectedClient = state.selectedClient()};
+    context.lastCutTime = index.shownState().lastCutTime();
     context.isTransactionLost = [&index](Zxid zxid) { return model::presenterOf(index).hasLostWrite(zxid, index); };
     if (state.replay()) context.replayed = replayedClients(state, index.records());
 
@@ -117,7 +122,7 @@ void addClients(TopologyScene& scene, const model::TraceIndex& index, const mode
         if (!clientsByNode.contains(node.id)) continue;
 
         const analysis::NodeSpan& role = index.intervals().roles().spanAt(node.id, index.shownState().seq());
-        context.lastChangeTime = std::max(role.startTime, index.shownState().lastCutTime());
+        context.lastRoleChangeTime = role.startTime;
         context.hasServedSince = [&](VirtualTime time) { return hasServedSince(node.id, time, index); };
         node.clients = chipsOf(std::move(clientsByNode[node.id]), context);
     }
@@ -143,6 +148,7 @@ RegionItem regionOfSite(const Site& site, const std::vector<RegionItem>& sides, 
         out.title = out.shortTitle = TopologyText::tr("down", "a site");
     } else if (const auto side = std::ranges::find_if(sides, containsSite); side != sides.end()) {
         out = *side;
+        if (side->nodes != site.nodes) out.title = out.shortTitle;  // The count would include other sites.
     }
 
     out.nodes = site.nodes;
@@ -167,6 +173,12 @@ void addSites(TopologyScene& scene, const model::TraceIndex& index, const SceneO
 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
+bool affectsBothDirections(Fault fault, const trace::ActiveFaults& faults) {
+    std::swap(fault.from, fault.to);
+    const Fault* reverse = faults.find(fault);
+    return reverse && *reverse == fault;
+}
+
 std::vector<LinkFault> faultsOf(DirectedLink ends, const model::TraceIndex& index) {
     const bool isPaxos = traitsOf(index.settings().protocol).hasRoles;
     std::vector<LinkFault> out;
@@ -176,10 +188,17 @@ std::vector<LinkFault> faultsOf(DirectedLink ends, const model::TraceIndex& inde
 
         if (model::isForPresentation(fault)) {
             isHeldByScenario = true;
-        } else if (const QString label = model::faultBadgeText(fault, index); !label.isEmpty()) {
-            // Paxos links cross each other, so there is space only for an icon. The tooltip has the text.
-            out.push_back({fault.kind, isPaxos ? QString() : label});
+            continue;
         }
+
+        // A fault that affects both directions alike has one label.
+        const bool isMutual = affectsBothDirections(fault, index.shownState().faults());
+        QString label = model::faultBadgeText(fault, index);
+        if (label.isEmpty() || (isMutual && fault.from > fault.to)) continue;
+        if (isMutual) label.replace(u'→', u'↔');
+
+        // Paxos links cross each other, so there is space only for an icon. The tooltip has the text.
+        out.push_back({fault.kind, isPaxos ? QString() : label});
     }
 
     if (isHeldByScenario && !isPaxos) out.push_back({.kind = FaultKind::Hold, .text = {}, .isScenarioHold = true});
@@ -324,6 +343,10 @@ Grouping TopologyScene::grouping() const {
     if (!roles.empty()) return Grouping::Roles;
     if (!sites.empty()) return Grouping::Sites;
     return sides.empty() || sides.size() > MaxRegions ? Grouping::None : Grouping::Partition;
+}
+
+bool TopologyScene::hasLink(DirectedLink link) const {
+    return std::ranges::any_of(links, [link](const LinkItem& each) { return isLink(link, each.ends()); });
 }
 
 std::span<const RegionItem> TopologyScene::regions() const {

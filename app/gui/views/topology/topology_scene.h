@@ -106,6 +106,8 @@ struct TopologyScene {
     MessageVisibilityFilter visibleLinks;
 
     Grouping grouping() const;
+    /// Returns true if the link, in either direction, is drawn.
+    bool hasLink(DirectedLink link) const;
     /// Returns the sites or the sides that are drawn as frames.
     std::span<const RegionItem> regions() const;
     /// Returns the nodes of each group of the layout.

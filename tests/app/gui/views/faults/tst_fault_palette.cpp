@@ -213,6 +213,11 @@ private slots:
                  4);  // one link on one side, and three on the other
     }
 
+    void partitionKeepsObserversWithMajority() {
+        ShownPalette faults({.voterCount = 3, .observerCount = 1});
+        QCOMPARE(faults.linksIn(NetworkShape::Partition), u"1-2 1-4 2-4"_s);
+    }
+
     void bridgeRingAndChainReplaceEachOther() {
         ShownPalette faults({.voterCount = 5});
         QCOMPARE(faults.linksIn(NetworkShape::Bridge), u"1-2 1-3 2-3 3-4 3-5 4-5"_s);

@@ -91,11 +91,11 @@ private slots:
 
     /// Beside a partition, the write would appear to have succeeded in it.
     void forgetsWriteThatWasSentBeforeCut() {
-        const ChipContext afterCut{.now = Now, .lastChangeTime = Now - Time(1ms)};
+        const ChipContext afterCut{.now = Now, .lastCutTime = Now - Time(1ms)};
         PlacedClient ada = client("ada");
         QCOMPARE(eventOf(ada, afterCut), QString());
 
-        ada.lastRequest->receivedAt = afterCut.lastChangeTime;
+        ada.lastRequest->receivedAt = afterCut.lastCutTime;
         QVERIFY(chipOf(ada, afterCut).state == ClientChip::State::Succeeded);
     }
 
@@ -145,7 +145,7 @@ private slots:
 
         const PlacedClient zoe = watcher(Now - Time(1s));
         QCOMPARE(eventOf(zoe), u"/hello changed"_s);
-        QCOMPARE(eventOf(zoe, {.now = Now, .lastChangeTime = Now}), QString());
+        QCOMPARE(eventOf(zoe, {.now = Now, .lastCutTime = Now}), QString());
         QVERIFY(chipOf(zoe).details.endsWith(u"NodeDataChanged /hello"_s));
     }
 

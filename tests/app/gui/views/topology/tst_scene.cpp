@@ -235,6 +235,39 @@ private slots:
         QCOMPARE(cards(), u"1:3 1:2 /a =\"x\"!, 1:3 1:3 /a =\"x\", 1:3 1:3 /a =\"x\""_s);
     }
 
+    void cardsOfRaftFollowWriteBeforeItCommits() {
+        test::SimulatedRun ensemble({.protocol = Protocol::Raft});
+        ensemble.executeEach({"client ada at 1", "client ada: create /a x", "client ada: create /b y"}, 1s);
+        ensemble.executeEach({"cut all<->all", "client ada: set /a z"}, 10ms);
+        QCOMPARE(test::sceneOf(ensemble).nodes.at(0).data.subject, u"/a ="_s);
+    }
+
+    void cardTellsWhyRestartedNodeHasNoValue() {
+        for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft}) {
+            test::SimulatedRun ensemble({.protocol = protocol});
+            const auto placeholderAfter = [&ensemble](const std::vector<std::string>& commands) {
+                ensemble.executeEach(commands, 1s);
+                return test::sceneOf(ensemble).nodes.at(0).data.placeholder;
+            };
+
+            ensemble.executeEach({"client ada at 2", "client ada: create /k a"}, 1s);
+            QCOMPARE(placeholderAfter({"kill 1", "cut 1<->all", "restart 1"}), u"log not applied yet"_s);
+            QCOMPARE(placeholderAfter({"kill 1", "disk 1 wipe"}), u"disk wiped"_s);
+            QCOMPARE(test::sceneOf(ensemble).nodes.at(0).data.value, QString());
+        }
+    }
+
+    void delayInBothDirectionsHasOneLabel() {
+        test::SimulatedRun ensemble;
+        const auto labelsAfter = [&ensemble](const char* command) {
+            ensemble.executeEach({command}, 10ms);
+            return toStringList(test::sceneOf(ensemble).links.at(0).faults, &LinkFault::text);
+        };
+
+        QCOMPARE(labelsAfter("delay 1<->2 50ms"), QStringList{u"1↔2 +50 ms"_s});
+        QCOMPARE(labelsAfter("delay 2->1 70ms"), (QStringList{u"1→2 +50 ms"_s, u"2→1 +70 ms"_s}));
+    }
+
     void storeCardsShowDivergingValues() {
         test::SimulatedRun ensemble({.protocol = Protocol::Eventual});
         const auto valuesAfter = [&ensemble](const std::vector<std::string>& commands) {

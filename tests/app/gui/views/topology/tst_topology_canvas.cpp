@@ -550,6 +550,26 @@ private slots:
         QCOMPARE(topology.visibleButtons(), QStringList());
     }
 
+    void pointerSurvivesRemovalOfHoveredLink() {
+        test::SimulatedRun ensemble({.voterCount = 4});
+        TopologyCanvas canvas(ensemble.index, ensemble.viewState, ensemble);
+        test::showWindow(canvas, {900, 600});
+        const auto hoverOverLink = [&canvas](int from, int to) {
+            const QPointF point = canvas.pointOnLink({test::nodeId(from), test::nodeId(to)}, 0.2);
+            QMouseEvent move(QEvent::MouseMove, point, canvas.mapToGlobal(point), Qt::NoButton, Qt::NoButton, {});
+            QCoreApplication::sendEvent(&canvas, &move);
+        };
+
+        canvas.setReducedMotion(true);
+        hoverOverLink(2, 3);
+        EVENTUALLY_VERIFY(test::child<QPushButton>(canvas, "cutLink").isVisible());
+
+        ensemble.executeEach({"remove-server 3"}, 5s);
+        QCOMPARE(canvas.scene().nodes.size(), 3U);
+        hoverOverLink(1, 2);
+        EVENTUALLY_VERIFY(canvas.scene().links.at(0).hasHalo);
+    }
+
     void tooltipCoversNoButton() {
         ShownCanvas topology;
         for (const QPointF point : {topology.canvas.pointOnLink({NodeId{1}, NodeId{3}}, 0.35),
