@@ -27,8 +27,8 @@ struct Tab {
     /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's controls, and menu
     /// commands apply to the ensemble.
     bool showsEnsemble = hasPanels;
-    /// Whether the bars may cover the edges of the view in presenter mode, because it has no controls there. Otherwise,
-    /// the buttons and the player stay visible.
+    /// Whether the buttons and the player may cover the edges of the view in presenter mode, as the tabs always do.
+    /// Otherwise, they stay visible.
     bool allowsOverlays = false;
     QSize minViewSize{0, 0};  ///< In less space, the view scrolls instead of being squeezed.
 };

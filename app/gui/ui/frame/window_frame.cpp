@@ -45,7 +45,6 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* player, QWidget* paren
     vbox(m_lowerBars, NoMargins, {player})->setSpacing(0);
     m_lowerBars->setAutoFillBackground(true);
     m_tabStrip->setAutoFillBackground(true);
-    keepSpaceWhenHidden(*m_tabStrip);
 
     m_revealTimer.setSingleShot(true);
     connect(&m_revealTimer, &QTimer::timeout, this, [this] {
@@ -199,23 +198,24 @@ void WindowFrame::updateBarVisibility() {
     auto* column = static_cast<QBoxLayout*>(layout());
     column->removeWidget(m_tabStrip);
     column->removeWidget(m_lowerBars);
-    if (overlaysBars) return placeOverlays();
-    column->insertWidget(0, m_tabStrip);
-    column->insertWidget(column->indexOf(m_captionBar) + 1, m_lowerBars);
+    if (!m_presenterMode) column->insertWidget(0, m_tabStrip);
+    if (!overlaysBars) column->insertWidget(column->indexOf(m_captionBar) + 1, m_lowerBars);
+    placeOverlays();
 }
 
 /// Positions the bars while they are not in the layout. The caption remains visible below them.
 void WindowFrame::placeOverlays() {
-    if (layout()->indexOf(m_tabStrip) >= 0) return;
+    if (!m_presenterMode) return;
+
+    m_tabStrip->setGeometry(0, 0, width(), m_tabStrip->sizeHint().height());
+    m_tabStrip->raise();
+    if (!currentTab().allowsOverlays) return;
 
     const int lowerHeight = m_lowerBars->sizeHint().height();
     const int footerHeight = m_footer && !m_footer->isHidden() ? m_footer->height() : 0;
     const int captionTop = height() - footerHeight - m_captionBar->height();
 
-    m_tabStrip->setGeometry(0, 0, width(), m_tabStrip->sizeHint().height());
     m_lowerBars->setGeometry(0, captionTop - lowerHeight, width(), lowerHeight);
-
-    m_tabStrip->raise();
     m_lowerBars->raise();
 
     QWidget* row = m_rows.at(m_current);
@@ -238,7 +238,8 @@ void WindowFrame::trackPointer(QPoint position) {
     constexpr int EdgeHeight = 8;
     int top = scaled(EdgeHeight);
     int bottom = height() - scaled(EdgeHeight);
-    const int rowHeight = m_rows.at(m_current) ? m_rows.at(m_current)->height() : 0;
+    const QWidget* row = m_rows.at(m_current);
+    const int rowHeight = row && currentTab().allowsOverlays ? row->height() : 0;
     if (m_revealedEdges.testFlag(Qt::TopEdge)) top = m_tabStrip->height() + rowHeight;
     if (m_revealedEdges.testFlag(Qt::BottomEdge) && m_lowerBars->isVisible()) bottom = m_lowerBars->y();
 
