@@ -4,11 +4,14 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QScrollBar>
+#include <QStyledItemDelegate>
 #include <QTableView>
+#include <QTextLayout>
 #include <algorithm>
 
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 
@@ -19,9 +22,56 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FilterDelayMs = 150;
-constexpr int EventRowPadding = 6;  ///< Total vertical padding of a row.
+constexpr int EventRowPadding = 8;  ///< Total vertical padding of a row.
+
+/// While the Node column is hidden, each row has two lines. The node is below the time, and the detail wraps.
+class EventDelegate : public QStyledItemDelegate {
+public:
+    explicit EventDelegate(QTableView& view) : QStyledItemDelegate(&view), m_view(view) {}
+
+protected:
+    void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override {
+        using Column = model::EventLogModel::Column;
+        QStyledItemDelegate::initStyleOption(option, index);
+        if (!m_view.isColumnHidden(Column::Node)) return;
+
+        option->displayAlignment = Qt::AlignLeft | Qt::AlignVCenter;
+        if (index.column() != Column::Time) return wrapToTwoLines(*option);
+
+        const QString node = index.siblingAtColumn(Column::Node).data().toString();
+        if (!node.isEmpty()) option->text += QChar::LineSeparator + EventList::tr("node %1").arg(node);
+        option->font = ui::uiFont(ui::FontSize::Small);
+        option->palette.setColor(QPalette::Text, ui::themeOf(option->palette).mutedText);
+    }
+
+private:
+    /// Qt's own wrapping would end the second line in the middle of a word.
+    static void wrapToTwoLines(QStyleOptionViewItem& option) {
+        constexpr int CellMargins = 14;
+        const int width = option.rect.width() - CellMargins;
+
+        QTextLayout layout(option.text, option.font);
+        layout.beginLayout();
+        QTextLine first = layout.createLine();
+        first.setLineWidth(width);
+
+        qsizetype length = first.textLength();
+        const bool splitsPathFromSlash = length < option.text.size() && option.text.first(length).endsWith(u" /");
+        if (splitsPathFromSlash) --length;
+
+        const QString rest = option.text.sliced(length);
+        option.text = ui::elideCell(option.text.first(length).trimmed(), option.font, width, Qt::ElideRight);
+        if (!rest.isEmpty())
+            option.text += QChar::LineSeparator + ui::elideCell(rest, option.font, width, Qt::ElideRight);
+    }
+
+    const QTableView& m_view;
+};
 
 void styleTable(QTableView& view) {
+    view.setItemDelegate(new EventDelegate(view));
+    view.setFrameShape(QFrame::NoFrame);
+    view.setAlternatingRowColors(true);
     view.setShowGrid(false);
     view.setWordWrap(false);
     view.setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -30,7 +80,6 @@ void styleTable(QTableView& view) {
     view.verticalHeader()->hide();
     // Rows have a fixed height, because measuring a million rows would block the UI.
     view.verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    view.verticalHeader()->setDefaultSectionSize(view.fontMetrics().height() + EventRowPadding);
 
     QHeaderView& header = *view.horizontalHeader();
     header.setStretchLastSection(true);
@@ -78,7 +127,8 @@ EventList::EventList(const model::RecordStore& records, model::EventLogModel& mo
     ui::vbox(m_view->viewport(), {m_empty});
 
     // The spacer absorbs the space that fitTable() does not use.
-    ui::vbox(this, {8, 0, 8, 8}, {m_filter, m_showAll, {m_view, 1}, ui::Stretch{}});
+    QLayout* filters = ui::vbox(nullptr, {8, 0, 8, 0}, {m_filter, m_showAll});
+    ui::vbox(this, {0, 0, 0, 4}, {filters, {m_view, 1}, ui::Stretch{}});
 
     connect(m_filter, &QLineEdit::textChanged, this, [this] { m_filterTimer.start(FilterDelayMs); });
     connect(m_filter, &QLineEdit::returnPressed, this, &EventList::applyFilter);
@@ -155,13 +205,17 @@ void EventList::showRecord(quint64 seq) {
 /// Rounds the table's height down to a whole number of rows. A narrow table leaves its width to the descriptions.
 void EventList::fitTable() {
     constexpr int MinWidthForAllColumns = 560;
-    for (const int column : {model::EventLogModel::Type, model::EventLogModel::TxnId})
-        m_view->setColumnHidden(column, width() < ui::scaled(MinWidthForAllColumns));
+    const bool isNarrow = width() < ui::scaled(MinWidthForAllColumns);
+    for (const int column : {model::EventLogModel::Node, model::EventLogModel::Type, model::EventLogModel::TxnId})
+        m_view->setColumnHidden(column, isNarrow);
+    m_view->horizontalHeader()->setHidden(isNarrow);
+
+    const int rowHeight = (isNarrow ? 2 : 1) * m_view->fontMetrics().height() + EventRowPadding;
+    m_view->verticalHeader()->setDefaultSectionSize(rowHeight);
 
     const int available = contentsRect().bottom() + 1 - layout()->contentsMargins().bottom() - m_view->y();
-    const int rowHeight = m_view->verticalHeader()->defaultSectionSize();
-    const int headerAndFrame = m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth();
-    m_view->setMaximumHeight(headerAndFrame + std::max(1, (available - headerAndFrame) / rowHeight) * rowHeight);
+    const int header = isNarrow ? 0 : m_view->horizontalHeader()->sizeHint().height();
+    m_view->setMaximumHeight(header + std::max(1, (available - header) / rowHeight) * rowHeight);
 }
 
 /// Clears the selection and follows the latest event.
