@@ -7,6 +7,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QTabWidget>
 #include <QTableView>
 #include <QTableWidget>
@@ -25,6 +26,7 @@
 #include "tests/support/compare_pages.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/misplaced.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/widget_text.h"
 #include "tests/support/widgets.h"
@@ -229,13 +231,54 @@ private slots:
         }
     }
 
-    void znodeTreeShowsAtLeastSixRows() {
+    void narrowEventListShowsLongDetailsInFull() {
+        constexpr int LegibleLength = 48;
+        const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, u"en"_s, test::ProjectorSize);
+        scene->window().frame().panelColumn().open(u"events"_s);
+        test::finishSlicedWork();
+        scene->waitForStableLayout();
+        auto& table = test::child<QTableView>(scene->window(), "eventTable");
+        QVERIFY(table.model()->rowCount() > 20);
+
+        for (int row = 0; row < table.model()->rowCount(); ++row) {
+            const QModelIndex detail = table.model()->index(row, EventLogModel::Description);
+            if (detail.data().toString().size() > LegibleLength) continue;
+
+            table.scrollTo(detail);
+            QString painted;
+            for (const test::PaintedText& each : QList(test::TextRecorder(*table.viewport()).texts))
+                painted += each.text;
+            QVERIFY2(painted.remove(u' ').contains(detail.data().toString().remove(u' ')),
+                     qPrintable(detail.data().toString()));
+        }
+    }
+
+    void znodesFitNarrowestPanelWithoutLeader_data() { eventTimesFit_data(); }
+    void znodesFitNarrowestPanelWithoutLeader() {
+        QFETCH(QString, language);
+        const auto scene = test::openSnapshot(u"sessions_and_ephemerals"_s, 4s, language, test::ProjectorSize);
+        scene->window().frame().panelColumn().open(u"znodes"_s);
+        scene->window().frame().body().setPanelWidth(FrameBody::MinPanelWidth);
+        const auto& frame = test::child<QScrollArea>(scene->window(), "panel_znodes");
+
+        const CaptionLog& captions = scene->run().index.captions();
+        for (auto stop = captions.nextCaptionCursor(0); stop; stop = captions.nextCaptionCursor(stop->recordSeq)) {
+            scene->run().viewState.setCursor(stop);
+            emit scene->liveStatus().refreshRequested();
+            scene->waitForStableLayout();
+            QCOMPARE(frame.widget()->width(), frame.width());
+            QCOMPARE(layoutProblems(frame), QStringList());
+        }
+        QVERIFY(!scene->run().index.leader());  // The panel has shown its longest text.
+    }
+
+    void znodeTreeShowsAtLeastElevenRows() {
         const auto scene = test::openSnapshot(u"zab_overview"_s, 4s, u"en"_s, test::ProjectorSize);
         scene->window().frame().panelColumn().open(u"znodes"_s);
         scene->waitForStableLayout();
         const auto& tree = test::child<QTreeView>(scene->window(), "znodeTree");
         const int rowHeight = tree.visualRect(tree.model()->index(0, 0)).height();
-        QVERIFY2(tree.viewport()->height() >= 6 * rowHeight, qPrintable(QString::number(tree.viewport()->height())));
+        QVERIFY2(tree.viewport()->height() >= 11 * rowHeight, qPrintable(QString::number(tree.viewport()->height())));
     }
 
     void chineseUiContainsNoEnglish_data() {

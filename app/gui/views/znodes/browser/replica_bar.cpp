@@ -20,6 +20,9 @@ ReplicaBar::ReplicaBar(const model::TraceIndex& index, QWidget* parent)
       m_comparison(new QWidget(this)),
       m_count(ui::named(new ui::ElidedLabel(m_comparison), u"znodeDifferences"_s)) {
     m_source->setAutoRaise(true);
+    // The text is elided if necessary, so that it never widens the panel.
+    m_source->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    m_source->setMinimumWidth(1);
     m_source->setMenu(&m_menu);
     ui::openMenuOnPress(*m_source);
     m_compareMenu.setTitle(tr("Compare with an&other node"));
@@ -105,7 +108,7 @@ void ReplicaBar::setShown(NodeId shown, const QString& position) {
     if (m_index.node(m_selected).id) {
         m_source->setText(replicaLabel(m_selected));
     } else if (shown && !m_index.leader()) {
-        m_source->setText(tr("On node %1 (no leader)").arg(toQString(shown)));
+        m_source->setText(tr("Node %1 (no leader)").arg(toQString(shown)));
     } else {
         m_source->setText(tr("On the leader"));
     }

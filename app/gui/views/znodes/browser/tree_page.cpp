@@ -9,6 +9,7 @@
 #include <QTreeView>
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/event_watcher.h"
@@ -30,7 +31,7 @@ constexpr int MinRows = 3;     ///< Minimum number of visible rows.
 /// Maximum number of rows selected by one action. Qt iterates over all selected cells on every layout change.
 constexpr int MaxSelectedRows = 1000;
 
-/// A tree view that scrolls sideways instead of eliding a name, and limits how many rows can be selected at once. All
+/// A tree view that scrolls sideways to deeply nested rows, and limits how many rows can be selected at once. All
 /// rows must have the same height.
 class ZnodeTreeView : public QTreeView {
 public:
@@ -76,6 +77,12 @@ protected:
         if (isByTab) selectionModel()->select(currentIndex(), QItemSelectionModel::Select);
     }
 
+    void resizeEvent(QResizeEvent* event) override {
+        const bool hasWidthChanged = std::exchange(m_measuredWidth, width()) != width();
+        if (hasWidthChanged) m_widestRow = 0;  // Long names are elided to the new width.
+        QTreeView::resizeEvent(event);
+    }
+
     void updateGeometries() override {
         fitColumn();
         QTreeView::updateGeometries();
@@ -107,7 +114,8 @@ private:
     bool exceedsLimit(int pixels) const { return pixels / rowPixels() > MaxSelectedRows; }
 
     std::function<void()> m_onLimitExceeded;
-    int m_widestRow = 0;  ///< Scrolling never reduces it, so that the scroll bar does not flicker.
+    int m_widestRow = 0;      ///< Scrolling never reduces it, so that the scroll bar does not flicker.
+    int m_measuredWidth = 0;  ///< The width of the view for which m_widestRow holds.
 };
 
 }  // namespace

@@ -57,8 +57,11 @@ bool WatchModel::refresh() {
     for (; change != m_changes.end() && change->seq <= cursor; ++change)
         apply(*change);
     updateStates();
+    forgetOldestEnded();
 
-    std::vector<WatchRow> fresh = listedRows();
+    std::vector<WatchRow> fresh;
+    for (const auto& [key, row] : m_watches)
+        fresh.push_back(row);
     if (fresh == rows()) return false;
     setRows(std::move(fresh));
 
@@ -86,6 +89,7 @@ void WatchModel::rewind() {
     m_shownSeq = 0;
     m_firedSeq = 0;
     m_watches.clear();
+    m_hasForgotten = false;
 }
 
 void WatchModel::apply(const Change& change) {
@@ -165,21 +169,17 @@ void WatchModel::updateStates() {
     }
 }
 
-std::vector<WatchRow> WatchModel::listedRows() const {
+void WatchModel::forgetOldestEnded() {
     std::vector<std::uint64_t> ends;
     for (const auto& [key, row] : m_watches)
         if (hasEnded(row)) ends.push_back(row.lastSeq);
+    if (ends.size() <= MaxEndedRows) return;
 
-    std::uint64_t newestOmitted = 0;
-    if (ends.size() > MaxEndedRows) {
-        std::ranges::nth_element(ends, ends.begin() + MaxEndedRows, std::greater());
-        newestOmitted = ends[MaxEndedRows];
-    }
-
-    std::vector<WatchRow> listed;
-    for (const auto& [key, row] : m_watches)
-        if (!hasEnded(row) || row.lastSeq > newestOmitted) listed.push_back(row);
-    return listed;
+    std::ranges::nth_element(ends, ends.begin() + MaxEndedRows, std::greater());
+    std::erase_if(m_watches, [newestForgotten = ends[MaxEndedRows]](const auto& entry) {
+        return hasEnded(entry.second) && entry.second.lastSeq <= newestForgotten;
+    });
+    m_hasForgotten = true;
 }
 
 // --- Queries -------------------------------------------------------------------------------------------------------

@@ -42,7 +42,7 @@ class WatchModel : public ui::RowModel<WatchRow> {
     Q_OBJECT
 public:
     enum Column { Path, Client, Status };
-    /// Only this many of the watches that have ended are listed, so that they do not bury the others.
+    /// Only this many of the watches that have ended are kept, so that they do not bury the others.
     static constexpr std::size_t MaxEndedRows = 50;
 
     WatchModel(const model::TraceIndex& index, const model::ClientInfo& clients, QObject* parent = nullptr);
@@ -51,8 +51,8 @@ public:
     bool refresh();
     /// Returns true if the time at the cursor has started or ended a highlight since refresh().
     bool isHighlightStale() const { return isRecent(m_firedSeq) != m_hasJustFired; }
-    /// Returns the number of watches, including those that are not listed.
-    std::size_t totalCount() const { return m_watches.size(); }
+    /// Returns true if more than MaxEndedRows watches have ended, so that the oldest are no longer listed.
+    bool hasForgottenWatches() const { return m_hasForgotten; }
     /// Returns the sessions that wait for a change of `path`, directly or with a recursive watch on an ancestor.
     std::set<SessionId> watchersOf(std::string_view path) const;
     const std::string& pathOf(const WatchRow& row) const { return m_index.tables().text(row.path); }
@@ -79,7 +79,7 @@ private:
     void fire(const Change& change, const trace::WatchFired& event);
     /// Forgets the waiting watches of the sessions that have ended, and updates the states of the others.
     void updateStates();
-    std::vector<WatchRow> listedRows() const;
+    void forgetOldestEnded();
 
     bool isRecent(std::uint64_t seq) const;
     QString statusText(const WatchRow& row) const;
@@ -97,6 +97,7 @@ private:
     std::set<SessionId> m_closedSessions;  ///< The sessions that have closed since updateStates().
     std::uint64_t m_firedSeq = 0;          ///< The last WatchFired record, or 0.
     bool m_hasJustFired = false;
+    bool m_hasForgotten = false;
 };
 
 }  // namespace qs::views

@@ -14,6 +14,12 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr int MaxMeasuredRows = 50;
+
+}  // namespace
+
 WatchView::WatchView(WatchModel& watches, model::ViewState& state, QMenu& addMenu, QWidget* parent)
     : QWidget(parent),
       m_watches(watches),
@@ -45,8 +51,9 @@ WatchView::WatchView(WatchModel& watches, model::ViewState& state, QMenu& addMen
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->horizontalHeader()->hide();
     m_list->horizontalHeader()->setSectionResizeMode(WatchModel::Path, QHeaderView::Stretch);
+    m_list->horizontalHeader()->setResizeContentsPrecision(MaxMeasuredRows);
 
-    auto* note = ui::muted(ui::wrappingLabel(tr("A watch notifies a client when a znode changes."), this));
+    auto* note = ui::muted(ui::wrappingLabel(tr("Watches notify clients of changes."), this));
     ui::vbox(m_list->viewport(), {6, 0, 6, 0}, {{note, 0, Qt::AlignTop}});
 
     auto* line = new QFrame(this);
@@ -61,6 +68,7 @@ WatchView::WatchView(WatchModel& watches, model::ViewState& state, QMenu& addMen
     });
     connect(&watches, &WatchModel::refreshed, this, [this, note](const QModelIndex& newest) {
         note->setVisible(m_watches.rowCount() == 0);
+        fitClientColumn();
         updateHeading();
 
         const bool isBrowsing = m_list->underMouse() || m_list->hasFocus();
@@ -72,7 +80,7 @@ WatchView::WatchView(WatchModel& watches, model::ViewState& state, QMenu& addMen
             [this](const QModelIndex& row) { emit znodeClicked(m_watches.pathOf(*m_watches.rowAt(row))); });
 }
 
-/// The columns have fixed widths, so that they stay in place when a watch changes its state.
+/// The column of the states has a fixed width, so that nothing moves when a watch changes its state.
 void WatchView::fitTo(QSize panel) {
     constexpr int RowHeight = 26;
     constexpr int StatusWidth = 120;
@@ -84,11 +92,19 @@ void WatchView::fitTo(QSize panel) {
     m_list->verticalHeader()->setDefaultSectionSize(rowHeight);
     m_list->setMinimumHeight(rowHeight);
     m_list->setMaximumHeight(m_visibleRows * rowHeight);
-    m_list->setColumnWidth(WatchModel::Client, panel.width() / 4);
     m_list->setColumnWidth(WatchModel::Status, ui::scaled(StatusWidth));
+    m_maxClientWidth = panel.width() / 4;
+    fitClientColumn();
 
     m_heading->setFont(ui::boldFont(ui::FontSize::Table));
     updateHeading();
+}
+
+/// Short client names leave more room for the paths.
+void WatchView::fitClientColumn() {
+    const QAbstractItemView& list = *m_list;  // QTableView makes sizeHintForColumn() protected.
+    const int needed = list.sizeHintForColumn(WatchModel::Client) + 2;
+    m_list->setColumnWidth(WatchModel::Client, std::min(needed, m_maxClientWidth));
 }
 
 /// The heading counts the watches if some are out of sight.
@@ -98,9 +114,8 @@ void WatchView::updateHeading() {
     m_heading->setToolTip(isCollapsed ? tr("Show the watches") : tr("Hide the watches"));
 
     const int listed = m_watches.rowCount();
-    const auto total = static_cast<int>(m_watches.totalCount());
-    if (listed < total) {
-        m_heading->setText(tr("Watches (%1 of %2)").arg(listed).arg(total));
+    if (m_watches.hasForgottenWatches()) {
+        m_heading->setText(tr("Watches (%1+)").arg(listed));
         m_heading->setToolTip(tr("Watches that fired earlier are listed only in the Events panel."));
     } else if (isCollapsed || listed > m_visibleRows) {
         m_heading->setText(tr("Watches (%1)").arg(listed));

@@ -27,6 +27,7 @@ signals:
     void znodeClicked(const std::string& path);
 
 private:
+    void fitClientColumn();
     void updateHeading();
 
     const WatchModel& m_watches;
@@ -34,6 +35,7 @@ private:
     QToolButton* m_add;
     QTableView* m_list;
     int m_visibleRows = 1;
+    int m_maxClientWidth = 0;
 };
 
 }  // namespace qs::views

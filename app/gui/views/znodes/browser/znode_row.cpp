@@ -18,7 +18,8 @@ constexpr int BadgePadding = 5;
 constexpr int BadgeGap = 4;
 constexpr int BadgeIconSize = 13;
 constexpr int RightMargin = 10;
-constexpr int MinValueWidth = 48;  ///< A shorter part of a value would say nothing.
+constexpr int MinValueWidth = 48;     ///< A shorter part of a value would say nothing.
+constexpr int WidthBesideName = 100;  ///< For two levels of indentation and a short badge.
 
 int iconWidthOf(const ZnodeBadge& badge) {
     return badge.kind == ZnodeBadge::Kind::Watch ? ui::scaled(BadgeIconSize + BadgeGap) : 0;
@@ -77,6 +78,10 @@ void ZnodeRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
     QStyledItemDelegate::initStyleOption(option, index);
     option->font = ui::monospaceFont(ui::uiFont(ui::FontSize::Small));
     option->fontMetrics = QFontMetrics(option->font);
+
+    // The end of a name often has the sequence number, which tells siblings apart.
+    const int maxWidth = option->widget->width() - ui::scaled(WidthBesideName);
+    option->text = ui::elideCell(option->text, option->font, maxWidth, Qt::ElideMiddle);
 }
 
 QSize ZnodeRowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
@@ -89,7 +94,7 @@ void ZnodeRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     const Theme theme = ui::themeOf(option.palette);
     QStyledItemDelegate::paint(painter, option, index);
 
-    // A long name in another row can make the column wider than the view.
+    // A deeply nested row can make the column wider than the view.
     const int viewWidth = static_cast<const QAbstractScrollArea*>(option.widget)->viewport()->width();
     QRect free = option.rect.adjusted(sizeHint(option, index).width() - ui::scaled(BadgeGap), 0, 0, 0);
     free.setRight(viewWidth - ui::scaled(RightMargin));

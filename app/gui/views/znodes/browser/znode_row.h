@@ -1,5 +1,5 @@
-// One row of the znode tree: its content, its layout, and the delegate that paints it. The name is always whole. The
-// value and the badges share the remaining width.
+// One row of the znode tree: its content, its layout, and the delegate that paints it. The name is elided only if it
+// would fill the view. The value and the badges share the remaining width.
 #pragma once
 
 #include <QList>

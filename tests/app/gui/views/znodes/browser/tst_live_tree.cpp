@@ -1,4 +1,4 @@
-// Tests the tree of a simulated ensemble: badges, highlights, whole names, scrolling, the list of watches, and
+// Tests the tree of a simulated ensemble: badges, highlights, long names, scrolling, the list of watches, and
 // repainting.
 #include <QAction>
 #include <QDialog>
@@ -17,6 +17,7 @@
 #include "app/gui/views/znodes/browser/tree_page.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "tests/support/clipped_text.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/runs.h"
 #include "tests/support/widgets.h"
 
@@ -157,14 +158,29 @@ private slots:
         QCOMPARE(znodes.badges("/a"), u"1"_s);  // Only the watcher.
     }
 
-    void showsWholeNamesAndOwners() {
+    void longNameKeepsItsEndsAndItsOwner() {
         LiveTree znodes;
-        const std::string path = "/a/_c_0f8fad5b-d9cb-469f-a165-70867728950e-lock-0000000000";
-        znodes.play({"client ada: create -e " + path});
-        QCOMPARE(znodes.badges(path), u"owner: ada"_s);
-        const int needed = znodes.view.sizeHintForIndex(znodes.indexOf(path)).width();
-        QVERIFY(needed > znodes.view.width());
-        EVENTUALLY_VERIFY(znodes.view.visualRect(znodes.indexOf(path)).width() >= needed);
+        const std::string name = "_c_0f8fad5b-d9cb-469f-a165-70867728950e-lock-0000000007";
+        znodes.play({"client ada: create -e /a/" + name});
+        QCOMPARE(znodes.badges("/a/" + name), u"owner: ada"_s);
+
+        const auto paints = [&](const QString& pattern) {
+            const QList<test::PaintedText> texts = test::TextRecorder(*znodes.view.viewport()).texts;
+            return toStringList(texts, &test::PaintedText::text).join(QString()).contains(QRegularExpression(pattern));
+        };
+        for (const int width : {2 * PanelSize.width(), PanelSize.width()}) {
+            znodes.panel.resize(width, PanelSize.height());
+            EVENTUALLY_VERIFY(paints(width == PanelSize.width() ? u"_c_.*….*lock-.*07.*ada"_s : toQString(name)));
+            EVENTUALLY_COMPARE(znodes.view.horizontalScrollBar()->maximum(), 0);
+        }
+    }
+
+    void noTextWidensThePanel() {
+        LiveTree znodes;
+        const int width = znodes.panel.minimumSizeHint().width();
+        child<QToolButton>(znodes.panel, "znodeReplica").setText(QString(100, u'x'));
+        QCoreApplication::processEvents();
+        QCOMPARE(znodes.panel.minimumSizeHint().width(), width);
     }
 
     void opensWithFewControlsAndRoomForElevenRows() {
@@ -224,6 +240,22 @@ private slots:
         EVENTUALLY_COMPARE(znodes.watches(), (QStringList{waiting[0], waiting[1], u"/a"_s + fired, waiting[3]}));
         znodes.play({"client ada: get -w /a"});
         QCOMPARE(znodes.watches(), waiting);
+    }
+
+    void forgetsTheOldestFiredWatchesUntilTheCursorGoesBack() {
+        LiveTree znodes;
+        znodes.play({"client ada: set /a new"});
+        const VirtualTime before = znodes.index.now();
+        for (std::size_t i = 0; i < WatchModel::MaxEndedRows; ++i) {
+            const std::string path = "/n" + std::to_string(i);
+            znodes.play({"client ada: create " + path, "client ada: get -w " + path, "client ada: delete " + path});
+        }
+        QCOMPARE(znodes.text("watchHeading"), u"Watches (50+)"_s);
+        QVERIFY(znodes.watches().first().startsWith(u"/n0 "));
+
+        znodes.index.seekToTime(before);
+        QCOMPARE(znodes.watches(), QStringList{u"/a ada "_s + znodes.firedBy("/a")});
+        QCOMPARE(znodes.text("watchHeading"), u"Watches"_s);
     }
 
     void recursiveWatchCoversDescendants() {
@@ -298,7 +330,7 @@ private slots:
         QVERIFY(znodes.row(path).value.endsWith(u"v…\""));
 
         znodes.play({"client ada: set /a new"});
-        QCOMPARE(znodes.text("watchHeading"), u"Watches (51 of 502)"_s);
+        QCOMPARE(znodes.text("watchHeading"), u"Watches (51+)"_s);
 
         znodes.panel.revealZnode(path);
         znodes.panel.resize(ShortPanel);
