@@ -11054,6 +11054,10 @@ token (czxid) %4</source>
         <source>%1 is not committed</source>
         <translation>%1 未提交</translation>
     </message>
+    <message>
+        <source>Overwritten</source>
+        <translation>已被覆盖</translation>
+    </message>
 </context>
 <context>
     <name>MainWindow</name>
@@ -23113,16 +23117,16 @@ token (czxid) %4</source>
         <translation>已存储</translation>
     </message>
     <message>
-        <source>Overwritten</source>
-        <translation>已被覆盖</translation>
-    </message>
-    <message>
         <source>Written at node %1 with timestamp %2: %3</source>
         <translation>在节点 %1 写入，时间戳 %2：%3</translation>
     </message>
     <message>
         <source>stored by node %1 at %2</source>
         <translation>节点 %1 于 %2 存储</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>已丢失</translation>
     </message>
 </context>
 <context>

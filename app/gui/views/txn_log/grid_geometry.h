@@ -19,13 +19,11 @@ struct GridCell {
 /// Lengths that depend on the font, the zoom, the number of nodes and the size of the view.
 struct GridMetrics {
     int rowHeaderWidth = 46;  ///< Width of the row headers, which show the badges of the nodes.
-    int statusWidth = 0;      ///< Width reserved on the right for the status of each row.
+    int statusWidth = 0;      ///< Width on the right that never has cells.
     int rowHeight = 18;
     int cellWidth = 84;
     int narrowCellWidth = 84;  ///< Width of the columns that only open a session.
     int textSize = 0;          ///< The pixel size of the text in a row, or 0 if the rows are too thin for text.
-    /// The badges of thin rows are taller than their rows, so they alternate among this many lanes.
-    int badgeLaneCount = 1;
 };
 
 struct GridGeometry {

@@ -21,14 +21,14 @@ constexpr int MinLabeledCellWidth = 24;  ///< Narrower cells are plain bars.
 constexpr int MinRoomyRowHeight = 16;    ///< Thinner rows are one pixel apart instead of two.
 // The following lengths are in pixels at a font scale of 1.
 constexpr int RowBadgeSize = 16;
-constexpr int LaneBadgeHeight = 14;
-constexpr int LaneBadgeTextSize = 10;
+constexpr int RowNumberSize = 10;  ///< The size of the numbers beside rows that are too thin for a badge.
+constexpr int RoleMarkWidth = 8;
 constexpr int ProgressMarkSize = 7;
 
-/// A row without text still has a badge.
+/// A row without text still has a number.
 QFont rowFont(const GridMetrics& metrics, bool isBold) {
     QFont out = ui::uiFont(ui::FontSize::Small, isBold);
-    out.setPixelSize(std::max(metrics.textSize, ui::scaled(LaneBadgeTextSize)));
+    out.setPixelSize(std::max(metrics.textSize, ui::scaled(RowNumberSize)));
     return out;
 }
 
@@ -46,7 +46,7 @@ QColor termColor(std::uint32_t term, const Theme& theme) {
 }
 
 QColor cellFrameColor(CellState state, const Theme& theme) {
-    if (state == CellState::Gap) return theme.mutedText;
+    if (state == CellState::Gap || state == CellState::Overwritten) return theme.mutedText;
     if (state == CellState::Committed) return theme.statusOk;
     if (state == CellState::Truncated) return theme.statusError;
     return theme.proposal;
@@ -55,6 +55,7 @@ QColor cellFrameColor(CellState state, const Theme& theme) {
 int cellFillAlpha(CellState state) {
     if (state == CellState::Committed) return 58;
     if (state == CellState::Unsynced) return 44;
+    if (state == CellState::Overwritten) return 20;
     return 0;
 }
 
@@ -67,18 +68,9 @@ QColor rowBadgeColor(const model::NodeState& node, const Theme& theme) {
 /// In a narrow cell, the height of the bar tells the states apart.
 void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme) {
     if (state == CellState::Gap) return;
-    if (state == CellState::Truncated) box.adjust(0, box.height() * 0.4, 0, -box.height() * 0.4);
+    if (state > CellState::Committed) box.adjust(0, box.height() * 0.4, 0, -box.height() * 0.4);
     if (state < CellState::Committed) box.setTop(box.bottom() - box.height() * static_cast<int>(state) / 4);
     p.fillRect(box, cellFrameColor(state, theme));
-}
-
-/// A path that cannot be elided between words keeps only its last name.
-QString shortenedContent(const QString& content, const QFont& font, int width) {
-    QString elided = ui::elideWords(content, font, width, Qt::ElideMiddle);
-    if (!elided.isEmpty() || content.lastIndexOf(u'/') <= 0) return elided;
-
-    const QString lastName = u'…' + content.sliced(content.lastIndexOf(u'/'));
-    return QFontMetrics(font).horizontalAdvance(lastName) <= width ? lastName : QString();
 }
 
 /// Without its note, a log that ends before the visible columns would look empty.
@@ -95,7 +87,8 @@ QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const The
         const qreal radius = std::min(3.0, at.height() / 4);
         QColor fill = color;
         fill.setAlpha(cellFillAlpha(state));
-        if (state == CellState::Committed) return ui::drawRoundedRect(cache, Qt::NoPen, fill, at, radius);
+        const bool hasOutline = state != CellState::Committed && state != CellState::Overwritten;
+        if (!hasOutline) return ui::drawRoundedRect(cache, Qt::NoPen, fill, at, radius);
 
         QPen outline(color, 1);
         if (state == CellState::InFlight || state == CellState::Unsynced) outline.setDashPattern({4, 3});
@@ -107,6 +100,18 @@ QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const The
 
     ui::paintCached(p, box, qHashMulti(0, static_cast<int>(state), color.rgba()), paint);
     return state == CellState::Committed ? theme.text : color;
+}
+
+QString shortenedContent(const QString& content, const QFont& font, int width) {
+    if (QFontMetrics(font).horizontalAdvance(content) <= width) return content;
+    if (width <= 2 * MinLabeledCellWidth) return {};
+
+    const QString path = content.section(u'=', 0, 0);
+    if (QString text = ui::elideCell(content, font, width, Qt::ElideRight); text.startsWith(path)) return text;
+    if (QString text = ui::elideWords(path, font, width, Qt::ElideMiddle); !text.isEmpty()) return text;
+
+    const qsizetype lastSlash = path.lastIndexOf(u'/');
+    return ui::elideCell(lastSlash > 0 ? u'…' + path.sliced(lastSlash) : path, font, width, Qt::ElideRight);
 }
 
 bool hasLabeledCells(const GridGeometry& grid) {
@@ -170,8 +175,7 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         contentX = headingEnd + (hasTerm ? CellPadding : 0);
 
         const int contentWidth = CellPadding + width - contentX - (hasTerm ? ui::scaled(ProgressMarkSize) : 0);
-        const bool fits = contentWidth > 2 * MinLabeledCellWidth;
-        content = fits ? plainStaticText(shortenedContent(cell.content, m_font, contentWidth), m_font) : QStaticText();
+        content = plainStaticText(shortenedContent(cell.content, m_font, contentWidth), m_font);
         laidOut = &cell;
     };
 
@@ -241,7 +245,7 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
     const int headerWidth = m_grid.metrics.rowHeaderWidth;
     p.fillRect(0, 0, headerWidth, m_grid.viewport.height(), m_theme.surface);
 
-    // The badge of a thin row extends into other rows, so all badges come last.
+    // The number of a thin row extends into other rows, so all badges come last.
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
         const QRect header(0, m_grid.cellRect({row, 0}).y(), headerWidth, m_grid.metrics.rowHeight);
         if (m_content.replicas()[row] == selected) p.fillRect(header, m_theme.selectionBackground);
@@ -255,27 +259,27 @@ void GridPainter::paintBadge(QPainter& p, std::size_t row) const {
     const model::NodeState& node = m_index.node(m_content.replicas()[row]);
     const QColor color = rowBadgeColor(node, m_theme);
     const QRectF cell = boxOf({row, 0});
-    const int laneCount = m_grid.metrics.badgeLaneCount;
     const qreal width = ui::scaled(RowBadgeSize);
-    const qreal height = m_hasText ? std::min(width, cell.height()) : ui::scaled(LaneBadgeHeight);
-
-    // The lanes are centered in the row header, and the badges stay inside the grid.
-    const qreal lane = static_cast<int>(row) % laneCount - (laneCount - 1) / 2.0;
-    const qreal left = (m_grid.metrics.rowHeaderWidth - width) / 2 + lane * (width + 1) - CellMargin;
+    const qreal height = m_hasText ? std::min(width, cell.height()) : ui::scaled(RowNumberSize);
+    const qreal left = (m_grid.metrics.rowHeaderWidth - width) / 2 - CellMargin;
     const qreal top = std::max(0.0, std::min(cell.center().y() - height / 2, m_grid.contentHeight() - height));
     const QRectF badge(left, top, width, height);
 
-    if (laneCount > 1) {
-        p.setPen(QPen(color, 1));
-        p.drawLine(QLineF(badge.center().x(), cell.center().y(), m_grid.metrics.rowHeaderWidth, cell.center().y()));
+    // A thin row has a mark in the color of its role, and a plain number. As on an axis, numbers that would overlap are
+    // left out.
+    if (!m_hasText) {
+        p.fillRect(QRectF(badge.right() + CellMargin, cell.top(), ui::scaled(RoleMarkWidth), cell.height()), color);
+        const int rowsPerNumber = qCeil((height - 1) / m_grid.metrics.rowHeight);  // Digits have no descent.
+        if (static_cast<int>(row) % rowsPerNumber != 0) return;
     }
 
     const QString name = toQString(node.id);
     const auto paint = [&](QPainter& cache, const QRectF& at) {
-        ui::drawRoundedRect(cache, Qt::NoPen, color, at, height / 2);
-        ui::drawText(cache, m_boldFont, m_theme.surface, at, Qt::AlignCenter | Qt::TextDontClip, name);
+        if (m_hasText) ui::drawRoundedRect(cache, Qt::NoPen, color, at, height / 2);
+        const QColor ink = m_hasText ? m_theme.surface : color;
+        ui::drawText(cache, m_boldFont, ink, at, Qt::AlignCenter | Qt::TextDontClip, name);
     };
-    ui::paintCached(p, badge, qHashMulti(0, name, m_boldFont, color.rgba(), m_theme.surface.rgba()), paint);
+    ui::paintCached(p, badge, qHashMulti(0, name, m_hasText, m_boldFont, color.rgba(), m_theme.surface.rgba()), paint);
 }
 
 void GridPainter::paintNotes(QPainter& p, std::size_t row) const {

@@ -14,6 +14,10 @@ namespace qs::views {
 /// Paints the fill and the outline that identify a cell's state inside `box`, and returns the color for its text.
 QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme);
 
+/// Fits the text of a cell, such as "/config=hello world", into `width`. The end of the value goes first, then the
+/// middle of the path, and then all but its last name. Returns an empty string if nothing legible fits.
+QString shortenedContent(const QString& content, const QFont& font, int width);
+
 /// Returns false if the cells are so narrow that they are plain bars.
 bool hasLabeledCells(const GridGeometry& grid);
 LogFrame visibleFrame(const LogContent& content, const GridGeometry& grid);

@@ -60,7 +60,10 @@ public:
     virtual ~LogContent() = default;
 
     /// Returns the width that fits the usual text of a cell, in pixels at a font scale of 1.
-    virtual int preferredCellWidth() const { return 133; }
+    virtual int preferredCellWidth() const { return 138; }
+    /// Returns true if the rows nearly always have a status, which then gets its own column. Otherwise, a status
+    /// appears only while the cells leave room for it.
+    virtual bool hasPermanentStatus() const { return false; }
     /// Returns the protocol's word for a state.
     virtual QString stateName(CellState state) const { return LogSnapshot::stateName(state); }
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.

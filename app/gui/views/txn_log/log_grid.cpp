@@ -336,7 +336,7 @@ void LogGrid::contextMenuEvent(QContextMenuEvent* event) {
     menu->popup(byKey ? viewport()->mapToGlobal(grid.cellRect(*cell).center()) : event->globalPos());
 }
 
-/// Describes a cell, or the node of a row header. Returns an empty string elsewhere.
+/// Describes a cell, or the node and the status of a row header. Returns an empty string elsewhere.
 QString LogGrid::toolTipAt(QPoint point) const {
     const GridGeometry grid = gridGeometry();
     if (const auto cell = grid.cellAt(point)) return m_content->details(*cell).toolTip;
@@ -345,7 +345,9 @@ QString LogGrid::toolTipAt(QPoint point) const {
     if (point.x() >= grid.metrics.rowHeaderWidth || row >= grid.rowCount) return {};
 
     const model::NodeState& node = m_index.node(m_content->replicas()[row]);
-    return tr("Node %1: %2").arg(toQString(node.id), model::roleText(node, m_index.shownState().storeRules()));
+    const QString role = model::roleText(node, m_index.shownState().storeRules());
+    const QString status = visibleFrame(*m_content, grid).rows[row].status;
+    return (tr("Node %1: %2").arg(toQString(node.id), role) + u'\n' + status).trimmed();
 }
 
 bool LogGrid::viewportEvent(QEvent* event) {

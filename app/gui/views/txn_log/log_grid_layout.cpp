@@ -23,8 +23,7 @@ constexpr int MinTermCellWidth = 40;  ///< It fits a term and the marks.
 constexpr int MaxRowHeight = 20;
 constexpr int MinRowHeight = 6;  ///< It fits an outline with a fill.
 constexpr int MinRowTextSize = 10;
-constexpr int BadgePitch = 18;  ///< The distance between two badges in a lane, and between two lanes.
-constexpr int MinRowHeaderWidth = 46;
+constexpr int RowHeaderWidth = 46;
 
 constexpr int RowStatusWidth = 210;
 constexpr int ShortRowStatusWidth = 152;
@@ -81,12 +80,10 @@ void LogGridLayout::updateRowMetrics() {
     const int rowHeight = rowHeightFor(static_cast<int>(m_content->replicas().size()), m_area.height());
     const int fittingText = std::min(rowHeight * 2 / 3 + 2, ui::scaled(static_cast<int>(ui::FontSize::Small)));
     const bool hasText = fittingText >= ui::scaled(MinRowTextSize);
-    const int pitch = ui::scaled(BadgePitch);
 
     m_metrics.rowHeight = rowHeight;
     m_metrics.textSize = hasText ? fittingText : 0;
-    m_metrics.badgeLaneCount = hasText ? 1 : (pitch + rowHeight - 1) / rowHeight;
-    m_metrics.rowHeaderWidth = std::max(ui::scaled(MinRowHeaderWidth), m_metrics.badgeLaneCount * pitch + pitch / 2);
+    m_metrics.rowHeaderWidth = ui::scaled(RowHeaderWidth);
 }
 
 int LogGridLayout::cellWidth() const {
@@ -104,9 +101,9 @@ int LogGridLayout::cellWidth() const {
 }
 
 int LogGridLayout::statusWidth() const {
-    if (m_area.width() >= ui::scaled(MinWidthForRowStatus)) return ui::scaled(RowStatusWidth);
-    if (m_area.width() >= ui::scaled(MinWidthForShortRowStatus)) return ui::scaled(ShortRowStatusWidth);
-    return ui::scaled(RowEndMargin);
+    const bool hasStatusColumn = m_content->hasPermanentStatus() && m_metrics.textSize > 0;
+    if (!hasStatusColumn || m_area.width() < ui::scaled(MinWidthForShortRowStatus)) return ui::scaled(RowEndMargin);
+    return ui::scaled(m_area.width() < ui::scaled(MinWidthForRowStatus) ? ShortRowStatusWidth : RowStatusWidth);
 }
 
 void LogGridLayout::findSessionColumns() {

@@ -14,6 +14,7 @@ namespace {
 
 /// Returns a heading for each column in which a node has an entry, with the text of its cells.
 std::vector<LogFrame::Heading> positionHeadings(const LogFrame& frame, const GridGeometry& grid) {
+    const QFont font = ui::uiFont(ui::FontSize::Small);
     std::vector<LogFrame::Heading> out;
     const auto [first, last] = grid.visibleColumns();
     for (std::size_t column = first; column < last; ++column) {
@@ -25,7 +26,11 @@ std::vector<LogFrame::Heading> positionHeadings(const LogFrame& frame, const Gri
         if (row == frame.rows.end()) continue;
 
         const LogFrame::Cell& cell = row->cells[offset];
-        out.push_back({column, column + 1, cell.heading + u' ' + cell.content, cell.heading});
+        const QString position = cell.heading + u' ';
+        const int room = grid.cellRect({0, column}).width() - 2 * GridPainter::CellMargin -
+                         QFontMetrics(font).horizontalAdvance(position + u' ');
+        const QString label = position + shortenedContent(cell.content, font, room);
+        out.push_back({column, column + 1, label.trimmed(), cell.heading});
     }
     return out;
 }

@@ -4,6 +4,7 @@
 #include <QToolButton>
 #include <algorithm>
 
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/theme.h"
@@ -40,7 +41,11 @@ LogPane::LogPane(const model::TraceIndex& index, model::ViewState& state, QWidge
       m_grid(new LogGrid(index, state, this)) {
     m_toggle->setAutoRaise(true);
     m_toggle->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    ui::vbox(this, {0, 1, 0, 0}, {{m_toggle, 0, Qt::AlignLeft}, {m_grid, 1}})->setSpacing(0);
+    m_toggle->move(0, 1);
+    ui::vbox(this, ui::NoMargins, {{m_grid, 1}});
+
+    // A pane that is not on the screen is drawn for a picture, which needs no button.
+    ui::onEvent(this, QEvent::Show, [this] { m_toggle->setHidden(window()->testAttribute(Qt::WA_DontShowOnScreen)); });
 
     connect(m_toggle, &QToolButton::clicked, &state, [&state] { state.setLogCollapsed(!state.isLogCollapsed()); });
     connect(&state, &model::ViewState::mainViewChanged, this, &LogPane::refresh);
@@ -59,6 +64,7 @@ void LogPane::refresh() {
     const bool isCollapsed = m_state.isLogCollapsed();
     const int header = ui::scaled(LogHeaderHeight);
 
+    layout()->setContentsMargins(0, header, 0, 0);
     m_toggle->setFixedSize(2 * (header - 1), header - 1);
     m_toggle->setIcon(ui::lineIcon(isCollapsed ? ui::Icon::Forward : ui::Icon::DropDown));
     m_grid->setVisible(!isCollapsed);

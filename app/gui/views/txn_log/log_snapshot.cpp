@@ -41,6 +41,8 @@ QString LogSnapshot::stateName(CellState state) {
             return tr("Logged");
         case CellState::Committed:
             return tr("Committed");
+        case CellState::Overwritten:
+            return tr("Overwritten");
         case CellState::Truncated:
             return tr("Truncated");
     }

@@ -12,12 +12,13 @@ namespace qs::views {
 
 enum class CellState : std::uint8_t {
     Absent,
-    InFlight,   ///< A PROPOSAL or INFORM is carrying the transaction to the node.
-    Unsynced,   ///< Appended to the log, but not on disk yet.
-    Logged,     ///< On disk. The node has not seen the transaction committed.
-    Committed,  ///< At or before the node's commit point.
-    Truncated,  ///< Removed by TRUNC or SNAP, or overwritten.
-    Gap,        ///< Multi-Paxos: the node has no vote in this slot, but has one in a later slot.
+    InFlight,     ///< A PROPOSAL or INFORM is carrying the transaction to the node.
+    Unsynced,     ///< Appended to the log, but not on disk yet.
+    Logged,       ///< On disk. The node has not seen the transaction committed.
+    Committed,    ///< At or before the node's commit point.
+    Overwritten,  ///< AP store: replaced by a later write, as its client intended.
+    Truncated,    ///< Removed by TRUNC or SNAP, or lost.
+    Gap,          ///< Multi-Paxos: the node has no vote in this slot, but has one in a later slot.
 };
 
 class LogSnapshot {

@@ -12,6 +12,7 @@ public:
 
     /// Narrow cells show the pattern of the terms.
     int preferredCellWidth() const override { return 116; }
+    bool hasPermanentStatus() const override { return true; }
     QString stateName(CellState state) const override;
     std::uint64_t subjectOf(const model::Caption& caption) const override;
     LogFrame frame(std::size_t first, std::size_t last, bool hasText) const override;

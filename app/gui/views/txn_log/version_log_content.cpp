@@ -21,7 +21,7 @@ auto timestampOrderOf(trace::TxnRef txn, const trace::Tables& tables) {
 
 QString VersionLogContent::stateName(CellState state) const {
     if (state == CellState::Committed) return tr("Stored");
-    if (state == CellState::Truncated) return tr("Overwritten");
+    if (state == CellState::Truncated) return tr("Lost");
     return LogSnapshot::stateName(state);
 }
 
@@ -37,6 +37,10 @@ bool VersionLogContent::readNewRecords() {
         if (write == m_writes.end() || write->txn != stored->txn)
             write = m_writes.insert(write, {stored->txn, record->seq});
         write->storeSeqs.try_emplace(record->node, record->seq);
+
+        const model::Caption* caption = m_index.captions().unmergedCaptionAt(record->seq);
+        if (const auto* lost = caption ? caption->as<model::caption::WriteLost>() : nullptr)
+            m_lossSeqs.try_emplace(lost->write, caption->record.seq);
     }
     return true;
 }
@@ -88,7 +92,11 @@ CellState VersionLogContent::stateOf(const Write& write, NodeId node) const {
     const auto isNewer = [&](const model::StoredVersion& other) {
         return timestampOrderOf(other.txn, tables) > timestampOrderOf(write.txn, tables);
     };
-    return std::ranges::any_of(*versions, isNewer) ? CellState::Truncated : CellState::Absent;
+    if (std::ranges::none_of(*versions, isNewer)) return CellState::Absent;
+
+    const auto loss = m_lossSeqs.find(write.txn);
+    const bool isLost = loss != m_lossSeqs.end() && loss->second <= m_index.shownState().seq();
+    return isLost ? CellState::Truncated : CellState::Overwritten;
 }
 
 LogFrame VersionLogContent::frame(std::size_t first, std::size_t last, bool hasText) const {

@@ -46,6 +46,8 @@ private:
     const model::TraceIndex& m_index;
     const std::vector<NodeId> m_replicas;
     std::vector<Write> m_writes;
+    /// The first record in which a node discarded each write in favor of a concurrent one.
+    std::map<trace::TxnRef, std::uint64_t> m_lossSeqs;
     std::uint64_t m_lastReadSeq = 0;
     std::uint64_t m_lastActivitySeq = 0;
 };

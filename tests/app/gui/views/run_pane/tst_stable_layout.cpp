@@ -142,6 +142,11 @@ private slots:
         QCOMPARE(banner.height(), banner.QLabel::heightForWidth(banner.width()));
     }
 
+    void pictureOfLogHasNoButton() {
+        ShownRun shown({.membership = Membership::ofSize(3, 0)});
+        QVERIFY(!test::child<QWidget>(shown.panes, "logTitle").isVisible());
+    }
+
     void logLeavesStageItsShare() {
         constexpr int MaxLogHeight = 122;
         for (int nodeCount = 1; nodeCount <= 9; ++nodeCount)

@@ -5,11 +5,13 @@
 #include <QTest>
 #include <set>
 
+#include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/views/txn_log/grid_painter.h"
 #include "app/gui/views/txn_log/log_grid.h"
 #include "app/gui/views/txn_log/raft_log_content.h"
 #include "engine/simulation/scenario/scenario_runner.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/runs.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/widgets.h"
@@ -85,6 +87,45 @@ private slots:
         QVERIFY(grid.bodyRect().contains(cell));
         const QImage picture = log.grid.viewport()->grab().toImage();
         QCOMPARE(picture.pixelColor(cell.topLeft()), themeOf(log.grid.palette()).accent);
+    }
+
+    void shortensValueBeforePath() {
+        const QFont font = uiFont(FontSize::Small);
+        const auto shortensTo = [&font](const QString& content, const QString& expected) {
+            const int width = QFontMetrics(font).horizontalAdvance(expected) + 1;
+            QCOMPARE(shortenedContent(content, font, width), expected);
+        };
+        shortensTo(u"/config=hello world and more"_s, u"/config=hello…"_s);
+        shortensTo(u"/workers/w-0000000000"_s, u"/workers/w-…00"_s);
+        shortensTo(u"/workers/w-0000000000"_s, u"…/w-…00"_s);
+        shortensTo(u"/configuration=a"_s, u"/configura…"_s);
+        shortensTo(u"/a=b"_s, u"/a=b"_s);
+    }
+
+    void scrollsOnlyOnceColumnsFillWidth() {
+        ShownLogGrid log;
+        while (log.grid.horizontalScrollBar()->maximum() == 0)
+            log.write();
+
+        const GridGeometry grid = log.grid.gridGeometry();
+        QVERIFY(grid.metrics.rowHeaderWidth + grid.offsetOf(grid.columnCount) > log.grid.width());
+        const int unusedWidth = log.grid.width() - grid.cellRect({0, grid.columnCount - 1}).right();
+        QVERIFY(unusedWidth < grid.metrics.cellWidth);
+    }
+
+    void thinRowsHaveNumbersInOneColumn() {
+        const auto numbersOf = [](int observerCount) {
+            test::ViewedRun viewed({.membership = Membership::ofSize(9, observerCount)});
+            LogGrid grid(viewed.index, viewed.viewState);
+            test::showWindow(grid, {700, LogGridLayout::heightFor(9 + observerCount, 100)});
+
+            QStringList out;
+            for (const test::PaintedText& each : test::TextRecorder(*grid.viewport()).texts)
+                if (each.ink.left() < grid.gridGeometry().metrics.rowHeaderWidth / 2) out << each.text;
+            return out.join(u' ') + test::paintedTextFaults(grid, {}).join(u' ');
+        };
+        QCOMPARE(numbersOf(0), u"1 2 3 4 5 6 7 8 9"_s);
+        QCOMPARE(numbersOf(9), u"1 3 5 7 9 11 13 15 17"_s);
     }
 
     void legendListsOnlyVisibleStates() {

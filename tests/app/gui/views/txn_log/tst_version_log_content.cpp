@@ -31,7 +31,7 @@ QStringList rowsOf(VersionLogContent& content) {
 class TestVersionLogContent : public QObject {
     Q_OBJECT
 private slots:
-    void laterWriteOverwritesEarlierWriteAfterHeal() {
+    void concurrentWriteIsLostAfterHeal() {
         test::SimulatedRun ensemble({.protocol = Protocol::Eventual, .voterCount = 2});
         VersionLogContent content(ensemble.index);
         ensemble.executeEach({"cut 1<->2", "client amy at 1", "client ben at 2", "client amy: create /a x"}, 100ms);
@@ -41,11 +41,18 @@ private slots:
 
         ensemble.execute("heal all");
         ensemble.pass(10s);
-        QCOMPARE(rowsOf(content), (QStringList{u"Overwritten Stored"_s, u"- Stored"_s}));
+        QCOMPARE(rowsOf(content), (QStringList{u"Lost Stored"_s, u"- Stored"_s}));
         QVERIFY(content.details({0, 1}).toolTip.startsWith(u"Written at node 2"));
 
         ensemble.index.seekToTime(afterFirstWrite);
         QCOMPARE(rowsOf(content), (QStringList{u"Stored"_s, u"-"_s}));
+    }
+
+    void overwrittenWriteIsNotLost() {
+        test::SimulatedRun ensemble({.protocol = Protocol::Eventual, .voterCount = 2});
+        VersionLogContent content(ensemble.index);
+        ensemble.executeEach({"client amy at 1", "client amy: create /a x", "client amy: set /a y"}, 500ms);
+        QCOMPARE(rowsOf(content), (QStringList{u"Overwritten Stored"_s, u"Overwritten Stored"_s}));
     }
 
     void writeWithSlowClockComesFirst() {
