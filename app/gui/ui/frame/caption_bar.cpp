@@ -153,7 +153,6 @@ void CaptionBar::setRunQuestion(const QString& question) {
 }
 
 void CaptionBar::setTally(QWidget* tally) {
-    m_tally = tally;
     tally->setContentsMargins(BarMargin, 0, 0, 0);
     layout()->addWidget(tally);
 }
@@ -177,7 +176,10 @@ QList<CaptionBar::TextRun> CaptionBar::layOutText() const {
     const FontSize size = hasQuestion && unwrappedWidth > box.width() ? FontSize::Body : FontSize::Caption;
     const QFont bold = boldFont(size);
     const QFont plain = uiFont(size);
-    const QFont small = uiFont(hasQuestion ? FontSize::Small : FontSize::Body);
+    const QString link = showsLink() ? m_link->text() : QString();
+    const int explanationWidth = QFontMetrics(uiFont(FontSize::Body)).horizontalAdvance(m_caption.explanation + link);
+    const bool isExplanationLong = explanationWidth + scaled(LinkGap) >= box.width();
+    const QFont small = uiFont(hasQuestion || isExplanationLong ? FontSize::Small : FontSize::Body);
     const QFont questionFont = boldFont(FontSize::Small);
 
     const QString title = elideWords(m_caption.title, bold, box.width());
@@ -220,7 +222,6 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
     p.fillRect(0, 0, width(), 1, theme.border);
-    if (m_tally && m_tally->isVisible()) p.fillRect(m_tally->x(), height() / 6, 1, height() * 2 / 3, theme.border);
 
     for (const TextRun& run : layOutText())
         drawText(p, run.font, palette().color(run.color), run.box.translated(textRect().x(), 0), TextFlags, run.text);

@@ -1,6 +1,6 @@
 // The caption below the main view. The first line describes what happened, and the second explains why and ends with a
-// link. Text that overflows the first line continues on the second. The height is fixed, and the tooltip shows the full
-// text.
+// link. Text that overflows the first line continues on the second, and a long explanation gets a smaller font. The
+// height is fixed, and the tooltip shows the full text.
 #pragma once
 
 #include <QWidget>
@@ -37,7 +37,7 @@ public:
     /// Sets the question that the current run illustrates. The question is shown above every caption. An empty string
     /// hides it.
     void setRunQuestion(const QString& question);
-    /// Shows `tally` at the right end, behind a divider, and takes ownership of it.
+    /// Shows `tally` at the right end and takes ownership of it.
     void setTally(QWidget* tally);
     /// Without the link, the explanation has the full width.
     void setLinkVisible(bool visible);
@@ -66,8 +66,7 @@ private:
     void updateAppearance();
 
     CaptionContent m_caption;
-    QString m_question;  ///< See setRunQuestion().
-    QWidget* m_tally = nullptr;
+    QString m_question;   ///< See setRunQuestion().
     QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.
     QAbstractButton* m_link;
     bool m_allowsLink = true;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <tuple>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/model/store/replay.h"
@@ -16,7 +17,8 @@ namespace {
 class TallyCounter {
     Q_DECLARE_TR_FUNCTIONS(Tally)
 public:
-    TallyCounter(const model::TraceIndex& index, const model::ViewState& state) : m_index(index), m_state(state) {}
+    TallyCounter(const model::TraceIndex& index, const model::ViewState& state)
+        : m_index(index), m_state(state), m_caption(shownCaption()) {}
 
     std::vector<Tally> ballotTallies() const {
         const model::PaxosState& paxos = m_index.shownState().paxos();
@@ -37,6 +39,21 @@ public:
         if (!isPartitioned) sides.push_back(wholeEnsemble());
 
         const NodeId subject = captionNode();
+        const auto hasSubject = [subject](const model::PartitionSide& side) {
+            return subject && side.nodes.contains(subject);
+        };
+        if (const auto side = std::ranges::find_if(sides, hasSubject); side != sides.end()) sides = {*side};
+
+        // The votes count even if they cannot elect anyone, or if a leader that is out of reach still serves.
+        const bool isAboutVotes =
+            m_caption && m_caption->is<model::caption::ElectionStarted, model::caption::VotesChanged>();
+        if (isAboutVotes) {
+            std::optional<Tally> tally = electionTally(model::reachableVoters(subject, m_index.shownState()));
+            if (!tally) tally = proposalTally(sides.front());
+            if (!tally || tally->kind != Tally::Kind::Election) return {};
+            return {*tally};
+        }
+
         std::vector<Tally> out;
         for (const model::PartitionSide& side : sides) {
             const bool canElect = isPartitioned ? side.status == model::SideStatus::Electing
@@ -45,7 +62,6 @@ public:
             if (!tally) tally = proposalTally(side);
             if (!tally) continue;
 
-            if (subject && side.nodes.contains(subject)) return {*tally};
             if (out.empty() || out.front().kind == Tally::Kind::CommittedProposal) out = {*tally};
         }
         return out;
@@ -61,32 +77,49 @@ private:
         return out;
     }
 
-    /// Returns the node of the event that the caption describes, or a null ID.
-    NodeId captionNode() const {
+    const model::Caption* shownCaption() const {
         std::uint64_t seq = m_index.shownState().seq();
         if (m_state.isReplayingAction()) seq = m_state.replay()->stopAt(m_state.replayPosition()).captionSeq;
-
-        const model::Caption* caption = m_index.captions().unmergedCaptionAt(seq);
-        return caption ? caption->record.node : NodeId();
+        return m_index.captions().unmergedCaptionAt(seq);
     }
 
-    /// Counts the votes for the candidate that is ahead in the newest round of the `voters`. A node that merely looks
-    /// for an established leader causes no election.
+    /// Returns the node of the event that the caption describes, or a null ID.
+    NodeId captionNode() const { return m_caption ? m_caption->record.node : NodeId(); }
+
+    /// Returns the transaction or slot that the replay or the caption discusses, or 0.
+    Zxid subjectEntry() const {
+        if (m_state.replay() && m_state.replay()->zxid != Zxid{}) return m_state.replay()->zxid;
+        if (!m_caption) return {};
+
+        const trace::Record& record = m_caption->record;
+        if (const auto* proposed = trace::as<trace::Proposed>(record)) return proposed->zxid;
+        if (const auto* proposed = trace::as<trace::SlotProposed>(record)) return Zxid{proposed->slot};
+
+        // The next proposal may have no caption of its own, so a commit is the subject only at its instant.
+        const auto* committed = trace::as<trace::Committed>(record);
+        return committed && record.at == m_index.now() ? committed->zxid : Zxid{};
+    }
+
+    /// Counts the votes of `voters` for the candidate of the caption's node, or else for the one that is ahead in the
+    /// newest round. A node that merely looks for an established leader causes no election.
     std::optional<Tally> electionTally(NodeSet voters) const {
-        std::map<std::uint32_t, std::map<NodeId, NodeSet>> rounds;
+        std::map<std::pair<std::uint32_t, NodeId>, NodeSet> votes;  // By round and candidate.
         for (const NodeId voter : voters.nodes()) {
             const model::NodeState& node = m_index.node(voter);
             if (const auto candidacy = model::presenterOf(m_index).candidacyOf(node, m_index)) {
-                rounds[candidacy->round][candidacy->votesFor].insert(voter);
+                votes[{candidacy->round, candidacy->votesFor}].insert(voter);
             } else if (node.role == trace::Role::Leading) {
                 return std::nullopt;
             }
         }
-        if (rounds.empty()) return std::nullopt;
+        if (votes.empty()) return std::nullopt;
 
-        const auto& [round, votes] = *rounds.rbegin();
-        const auto rank = [](const auto& each) { return std::pair(each.second.size(), each.first); };
-        const auto& [candidate, supporters] = *std::ranges::max_element(votes, {}, rank);
+        const auto rank = [subject = captionNode()](const auto& each) {
+            const auto& [vote, supporters] = each;
+            return std::tuple(subject && supporters.contains(subject), vote.first, supporters.size(), vote.second);
+        };
+        const auto& [vote, supporters] = *std::ranges::max_element(votes, {}, rank);
+        const auto [round, candidate] = vote;
 
         const Membership& membership = m_index.membership();
         const QString count = tr("%1 of %2 votes").arg(supporters.size()).arg(membership.voters.size());
@@ -100,9 +133,8 @@ private:
     }
 
     std::optional<Tally> proposalTally(const model::PartitionSide& side) const {
-        const Zxid subject = m_state.replay() ? m_state.replay()->zxid : Zxid{};
         const bool canCommit = side.status == model::SideStatus::HasQuorum;
-        const auto item = model::presenterOf(m_index).tallyOf(side.nodes, canCommit, subject, m_index);
+        const auto item = model::presenterOf(m_index).tallyOf(side.nodes, canCommit, subjectEntry(), m_index);
         if (!item) return std::nullopt;
 
         Tally out{.title = item->title, .verdict = item->ackCountText, .voters = item->voters, .txn = item->txn};
@@ -152,6 +184,7 @@ private:
 
     const model::TraceIndex& m_index;
     const model::ViewState& m_state;
+    const model::Caption* m_caption;  ///< May be null.
 };
 
 }  // namespace

@@ -28,7 +28,7 @@ struct Tally {
 int maxTallyCount(Protocol protocol);
 
 /// Returns the tallies at the displayed time. A protocol with a leader has at most one. In a partition, it is that of
-/// the side which the caption discusses, or else that of a side which is still counting.
+/// the caption's node and its side. If the caption has no node, it is that of a side which is still counting.
 ///
 /// For Paxos, the last tally is that of the newest ballot. The one before it is the first ballot that chose a value, or
 /// else the newest ballot's predecessor.

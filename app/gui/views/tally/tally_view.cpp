@@ -139,12 +139,14 @@ void TallyView::paintEvent(QPaintEvent*) {
     if (m_tallies.empty()) return;
 
     QPainter p(this);
+    const bool isBesideCaption = !isWindow();
+    if (isBesideCaption) p.fillRect(0, height() / 6, 1, height() * 2 / 3, ui::themeOf(palette()).border);
     p.setRenderHint(QPainter::Antialiasing);
 
     const QRectF whole = contentsRect();
-    const qreal height = std::min<qreal>(whole.height(), 2 * ui::scaled(TallyLineHeight));
-    QRectF area(whole.left(), whole.center().y() - height / 2, whole.width(),
-                height / static_cast<qreal>(m_tallies.size()));
+    const qreal used = std::min<qreal>(whole.height(), 2 * ui::scaled(TallyLineHeight));
+    QRectF area(whole.left(), whole.center().y() - used / 2, whole.width(),
+                used / static_cast<qreal>(m_tallies.size()));
     for (const Tally& tally : m_tallies) {
         paintTally(p, tally, area);
         area.translate(0, area.height());
@@ -215,10 +217,7 @@ void addTally(ui::CaptionBar& bar, const model::ViewContext& context) {
     bar.setTally(tally);
 
     const model::BranchState& branches = context.live.branches();
-    const auto updateVisibility = [&bar, tally, &branches] {
-        tally->setVisible(!branches.comparison());
-        bar.update();
-    };
+    const auto updateVisibility = [tally, &branches] { tally->setVisible(!branches.comparison()); };
     QObject::connect(&branches, &model::BranchState::comparisonChanged, tally, updateVisibility);
     updateVisibility();
 }

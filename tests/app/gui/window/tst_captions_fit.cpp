@@ -1,5 +1,5 @@
-// Tests that every caption fits on one line at a width of 1280 pixels, in both languages. Covers all built-in scenarios
-// and the faults that none of them uses.
+// Tests that every caption fits beside the tally at a width of 1280 pixels, in both languages. Covers all built-in
+// scenarios and the faults that none of them uses.
 #include <QAction>
 #include <QDir>
 #include <QTest>
@@ -7,9 +7,10 @@
 
 #include "app/gui/ui/frame/caption_bar.h"
 #include "app/gui/ui/style/fonts.h"
-#include "app/model/run/run.h"
+#include "app/gui/views/tally/tally_view.h"
 #include "app/model/text/caption_text.h"
 #include "engine/simulation/scenario/scenario_runner.h"
+#include "tests/support/painted_text.h"
 #include "tests/support/runs.h"
 
 namespace tst_captions_fit {
@@ -34,14 +35,27 @@ struct CaptionArea {
     int width = 0;      ///< width of each of the two lines, in pixels
     int linkWidth = 0;  ///< the part of the second line that the link takes
 
-    /// Returns the line that does not fit, or an empty string if both fit.
+    /// Returns the text that does not fit, or an empty string. The summary may continue on the second line.
     QString tooLong(const CaptionText& text) const {
+        const QFont font = uiFont(FontSize::Caption);
         const int title = widthOf(text.title + u'.', uiFont(FontSize::Caption, true)) + scaled(8);
-        if (title + widthOf(text.summary, uiFont(FontSize::Caption)) > width)
+        const QString firstLine = firstLineOf(text.summary, width - title, font);
+        const QString secondLine = text.summary.sliced(firstLine.size());
+        if (title + widthOf(firstLine, font) > width || widthOf(secondLine, font) > width - linkWidth)
             return text.title + u". "_s + text.summary;
         return widthOf(text.explanation, uiFont(FontSize::Body)) > width - linkWidth ? text.explanation : QString();
     }
 };
+
+/// Returns the space that the tally of this run leaves.
+CaptionArea captionAreaOf(const ViewContext& context) {
+    QAction why(QCoreApplication::translate("qs::views::CaptionController", "Why?"));
+    CaptionBar bar(&why);
+    views::addTally(bar, context);
+    bar.resize(Width, CaptionBar::Height);
+    bar.show();
+    return {.width = bar.textRect().width(), .linkWidth = widthOf(why.text(), uiFont(FontSize::Caption)) + scaled(8)};
+}
 
 }  // namespace
 
@@ -51,7 +65,11 @@ class TestCaptionsFit : public QObject {
 private:
     QStringList m_tooLong;
 
-    void measure(Run& run, const CaptionArea& area) {
+    void measure(test::ViewedRun& viewed) {
+        const CaptionArea area = captionAreaOf(viewed.context);
+        QVERIFY(area.width > Width / 2);
+
+        Run& run = viewed.run;
         for (const Caption& caption : run.index.captions().captions()) {
             run.index.seekToRecord(caption.record.seq);
             const QString line = area.tooLong(captionText(caption, run.index, run.clients.requests));
@@ -60,25 +78,27 @@ private:
     }
 
 private slots:
-    void everyCaptionFitsOnOneLine_data() {
+    /// A slide is narrower than the window.
+    void explanationShrinksBeforeItIsCut() {
+        const QString explanation = u"Every future leader will have the write unless these disks lose data."_s;
+        CaptionBar bar;
+        bar.resize(widthOf(explanation, uiFont(FontSize::Body)), CaptionBar::Height);
+        bar.show();
+        bar.setCaption({u"Committed."_s, {}, explanation});
+        QCOMPARE(test::TextRecorder(bar).texts.last().text, explanation);
+    }
+
+    void everyCaptionFits_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("English") << u"en"_s;
         QTest::newRow("Chinese") << u"zh_CN"_s;
     }
-    void everyCaptionFitsOnOneLine() {
+    void everyCaptionFits() {
         QFETCH(QString, language);
         QTranslator translator;
         QVERIFY(translator.load(u":/translations/quorumscope_%1.qm"_s.arg(language)));
 
         QCoreApplication::installTranslator(&translator);
-        QAction why(QCoreApplication::translate("qs::views::CaptionController", "Why?"));
-        CaptionBar bar(&why);
-        bar.resize(Width, CaptionBar::Height);
-        bar.show();
-        CaptionArea area;
-        area.width = bar.textRect().width();
-        area.linkWidth = widthOf(why.text(), uiFont(FontSize::Body)) + scaled(8);
-        QVERIFY(area.width > Width / 2);
         m_tooLong.clear();
 
         const QString folder = QStringLiteral(QS_SOURCE_DIR) + u"/resources/scenarios"_s;
@@ -89,19 +109,19 @@ private slots:
             QVERIFY(parsed.ok());
             scenario::ScenarioRunner runner(scenario::expandBranches(*parsed).front());
             runner.run();
-            Run run(runner.simulator().ensembleSettings());
-            run.append(runner.takeBatch());
-            measure(run, area);
+            test::ViewedRun viewed(runner.simulator().ensembleSettings());
+            viewed.run.append(runner.takeBatch());
+            measure(viewed);
         }
 
-        measureFaults(area, Protocol::Zab);
-        measureFaults(area, Protocol::Eventual);
+        measureFaults(Protocol::Zab);
+        measureFaults(Protocol::Eventual);
         QVERIFY2(m_tooLong.isEmpty(), qPrintable(m_tooLong.join(u'\n')));
     }
 
 private:
     /// Measures the captions of a seven-node ensemble under every fault that has a dedicated caption.
-    void measureFaults(const CaptionArea& area, Protocol protocol) {
+    void measureFaults(Protocol protocol) {
         test::SimulatedRun ensemble({.protocol = protocol, .voterCount = 7}, 0s);
         for (const char* text : {"client you at all",
                                  "client you: create /services/payments/primary \"10.0.0.17:8080\"",
@@ -154,7 +174,7 @@ private:
             (void)ensemble.tryExecute(text);  // Some faults do not apply to every protocol.
             ensemble.pass(4s);
         }
-        measure(ensemble.run, area);
+        measure(ensemble);
     }
 };
 

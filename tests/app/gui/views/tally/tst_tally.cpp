@@ -50,12 +50,12 @@ bool agreesWithLogs(const Tally& tally, const TraceIndex& index, const TxnLogInd
     return true;
 }
 
-/// Returns true if the tally is that of the last slot that a Multi-Paxos leader has executed, or of the next one.
+/// Returns true if the tally calls its slot chosen exactly if a Multi-Paxos leader has executed it.
 bool agreesWithSlots(const Tally& tally, const TraceIndex& index) {
     return std::ranges::any_of(index.nodes(), [&](const auto& each) {
-        const std::uint64_t executed = index.shownState().slotLog()->node(each.first).lastExecutedSlot;
-        const bool isChosen = tally.kind == Tally::Kind::CommittedProposal;
-        const QString title = isChosen ? u"slot %1 chosen"_s.arg(executed) : u"slot %1 proposed"_s.arg(executed + 1);
+        const std::uint64_t slot = tally.title.section(u' ', 1, 1).toULongLong();
+        const bool isExecuted = slot <= index.shownState().slotLog()->node(each.first).lastExecutedSlot;
+        const QString title = (isExecuted ? u"slot %1 chosen"_s : u"slot %1 proposed"_s).arg(slot);
         return each.second.role == trace::Role::Leading && tally.title == title;
     });
 }
@@ -124,6 +124,45 @@ private slots:
 
         ensemble.executeEach({"client ben: create /b"}, 100ms);
         QCOMPARE(textOf(ensemble), u"entry 1 committed: 3 of 5 confirmed, 3 required"_s);
+    }
+
+    void countsEntryOfCaption() {
+        for (const Protocol protocol : {Protocol::Zab, Protocol::MultiPaxos, Protocol::Raft}) {
+            test::SimulatedRun ensemble({.protocol = protocol});
+            const std::string atLeader = " at " + std::to_string(ensemble.index.leader().value);
+            ensemble.executeEach({"client amy" + atLeader, "client ben" + atLeader}, 200ms);
+            ensemble.executeEach({"cut leader<->all", "client amy: create /a"}, 20ms);
+            const QString firstEntry = tallyOf(ensemble).title;
+
+            ensemble.executeEach({"client ben: create /b"}, 20ms);
+            QVERIFY(tallyOf(ensemble).kind == Tally::Kind::OpenProposal);
+            QVERIFY2(tallyOf(ensemble).title != firstEntry, qPrintable(firstEntry));
+        }
+    }
+
+    void countsVoteOfCaption_data() {
+        QTest::addColumn<QString>("cut");
+        QTest::newRow("minority") << u"cut 2,3,4<->1,5"_s;
+        QTest::newRow("leader still serves") << u"cut 2,3,4<->5"_s;
+    }
+    void countsVoteOfCaption() {
+        QFETCH(QString, cut);
+        test::SimulatedRun ensemble({.voterCount = 5});
+        ensemble.executeEach({"client ada at 1", "client ada: create /x"}, 200ms);
+        const std::uint64_t seqOfCut = ensemble.index.records().lastSeq();
+        ensemble.executeEach({cut.toStdString()}, 5s);
+
+        int voteCount = 0;
+        for (const Caption& shown : ensemble.index.captions().captions()) {
+            const auto* votes = shown.as<caption::VotesChanged>();
+            if (!votes || shown.record.seq < seqOfCut) continue;
+
+            ensemble.index.seekToRecord(shown.record.seq);
+            const QString text = textOf(ensemble);
+            QVERIFY2(text.startsWith(u"node %1 in round"_s.arg(votes->candidate.value)), qPrintable(text));
+            ++voteCount;
+        }
+        QVERIFY(voteCount > 0);
     }
 
     void countsVotesOfElection_data() {
@@ -213,11 +252,17 @@ private slots:
         auto& tally = test::child<TallyView>(bar);
         const QRect text = bar.textRect();
         QVERIFY(test::TextRecorder(tally).texts.isEmpty());
+        const auto hasDivider = [&] {
+            const QImage picture = bar.grab().toImage();
+            return picture.pixel(tally.x(), bar.height() / 2) != picture.pixel(tally.x() - 1, bar.height() / 2);
+        };
+        QVERIFY(!hasDivider());
 
         ensemble.executeEach({"client ada at 3", "kill 1", "client ada: create /x"}, 200ms);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         QCOMPARE(bar.textRect(), text);
         QVERIFY(tally.x() > text.right());
+        QVERIFY(hasDivider());
         QCOMPARE(test::TextRecorder(tally).texts.last().text, u"2 of 3 ACKs, 2 required"_s);
         QCOMPARE(tally.accessibleDescription(),
                  u"1:2 committed\n2 of 3 ACKs, 2 required\nCounted: 2 and 3\nUnreachable: 1"_s);
