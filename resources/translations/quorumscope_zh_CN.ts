@@ -5740,6 +5740,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>not listening</source>
         <translation>未监听</translation>
     </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>已复制 %1</translation>
+    </message>
 </context>
 <context>
     <name>CopyText</name>
@@ -7082,6 +7086,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>No events in memory match the filter.</source>
         <translation>内存中没有符合筛选条件的事件。</translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
     </message>
 </context>
 <context>
@@ -16865,10 +16873,6 @@ token (czxid) %4</source>
         <translation>Leader 上的数据</translation>
     </message>
     <message>
-        <source>On node %1 (no leader)</source>
-        <translation>节点 %1 上的数据（无 Leader）</translation>
-    </message>
-    <message>
         <source>Comparing with node %1...</source>
         <translation>正在与节点 %1 比较...</translation>
     </message>
@@ -23207,10 +23211,6 @@ token (czxid) %4</source>
         <translation>Watch</translation>
     </message>
     <message>
-        <source>A watch notifies a client when a znode changes.</source>
-        <translation>znode 发生变更时，Watch 会通知客户端。</translation>
-    </message>
-    <message>
         <source>Show the watches</source>
         <translation>显示 Watch</translation>
     </message>
@@ -23219,16 +23219,20 @@ token (czxid) %4</source>
         <translation>隐藏 Watch</translation>
     </message>
     <message>
-        <source>Watches (%1 of %2)</source>
-        <translation>Watch（%1，共 %2）</translation>
-    </message>
-    <message>
         <source>Watches that fired earlier are listed only in the Events panel.</source>
         <translation>较早触发的 Watch 只在“事件”面板中列出。</translation>
     </message>
     <message>
         <source>Watches (%1)</source>
         <translation>Watch（%1）</translation>
+    </message>
+    <message>
+        <source>Watches notify clients of changes.</source>
+        <translation>Watch 会将变更通知客户端。</translation>
+    </message>
+    <message>
+        <source>Watches (%1+)</source>
+        <translation>Watch（%1+）</translation>
     </message>
 </context>
 <context>

@@ -45,7 +45,6 @@
 #include "app/gui/window/window_menus.h"
 #include "app/gui/window/window_panels.h"
 #include "app/gui/window/workshop_controller.h"
-#include "engine/base/platform/platform.h"
 
 namespace qs::window {
 
@@ -262,14 +261,13 @@ void MainWindow::addTabs() {
     tabs::ExploreExtras extras{.recipes = tabs::recipesView(m_context, recipeHooks)};
     extras.bar.addOptions = [this](QMenu& menu) {
         if (m_info.capabilities.canSaveRuns) m_branchActions->addOptionsTo(menu);
+        views::addCopyConnectStringAction(menu, m_live, m_info.clientHost);
         menu.addSeparator();
         menu.addActions({m_frame->panelColumn().showAction(), m_frame->panelColumn().detachAction()});
     };
     if (m_info.capabilities.canSaveRuns)
         extras.bar.createBranchControls = [this] { return m_branchActions->createControls(); };
-    // The Debug tab shows the address of a simulation, but is not available without a leader.
-    const bool hasNoDebugTab = platform::HasLocalClusters && m_run.index.liveState().isLeaderless();
-    if (!m_info.clusterName.isEmpty() || hasNoDebugTab)
+    if (!m_info.clusterName.isEmpty())
         extras.bar.createConnectString = [this] {
             return new views::ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
         };

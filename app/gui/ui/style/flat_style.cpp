@@ -405,6 +405,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
         case CE_HeaderSection:
         case CE_HeaderEmptyArea:
             painter->fillRect(option->rect, option->palette.color(QPalette::Base));
+            if (element == CE_HeaderEmptyArea && !(option->state & State_Horizontal)) return;
             return paintBottomLine(*painter, *option);
         case CE_Splitter: {
             const bool vertical = option->state & State_Horizontal;

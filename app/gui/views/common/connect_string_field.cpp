@@ -1,5 +1,8 @@
 #include "app/gui/views/common/connect_string_field.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMenu>
 #include <QPushButton>
 
 #include "app/gui/ui/style/fonts.h"
@@ -40,6 +43,16 @@ void ConnectStringField::refresh() {
     const QString first = whole.section(u',', 0, 0) + QStringLiteral(",…");
     setMinimumWidth(std::max(minimumSizeHint().width(), widthFor(first)));
     setMaximumWidth(std::max(minimumWidth(), widthFor(whole)));
+}
+
+void addCopyConnectStringAction(QMenu& menu, model::LiveStatus& live, const QString& host) {
+    const auto address = [&live, host] { return connectString(live.endpoints(), host); };
+    QAction* copy = menu.addAction(ConnectStringField::tr("Copy the connect string"), &menu, [&live, address] {
+        QGuiApplication::clipboard()->setText(address());
+        emit live.noticePosted(ConnectStringField::tr("Copied %1").arg(address()));
+    });
+    copy->setObjectName(QStringLiteral("copyConnectString"));
+    QObject::connect(&menu, &QMenu::aboutToShow, copy, [copy, address] { copy->setVisible(!address().isEmpty()); });
 }
 
 }  // namespace qs::views

@@ -6,6 +6,8 @@
 
 #include "app/model/run/live_status.h"
 
+class QMenu;
+
 namespace qs::ui {
 class CodeSnippetBox;
 }
@@ -30,5 +32,8 @@ private:
     ui::CodeSnippetBox* m_address;
     QWidget* m_copy;
 };
+
+/// Adds an item that copies the connect string and posts it as a notice. The item is hidden while no node is listening.
+void addCopyConnectStringAction(QMenu& menu, model::LiveStatus& live, const QString& host);
 
 }  // namespace qs::views

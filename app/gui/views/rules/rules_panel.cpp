@@ -60,7 +60,7 @@ RulesPanel::RulesPanel(const model::ViewContext& context, QWidget* parent)
     addRules(*column);
     column->addWidget(m_invariants);
     column->addStretch(1);
-    m_invariants->setContentsMargins(16, 0, m_scroll->panelMargins().right(), 0);
+    m_invariants->setContentsMargins(16, m_rows.empty() ? 8 : 0, m_scroll->panelMargins().right(), 0);
     m_scroll->setWidget(column->parentWidget());
     // With its preferred height, the list would push the values out of the panel's frame.
     m_scroll->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);

@@ -29,7 +29,7 @@ BallotGrid::BallotGrid(const model::TraceIndex& index, model::ViewState& state, 
     m_view->horizontalHeader()->setHighlightSections(false);
     m_view->verticalHeader()->setHighlightSections(false);
     setFocusProxy(m_view);
-    ui::vbox(this, {16, 0, 16, 16}, {m_description, {m_view, 1}});
+    ui::vbox(this, {16, 8, 16, 16}, {m_description, {m_view, 1}});
     connect(&index, &model::TraceIndex::restarted, this, [this] { m_table.refresh(); });
     connect(&index, &model::TraceIndex::updated, this, [this] {
         if (isVisible()) refresh();

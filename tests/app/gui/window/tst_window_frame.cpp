@@ -1,9 +1,12 @@
 // Tests the frame of the main window: how much the Explore tab shows at first, and that its controls stay in place.
 #include <QAbstractButton>
+#include <QClipboard>
 #include <QComboBox>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPlainTextEdit>
+#include <QScrollBar>
 #include <QTabBar>
 #include <QTest>
 #include <QToolButton>
@@ -237,6 +240,52 @@ private slots:
         QCOMPARE(stageOf(app), simulated);
         QVERIFY(app.child("exploreAddress").isVisible());
         QVERIFY(app.child("exploreAddressCopy").isVisible());
+    }
+
+    /// The AP store has no Debug tab that would show its connect string.
+    void simulationCopiesItsConnectStringFromMenu() {
+        test::SimulatedWindow app({.protocol = Protocol::Eventual});
+        app.live.setEndpoints({{.node = NodeId{1}, .port = 2181}});
+        QVERIFY(!app.window().findChild<QWidget*>("exploreAddress"));
+
+        app.choose("showOptions", "copyConnectString");
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"127.0.0.1:2181"_s);
+    }
+
+    void noPanelTouchesItsTabs() {
+        constexpr int MinPadding = 6;
+        for (const Protocol protocol : {Protocol::Zab, Protocol::Paxos, Protocol::Eventual}) {
+            NewEnsemble app({.protocol = protocol});
+            for (const Panel& panel : app.panels().panels()) {
+                app.openPanel(panel.name);
+                test::finishLayout();
+                const QWidget* content = app.panels().panel(panel.name);
+                for (QScrollBar* bar : content->findChildren<QScrollBar*>())
+                    bar->setValue(0);
+                for (const QLabel* label : content->findChildren<QLabel*>()) {
+                    const int top = label->mapTo(content, label->contentsRect().topLeft()).y();
+                    QVERIFY2(label->visibleRegion().isEmpty() || top >= MinPadding, qPrintable(label->text()));
+                }
+            }
+        }
+    }
+
+    void presentedTabStartsAtTopAndStaysUnderRevealedTabs() {
+        test::OfflineWindow app;
+        app.setPresenting(true);
+        for (const Tab& tab : app.frame().tabs()) {
+            app.openTab(tab.name);
+            test::finishLayout();
+            const QRect body = placeOf(app.frame().body());
+            QCOMPARE(body.top(), 0);
+
+            app.frame().revealBars(Qt::TopEdge);
+            test::finishLayout();
+            QCOMPARE(placeOf(app.frame().body()), body);
+            auto& tabs = app.child("workspaces");
+            QCOMPARE(app.window().childAt(placeOf(tabs).center()), &tabs);
+            app.frame().revealBars({});
+        }
     }
 
     void noticeCoversNoControl_data() {
