@@ -48,6 +48,7 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
         info.lesson->selectChoice(settings.studentAnswer);
         info.lesson->setPosition(played.position);
         m_window->openLessonTab();
+        m_live.setSpeed({.currentSpeed = 0, .reason = {}});  // A lesson waits for the student.
     }
 
     waitForStableLayout();

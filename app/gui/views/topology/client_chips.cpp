@@ -274,8 +274,8 @@ NodeClients chipsOf(std::vector<model::PlacedClient> clients, const ChipContext&
         const bool isRecentlyStale =
             hasReadStaleValue(client) && context.now - lastRequestTime(client) < SubjectDuration;
         const bool isImpaired = client.isFrozen || client.linkState != model::ClientLinkState::Good;
-        return std::tuple(client.name == context.selectedClient, isReplayed(client, context), isRecentlyStale,
-                          !client.hasCrashed, isImpaired, lastActivityTime(client));
+        return std::tuple(client.name == context.selectedClient, isReplayed(client, context), !client.hasCrashed,
+                          isRecentlyStale, isImpaired, lastActivityTime(client));
     };
     std::ranges::stable_sort(clients, std::greater(), notability);
 

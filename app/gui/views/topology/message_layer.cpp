@@ -56,15 +56,18 @@ bool isDuplicate(const model::InFlightMessage& a, const model::InFlightMessage& 
     return std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
 }
 
-/// Returns the places for a label beside the acceptor's card, on the side of the other node.
+/// Returns the places for a label that touch the acceptor's card, on the side of the other node. The last two are for
+/// a label that is wider than the gap between the columns.
 std::array<QRectF, 5> boxesBeside(const QRectF& acceptor, const QRectF& other, QSizeF size) {
     const QPointF toOther = other.center() - acceptor.center();
     const qreal distance = (acceptor.width() + size.width()) / 2 + 2 * PillGap;
     const QRectF middle = boxAround(acceptor.center() + QPointF(std::copysign(distance, toOther.x()), 0), size);
-
     const qreal step = std::copysign(size.height() + PillGap, toOther.y());
-    return {middle, middle.translated(0, step), middle.translated(0, -step), middle.translated(0, 2 * step),
-            middle.translated(0, -2 * step)};
+
+    const QRectF atCorner = middle.translated(-std::copysign(size.width() / 2, toOther.x()), 0);
+    const qreal rise = std::copysign((acceptor.height() + size.height()) / 2 + 2 * PillGap, toOther.y());
+    return {middle, middle.translated(0, step), middle.translated(0, -step), atCorner.translated(0, rise),
+            atCorner.translated(0, -rise)};
 }
 
 /// Returns what follows the label of `first` on a pill that `count` messages share.
@@ -229,21 +232,25 @@ std::optional<QRectF> MessageLayer::findPillBox(const Label& label, const model:
     constexpr int SlideSteps = 8;
     if (label.sentSeq == m_hovered) return boxAround(m_hoveredAt, label.pillSize);
 
-    // The links between columns cross, so a label that stands still is unambiguous only beside its acceptor.
     const bool isStill = !isMoving(flight) && (flight.isBlocked || !m_state.replay());
-    const NodeSet& acceptors = m_index.settings().paxosRules.acceptors;
-    auto [acceptor, other] = linkOf(flight);
-    if (acceptors.contains(other)) std::swap(acceptor, other);
-    if (isStill && layout.hasColumns && acceptors.contains(acceptor))
+    const auto besideAcceptor = [&]() -> std::optional<QRectF> {
+        const NodeSet& acceptors = m_index.settings().paxosRules.acceptors;
+        auto [acceptor, other] = linkOf(flight);
+        if (acceptors.contains(other)) std::swap(acceptor, other);
+        if (!layout.hasColumns || !acceptors.contains(acceptor)) return std::nullopt;
+
         for (const QRectF& box : boxesBeside(layout.card(acceptor), layout.card(other), label.pillSize))
             if (isFree(box, layout, isStill)) return box;
+        return std::nullopt;
+    };
+
+    // The links between columns cross, so a label that stands still is unambiguous only beside its acceptor.
+    if (isStill)
+        if (const std::optional<QRectF> box = besideAcceptor()) return box;
 
     const QLineF path = linkLine(layout, linkOf(flight), label.pillSize + QSizeF(2, 2) * PillGap);
     const qreal sidestep = std::copysign(label.pillSize.height() + PillGap, std::cos(label.directionAngle));
-    for (const qreal aside : {0.0, 0.5, -0.5, 1.0, -1.0, 2.0, -2.0}) {
-        // Only between columns is it clear to which link a label belongs that is so far from it.
-        if (std::abs(aside) > 1 && !layout.hasColumns) break;
-
+    for (const qreal aside : {0.0, 0.5, -0.5, 1.0, -1.0}) {
         for (int step = 0; step <= (isStill ? 2 * SlideSteps : 0); ++step) {
             // The slides alternate between forward and backward.
             const qreal slide = (step % 2 == 0 ? -step : step + 1) / (2.0 * SlideSteps);
@@ -252,7 +259,7 @@ std::optional<QRectF> MessageLayer::findPillBox(const Label& label, const model:
             if (isFree(box, layout, isStill)) return box;
         }
     }
-    return std::nullopt;
+    return besideAcceptor();
 }
 
 void MessageLayer::place(const TopologyScene& scene, const TopologyLayout& layout, Frame frame) {

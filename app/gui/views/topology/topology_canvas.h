@@ -82,7 +82,7 @@ public:
     struct HitTestResult {
         const model::InFlightMessage* message = nullptr;
         std::optional<ClientChip> chip = {};  ///< Set only if there is no message.
-        StageItem item = {};                  ///< What lies below the message or the chip.
+        StageItem item = {};                  ///< What is behind the message or the chip.
     };
     /// Returns what is at `point`, which is in widget coordinates.
     HitTestResult hitTest(QPointF point) const;
