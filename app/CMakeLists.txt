@@ -58,7 +58,7 @@ qs_module(backend/recording_files USES engine/base engine/base/io engine/trace/*
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common/strings
           common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/command engine/trace/record engine/analysis
-          engine/protocols/paxos model/store)
+          engine/zookeeper/codec engine/protocols/paxos model/store)
 qs_module(model/index USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis common model/store
           model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes

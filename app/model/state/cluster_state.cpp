@@ -5,7 +5,7 @@
 #include "app/model/store/history_walk.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
-#include "engine/invariants/opcodes.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::model {
 
@@ -188,7 +188,7 @@ void ClusterState::noteWrite(trace::TxnRef txn) {
 
 /// A request log has no transaction before the commit, so the request itself tells which znode is about to change.
 void ClusterState::noteRequest(const trace::ClientCall& call, const NodeState& node) {
-    const bool setsData = call.opcode == invariants::opcode::SetData;
+    const bool setsData = static_cast<codec::Opcode>(call.opcode) == codec::Opcode::SetData;
     if (!setsData || !traitsOf(m_protocol).hasRequestLog) return;
 
     const std::string& path = m_tables->text(call.path);

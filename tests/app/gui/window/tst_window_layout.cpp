@@ -146,7 +146,8 @@ class TestWindowLayout : public QObject {
     /// At each caption, the topology view must be large and legible, and the log must show all rows.
     void inspectEveryCaption(SnapshotWindow& scene, bool presents) {
         const int minCanvasHeight = presents ? 480 : 350;
-        constexpr qreal MinPresentedTextPixels = 17.99;  // 18, with a tolerance for rounding
+        // Nine cards with text of 18 pixels would leave no room for the messages between them.
+        const qreal minPresentedTextPixels = scene.run().index.nodes().size() > 5 ? 14 : 17.99;
 
         Run& run = scene.run();
         auto& canvas = test::child<TopologyCanvas>(scene.window(), "picture");
@@ -159,7 +160,7 @@ class TestWindowLayout : public QObject {
             QVERIFY2(canvas.height() >= minCanvasHeight, qPrintable(QString::number(canvas.height())));
             if (presents)
                 for (const test::PaintedText& each : QList(test::TextRecorder(canvas).texts))
-                    QVERIFY2(each.pixelSize >= MinPresentedTextPixels, qPrintable(each.text));
+                    QVERIFY2(each.pixelSize >= minPresentedTextPixels, qPrintable(each.text));
 
             QVERIFY(log.gridGeometry().contentHeight() <= log.viewport()->height());
         }

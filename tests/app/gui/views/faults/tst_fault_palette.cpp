@@ -76,7 +76,7 @@ struct ShownPalette : test::SimulatedRun {
         flush();
 
         QStringList links;
-        const std::vector<NodeId> nodes = index.membership().voters.nodes();
+        const std::vector<NodeId> nodes = index.membership().allMembers().nodes();
         for (const NodeId from : nodes)
             for (const NodeId to : nodes)
                 if (from < to && !simulator.isLinkCut(from, to) && !simulator.isLinkCut(to, from))
@@ -216,6 +216,17 @@ private slots:
     void partitionKeepsObserversWithMajority() {
         ShownPalette faults({.voterCount = 3, .observerCount = 1});
         QCOMPARE(faults.linksIn(NetworkShape::Partition), u"1-2 1-4 2-4"_s);
+    }
+
+    void partitionSeparatesPaxosProposers() {
+        ShownPalette faults({.protocol = Protocol::Paxos});
+        faults.submitAll(faults.shape(NetworkShape::Partition).commands);
+        faults.flush();
+
+        const PaxosRules& rules = faults.index.settings().paxosRules;
+        const NodeId majorityAcceptor = rules.acceptors.nodes().back();
+        QVERIFY(faults.index.isLinkCut(rules.proposers.nodes().front(), majorityAcceptor));
+        QVERIFY(!faults.index.isLinkCut(rules.proposers.nodes().back(), majorityAcceptor));
     }
 
     void bridgeRingAndChainReplaceEachOther() {
