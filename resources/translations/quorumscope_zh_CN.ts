@@ -645,10 +645,6 @@
         <translation>在 %1 中，节点 %2 自 %3 起担任 Leader。</translation>
     </message>
     <message>
-        <source>Commands apply only to the other side.</source>
-        <translation>只能对另一侧发出命令。</translation>
-    </message>
-    <message>
         <source>%1 (current)</source>
         <translation>%1（当前）</translation>
     </message>
@@ -731,6 +727,10 @@
     <message>
         <source>The inject command applies to only one of them.</source>
         <translation>inject 命令只作用于其中一个。</translation>
+    </message>
+    <message>
+        <source>Give commands on the other side.</source>
+        <translation>请在另一侧发出命令。</translation>
     </message>
 </context>
 <context>
@@ -20615,6 +20615,10 @@ token (czxid) %4</source>
     <message>
         <source>disk wiped</source>
         <translation>磁盘已清空</translation>
+    </message>
+    <message>
+        <source>observer</source>
+        <translation>Observer</translation>
     </message>
 </context>
 <context>

@@ -151,7 +151,7 @@ BranchComparison::BranchComparison(const Run& currentRun, LiveStatus& currentSta
     : m_current(currentRun),
       m_currentStatus(currentStatus),
       m_run(settings),
-      m_sink(tr("Commands apply only to the other side.")) {
+      m_sink(tr("Give commands on the other side.")) {
     for (const TraceIndex* index : {&currentRun.index, &std::as_const(m_run).index})
         connect(index, &TraceIndex::updated, this, &BranchComparison::findDifference);
     connect(&currentRun.index, &TraceIndex::cursorChanged, this, &BranchComparison::followCursor);
@@ -169,7 +169,7 @@ BranchComparison::BranchComparison(const Run& currentRun, LiveStatus& currentSta
 
 void BranchComparison::followViewOptions() {
     const ViewState& state = m_current.viewState;
-    m_run.viewState.displayZnode(state.displayedZnode());
+    followDisplayedZnode();
     m_run.viewState.setPingsShown(state.arePingsShown());
     m_run.viewState.setSequenceDiagramShown(state.isSequenceDiagramShown());
     m_run.viewState.setLogCollapsed(state.isLogCollapsed());
@@ -177,7 +177,15 @@ void BranchComparison::followViewOptions() {
     m_run.viewState.setAwaitingPrediction(state.isAwaitingPrediction());
 }
 
+/// The cards of both runs show the same znode, even if their clients have written in a different order.
+void BranchComparison::followDisplayedZnode() {
+    const QString& chosen = m_current.viewState.displayedZnode();
+    m_run.viewState.displayZnode(chosen.isEmpty() ? toQString(m_current.index.shownState().lastWrittenPath()) : chosen);
+}
+
 void BranchComparison::followCursor() {
+    followDisplayedZnode();
+
     const TraceIndex& index = m_current.index;
     Cursor cursor{index.isLive() ? std::max(index.now(), m_currentStatus.displayTime()) : index.now()};
 

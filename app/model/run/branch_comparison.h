@@ -49,6 +49,7 @@ private:
     /// Requires: exactly one of the runs violates an invariant.
     QString violatorLetter() const;
     QString rivalSummary() const;
+    void followDisplayedZnode();
     void followCursor();
     void followViewOptions();
     void findDifference();

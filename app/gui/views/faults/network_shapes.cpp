@@ -46,15 +46,18 @@ std::vector<command::Command> bridge(const std::vector<NodeId>& nodes, const std
     return {cutBetween(toNodeSelection({nodes.begin(), middle}), toNodeSelection({middle + 1, nodes.end()}))};
 }
 
-/// The first proposer of Paxos takes the place of the leader. All other nodes without a vote stay with the majority.
+/// Observers stay with the majority. In Paxos, the first proposer takes the place of the leader, and the learners reach
+/// both sides.
 command::Command partition(const model::ClusterState& state) {
     using Kind = NodeSelector::Kind;
     command::NodeSelection minority{NodeSelector{Kind::Minority, {}}};
     if (state.membership().observers.empty()) return cutBetween(minority, {NodeSelector{Kind::Majority, {}}});
 
-    if (!state.paxos().rules().proposers.empty()) minority.set.push_back({Kind::Proposer, NodeId{1}});
+    const PaxosRules& paxos = state.paxos().rules();
+    if (!paxos.proposers.empty()) minority.set.push_back({Kind::Proposer, NodeId{1}});
     command::NodeSelection others{NodeSelector::all()};
     others.excluded = minority.set;
+    if (!paxos.learners.empty()) others.excluded.push_back({Kind::Learner, {}});
     return cutBetween(minority, others);
 }
 

@@ -2,6 +2,7 @@
 // position in the log. During an election, the vote replaces the epoch, and the compared fields replace the position.
 #include <QApplication>
 #include <algorithm>
+#include <array>
 
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
@@ -159,11 +160,12 @@ private:
             detail = (m_isNarrow ? tr("for %1", "a vote") : tr("votes for %1")).arg(m_node.candidacy->votesFor.value);
         if (!faultText().isEmpty() && !doFaultsFitBesidePosition()) detail = faultText();
 
+        const QFont roleFont = m_isNarrow ? stageFont(StageTextSize, true) : m_bold;
         bool hasIcon = m_node.role == trace::Role::Leading || m_node.frozen;
         if (m_isNarrow && !detail.isEmpty()) {
             hasIcon = m_node.role != trace::Role::Following || m_node.frozen || !m_node.alive;
-        } else {
-            write(line, m_node.roleText, m_isNarrow ? stageFont(StageTextSize, true) : m_bold, roleColor());
+        } else if (!m_isNarrow || widthOf(m_node.roleText, roleFont) <= line.width()) {
+            write(line, m_node.roleText, roleFont, roleColor());
         }
 
         if (hasIcon && line.width() >= IconSize.width()) paintRoleIcon(takeLeft(line, IconSize));
@@ -193,9 +195,8 @@ private:
 
         QColor color = m_node.alive ? m_theme.text : m_theme.mutedText;
         const QSizeF markerSize = data.paxosValueIndex ? QSizeF(9, 9) : QSizeF(0, 0);
-        const qreal valueWidth = widthOf(data.value, m_bold) + markerSize.width() + 2 * Gap;
-        const bool doesSubjectFit = widthOf(data.subject, stageFont(StageTextSize + 1)) + valueWidth <= line.width();
-        if (!m_isCompact && (!m_isNarrow || doesSubjectFit)) {
+        if (!m_isCompact && !m_isNarrow) {
+            const qreal valueWidth = widthOf(data.value, m_bold) + markerSize.width() + 2 * Gap;
             QRectF subject = line;
             subject.setWidth(std::max(line.width() * 0.35, line.width() - valueWidth));
             write(subject, data.subject, stageFont(StageTextSize + 1), color, Qt::ElideLeft);
@@ -207,7 +208,7 @@ private:
             ui::paintValueMarker(m_p, *data.paxosValueIndex, takeLeft(line, markerSize).center(), 4, color);
         }
 
-        write(line, data.value, m_bold, color);
+        write(line, QFontMetricsF(m_bold).elidedText(data.value, Qt::ElideRight, line.width() + 1), m_bold, color);
     }
 
     void paintFields(QRectF line) {
@@ -222,23 +223,29 @@ private:
         writeRight(line, m_node.data.remark.text(), m_theme.mutedText);
     }
 
-    /// Paints the fields that votes compare, and frames the one that has decided.
+    /// Paints the fields that votes compare, and frames the one that has decided. If they do not fit, the middle one
+    /// loses its label, and the last one is shown only if it has decided, instead of the first.
     void paintCandidacy(QRectF line, const model::Candidacy& candidacy) {
-        qreal spare = line.width();
-        for (const model::NodeCardData::Field& field : candidacy.fields)
-            spare -= widthOf(field.text(), m_small);
-        const bool hasLabels = spare > 2 * Gap;
+        const auto& [first, middle, last] = candidacy.fields;
+        std::array texts{first.text(), middle.text(), last.text()};
+        const auto spareWidth = [&] { return line.width() - widthOf(texts[0] + texts[1] + texts[2], m_small); };
+        if (spareWidth() <= 2 * Gap) {
+            texts[1] = middle.value;
+            texts[candidacy.decidingField == texts.size() - 1 ? 0 : 2].clear();
+        }
 
-        for (std::size_t i = 0; i < candidacy.fields.size(); ++i) {
-            const QString text = hasLabels || i == 0 ? candidacy.fields[i].text() : candidacy.fields[i].value;
+        const qreal gap = std::max(Gap, spareWidth() / 2);
+        for (std::size_t i = 0; i < texts.size(); ++i) {
+            if (texts[i].isEmpty()) continue;
+
             const bool hasDecided = i == candidacy.decidingField;
             if (hasDecided) {
-                const QRectF box(line.left() - 3, line.top() + 1, widthOf(text, m_small) + 6, line.height() - 2);
+                const QRectF box(line.left() - 3, line.top() + 1, widthOf(texts[i], m_small) + 6, line.height() - 2);
                 ui::drawRoundedRect(m_p, QPen(m_theme.accent, 1.3), m_theme.selectionBackground, box, 4);
             }
 
-            write(line, text, m_small, hasDecided ? m_theme.text : m_theme.mutedText);
-            line.setLeft(line.left() + std::max(Gap, spare / 2) - Gap);
+            write(line, texts[i], m_small, hasDecided ? m_theme.text : m_theme.mutedText);
+            line.setLeft(line.left() + gap - Gap);
         }
     }
 

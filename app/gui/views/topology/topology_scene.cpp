@@ -36,6 +36,7 @@ NodeItem nodeItem(const model::NodeState& node, const std::string& path, const m
     out.frozen = node.isFrozen;
     out.isCrashed = node.hasStarted && !node.isAlive && node.exitKind != trace::ExitKind::Shutdown;
     out.data = model::presenterOf(index).cardOf(node, path, index);
+    if (!node.isVoter && node.role == trace::Role::Looking) out.data.term = TopologyText::tr("observer");
     if (node.isDiskWiped) {
         out.data = {};
         out.data.placeholder = TopologyText::tr("disk wiped");

@@ -1,5 +1,6 @@
 #include "app/gui/views/txn_log/grid_painter.h"
 
+#include <QRegularExpression>
 #include <QStaticText>
 #include <QtMath>
 #include <algorithm>
@@ -103,8 +104,17 @@ QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const The
 }
 
 QString shortenedContent(const QString& content, const QFont& font, int width) {
-    if (QFontMetrics(font).horizontalAdvance(content) <= width) return content;
+    const auto fits = [&](const QString& text) { return QFontMetrics(font).horizontalAdvance(text) <= width; };
+    if (fits(content)) return content;
+
+    // A write such as "/x=b", which a version such as " v2" may follow.
+    static const QRegularExpression shortWrite(QStringLiteral(R"(^(/[^/=]+=(\S{1,3}))(?: v\d+)?$)"));
+    const QRegularExpressionMatch match = shortWrite.match(content);
+    for (const QString& text : {match.captured(1), match.captured(2)})
+        if (match.hasMatch() && fits(text)) return text;
+
     if (width <= 2 * MinLabeledCellWidth) return {};
+    if (!content.startsWith(u'/')) return ui::elideWords(content, font, width);
 
     const QString path = content.section(u'=', 0, 0);
     if (QString text = ui::elideCell(content, font, width, Qt::ElideRight); text.startsWith(path)) return text;
@@ -118,9 +128,15 @@ bool hasLabeledCells(const GridGeometry& grid) {
     return grid.metrics.cellWidth >= MinLabeledCellWidth;
 }
 
-LogFrame visibleFrame(const LogContent& content, const GridGeometry& grid) {
+LogFrame visibleFrame(const model::TraceIndex& index, const LogContent& content, const GridGeometry& grid) {
     const auto [first, last] = grid.visibleColumns();
-    return content.frame(first, last, hasLabeledCells(grid));
+    LogFrame out = content.frame(first, last, hasLabeledCells(grid));
+
+    // The trace reports the lost entries only when the node has restarted.
+    for (std::size_t row = 0; row < out.rows.size(); ++row)
+        if (index.node(content.replicas()[row]).isDiskWiped)
+            out.rows[row] = {.cells = std::vector<LogFrame::Cell>(last - first)};
+    return out;
 }
 
 GridPainter::GridPainter(const model::TraceIndex& index, const LogContent& content, const LogFrame& frame,

@@ -15,12 +15,13 @@ namespace qs::views {
 QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme);
 
 /// Fits the text of a cell, such as "/config=hello world", into `width`. The end of the value goes first, then the
-/// middle of the path, and then all but its last name. Returns an empty string if nothing legible fits.
+/// middle of the path, and then all but its last name. A value of a few characters outlasts the path. Returns an
+/// empty string if nothing legible fits.
 QString shortenedContent(const QString& content, const QFont& font, int width);
 
 /// Returns false if the cells are so narrow that they are plain bars.
 bool hasLabeledCells(const GridGeometry& grid);
-LogFrame visibleFrame(const LogContent& content, const GridGeometry& grid);
+LogFrame visibleFrame(const model::TraceIndex& index, const LogContent& content, const GridGeometry& grid);
 
 class GridPainter {
     Q_DECLARE_TR_FUNCTIONS(GridPainter)

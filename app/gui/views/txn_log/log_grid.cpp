@@ -95,7 +95,7 @@ bool LogGrid::isFarBehind() const {
 LogHeader LogGrid::header() const {
     const GridGeometry grid = gridGeometry();
     const bool showsColumns = isVisible() && !isFarBehind();
-    return layOutHeader(title(), showsColumns ? visibleFrame(*m_content, grid) : LogFrame(), grid);
+    return layOutHeader(title(), showsColumns ? visibleFrame(m_index, *m_content, grid) : LogFrame(), grid);
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
@@ -105,7 +105,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
     if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), theme);
 
     const GridGeometry grid = gridGeometry();
-    const LogFrame frame = visibleFrame(*m_content, grid);
+    const LogFrame frame = visibleFrame(m_index, *m_content, grid);
     const LogHeader newHeader = layOutHeader(title(), frame, grid);
     if (std::exchange(m_paintedHeader, newHeader) != newHeader) emit headerChanged();
 
@@ -346,7 +346,7 @@ QString LogGrid::toolTipAt(QPoint point) const {
 
     const model::NodeState& node = m_index.node(m_content->replicas()[row]);
     const QString role = model::roleText(node, m_index.shownState().storeRules());
-    const QString status = visibleFrame(*m_content, grid).rows[row].status;
+    const QString status = visibleFrame(m_index, *m_content, grid).rows[row].status;
     return (tr("Node %1: %2").arg(toQString(node.id), role) + u'\n' + status).trimmed();
 }
 

@@ -17,7 +17,7 @@ namespace {
 constexpr int BarCellWidth = 6;
 constexpr int ZxidCellWidth = 64;
 constexpr int LongContentCellWidth = 280;
-constexpr int MinContentCellWidth = 112;
+constexpr int MinContentCellWidth = 64;
 constexpr int MinTermCellWidth = 40;  ///< It fits a term and the marks.
 
 constexpr int MaxRowHeight = 20;

@@ -98,7 +98,9 @@ private slots:
         shortensTo(u"/config=hello world and more"_s, u"/config=hello…"_s);
         shortensTo(u"/workers/w-0000000000"_s, u"/workers/w-…00"_s);
         shortensTo(u"/workers/w-0000000000"_s, u"…/w-…00"_s);
-        shortensTo(u"/configuration=a"_s, u"/configura…"_s);
+        shortensTo(u"/configuration=a"_s, u"a"_s);
+        shortensTo(u"/configuration=value"_s, u"/configura…"_s);
+        shortensTo(u"/x=b v1"_s, u"/x=b"_s);
         shortensTo(u"/a=b"_s, u"/a=b"_s);
     }
 
