@@ -4,6 +4,7 @@
 //   @choose OBJECT ITEM  selects the item with this object name from the menu of a button
 //   @type OBJECT TEXT    replaces the text of a field
 //   @path PATH           enters a path on the Recipes view
+//   @width PIXELS        resizes the window, which is otherwise as small as the screen of a test
 //   @close               closes the window, as the user would
 //   @show                prints the visible text as one line of JSON, keyed by object name
 // Any other line is the label of a button on the Debug tab, which is clicked. The program exits at the end of the
@@ -131,6 +132,7 @@ void execute(const QString& line) {
     if (line.startsWith(u"@choose")) return choose(argument, line.section(u' ', 2));
     if (line.startsWith(u"@type")) return mainWindow().findChild<QLineEdit*>(argument)->setText(line.section(u' ', 2));
     if (line.startsWith(u"@path")) return enterPath(argument);
+    if (line.startsWith(u"@width")) return mainWindow().window()->resize(argument.toInt(), mainWindow().height());
     if (line == u"@close") return void(mainWindow().window()->close());
     if (line == u"@show") return show();
     press(line);

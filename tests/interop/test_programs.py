@@ -225,6 +225,7 @@ class Reads:
             writer.set("/settings", value)
             self.assertEqual(reader.get("/settings")[0], value)
         self.open_recipe("config")
+        self.window.send("@width 1280")  # A narrower view shows only the two newest values.
 
 
 class ReadsInSimulator(Case, Reads):
