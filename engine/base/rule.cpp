@@ -82,6 +82,11 @@ ProtocolVariant ProtocolVariant::without(std::initializer_list<Rule> rules) {
     return out;
 }
 
+void ProtocolVariant::setBasic(bool isBasic, bool hasFastBacktracking) {
+    m_isBasic = isBasic;
+    m_hasFastBacktracking = hasFastBacktracking || !isBasic;
+}
+
 void ProtocolVariant::setOff(Rule rule, bool isOff) {
     QS_CHECK(typeOf(rule).kind != RuleKind::Fixed);
     m_disabledRules = isOff ? m_disabledRules | bitOf(rule) : m_disabledRules & ~bitOf(rule);
@@ -121,7 +126,9 @@ std::optional<Rule> parseRule(Protocol protocol, std::string_view name) {
 }
 
 std::string formatOptions(const ProtocolVariant& variant) {
-    std::string out = variant.isBasic() ? " basic=on" : "";
+    std::string out;
+    if (variant.isBasic()) out = variant.hasFastBacktracking() ? " basic=fast" : " basic=on";
+
     const char* separator = " without=";
     for (const Rule rule : variant.disabledRules()) {
         out.append(separator).append(toString(rule));

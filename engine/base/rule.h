@@ -81,7 +81,9 @@ public:
     static ProtocolVariant without(std::initializer_list<Rule> rules);
 
     bool isBasic() const { return m_isBasic; }
-    void setBasic(bool isBasic) { m_isBasic = isBasic; }
+    void setBasic(bool isBasic, bool hasFastBacktracking = false);
+    /// Whether a Raft leader skips a whole term after a rejection (section 5.3), instead of one entry (figure 2).
+    bool hasFastBacktracking() const { return m_hasFastBacktracking; }
     /// Requires: the rule is not RuleKind::Fixed.
     void setOff(Rule rule, bool isOff = true);
     /// Whether the rule has been turned off, by this variant or by the active mutant.
@@ -108,6 +110,7 @@ private:
 
     std::uint64_t m_disabledRules = 0;  ///< One bit for each Rule.
     bool m_isBasic = false;
+    bool m_hasFastBacktracking = true;
 };
 
 /// Whether the protocol has a basic variant.

@@ -138,7 +138,8 @@ private:
             m_waiting.erase(r.node);
             m_learned.insert(r.node);
         }
-        if (trace::as<trace::NodeKilled>(r)) {
+        // A given state can have a value that was submitted before the first start.
+        if (trace::as<trace::NodeKilled>(r) || trace::as<trace::NodeStarted>(r)) {
             m_waiting.erase(r.node);
             m_learned.erase(r.node);
         }

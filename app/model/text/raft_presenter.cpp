@@ -248,7 +248,8 @@ private:
         if (e.kind == MessageKind::Denied)
             return {tr("Node %1 refused to vote for node %2").arg(node(), other), reply, status()};
 
-        if (fields.phrase == Phrase::EntryIsMissing || fields.phrase == Phrase::EntryConflicts) {
+        const bool conflicts = fields.phrase == Phrase::EntryConflicts || fields.phrase == Phrase::TermConflicts;
+        if (conflicts || fields.phrase == Phrase::EntryIsMissing) {
             const std::uint64_t rejectedIndex = toQString(fields.parts.at(0).english).toULongLong();
             if (const auto text = repaired(e.to, rejectedIndex)) return *text;
         }

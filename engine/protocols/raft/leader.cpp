@@ -12,7 +12,7 @@ namespace {
 /// back by one entry would take a round trip for each entry that differs. (5.3) Requires: rejection.index is at least
 /// 1.
 Index nextIndexAfter(const AppendEntriesReply& rejection, const Log& log, const ProtocolVariant& variant) {
-    if (variant.isBasic()) return rejection.index;  // Figure 2 only decrements nextIndex.
+    if (!variant.hasFastBacktracking()) return rejection.index;  // Figure 2 only decrements nextIndex.
     if (QS_MUTANT(RaftIgnoresHint)) return rejection.index;
 
     // If the leader has entries of the conflicting term too, the logs match up to the last of them.

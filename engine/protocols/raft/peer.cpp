@@ -682,7 +682,10 @@ AppendEntriesReply Peer::checkConsistency(const AppendEntries& m, const Step& st
         step.reportRule(RuleCase::RaftLogsDiffer, m.prevLogIndex, ownTerm, m.prevLogTerm);
         reply.conflictTerm = ownTerm;
         reply.conflictIndex = m_log.endOfTerm(reply.conflictTerm - 1) + 1;  // The first entry of that term.
-        reply.reason = makeText<Phrase::EntryConflicts>(m.prevLogIndex, reply.conflictTerm, m.prevLogTerm);
+        reply.reason =
+            m_config.variant.hasFastBacktracking()
+                ? makeText<Phrase::TermConflicts>(m.prevLogIndex, ownTerm, m.prevLogTerm, reply.conflictIndex)
+                : makeText<Phrase::EntryConflicts>(m.prevLogIndex, ownTerm, m.prevLogTerm);
         return reply;
     }
 

@@ -255,8 +255,8 @@ std::string formatGroups(const VoterGroups& groups) {
 bool readVariantOption(LineReader& in, const Token& token, Protocol protocol, ProtocolVariant& variant) {
     const std::string value = token.text.substr(token.text.find('=') + 1);
     if (LineReader::hasKey(token, "basic")) {
-        if (value != "on" && value != "off") in.failInvalidValue(token, "basic", "on or off");
-        variant.setBasic(value == "on");
+        if (value != "on" && value != "fast" && value != "off") in.failInvalidValue(token, "basic", "on, fast or off");
+        variant.setBasic(value != "off", value == "fast");
         return true;
     }
     if (!LineReader::hasKey(token, "without")) return false;

@@ -72,6 +72,14 @@ std::uint32_t lastEpochOf(const GivenDisk& disk) {
     return disk.log.empty() ? 0 : disk.log.back().epoch().value;
 }
 
+/// A proposal that an acceptor has accepted, or that a proposer has sent.
+struct GivenProposal {
+    NodeId node;
+    std::string field;  ///< The field that has the value.
+    Ballot ballot;
+    std::string value;
+};
+
 /// Reads the fields, fills in the defaults, and keeps the first problem.
 class Resolver {
 public:
@@ -88,7 +96,8 @@ private:
     void resolveVotes();
     void checkQuorumOf(NodeId holder);
     void resolveBallots();
-    void checkAcceptance(NodeId node);
+    void resolvePromises(Ballot highest);
+    void checkProposal(const GivenProposal& proposal, const std::vector<GivenProposal>& all);
 
     bool hasTerms() const { return logsTerms(m_config.protocol); }
     const char* termField() const { return hasTerms() ? "term" : "acceptedEpoch"; }
@@ -103,6 +112,10 @@ private:
         for (const auto& [node, disk] : m_disks)
             if (holds(disk)) out.insert(node);
         return out;
+    }
+    bool hasPromises(Ballot ballot) const {
+        return m_config.paxosSettings.rules.isQuorum(
+            nodesWhere([ballot](const GivenDisk& each) { return each.promised >= ballot; }));
     }
     void fail(NodeId node, const std::string& field, const Text& text) {
         if (!m_problem) m_problem = {node, field, makeText<Phrase::GivenAtNode>(m_config.nameOf(node), text)};
@@ -141,8 +154,8 @@ void Resolver::readField(NodeId node, const std::string& field, std::string_view
     if (field == "down") {
         disk.isDown = text == "on";
         if (!disk.isDown && text != "off") fail(node, field, makeText<Phrase::GivenBadDown>(std::string(text)));
-    } else if (field == "value") {
-        disk.value = text;
+    } else if (field == "value" || field == "sent") {
+        (field == "value" ? disk.value : disk.sent) = text;
         if (text.size() > MaxValueBytes) fail(node, field, makeText<Phrase::GivenValueTooLong>(MaxValueBytes));
     } else if (field == "promised" || field == "accepted") {
         const auto ballot = parseBallot(text, m_config.paxosSettings.rules.proposers);
@@ -300,55 +313,64 @@ void Resolver::checkQuorumOf(NodeId holder) {
 // --- Paxos
 
 void Resolver::resolveBallots() {
-    Ballot highest;
-    for (const auto& [node, disk] : m_disks)
-        highest = std::max(highest, disk.accepted);
-
-    // An acceptor with an older vote has seen the highest ballot only if that ballot needs its promise.
-    for (const NodeId node : m_membership.voters.nodes()) {
-        GivenDisk& disk = m_disks.at(node);
-        if (!isGiven(node, "promised")) disk.promised = disk.accepted ? disk.accepted : highest;
-    }
-    for (const NodeId node : m_membership.voters.nodes()) {
-        const NodeSet promisers = nodesWhere([highest](const GivenDisk& each) { return each.promised >= highest; });
-        if (!m_config.paxosSettings.rules.isQuorum(promisers) && !isGiven(node, "promised"))
-            m_disks.at(node).promised = highest;
+    // A proposer must never use a ballot twice.
+    for (const auto& [node, disk] : m_disks) {
+        for (const Ballot ballot : {disk.promised, disk.accepted}) {
+            if (!ballot) continue;
+            GivenDisk& proposer = m_disks.at(ballot.proposer());
+            if (!proposer.sent.empty() && isGiven(ballot.proposer(), "round") && proposer.round < ballot.round())
+                fail(ballot.proposer(), "round", makeText<Phrase::GivenLaterBallot>(ballot));
+            proposer.round = std::max(proposer.round, ballot.round());
+        }
     }
 
+    std::vector<GivenProposal> proposals;
     for (const auto& [node, disk] : m_disks) {
         if (!disk.accepted != disk.value.empty())
             fail(node, disk.accepted ? "value" : "accepted", makeText<Phrase::GivenHalfProposal>());
-        if (disk.accepted) checkAcceptance(node);
+        if (!disk.sent.empty() && disk.round == 0) fail(node, "sent", makeText<Phrase::GivenSentWithoutRound>());
 
-        // A proposer must never use a ballot twice.
-        for (const Ballot ballot : {disk.promised, disk.accepted}) {
-            if (!ballot) continue;
-            std::uint32_t& round = m_disks.at(ballot.proposer()).round;
-            round = std::max(round, ballot.round());
-        }
+        if (disk.accepted) proposals.push_back({node, "value", disk.accepted, disk.value});
+        if (!disk.sent.empty()) proposals.push_back({node, "sent", Ballot::of(disk.round, node), disk.sent});
     }
+    if (proposals.empty() || m_problem) return;
+
+    resolvePromises(std::ranges::max(proposals, {}, &GivenProposal::ballot).ballot);
+    for (const GivenProposal& each : proposals)
+        checkProposal(each, proposals);
 }
 
-void Resolver::checkAcceptance(NodeId node) {
-    const GivenDisk& disk = m_disks.at(node);
-    const PaxosRules& rules = m_config.paxosSettings.rules;
-    if (disk.promised < disk.accepted) {
-        const std::string promised = formatGivenField(disk, "promised", m_config.protocol);
-        fail(node, "promised", makeText<Phrase::GivenPromiseBelowVote>(promised, disk.accepted));
+/// Unless its promise is given, an acceptor has seen the highest proposal only if that proposal needs it for a quorum.
+void Resolver::resolvePromises(Ballot highest) {
+    std::vector<NodeId> open;
+    for (const NodeId node : m_membership.voters.nodes()) {
+        GivenDisk& disk = m_disks.at(node);
+        if (!isGiven(node, "promised")) {
+            disk.promised = disk.accepted;
+            open.push_back(node);
+        } else if (disk.promised < disk.accepted) {
+            const std::string promised = formatGivenField(disk, "promised", m_config.protocol);
+            fail(node, "promised", makeText<Phrase::GivenPromiseBelowVote>(promised, disk.accepted));
+        }
     }
-    if (!rules.isQuorum(nodesWhere([&disk](const GivenDisk& each) { return each.promised >= disk.accepted; })))
-        fail(node, "accepted", makeText<Phrase::GivenBallotWithoutQuorum>(disk.accepted));
 
-    for (const auto& [other, theirs] : m_disks) {
-        if (!theirs.accepted || theirs.value == disk.value) continue;
-        if (theirs.accepted == disk.accepted)
-            fail(node, "value", makeText<Phrase::GivenTwoValues>(disk.accepted, m_config.nameOf(other)));
+    std::ranges::stable_sort(open, {}, [this](NodeId node) { return m_disks.at(node).accepted; });
+    for (const NodeId node : open)
+        if (!hasPromises(highest)) m_disks.at(node).promised = highest;
+}
 
-        const Ballot earlier = theirs.accepted;
-        const bool isChosen =
-            rules.isQuorum(nodesWhere([earlier](const GivenDisk& each) { return each.accepted == earlier; }));
-        if (isChosen && earlier < disk.accepted)
-            fail(node, "value", makeText<Phrase::GivenIgnoresChosen>(disk.accepted, theirs.value, earlier));
+void Resolver::checkProposal(const GivenProposal& proposal, const std::vector<GivenProposal>& all) {
+    const auto& [node, field, ballot, value] = proposal;
+    if (!hasPromises(ballot)) fail(node, field, makeText<Phrase::GivenBallotWithoutQuorum>(ballot));
+
+    for (const GivenProposal& other : all) {
+        if (other.value == value) continue;
+        if (other.ballot == ballot)
+            fail(node, field, makeText<Phrase::GivenTwoValues>(ballot, m_config.nameOf(other.node)));
+
+        const NodeSet voters = nodesWhere([&other](const GivenDisk& each) { return each.accepted == other.ballot; });
+        if (other.ballot < ballot && m_config.paxosSettings.rules.isQuorum(voters))
+            fail(node, field, makeText<Phrase::GivenIgnoresChosen>(ballot, other.value, other.ballot));
     }
 }
 
@@ -362,7 +384,7 @@ std::vector<std::string> givenFieldsOf(const SimulatorConfig& config, NodeId nod
 
     std::vector<std::string> out;
     if (config.paxosSettings.rules.acceptors.contains(node)) out = {"promised", "accepted", "value", "down"};
-    if (config.paxosSettings.rules.proposers.contains(node)) out.emplace_back("round");
+    if (config.paxosSettings.rules.proposers.contains(node)) out.insert(out.end(), {"round", "sent"});
     return out;
 }
 
@@ -376,6 +398,7 @@ std::string formatGivenField(const GivenDisk& disk, std::string_view field, Prot
     if (field == "promised") return orNothing(disk.promised);
     if (field == "accepted") return orNothing(disk.accepted);
     if (field == "value") return disk.value;
+    if (field == "sent") return disk.sent;
     if (field == "down") return disk.isDown ? "on" : "off";
     if (field == "round") return std::to_string(disk.round);
     if (field == "currentEpoch") return std::to_string(disk.currentEpoch);

@@ -22,6 +22,7 @@ struct GivenDisk {
     Ballot promised = {};
     Ballot accepted = {};
     std::string value = {};
+    std::string sent = {};  ///< The value of the proposer's last ballot, if its ACCEPT messages are still in flight.
 
     bool isDown = false;  ///< The node has crashed, and starts only when it is restarted.
 };

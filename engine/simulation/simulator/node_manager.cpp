@@ -62,15 +62,19 @@ command::NodeRoles NodeManager::nodeRoles() const {
 
 // --- Processes -----------------------------------------------------------------------------------------------------
 
-NodeSet NodeManager::writeGivenState() {
+void NodeManager::startFromGivenState() {
     m_journal->write({}, trace::Notice{m_journal->internText(makeText<Phrase::StartsFromGivenState>())});
     const GivenDisks disks = std::get<GivenDisks>(resolveGivenState(m_config));
-    NodeSet down;
     for (const auto& [id, disk] : disks) {
         mutableNode(id).disk.prepare(stepsToWrite(disk, m_config));
-        if (disk.isDown) down.insert(id);
+        if (!disk.sent.empty()) m_journal->write(id, trace::ValueSubmitted{m_journal->internText(disk.sent)});
+        start(id, disk.isDown);
     }
-    return down;
+
+    for (const auto& [id, disk] : disks) {
+        EffectList inFlight = EffectList::sentBeforeStart(id, disks, m_config);
+        apply(id, mutableNode(id), inFlight);
+    }
 }
 
 void NodeManager::start(NodeId id, bool crashesAtOnce) {

@@ -76,9 +76,9 @@ public:
     /// Returns the current node roles, which commands use to resolve selectors such as `leader`.
     command::NodeRoles nodeRoles() const;
 
-    /// Writes SimulatorConfig::given to the disks. Requires: no node has started.
-    /// Returns the nodes that are given as down.
-    NodeSet writeGivenState();
+    /// Writes SimulatorConfig::given to the disks, starts the nodes, and sends the messages that are in flight.
+    /// Requires: no node has started.
+    void startFromGivenState();
     /// Starts a process on the node, which must be down.
     /// With `crashesAtOnce`, the node only reports what it has read from its disk.
     void start(NodeId id, bool crashesAtOnce = false);

@@ -122,6 +122,17 @@ replica::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion) 
     return {text, fromVersion.value};
 }
 
+EffectList EffectList::sentBeforeStart(NodeId sender, const GivenDisks& disks, const SimulatorConfig& config) {
+    const paxos::Proposal proposal{Ballot::of(disks.at(sender).round, sender), disks.at(sender).sent};
+    EffectList out;
+    if (proposal.value.empty()) return out;
+
+    for (const NodeId acceptor : config.paxosSettings.rules.acceptors.nodes())
+        if (acceptor != sender && disks.at(acceptor).accepted != proposal.ballot)
+            out.m_paxosEffects.emplace_back(paxos::Send{.to = acceptor, .message = paxos::Accept{proposal}});
+    return out;
+}
+
 SimulatedProcess::SimulatedProcess(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
                                    const StartupState& durable, const SavedConfiguration& saved, VirtualTime now)
     : m_machine(makeMachine(config, self, wallClockOffset, durable, saved, now)),

@@ -58,6 +58,9 @@ replica::Reconfigure reconfigureTo(const Membership& members, Zxid fromVersion);
 /// The effects produced by one step of a protocol state machine, in order.
 class EffectList {
 public:
+    /// Returns the messages of `sender` that a given state has in flight.
+    static EffectList sentBeforeStart(NodeId sender, const GivenDisks& disks, const SimulatorConfig& config);
+
     /// Calls `handler` with each effect. The handler may move from the effect. An effect is a Send, an
     /// EnvironmentRequest, a ConfigurationChange, or a type from engine/protocols/common/step.h. A Persist carries the
     /// protocol's own operation type.

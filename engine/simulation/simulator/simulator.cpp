@@ -28,9 +28,12 @@ Simulator::Simulator(const SimulatorConfig& config) : m_simulation(std::make_uni
              config.observerCount <= 9);
     QS_CHECK(config.membership().validate().empty());
     QS_CHECK(!traitsOf(config.protocol).hasRoles || config.paxosSettings.rules.variant == config.variant);
-    const NodeSet down = config.given.empty() ? NodeSet() : m_simulation->nodes.writeGivenState();
+    if (!config.given.empty()) {
+        m_simulation->nodes.startFromGivenState();
+        return;
+    }
     for (const NodeId id : m_simulation->nodes.membership().allMembers().nodes())
-        m_simulation->nodes.start(id, down.contains(id));
+        m_simulation->nodes.start(id);
 }
 Simulator::Simulator(const Simulator& other) : m_simulation(std::make_unique<Simulation>(*other.m_simulation)) {}
 Simulator& Simulator::operator=(const Simulator& other) {

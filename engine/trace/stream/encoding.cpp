@@ -246,14 +246,15 @@ void readRoles(Decoder& c, EnsembleSettings& settings) {
 
 /// Added to the number of disabled rules, which follow it.
 constexpr unsigned BasicVariantFlag = 0x80;
+constexpr unsigned FastBacktrackingFlag = 0x40;  ///< Only together with BasicVariantFlag.
 
 void readVariant(Decoder& c, EnsembleSettings& settings) {
     const unsigned head = c.integer<std::uint8_t>();
-    settings.variant.setBasic((head & BasicVariantFlag) != 0);
+    settings.variant.setBasic((head & BasicVariantFlag) != 0, (head & FastBacktrackingFlag) != 0);
     if (settings.variant.isBasic() && !hasBasicVariant(settings.protocol)) return c.fail("unknown protocol variant");
 
     const std::vector<Rule> known = optionalRules(settings.protocol);
-    for (unsigned i = 0; i < (head & ~BasicVariantFlag); ++i) {
+    for (unsigned i = 0; i < head % FastBacktrackingFlag; ++i) {
         const auto rule = static_cast<Rule>(c.integer<std::uint8_t>());
         if (std::ranges::count(known, rule) == 0) return c.fail("unknown protocol variant");
         settings.variant.setOff(rule);
@@ -309,7 +310,8 @@ void Encoder::settings(const EnsembleSettings& settings) {
     integer(settings.firstSequenceNumber);
     field(settings.protocol);
     const std::vector<Rule> disabledRules = settings.variant.disabledRules();
-    integer(static_cast<std::uint8_t>(disabledRules.size() | (settings.variant.isBasic() ? BasicVariantFlag : 0)));
+    const unsigned flags = BasicVariantFlag | (settings.variant.hasFastBacktracking() ? FastBacktrackingFlag : 0);
+    integer(static_cast<std::uint8_t>(disabledRules.size() | (settings.variant.isBasic() ? flags : 0)));
     for (const Rule rule : disabledRules)
         field(rule);
     integer(settings.paxosRules.proposers.bits());

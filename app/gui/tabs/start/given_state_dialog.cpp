@@ -30,6 +30,7 @@ constexpr std::array GivenProtocols{Protocol::Raft, Protocol::Zab, Protocol::Pax
 // In pixels at a font scale of 1.
 constexpr int GivenDialogWidth = 840;
 constexpr int NumberFieldWidth = 110;
+constexpr int VerdictWidth = 270;  ///< The other columns stand still while the verdicts change.
 
 SimulatorConfig emptyEnsembleOf(Protocol protocol) {
     if (!traitsOf(protocol).hasRequestLog) return {.protocol = protocol};
@@ -52,6 +53,7 @@ QString titleOfField(const std::string& field) {
                                                 {"accepted", GivenStateDialog::tr("Accepted ballot")},
                                                 {"value", GivenStateDialog::tr("Accepted value")},
                                                 {"round", GivenStateDialog::tr("Last round")},
+                                                {"sent", GivenStateDialog::tr("Value in flight")},
                                                 {"down", GivenStateDialog::tr("Down")}};
     return titles.contains(field) ? titles.at(field) : toQString(field);
 }
@@ -61,8 +63,8 @@ QString hintFor(Protocol protocol) {
     if (traitsOf(protocol).hasLeader)
         return GivenStateDialog::tr("Enter the last zxid, such as 8 or 2:8, or the whole log, as in 1:1-5 2:1.");
     return GivenStateDialog::tr(
-        "Ballot 3.2 is round 3 of P2, and needs two proposers. A round alone belongs to P1. A proposer continues after "
-        "its last round.");
+        "Ballot 3.2 is round 3 of P2, and needs two proposers. A round alone belongs to P1. A value in flight is "
+        "an ACCEPT of the proposer's last round that has yet to arrive.");
 }
 
 }  // namespace
@@ -74,6 +76,7 @@ GivenStateDialog::GivenStateDialog(const SimulatorConfig& current, QWidget* pare
       m_count(ui::named(new QSpinBox, u"givenNodeCount"_s)),
       m_proposerCountLabel(new ui::Label(tr("Proposers"))),
       m_proposerCount(ui::named(new QSpinBox, u"givenProposerCount"_s)),
+      m_fastBacktracking(ui::named(new QCheckBox(tr("Fast backtracking")), u"givenFastBacktracking"_s)),
       m_rows(new QGridLayout),
       m_hint(ui::muted(new ui::WrappedLabel)),
       m_message(ui::named(new ui::WrappedLabel, u"givenMessage"_s)),
@@ -114,6 +117,10 @@ QLayout* GivenStateDialog::createChoices() {
         connect(count, &QSpinBox::valueChanged, this, &GivenStateDialog::resizeEnsemble);
     }
 
+    m_fastBacktracking->setToolTip(tr("After a rejection, the leader skips a whole term instead of one entry."));
+    connect(m_fastBacktracking, &QCheckBox::clicked, this,
+            [this](bool isOn) { m_config.variant.setBasic(true, isOn); });
+
     // Source: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm".
     QToolButton* presets = ui::makeToolButton(u"givenPresets"_s, tr("Examples"), {}, this);
     presets->setMenu(new QMenu(presets));
@@ -126,8 +133,11 @@ QLayout* GivenStateDialog::createChoices() {
                "1 1 1 4 4 5 5 6 6 6 7 7", "1 1 1 4 4 4 4", "1 1 1 2 2 2 3 3 3 3 3"});
     addPreset(u"figure8"_s, tr("Raft paper, figure 8 (c)"), {"1 2 4", "1 2", "1 2", "1", "1 3"});
 
-    return ui::hbox(
-        {m_protocol, m_countLabel, m_count, m_proposerCountLabel, m_proposerCount, ui::Stretch{1}, presets});
+    presets->menu()->addSeparator();
+    presets->menu()->addAction(tr("Empty disks"), this, [this] { showState(emptyEnsembleOf(m_config.protocol)); });
+
+    return ui::hbox({m_protocol, m_countLabel, m_count, m_proposerCountLabel, m_proposerCount, m_fastBacktracking,
+                     ui::Stretch{1}, presets});
 }
 
 void GivenStateDialog::showState(const SimulatorConfig& config) {
@@ -144,6 +154,8 @@ void GivenStateDialog::showState(const SimulatorConfig& config) {
     m_proposerCount->setValue(m_config.paxosSettings.rules.proposers.size());
     m_proposerCountLabel->setVisible(hasRoles);
     m_proposerCount->setVisible(hasRoles);
+    m_fastBacktracking->setVisible(m_config.variant.isBasic());
+    m_fastBacktracking->setChecked(m_config.variant.hasFastBacktracking());
     m_answers->setVisible(!hasRoles);
     m_hint->setWrappedText(
         joinSentences({hintFor(m_config.protocol), tr("An empty field has the value that it shows in gray.")}));
@@ -157,6 +169,7 @@ void GivenStateDialog::resizeEnsemble() {
         typed[m_config.nameOf(node)] = fields;
 
     SimulatorConfig resized = emptyEnsembleOf(m_config.protocol);
+    if (m_config.variant.isBasic()) resized.variant = m_config.variant;
     resized.voterCount = m_count->value();
     resized.paxosSettings.rules = PaxosRules::withSeparateRoles(m_proposerCount->value(), m_count->value(), 1);
     for (const NodeId node : resized.membership().allMembers().nodes())
@@ -235,6 +248,7 @@ void GivenStateDialog::refresh() {
     for (const auto& [node, verdict] : m_verdicts) {
         verdict->clear();
         verdict->setVisible(showsAnswers);
+        verdict->setMinimumWidth(ui::scaled(VerdictWidth));
     }
 
     QPalette colors = palette();

@@ -50,6 +50,7 @@ private:
     QSpinBox* m_count;
     QLabel* m_proposerCountLabel;
     QSpinBox* m_proposerCount;
+    QCheckBox* m_fastBacktracking;
     QGridLayout* m_rows;
     ui::WrappedLabel* m_hint;
     ui::WrappedLabel* m_message;

@@ -222,6 +222,9 @@ private slots:
         row("zab", "given 1 log=1:1-2,2:1\ngiven 2 log=1:1,2:1",
             "node 2: 2:1 follows 1:1, but on node 1 it follows 1:2");
         row("zab", "given 1 log=2:1 acceptedEpoch=1", "but acceptedEpoch is 1");
+        row("paxos", "given P1 sent=x", "needs the round of its ballot");
+        row("paxos", "given P1 round=1 sent=x\ngiven A1 promised=2", "also owns the later ballot 2.1");
+        row("paxos", "given P1 sent=x\ngiven A1 accepted=2 value=y", "a ballot has only one value");
         row("paxos", "given A1 accepted=2", "needs both a ballot and a value");
         row("paxos", "given A1 promised=1 accepted=2 value=x", "accepting a ballot also promises it");
         row("paxos", "given A1 accepted=2 value=x\ngiven A2 accepted=2 value=y", "a ballot has only one value");
@@ -244,6 +247,30 @@ private slots:
         };
         QCOMPARE(promiseOfA3("given A1 accepted=5 value=x\n"), 3U);
         QCOMPARE(promiseOfA3("given A1 accepted=5 value=x\ngiven A2 promised=3\n"), 5U);
+    }
+
+    void lateAcceptIsAcceptedButNotChosen() {
+        const auto state = scenario::parse(
+            "ensemble paxos acceptors=5\ngiven P2 round=3 sent=y\ngiven A1 accepted=5 value=x\n"
+            "given A2 accepted=5 value=x\ngiven A3 accepted=5 value=x\n",
+            "state");
+        CheckedEnsemble run(state.value().config);
+        run.pass(50ms);
+        const auto valueOf = [&](int node) {
+            return run.givenConfig().given.at(NodeId{static_cast<std::uint8_t>(node)}).at("value");
+        };
+        QCOMPARE(valueOf(5), "x");
+        QCOMPARE(valueOf(6), "y");
+
+        run.pass(60s);
+        QCOMPARE(run.violations, "");
+    }
+
+    void acceptInFlightCanChooseItsValue() {
+        CheckedEnsemble run(scenario::parse("ensemble paxos\ngiven P1 round=1 sent=y\n", "state").value().config);
+        run.pass(60s);
+        QCOMPARE(run.givenConfig().given.at(NodeId{3}).at("value"), "y");
+        QCOMPARE(run.violations, "");
     }
 
     void nodesThatAreDownDoNotVote() {
