@@ -92,9 +92,8 @@ SavedConnection connectionFor(const QString& address) {
 QString SavedConnection::shortTitle() const {
     constexpr qsizetype MaxLength = 48;
     const qsizetype chroot = address.contains(u'/') ? address.indexOf(u'/') : address.size();
-    QString servers = address.first(chroot);
-    if (servers.contains(u',')) servers = servers.section(u',', 0, 0) + u",\u2026"_s;
-    return abbreviated(name.isEmpty() ? servers + address.sliced(chroot) : name, MaxLength);
+    const QString firstServer = address.first(chroot).section(u',', 0, 0);
+    return abbreviated(name.isEmpty() ? firstServer + address.sliced(chroot) : name, MaxLength);
 }
 
 }  // namespace qs::client

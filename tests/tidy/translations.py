@@ -23,6 +23,7 @@ CHECK = re.compile(r'Checker\(\s*(?:"[A-Z]-\d+"|id),\s*' + LITERAL + r',\s*' + L
 TIMER = re.compile(r'^TIMER\(\w+,\s*"\w+",[^"]*' + LITERAL, re.MULTILINE)
 # A call to tr() or trPlural() (engine/trace/text/description.h), a comment for translators, or any other comment.
 PATTERN = re.compile(r'\btr(Plural)?\(\s*' + LITERAL + r'|(//:.*)|//.*')
+CONTEXT = re.compile(r'Q_DECLARE_TR_FUNCTIONS\((\w+)\)|class (\w+)[^;{]*\{\s*Q_OBJECT|(?:translate|NOOP)\(\s*"(\w+)"')
 # lupdate options for each language. English needs only the plural forms.
 LANGUAGES = {"zh_CN": [], "en": ["-pluralonly"]}
 # Terms that translations must avoid, mapped to the preferred terms.
@@ -105,7 +106,17 @@ def document_findings(root):
                     yield from wording_findings("%s:%d" % (os.path.relpath(file, root), number), line)
 
 
+def declared_contexts(root):
+    """Returns the classes that have their own tr(). lupdate may guess another context, whose texts then stay English."""
+    out = {"Phrases", "Checks", "Trace", "QDialog", "QMenu"}
+    for file in glob.glob(os.path.join(root, "app/**/*.[ch]*"), recursive=True):
+        with open(file, encoding="utf-8", errors="replace") as text:
+            out.update(name for match in CONTEXT.findall(text.read()) for name in match)
+    return out
+
+
 def findings(root):
+    contexts = declared_contexts(root)
     for language in LANGUAGES:
         name = "resources/translations/quorumscope_%s.ts" % language
         committed = os.path.join(root, name)
@@ -118,6 +129,8 @@ def findings(root):
             yield "%s: obsolete entry %s" % (name, key[:2])
         for (context, source, _), (state, forms) in sorted(wanted.items(), key=str):
             location = "%s: %s: %r" % (name, context, source)
+            if context.split("::")[-1] not in contexts:
+                yield location + " is in a context that no class declares"
             if state or not all(forms):
                 yield location + " is not translated"
             for form in forms:

@@ -8,6 +8,8 @@
 
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
+#include "app/common/strings/search_index.h"
+#include "app/gui/ui/style/tone.h"
 
 namespace qs::window {
 
@@ -117,6 +119,25 @@ void GuidePage::openLink(const QUrl& link) {
     m_anchor = page.fragment(QUrl::FullyDecoded);
     verticalScrollBar()->setValue(0);
     scrollToAnchor();
+}
+
+void GuidePage::markWords(const QString& question) {
+    static const QRegularExpression word(uR"([A-Za-z0-9]+|(?=(\p{Han}{2})))"_s);
+    const QStringList wanted = searchTermsOf(question);
+    QTextCharFormat marked;
+    marked.setBackground(ui::colorsOf(ui::Tone::Warning, ui::themeOf(palette())).fill);
+
+    QList<QTextEdit::ExtraSelection> marks;
+    for (const QRegularExpressionMatch& match : word.globalMatch(wanted.isEmpty() ? QString() : document()->toRawText())) {
+        const int group = match.lastCapturedIndex();
+        if (!wanted.contains(searchTermsOf(match.captured(group)).value(0))) continue;
+
+        QTextCursor cursor(document());
+        cursor.setPosition(static_cast<int>(match.capturedStart(group)));
+        cursor.setPosition(static_cast<int>(match.capturedEnd(group)), QTextCursor::KeepAnchor);
+        marks.append({cursor, marked});
+    }
+    setExtraSelections(marks);
 }
 
 void GuidePage::scrollToAnchor() {

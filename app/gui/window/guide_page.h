@@ -22,6 +22,8 @@ public:
 
     /// Opens a page of the guide, and scrolls to the heading in the fragment. Other links open in another application.
     void openLink(const QUrl& link);
+    /// Highlights the words of the open page that a search for `question` matches.
+    void markWords(const QString& question);
 
 protected:
     QVariant loadResource(int type, const QUrl& name) override;

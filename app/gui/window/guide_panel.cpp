@@ -107,6 +107,7 @@ void GuidePanel::showSection(const QString& link, const QString& text) {
     m_page->openLink(QUrl(u"qrc%1%2"_s.arg(m_directory, link)));
 
     m_page->find(text);
+    m_page->markWords(m_search->lineEdit().text());
 }
 
 void GuidePanel::openSelectedEntry() {
@@ -135,7 +136,7 @@ void GuidePanel::indexPassages() {
     constexpr qsizetype SnippetLength = 120;
     constexpr qsizetype LeadLength = 24;
     static const QRegularExpression boundary(uR"((?:^#.*)?\n(?:\n|\||- |\d+\. |```\w*)+)"_s);
-    static const QRegularExpression markup(uR"(!\[.*|[`*\[>]|-{3,})"_s);
+    static const QRegularExpression markup(uR"(!\[.*|[`*\[]|^\s*>|-{3,})"_s);
     for (const tabs::LessonEntry& section : sections()) {
         for (QString passage : section.text.split(boundary, Qt::SkipEmptyParts)) {
             passage = passage.remove(markup).simplified();
@@ -155,6 +156,7 @@ void GuidePanel::indexPassages() {
 void GuidePanel::search(const QString& question) {
     constexpr qsizetype MaxResults = 12;
     m_contents->setChecked(true);
+    m_page->markWords({});
     if (question.trimmed().isEmpty()) return listContents();
     if (m_index.isEmpty()) indexPassages();
 

@@ -8,8 +8,8 @@ namespace qs::model {
 
 QString SubtreeSizes::Size::text() const {
     const QString size = QLocale().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat);
-    const QString out = descendants == 0 ? size : tr("%1 below, %2").arg(QLocale().toString(descendants), size);
-    return isComplete() ? out : tr("at least %1").arg(out);
+    const QString out = descendants == 0 ? size : SubtreeSizes::tr("%1 below, %2").arg(QLocale().toString(descendants), size);
+    return isComplete() ? out : SubtreeSizes::tr("at least %1").arg(out);
 }
 
 void SubtreeSizes::add(const std::string& path, const tree::Znode& znode, qint64 dataLength) {

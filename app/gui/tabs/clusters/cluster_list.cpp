@@ -4,6 +4,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/connection_color.h"
 #include "app/gui/ui/style/theme.h"
+#include "app/gui/tabs/clusters/remote/remote_ensembles.h"
 
 namespace qs::tabs {
 
@@ -41,7 +42,7 @@ QString protocolTitle(const cluster::ClusterStatus& status) {
     return toQString(traitsOf(status.report.protocol).name);
 }
 
-ClusterList::ClusterList(QWidget* parent) : MasterList(tr("Local clusters and connections"), parent) {
+ClusterList::ClusterList(const RemoteEnsembles& remotes) : MasterList(tr("Local clusters and connections")), m_remotes(remotes) {
     setObjectName(u"clusterList"_s);
     connect(this, &QListWidget::currentRowChanged, this, &ClusterList::updateSelection);
 }
@@ -59,11 +60,14 @@ void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
     const QList<client::SavedConnection> connections = client::savedConnections();
     if (!connections.isEmpty()) listed.append({.title = tr("Connections"), .isHeading = true});
     for (const client::SavedConnection& each : connections) {
+        const RemoteEnsemblePage* page = m_remotes.find(each.address);
+        const ui::Tag state = page ? page->state() : ui::Tag{tr("Not connected")};
+        const auto serverCount = static_cast<int>(each.address.section(u'/', 0, 0).count(u',') + 1);
         const QColor color = backgroundColorOf(each.color);
         listed.append({.title = each.shortTitle(),
                        .key = listKeyOf({}, each.address),
-                       .summary = each.name.isEmpty() ? QString() : client::SavedConnection{each.address}.shortTitle(),
-                       .mark = color.isValid() ? color : theme.border});
+                       .summary = state.text + u" · " + tr("%n server(s)", nullptr, serverCount),
+                       .mark = color.isValid() ? color : ui::colorsOf(state.tone, theme).ink});
     }
 
     setEntries(listed);

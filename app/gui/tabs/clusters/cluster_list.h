@@ -6,6 +6,8 @@
 
 namespace qs::tabs {
 
+class RemoteEnsembles;
+
 /// Returns a word such as "Running", "Degraded" or "Stopped" in the UI language.
 ui::Tag clusterStateOf(const cluster::ClusterStatus& status);
 QString protocolTitle(const cluster::ClusterStatus& status);
@@ -13,7 +15,7 @@ QString protocolTitle(const cluster::ClusterStatus& status);
 class ClusterList : public ui::MasterList {
     Q_OBJECT
 public:
-    explicit ClusterList(QWidget* parent = nullptr);
+    explicit ClusterList(const RemoteEnsembles& remotes);
 
     /// Lists the clusters and the saved connections, and keeps the selection if its item still exists.
     void setClusters(const QList<cluster::ClusterStatus>& clusters);
@@ -27,6 +29,7 @@ signals:
 private:
     void updateSelection();
 
+    const RemoteEnsembles& m_remotes;
     QString m_announced;  ///< The key of the last entrySelected().
     QString m_wanted;     ///< The key of selectWhenListed(), until its entry is listed.
 };

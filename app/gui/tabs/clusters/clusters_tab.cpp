@@ -14,8 +14,8 @@
 #include "app/gui/ui/widgets/empty_state.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/gui/ui/widgets/notice.h"
-#include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/page_header.h"
+#include "app/common/strings/plain_text.h"
 
 namespace qs::tabs {
 
@@ -32,7 +32,7 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
       m_hooks(std::move(hooks)),
       m_remotes(std::move(remotes)),
       m_monitor(new ClusterMonitor(*this)),
-      m_list(new ClusterList),
+      m_list(new ClusterList(*m_remotes)),
       m_page(new ClusterPage),
       m_pages(new QStackedWidget),
       m_connectionHeader(new ui::PageHeader(u"connection"_s)),
@@ -113,8 +113,6 @@ QWidget* ClustersTab::createEmptyPage() {
 }
 
 QWidget* ClustersTab::createConnectionPage() {
-    connect(m_connectionHeader->addButton(u"openConnection"_s, ui::Icon::Plug, tr("Connect")), &QPushButton::clicked,
-            this, [this] { m_remotes->connectTo(m_address, window()); });
     QMenu* menu = m_connectionHeader->addMenu();
     menu->addAction(tr("&Edit..."), this, [this] { m_remotes->showConnectDialog(window(), m_address); });
     menu->addAction(tr("&Forget this connection"), this, [this] {
@@ -122,8 +120,11 @@ QWidget* ClustersTab::createConnectionPage() {
         m_monitor->poll();
     });
 
+    const ui::EmptyState invitation{ui::Icon::Plug, tr("Not connected"),
+        tr("Connect to see the servers, znodes, sessions and watches of this ensemble. The connection is read-only until you allow changes."),
+        tr("Connect"), u"openConnection"_s};
     auto* out = new QWidget;
-    ui::vbox(out, ui::PageMargins, {m_connectionHeader, ui::Stretch{1}});
+    ui::vbox(out, ui::PageMargins, {m_connectionHeader, {ui::makeEmptyState(invitation, [this] { m_remotes->connectTo(m_address, window()); }), 1}});
     return out;
 }
 
@@ -133,8 +134,7 @@ void ClustersTab::onSelected(const QString& cluster, const QString& address) {
     m_monitor->select(cluster);
 
     if (!address.isEmpty()) {
-        m_connectionHeader->setTexts(client::connectionFor(address).shortTitle(),
-                                     tr("The connection is read-only until you allow changes."), {tr("Not connected")});
+        m_connectionHeader->setTexts(client::connectionFor(address).shortTitle(), abbreviated(address));
         showConnectionPage();
         m_command->setText(u"quorumscope connect "_s + address);
     } else if (cluster.isEmpty()) {

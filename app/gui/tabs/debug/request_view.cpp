@@ -170,6 +170,7 @@ void RequestView::setUpTable() {
 
     m_table->setFrameShape(QFrame::NoFrame);
     ui::setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
+    m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);  // The top row is never cut off.
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable

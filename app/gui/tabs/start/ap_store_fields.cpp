@@ -13,37 +13,37 @@ namespace bounds = simulator::bounds;
 
 ApStoreFields::ApStoreFields(FormPage& page)
     : m_reads(page.addNumberField(
-          Left,
+          NodeGroup,
           {tr("&Read quorum"), u"newReads"_s,
            tr("The number of nodes that a read queries. The read returns the newest value found. Scenario option: r="),
            &ProtocolTraits::isLeaderless},
           bounds::VoterCountRange)),
       m_writes(page.addNumberField(
-          Left,
+          NodeGroup,
           {tr("Wr&ite quorum"), u"newWrites"_s,
            tr("A write is acknowledged once this many nodes have it on disk. If both quorums are 1, "
               "each node responds independently. Scenario option: w="),
            &ProtocolTraits::isLeaderless},
           bounds::VoterCountRange)),
       m_handoff(
-          page.addCheckBox(Left, {tr("&Hinted handoff"), u"newHandoff"_s,
+          page.addCheckBox(ProtocolGroup, {tr("&Hinted handoff"), u"newHandoff"_s,
                                   tr("Stores writes for unreachable nodes and replays them when those nodes return. "
                                      "Scenario option: handoff="),
                                   &ProtocolTraits::isLeaderless})),
       m_conflicts(
-          page.addComboBox(Right,
+          page.addComboBox(ProtocolGroup,
                            {tr("C&oncurrent writes"), u"newConflicts"_s,
                             tr("How conflicts between concurrent writes are resolved. Scenario option: conflicts="),
                             &ProtocolTraits::isLeaderless},
                            {{tr("last writer wins"), 0}, {tr("keep siblings"), 1}})),
       m_antiEntropy(page.addDurationField(
-          Right,
+          TimingGroup,
           {tr("&Anti-entropy interval"), u"newEntropy"_s,
            tr("How often nodes compare their data to repair missed writes. Scenario option: antiEntropy="),
            &ProtocolTraits::isLeaderless},
           bounds::IntervalRange)),
       m_grace(page.addDurationField(
-          Right,
+          TimingGroup,
           {tr("Tombstone &grace period"), u"newGrace"_s,
            tr("How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted "
               "data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace="),

@@ -16,7 +16,7 @@ public:
     void readOptionsInto(EnsembleFormResult& out) const;
 
 private:
-    using enum FormPage::Column;
+    using enum FormPage::Group;
 
     QSpinBox* m_reads;
     QSpinBox* m_writes;

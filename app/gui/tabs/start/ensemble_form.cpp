@@ -9,9 +9,7 @@
 #include "app/common/clients.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
-#include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/gui/ui/widgets/stable_scroll_area.h"
 #include "engine/base/platform/platform.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
@@ -72,90 +70,90 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
       m_protocol(new ui::SegmentedControl(this)),
       m_sizeLabel(new ui::Label(this)),
       m_size(ui::named(new QSpinBox(this), u"newVoters"_s)),
-      m_more(ui::makeToolButton(u"newMore"_s, tr("Show &more settings"), {}, this)),
+      m_more(ui::named(new QCheckBox(tr("Show &more settings")), u"newMore"_s)),
       m_page(new FormPage(this)),
       m_simulator(*m_page),
       m_observers(
-          m_page->addNumberField(Left,
+          m_page->addNumberField(NodeGroup,
                                  {tr("&Observers"), u"newObservers"_s,
                                   tr("Nodes that replicate the data but do not vote. Scenario option: observers="),
                                   &ProtocolTraits::hasLeader},
                                  bounds::ObserverCountRange)),
       m_port(m_page->addOptionalNumberField(
-          Left,
+          RunGroup,
           {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port"),
            [](const ProtocolTraits& traits) { return traits.hasZnodes && platform::HasLocalClusters; }},
           {tr("First client port"), u"newPort"_s,
            tr("The client port of node 1. The other nodes use consecutive ports. You can also change this port in "
               "Settings.")},
           {1, MaxPort})),
-      m_readOnly(m_page->addCheckBox(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
+      m_readOnly(m_page->addCheckBox(ProtocolGroup, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
                                             tr("A node without a leader serves reads to clients that allow "
                                                "read-only mode. Scenario option: readonly="),
                                             &ProtocolTraits::hasReadOnlyMode})),
       m_preVote(m_page->addCheckBox(
-          Right, {tr("Pr&eVote"), u"newPreVote"_s,
+          ProtocolGroup, {tr("Pr&eVote"), u"newPreVote"_s,
                   tr("A node starts a term only if a majority would vote for it. Scenario option: without="),
                   hasOptionalPreVote})),
-      m_checkQuorum(m_page->addCheckBox(Right, {tr("C&heckQuorum"), u"newCheckQuorum"_s,
+      m_checkQuorum(m_page->addCheckBox(ProtocolGroup, {tr("C&heckQuorum"), u"newCheckQuorum"_s,
                                                 tr("A leader steps down without a quorum, and a node that hears its "
                                                    "leader does not vote. Scenario option: without="),
                                                 hasOptionalPreVote})),
       m_tick(m_page->addDurationField(
-          Right,
+          TimingGroup,
           {tr("&tickTime"), u"newTick"_s, tr("The time unit for initLimit and syncLimit. Scenario option: tick="),
            &ProtocolTraits::hasLeader},
           bounds::TickTimeRange)),
-      m_initLimit(m_page->addNumberField(Right,
+      m_initLimit(m_page->addNumberField(TimingGroup,
                                          {tr("&initLimit"), u"newInitLimit"_s,
                                           tr("Time allowed for a follower to connect and sync with the leader, and for "
                                              "the leader to establish a quorum. Scenario option: initLimit="),
                                           &ProtocolTraits::hasLeader},
                                          bounds::LimitTicksRange, tr(" ticks"))),
       m_syncLimit(m_page->addNumberField(
-          Right,
+          TimingGroup,
           {tr("s&yncLimit"), u"newSyncLimit"_s,
            tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit="),
            &ProtocolTraits::hasLeader},
           bounds::LimitTicksRange, tr(" ticks"))),
       m_snapCount(m_page->addNumberField(
-          Left,
+          ProtocolGroup,
           {tr("Snapshot every &n transactions"), u"newSnapCount"_s,
            tr("Number of transactions between snapshots on each node. Scenario option: snapCount="),
            &ProtocolTraits::hasLeader},
           bounds::TxnCountRange)),
       m_commitLogCount(
-          m_page->addNumberField(Left,
+          m_page->addNumberField(ProtocolGroup,
                                  {tr("Log entries &kept"), u"newWindow"_s,
                                   tr("Number of committed log entries that the leader keeps in memory. A follower "
                                      "that is further behind receives a snapshot. Scenario option: commitLogCount="),
                                   &ProtocolTraits::hasLeader},
                                  bounds::TxnCountRange)),
       m_startCounter(m_page->addLineEdit(
-          Right,
+          ProtocolGroup,
           {tr("Initi&al zxid counter"), u"newStartCounter"_s,
            tr("Each epoch's counter starts after this value. Use a value near 4294967295 to test rollover, which "
               "forces a new epoch. Scenario option: startCounter="),
            &ProtocolTraits::hasZooKeeperFormats})),
-      m_firstSequence(m_page->addNumberField(Left,
+      m_firstSequence(m_page->addNumberField(ProtocolGroup,
                                              {tr("First se&quence number under /"), u"newFirstSequence"_s,
                                               tr("Use a value near 2147483647 to make sequence numbers overflow and "
                                                  "become negative. Scenario option: firstSequence="),
                                               &ProtocolTraits::hasLeader},
                                              bounds::InitialSequenceNumberRange)),
       m_finalizeWait(m_page->addDurationField(
-          Right,
+          TimingGroup,
           {tr("Finalize &wait"), u"newFinalizeWait"_s,
            tr("How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait="),
            &ProtocolTraits::hasZooKeeperFormats},
           bounds::FinalizeWaitRange)),
-      m_weights(m_page->addLineEdit(Right,
+      m_weights(m_page->addLineEdit(NodeGroup,
                                     {tr("Voter wei&ghts"), u"newWeights"_s,
                                      tr("For example, 1:2,3:0 gives node 1 two votes and node 3 none. Other "
                                         "voters have one vote. Scenario option: weights="),
                                      &ProtocolTraits::hasLeader},
                                     u"1:2,3:0"_s)),
-      m_groups(m_page->addLineEdit(Right,
+      m_groups(m_page->addLineEdit(NodeGroup,
                                    {tr("Voter gro&ups"), u"newGroups"_s,
                                     tr("A hierarchical quorum needs more than half of the weight in a majority "
                                        "of the groups. Scenario option: groups="),
@@ -169,23 +167,16 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
     m_sizeLabel->setBuddy(m_size);
     m_sizeLabel->setMinimumWidth(5 * fontMetrics().height());  // The fields must not move when the label changes.
 
-    m_more->setCheckable(true);
-    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_more->setIcon(ui::lineIcon(ui::Icon::DropDown));
-
     auto* basics = new QFormLayout;
     basics->addRow(tr("Protocol"), m_protocol);
     basics->addRow(m_sizeLabel, ui::hbox({m_size, ui::Stretch{1}, m_more}));
 
-    auto* inside = new QWidget;
-    ui::vbox(inside, {0, 8, 4, 0}, {{m_page, 1}, footer});
-    auto* details = new ui::StableScrollArea(this);
-    details->setWidget(inside);
+    auto* details = new QWidget(this);
+    ui::vbox(details, ui::NoMargins, {m_page, footer});
     details->hide();
-    ui::vbox(this, ui::NoMargins, {basics, {details, 1}});
+    ui::vbox(this, ui::NoMargins, {basics, details});
 
-    connect(m_more, &QToolButton::toggled, details, &QWidget::setVisible);
-    connect(m_more, &QToolButton::toggled, this, &EnsembleForm::unfolded);
+    connect(m_more, &QCheckBox::toggled, details, &QWidget::setVisible);
     connect(m_protocol, &ui::SegmentedControl::activated, this, &EnsembleForm::showProtocol);
     connect(m_size, &QSpinBox::valueChanged, this, &EnsembleForm::changed);
     connect(m_page, &FormPage::changed, this, &EnsembleForm::changed);

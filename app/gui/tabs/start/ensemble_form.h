@@ -3,8 +3,6 @@
 // The other settings are folded, and only those of the selected protocol appear.
 #pragma once
 
-#include <QToolButton>
-
 #include "app/gui/tabs/start/ap_store_fields.h"
 #include "app/gui/tabs/start/paxos_fields.h"
 #include "app/gui/tabs/start/protocol_choices.h"
@@ -26,10 +24,9 @@ public:
 
 signals:
     void changed();
-    void unfolded(bool isUnfolded);
 
 private:
-    using enum FormPage::Column;
+    using enum FormPage::Group;
 
     Protocol protocol() const { return m_choices.at(m_protocol->currentIndex()).protocol; }
     void showProtocol();
@@ -39,7 +36,7 @@ private:
     ui::SegmentedControl* m_protocol;
     ui::Label* m_sizeLabel;
     QSpinBox* m_size;
-    QToolButton* m_more;
+    QCheckBox* m_more;
     FormPage* m_page;
     SimulatorFields m_simulator;
     QSpinBox* m_observers;

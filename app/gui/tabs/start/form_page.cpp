@@ -21,18 +21,20 @@ void applySpec(QWidget& field, const FormPage::FieldSpec& spec) {
 
 }  // namespace
 
-FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout, new QFormLayout} {
-    auto* columns = ui::hbox({{m_columns[Left], 1}, {m_columns[Right], 1}});
-    columns->setSpacing(fontMetrics().height());
-    ui::vbox(this, ui::NoMargins, {columns, ui::Stretch{1}});
-    for (QFormLayout* column : m_columns)
-        column->setVerticalSpacing(4);
+FormPage::FormPage(QWidget* parent) : QTabWidget(parent) {
+    setDocumentMode(true);
+    for (const QString& title : {tr("Nodes"), tr("Timing"), tr("Protocol"), tr("Run", "a group of settings")}) {
+        auto* page = new QWidget;
+        QFormLayout* form = m_forms.at(static_cast<std::size_t>(addTab(page, title))) = new QFormLayout(page);
+        form->setContentsMargins(0, 10, 0, 0);
+        form->setVerticalSpacing(4);
+    }
 }
 
-void FormPage::addRow(Column column, const FieldSpec& spec, QWidget* field) {
+void FormPage::addRow(Group group, const FieldSpec& spec, QWidget* field) {
     applySpec(*field, spec);
-    m_columns[column]->addRow(spec.label, field);
-    m_specs[column] << spec;
+    m_forms[group]->addRow(spec.label, field);
+    m_specs[group] << spec;
 }
 
 QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const simulator::Bounds<int>& range) {
@@ -43,23 +45,23 @@ QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const simulator::Bounds<in
     return box;
 }
 
-QSpinBox* FormPage::addNumberField(Column column, const FieldSpec& spec, const simulator::Bounds<int>& range,
+QSpinBox* FormPage::addNumberField(Group group, const FieldSpec& spec, const simulator::Bounds<int>& range,
                                    const QString& suffix) {
     QSpinBox* box = makeNumber(spec, range);
     box->setSuffix(suffix);
-    addRow(column, spec, box);
+    addRow(group, spec, box);
     return box;
 }
 
-DurationSpinBox* FormPage::addDurationField(Column column, const FieldSpec& spec,
+DurationSpinBox* FormPage::addDurationField(Group group, const FieldSpec& spec,
                                             const simulator::Bounds<VirtualTime>& range) {
     auto* box = new DurationSpinBox(range, this);
     connect(box, &DurationSpinBox::valueChanged, this, &FormPage::changed);
-    addRow(column, spec, box);
+    addRow(group, spec, box);
     return box;
 }
 
-QLineEdit* FormPage::addLineEdit(Column column, const FieldSpec& spec, const QString& hint, QWidget* button) {
+QLineEdit* FormPage::addLineEdit(Group group, const FieldSpec& spec, const QString& hint, QWidget* button) {
     auto* line = new QLineEdit(this);
     line->setPlaceholderText(hint);
     applySpec(*line, spec);
@@ -70,8 +72,8 @@ QLineEdit* FormPage::addLineEdit(Column column, const FieldSpec& spec, const QSt
     auto* label = new ui::Label(spec.label, this);
     label->setBuddy(line);
 
-    m_columns[column]->addRow(label, row);
-    m_specs[column] << spec;
+    m_forms[group]->addRow(label, row);
+    m_specs[group] << spec;
     return line;
 }
 
@@ -82,24 +84,24 @@ QCheckBox* FormPage::makeCheck(const FieldSpec& spec) {
     return box;
 }
 
-QCheckBox* FormPage::addCheckBox(Column column, const FieldSpec& spec) {
+QCheckBox* FormPage::addCheckBox(Group group, const FieldSpec& spec) {
     QCheckBox* box = makeCheck(spec);
-    m_columns[column]->addRow(box);
-    m_specs[column] << spec;
+    m_forms[group]->addRow(box);
+    m_specs[group] << spec;
     return box;
 }
 
-QComboBox* FormPage::addComboBox(Column column, const FieldSpec& spec,
+QComboBox* FormPage::addComboBox(Group group, const FieldSpec& spec,
                                  std::initializer_list<std::pair<QString, int>> choices) {
     auto* box = new QComboBox(this);
     for (const auto& [text, value] : choices)
         box->addItem(text, value);
     connect(box, &QComboBox::currentIndexChanged, this, &FormPage::changed);
-    addRow(column, spec, box);
+    addRow(group, spec, box);
     return box;
 }
 
-FormPage::OptionalNumberField FormPage::addOptionalNumberField(Column column, const FieldSpec& isOn,
+FormPage::OptionalNumberField FormPage::addOptionalNumberField(Group group, const FieldSpec& isOn,
                                                                const FieldSpec& number,
                                                                const simulator::Bounds<int>& range) {
     QCheckBox* box = makeCheck(isOn);
@@ -108,16 +110,16 @@ FormPage::OptionalNumberField FormPage::addOptionalNumberField(Column column, co
     connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
 
     box->setMinimumHeight(field->sizeHint().height());
-    m_columns[column]->addRow(box, field);
-    m_specs[column] << isOn;
+    m_forms[group]->addRow(box, field);
+    m_specs[group] << isOn;
     return {box, field};
 }
 
 void FormPage::showFieldsOf(const ProtocolTraits& protocol) {
-    for (const Column column : {Left, Right}) {
+    for (const Group group : {NodeGroup, TimingGroup, ProtocolGroup, RunGroup}) {
         int row = 0;
-        for (const FieldSpec& spec : m_specs[column])
-            m_columns[column]->setRowVisible(row++, !spec.isSupported || spec.isSupported(protocol));
+        for (const FieldSpec& spec : m_specs[group])
+            m_forms[group]->setRowVisible(row++, !spec.isSupported || spec.isSupported(protocol));
     }
 }
 

@@ -1,8 +1,8 @@
-// The optional settings of the new ensemble form. It uses two columns so that the dialog fits on a small screen. Each
-// field has a label, an object name and a tooltip. Editing any field emits changed().
+// The optional settings of the new ensemble form, with a tab for each group. Each field has a label, an object name and
+// a tooltip. Editing any field emits changed().
 #pragma once
 
-#include <QWidget>
+#include <QTabWidget>
 #include <array>
 #include <functional>
 #include <initializer_list>
@@ -19,10 +19,10 @@ class QSpinBox;
 
 namespace qs::tabs {
 
-class FormPage : public QWidget {
+class FormPage : public QTabWidget {
     Q_OBJECT
 public:
-    enum Column { Left, Right };
+    enum Group { NodeGroup, TimingGroup, ProtocolGroup, RunGroup, GroupCount };
     struct FieldSpec {
         QString label;
         QString objectName;  ///< The widget's QObject::objectName().
@@ -38,19 +38,19 @@ public:
 
     explicit FormPage(QWidget* parent = nullptr);
 
-    // Each of these functions appends a row to the given column.
-    QSpinBox* addNumberField(Column column, const FieldSpec& spec, const simulator::Bounds<int>& range,
+    // Each of these functions appends a row to the given group.
+    QSpinBox* addNumberField(Group group, const FieldSpec& spec, const simulator::Bounds<int>& range,
                              const QString& suffix = {});
-    DurationSpinBox* addDurationField(Column column, const FieldSpec& spec,
+    DurationSpinBox* addDurationField(Group group, const FieldSpec& spec,
                                       const simulator::Bounds<VirtualTime>& range);
     /// `hint` is the placeholder text. `button`, if not null, is placed next to the field.
-    QLineEdit* addLineEdit(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
-    QCheckBox* addCheckBox(Column column, const FieldSpec& spec);
+    QLineEdit* addLineEdit(Group group, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
+    QCheckBox* addCheckBox(Group group, const FieldSpec& spec);
     /// `choices` holds the text and data of each item.
-    QComboBox* addComboBox(Column column, const FieldSpec& spec,
+    QComboBox* addComboBox(Group group, const FieldSpec& spec,
                            std::initializer_list<std::pair<QString, int>> choices);
     /// Adds a check box, described by `isOn`, that enables a number field, described by `number`.
-    OptionalNumberField addOptionalNumberField(Column column, const FieldSpec& isOn, const FieldSpec& number,
+    OptionalNumberField addOptionalNumberField(Group group, const FieldSpec& isOn, const FieldSpec& number,
                                                const simulator::Bounds<int>& range);
 
     /// Shows only the fields that the protocol supports.
@@ -62,10 +62,10 @@ signals:
 private:
     QSpinBox* makeNumber(const FieldSpec& spec, const simulator::Bounds<int>& range);
     QCheckBox* makeCheck(const FieldSpec& spec);
-    void addRow(Column column, const FieldSpec& spec, QWidget* field);
+    void addRow(Group group, const FieldSpec& spec, QWidget* field);
 
-    std::array<QFormLayout*, 2> m_columns;
-    std::array<QList<FieldSpec>, 2> m_specs;  ///< One for each row of each column.
+    std::array<QFormLayout*, GroupCount> m_forms;
+    std::array<QList<FieldSpec>, GroupCount> m_specs;  ///< One for each row of each group.
 };
 
 }  // namespace qs::tabs

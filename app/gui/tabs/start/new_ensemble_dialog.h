@@ -2,19 +2,15 @@
 // copying.
 #pragma once
 
-#include <QDialog>
-
 #include "app/gui/tabs/start/ensemble_options.h"
 #include "app/gui/ui/widgets/code_snippet_box.h"
-
-class QLabel;
-class QPushButton;
+#include "app/gui/ui/widgets/form_dialog.h"
 
 namespace qs::tabs {
 
 class EnsembleForm;
 
-class NewEnsembleDialog : public QDialog {
+class NewEnsembleDialog : public ui::FormDialog {
     Q_OBJECT
 public:
     explicit NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent = nullptr);
@@ -25,10 +21,9 @@ public:
 private:
     void refresh();
 
-    EnsembleForm* m_form;
+    EnsembleForm* m_settings;
     ui::CopyField* m_scenario;
     ui::CopyField* m_command;
-    QLabel* m_problem;
     QPushButton* m_start;
 };
 

@@ -13,22 +13,22 @@ namespace bounds = simulator::bounds;
 
 PaxosFields::PaxosFields(FormPage& page)
     : m_proposers(
-          page.addNumberField(Left,
+          page.addNumberField(NodeGroup,
                               {tr("Pr&oposers"), u"newProposers"_s,
                                tr("Nodes that propose values on behalf of clients. Scenario option: proposers="),
                                &ProtocolTraits::hasRoles},
                               bounds::PaxosRoleCountRange)),
       m_learners(page.addNumberField(
-          Left,
+          NodeGroup,
           {tr("Lear&ners"), u"newLearners"_s, tr("Nodes that learn the chosen value. Scenario option: learners="),
            &ProtocolTraits::hasRoles},
           bounds::LearnerCountRange)),
       m_combinedRoles(
-          page.addCheckBox(Left, {tr("Each node plays all &roles"), u"newTogether"_s,
+          page.addCheckBox(NodeGroup, {tr("Each node plays all &roles"), u"newTogether"_s,
                                   tr("The number of nodes equals the number of acceptors. Scenario option: replicas="),
                                   &ProtocolTraits::hasRoles})),
       m_backoff(page.addComboBox(
-          Right,
+          TimingGroup,
           {tr("Bac&koff after rejection"), u"newBackoff"_s,
            tr("Without backoff, two proposers can preempt each other forever (livelock). Scenario option: backoff="),
            &ProtocolTraits::hasRoles},
@@ -36,7 +36,7 @@ PaxosFields::PaxosFields(FormPage& page)
            {tr("fixed"), static_cast<int>(BackoffPolicy::Fixed)},
            {tr("none"), static_cast<int>(BackoffPolicy::None)}})),
       m_retry(
-          page.addDurationField(Right,
+          page.addDurationField(TimingGroup,
                                 {tr("Retry &timeout"), u"newRetry"_s,
                                  tr("How long to wait for a reply before resending a message. Scenario option: retry="),
                                  &ProtocolTraits::hasRoles},

@@ -15,7 +15,7 @@ public:
     void readOptionsInto(EnsembleFormResult& out, int acceptors) const;
 
 private:
-    using enum FormPage::Column;
+    using enum FormPage::Group;
 
     QSpinBox* m_proposers;
     QSpinBox* m_learners;

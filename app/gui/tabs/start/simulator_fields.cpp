@@ -20,13 +20,13 @@ constexpr simulator::Bounds<std::uint64_t> SeedRange{0, UINT64_MAX};
 }  // namespace
 
 SimulatorFields::SimulatorFields(FormPage& page) {
-    using enum FormPage::Column;
+    using enum FormPage::Group;
     auto* dice = ui::makeToolButton(u"newSeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), &page);
     dice->setAccessibleName(dice->toolTip());
     dice->setFocusPolicy(Qt::StrongFocus);
 
     m_seed = page.addLineEdit(
-        Left,
+        RunGroup,
         {.label = tr("S&eed"),
          .objectName = u"newSeed"_s,
          .toolTip =
@@ -36,17 +36,17 @@ SimulatorFields::SimulatorFields(FormPage& page) {
         seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, MaxRandomSeed)));
     });
 
-    m_paused = page.addCheckBox(Left, {tr("Start &paused"), u"newPaused"_s});
+    m_paused = page.addCheckBox(RunGroup, {tr("Start &paused"), u"newPaused"_s});
 
     m_latency = page.addDurationField(
-        Right,
+        TimingGroup,
         {.label = tr("&Link delay"),
          .objectName = u"newLatency"_s,
          .toolTip =
              tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
         simulator::bounds::DurationRange);
     m_fsync = page.addDurationField(
-        Right,
+        TimingGroup,
         {.label = tr("&fsync"),
          .objectName = u"newFsync"_s,
          .toolTip =

@@ -290,6 +290,24 @@ void TimeChart::paintBandLabels(QPainter& painter, const Theme& theme) const {
     }
 }
 
+/// A dot that would cover one of an earlier curve is drawn beside it.
+void TimeChart::paintDots(QPainter& painter, const Theme& theme) const {
+    const qreal pitch = ui::scaled(8);
+    QList<QPointF> painted;
+    for (const Curve& curve : m_content.curves) {
+        const QList<QPointF> earlier = painted;
+        for (const QPointF& dot : curve.dots) {
+            QPointF center = chart()->mapToPosition({dot.x(), positionOf(dot.y())});
+            const auto isCovered = [&](QPointF other) { return (other - center).manhattanLength() < pitch - 1; };
+            while (std::ranges::any_of(earlier, isCovered))
+                center.rx() -= pitch;
+
+            paintDot(painter, center, curve, theme);
+            painted << center;
+        }
+    }
+}
+
 void TimeChart::drawForeground(QPainter* painter, const QRectF&) {
     const Theme theme = ui::themeOf(palette());
     const QRectF plot = chart()->plotArea();
@@ -298,9 +316,7 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&) {
     };
 
     m_heading.paint(*painter, theme);
-    for (const Curve& curve : std::as_const(m_content.curves))
-        for (const QPointF& dot : curve.dots)
-            paintDot(*painter, chart()->mapToPosition({dot.x(), positionOf(dot.y())}), curve, theme);
+    paintDots(*painter, theme);
 
     if (m_content.isEmpty())
         ui::drawText(*painter, ui::uiFont(ui::FontSize::Small), theme.mutedText, plot.adjusted(0, 12, 0, 0),

@@ -60,6 +60,7 @@ private:
     double positionOf(double value) const;
     VirtualTime timeAt(qreal x) const;
     QRectF areaOf(const ChartBand& band) const;
+    void paintDots(QPainter& painter, const Theme& theme) const;
     void paintBandLabels(QPainter& painter, const Theme& theme) const;
 
     ChartContent m_content;

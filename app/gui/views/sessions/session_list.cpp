@@ -3,6 +3,7 @@
 #include <QHeaderView>
 #include <QMenu>
 #include <algorithm>
+#include <QStyledItemDelegate>
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
@@ -17,6 +18,15 @@ constexpr qsizetype MaxListedPaths = 24;
 QStringList pathsAt(const QModelIndex& cell) {
     return cell.data(SessionRow::PathsRole).toStringList();
 }
+
+class SessionCellDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        constexpr QSize Padding(12, 8);
+        return QStyledItemDelegate::sizeHint(option, index) + Padding;
+    }
+};
 
 }  // namespace
 
@@ -49,6 +59,7 @@ QVariant SessionRow::data(int column, int role) const {
 SessionList::SessionList(QAbstractItemModel* sessions) {
     setAccessibleName(tr("Sessions"));
     setModel(sessions);
+    setItemDelegate(new SessionCellDelegate(this));
     setUniformRowHeights(true);
     setRootIsDecorated(false);
     setFrameShape(QFrame::NoFrame);
@@ -57,7 +68,7 @@ SessionList::SessionList(QAbstractItemModel* sessions) {
     setContextMenuPolicy(Qt::CustomContextMenu);
 
     header()->setStretchLastSection(false);
-    header()->moveSection(SessionRow::ProcessColumn, 0);
+    header()->moveSection(SessionRow::ProcessColumn, 1);
     for (const int column : {SessionRow::EphemeralsColumn, SessionRow::WatchesColumn})
         header()->setSectionResizeMode(column, QHeaderView::Stretch);
 

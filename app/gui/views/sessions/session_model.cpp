@@ -148,8 +148,9 @@ int SessionModel::connectedProgramCount() const {
 QString SessionModel::processText(const RunSession& session, int role) {
     if (session.owner.processId == 0) return {};
 
-    // The name of the session has its own column.
-    const QString process = model::HistoryText::process(session.owner.process());
+    // The name of the session has its own column, and usually is that of the program.
+    const bool repeatsName = role == Qt::DisplayRole && session.name.startsWith(model::HistoryText::program(session.owner.process()));
+    const QString process = repeatsName ? tr("PID %1").arg(QString::number(session.owner.processId)) : model::HistoryText::process(session.owner.process());
     if (session.sessionCountOfProcess > 1)
         return tr("%1 ×%2").arg(process, QString::number(session.sessionCountOfProcess));
     return session.sessionCountOfProcess == 1 || role == Qt::ToolTipRole ? process : QString();

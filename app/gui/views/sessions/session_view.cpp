@@ -34,9 +34,6 @@ public:
         bar.setWidth(static_cast<int>(bar.width() * std::clamp(fraction.toDouble(), 0.0, 1.0)));
         painter->fillRect(bar, option.palette.color(QPalette::Link));
     }
-    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        return QStyledItemDelegate::sizeHint(option, index) + QSize(0, 4);
-    }
 };
 
 /// Accepts only valid client names, and shows a tooltip with the naming rule when input is rejected.
@@ -127,27 +124,27 @@ void SessionView::fitColumns() {
 
     QHeaderView& header = *m_view->header();
     header.resizeSection(SessionRow::StateColumn, widest + 16);
-    header.resizeSection(SessionRow::NameColumn, 14 * metrics.averageCharWidth());
     header.resizeSection(SessionRow::ServerColumn, 10 * metrics.averageCharWidth());
 }
 
 /// A narrow view hides some columns to make space for the Ephemerals column.
 void SessionView::showColumnsThatFit() {
-    constexpr int MinCharsForWatches = 72;
-    constexpr int MaxProcessChars = 34;
+    constexpr int MinCharsForWatches = 64;
+    constexpr int MaxNameChars = 26;
     const int charWidth = fontMetrics().averageCharWidth();
 
-    int processWidth = 0;
-    for (int row = 0; row < m_model->rowCount(); ++row) {
-        const QString process = m_model->index(row, SessionRow::ProcessColumn).data().toString();
-        if (!process.isEmpty()) processWidth = std::max(processWidth, fontMetrics().horizontalAdvance(process) + 16);
-    }
-    processWidth = std::min(processWidth, MaxProcessChars * charWidth);
+    const auto fitToContents = [&](int column) {
+        int widest = 0;
+        for (int row = 0; row < m_model->rowCount(); ++row)
+            widest = std::max(widest, fontMetrics().horizontalAdvance(m_model->index(row, column).data().toString()));
 
-    m_view->setColumnHidden(SessionRow::ProcessColumn, processWidth == 0);
-    if (processWidth > 0) m_view->setColumnWidth(SessionRow::ProcessColumn, processWidth);
-    m_view->setColumnHidden(SessionRow::WatchesColumn, width() - processWidth / 2 < MinCharsForWatches * charWidth);
-    m_view->setColumnHidden(SessionRow::ServerColumn, width() - processWidth < MinCharsForWatches * charWidth);
+        m_view->setColumnHidden(column, widest == 0);
+        m_view->setColumnWidth(column, std::clamp(widest + 16, 10 * charWidth, MaxNameChars * charWidth));
+        return m_view->columnWidth(column);
+    };
+    const int rest = width() - fitToContents(SessionRow::NameColumn) - fitToContents(SessionRow::ProcessColumn);
+    m_view->setColumnHidden(SessionRow::WatchesColumn, rest < MinCharsForWatches * charWidth);
+    m_view->setColumnHidden(SessionRow::ServerColumn, rest < MinCharsForWatches * charWidth);
 }
 
 void SessionView::changeEvent(QEvent* event) {

@@ -63,9 +63,10 @@ std::size_t Placement::nodeCountOf(std::size_t site) const {
 SiteMapLayout::SiteMapLayout(const Placement& placement, QSizeF size) {
     const QRectF area = QRectF({}, size).adjusted(1, 1, -1, -1);
     const qreal gap = ui::scaled(SiteRowGap);
+    const int rowCount = placement.sites.size() == Sites::MaxCount ? 2 : 1;
     const QSizeF box(area.width() * SiteWidthShare,
-                     std::min<qreal>((area.height() - gap) / 2, ui::scaled(MaxSiteHeight)));
-    const qreal upperY = area.center().y() - (box.height() + gap) / 2;
+                     std::min<qreal>((area.height() + gap) / rowCount - gap, ui::scaled(MaxSiteHeight)));
+    const qreal upperY = area.center().y() - (rowCount - 1) * (box.height() + gap) / 2;
     const qreal lowerY = area.center().y() + (box.height() + gap) / 2;
     sites = {boxAround({area.left() + box.width() / 2, upperY}, box),
              boxAround({area.right() - box.width() / 2, upperY}, box), boxAround({area.center().x(), lowerY}, box)};

@@ -13,7 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QSize SitesDialogMapSize(620, 230);  ///< In unscaled pixels. The numbers of 27 nodes fit into one site.
+// In unscaled pixels. The numbers of 27 nodes fit into one site.
+constexpr int SitesMapWidth = 620;
+constexpr int SitesMapRowHeight = 115;
 
 /// Returns two sites, of which the first has the larger half of the nodes.
 Sites splitInTwo(NodeSet members) {
@@ -29,7 +31,7 @@ Sites splitInTwo(NodeSet members) {
 }  // namespace
 
 SitesDialog::SitesDialog(const Sites& current, const Membership& membership, QWidget* parent)
-    : FormDialog(tr("Sites"), {}, parent),
+    : FormDialog(tr("Sites"), tr("Drag a node to another site. Messages between two sites take half of their round-trip time."), parent),
       m_membership(membership),
       m_sites(current.empty() ? splitInTwo(membership.allMembers()) : current),
       m_count(ui::named(new QComboBox(this), u"siteCount"_s)),
@@ -44,7 +46,6 @@ SitesDialog::SitesDialog(const Sites& current, const Membership& membership, QWi
     }
 
     m_form->addRow(tr("&Data centers"), m_count);
-    m_map->setMinimumSize(SitesDialogMapSize * ui::fontScale());
     m_form->addRow(m_map);
     addAcceptButton(u"applySites"_s, tr("&Apply"));
 
@@ -83,7 +84,9 @@ void SitesDialog::refresh() {
     }
 
     m_map->setPlacement(placement);
-    m_map->setEnabled(!shown.empty());
+    m_form->setRowVisible(m_map, !shown.empty());
+    const int rowCount = shown.list.size() == Sites::MaxCount ? 2 : 1;
+    m_map->setFixedSize(ui::scaled(SitesMapWidth), ui::scaled(rowCount * SitesMapRowHeight));
 }
 
 void editSites(const model::ClusterState& state, model::CommandSink& sink, QWidget* parent) {

@@ -157,18 +157,23 @@ QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<net::TlsOptions>&
     return pages;
 }
 
+ui::Tag RemoteEnsemblePage::state() const {
+    if (m_client.isConnected()) return {tr("Connected"), ui::Tone::Ok};
+    return {m_client.isRefused() ? tr("Refused") : tr("Connecting"), ui::Tone::Warning};
+}
+
 void RemoteEnsemblePage::showState() {
     const bool allowsChanges = m_allow->isChecked();
     const QStringList users = views::userNamesOf(m_client.identities());
-    QStringList state{m_client.statusText()};
+    QStringList facts{m_client.statusText()};
     int serving = 0;
     for (int row = 0; row < m_servers->rowCount(); ++row)
         if (m_servers->reportAt(row)) ++serving;
     if (serving > 0)
-        state << tr("%1 of the %2 servers in the connect string are serving.").arg(serving).arg(m_servers->rowCount());
-    if (!users.isEmpty()) state << tr("Signed in as %1.").arg(abbreviated(users.join(u", "_s)));
+        facts << tr("%1 of the %2 servers in the connect string are serving.").arg(serving).arg(m_servers->rowCount());
+    if (!users.isEmpty()) facts << tr("Signed in as %1.").arg(abbreviated(users.join(u", "_s)));
 
-    m_header->setTexts(m_connection.shortTitle(), joinSentences(state),
+    m_header->setTexts(m_connection.shortTitle(), joinSentences(facts),
                        allowsChanges ? ui::Tag{tr("Changes allowed"), ui::Tone::Warning} : ui::Tag{tr("Read-only")});
     m_allowButton->setPlainText(allowsChanges ? tr("Make read-only") : tr("Allow changes"));
     m_allowButton->setLineIcon(allowsChanges ? ui::Icon::Lock : ui::Icon::Write);

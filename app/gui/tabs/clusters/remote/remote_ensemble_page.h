@@ -8,6 +8,7 @@
 
 #include "app/client/remote_client.h"
 #include "app/client/saved_connection.h"
+#include "app/gui/ui/style/tone.h"
 
 class QAction;
 class QTabWidget;
@@ -33,6 +34,8 @@ public:
                                 const std::optional<net::TlsOptions>& tls = {});
 
     const client::SavedConnection& connection() const { return m_connection; }
+    /// Returns one word for the state of the session.
+    ui::Tag state() const;
 
     bool hasUnsavedInput() const;
     /// Closes the page and calls `onClosed`, after asking whether to discard any unsaved editor text. If a dialog has

@@ -10,7 +10,7 @@ namespace {
 constexpr int MaxDrawnServers = 18;
 
 struct RemoteSceneText {
-    Q_DECLARE_TR_FUNCTIONS(RemoteTopology)
+    Q_DECLARE_TR_FUNCTIONS(RemoteSceneText)
 };
 
 NodeId nodeIdOfRow(int row) {
@@ -31,7 +31,7 @@ views::NodeItem nodeOf(const ServerTableModel& servers, int row) {
     out.alive = true;
     out.role = roleOfMode(report->mode);
     out.data.position = {RemoteSceneText::tr("zxid"), cell(ServerTableModel::Zxid)};
-    out.data.remark = {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)};
+    if (out.role != trace::Role::Leading) out.data.remark = {RemoteSceneText::tr("lag"), cell(ServerTableModel::Lag)};
     return out;
 }
 

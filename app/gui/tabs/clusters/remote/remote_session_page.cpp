@@ -38,10 +38,10 @@ RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
       m_warning(new ui::Notice(u"sessionSilent"_s)) {
     ui::setUpFilterField(*m_filter, tr("Address, session or server"));
     using enum views::SessionRow::Column;
-    for (const int column : {NameColumn, ServerColumn, IdColumn, StateColumn})
-        m_view->header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
-    m_view->hideColumn(WatchesColumn);
-    m_view->hideColumn(ProcessColumn);
+    m_view->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_view->header()->setSectionResizeMode(EphemeralsColumn, QHeaderView::Stretch);
+    for (const int column : {WatchesColumn, StateColumn, ProcessColumn})
+        m_view->hideColumn(column);
 
     ui::vbox(this, {0, 8, 0, 0}, {m_filter, {m_view, 1}, m_warning});
 

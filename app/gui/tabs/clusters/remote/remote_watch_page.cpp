@@ -13,6 +13,7 @@
 #include "app/gui/ui/widgets/table_model.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/store/znode_text.h"
+#include "app/gui/ui/widgets/empty_state.h"
 
 namespace qs::tabs {
 
@@ -65,17 +66,12 @@ private:
 
 RemoteWatchPage::RemoteWatchPage(std::vector<client::ServerAddress> servers, const std::optional<net::TlsOptions>& tls,
                                  QWidget* parent)
-    : QWidget(parent),
+    : QStackedWidget(parent),
       m_servers(std::move(servers)),
       m_tls(tls),
       m_model(new Model(this)),
-      m_list(ui::named(new QPushButton(tr("List watches"), this), u"listWatches"_s)),
+      m_list(ui::named(new QPushButton(tr("Refresh"), this), u"refreshWatches"_s)),
       m_status(ui::named(new ui::WrappedLabel(this), u"watchStatus"_s)) {
-    auto* warning = new ui::WrappedLabel(this);
-    warning->setWrappedText(
-        tr("⚠ Listing watches can stall a server that has many of them, so it is done only on request. "
-           "ZooKeeper lists data watches and exists watches, but not child watches."));
-
     auto* filter = new QLineEdit(this);
     ui::setUpFilterField(*filter, tr("Path, session or server"));
     auto* proxy = new QSortFilterProxyModel(this);
@@ -89,15 +85,21 @@ RemoteWatchPage::RemoteWatchPage(std::vector<client::ServerAddress> servers, con
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
 
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    ui::vbox(this, {0, 8, 0, 0}, {warning, ui::hbox({m_list, {filter, 1}}), {view, 1}, m_status});
+    auto* results = new QWidget;
+    ui::vbox(results, {0, 8, 0, 0}, {ui::hbox({{filter, 1}, m_list}), {view, 1}, ui::muted(m_status)});
 
-    connect(filter, &QLineEdit::textChanged, proxy, &QSortFilterProxyModel::setFilterFixedString);
-    connect(m_list, &QPushButton::clicked, this, [this] {
+    const auto list = [this, results] {
+        setCurrentWidget(results);
         m_model->clear();
         m_problems.clear();
         query(0, "wchp");
-    });
+    };
+    addWidget(ui::makeEmptyState({ui::Icon::Watch, tr("Who watches what?"),
+        tr("Listing watches can stall a server that has many of them, so it is done only on request."), tr("List watches"), u"listWatches"_s}, list));
+    addWidget(results);
 
+    connect(filter, &QLineEdit::textChanged, proxy, &QSortFilterProxyModel::setFilterFixedString);
+    connect(m_list, &QPushButton::clicked, this, list);
     connect(view, &QTableView::activated, this, [this, proxy](const QModelIndex& index) {
         const client::ListedWatch& watch = m_model->at(proxy->mapToSource(index).row());
         if (index.column() == Model::Session) {
@@ -113,7 +115,7 @@ void RemoteWatchPage::query(std::size_t server, const QByteArray& word) {
     m_list->setEnabled(isFinished);
     if (isFinished)
         return m_status->setWrappedText(
-            (QStringList{tr("%n watch(es) listed.", nullptr, m_model->rowCount())} + m_problems).join(u'\n'));
+            (QStringList{tr("ZooKeeper does not list child watches. %n watch(es) listed.", nullptr, m_model->rowCount())} + m_problems).join(u'\n'));
 
     const QString name = nameOf(m_servers[server]);
     m_status->setWrappedText(tr("Querying %1...").arg(name));

@@ -2,7 +2,7 @@
 // server with many watches, so the page sends them only when the user asks.
 #pragma once
 
-#include <QWidget>
+#include <QStackedWidget>
 #include <optional>
 #include <vector>
 
@@ -18,7 +18,7 @@ class WrappedLabel;
 
 namespace qs::tabs {
 
-class RemoteWatchPage : public QWidget {
+class RemoteWatchPage : public QStackedWidget {
     Q_OBJECT
 public:
     RemoteWatchPage(std::vector<client::ServerAddress> servers, const std::optional<net::TlsOptions>& tls,

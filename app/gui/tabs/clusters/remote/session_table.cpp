@@ -22,7 +22,7 @@ constexpr int AdminTimeoutMs = 4000;
 
 SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& servers,
                                      const std::optional<net::TlsOptions>& tls, QObject* parent)
-    : RowModel(views::SessionRow::titles(), parent), m_tls(tls) {
+    : RowModel(views::SessionRow::titles() << tr("Requests") << tr("Last request") << tr("Mean latency"), parent), m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_servers.push_back({server});
 }
@@ -131,7 +131,7 @@ void SessionTableModel::finishServer() {
     if (--m_pendingServers > 0) return;
     if (!m_hasOwners) m_owners.clear();
 
-    std::vector<views::SessionRow> rows;
+    std::vector<RemoteSession> rows;
     client::EphemeralsBySession unlistedOwners = m_owners;
     for (const ServerEntry& server : m_servers) {
         for (const client::ConnectedClient& client : server.clients) {
@@ -140,7 +140,7 @@ void SessionTableModel::finishServer() {
         }
     }
     for (const auto& [session, paths] : unlistedOwners)
-        rows.push_back({.id = session, .name = tr("unknown"), .ephemerals = paths});
+        rows.push_back({{.id = session, .name = tr("unknown"), .ephemerals = paths}});
 
     std::ranges::sort(rows, {}, &views::SessionRow::id);
     setRows(std::move(rows));
@@ -154,14 +154,18 @@ QStringList SessionTableModel::serversDenyingQueries() const {
     return out;
 }
 
-views::SessionRow SessionTableModel::rowOf(const client::ConnectedClient& client, const ServerEntry& server) const {
+QVariant SessionTableModel::data(const QModelIndex& index, int role) const {
+    const int statistic = index.column() - RemoteSession::ColumnCount;
+    if (statistic < 0) return rowAt(index)->data(index.column(), role);
+    return role == Qt::DisplayRole ? rowAt(index)->statistics.value(statistic) : QVariant();
+}
+
+RemoteSession SessionTableModel::rowOf(const client::ConnectedClient& client, const ServerEntry& server) const {
     const QLocale locale;
-    views::SessionRow out{.id = client.session, .name = client.address, .server = nameOf(server.address)};
+    RemoteSession out{{.id = client.session, .name = client.address, .server = nameOf(server.address)}};
     if (client.session == m_ownSession) out.name = tr("%1 (this window)").arg(client.address);
 
-    out.state = tr("Requests: %1, last: %2, mean latency: %3 ms")
-                    .arg(locale.toString(client.requestCount), client.lastOperation,
-                         locale.toString(client.meanLatencyMs, 'f', 0));
+    out.statistics = {locale.toString(client.requestCount), client.lastOperation, tr("%1 ms").arg(locale.toString(client.meanLatencyMs, 'f', 0))};
     if (const auto owned = m_owners.find(client.session); owned != m_owners.end()) out.ephemerals = owned->second;
     return out;
 }

@@ -14,7 +14,11 @@
 
 namespace qs::tabs {
 
-class SessionTableModel : public ui::RowModel<views::SessionRow> {
+struct RemoteSession : views::SessionRow {
+    QStringList statistics = {};  ///< The texts of the columns that follow those of SessionRow.
+};
+
+class SessionTableModel : public ui::RowModel<RemoteSession> {
     Q_OBJECT
 public:
     static constexpr int AdminPort = 8080;  ///< ZooKeeper's default.
@@ -31,9 +35,7 @@ public:
     /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
     const QString& sizeLimitError() const { return m_limitError; }
 
-    QVariant data(const QModelIndex& index, int role) const override {
-        return rowAt(index)->data(index.column(), role);
-    }
+    QVariant data(const QModelIndex& index, int role) const override;
 
 signals:
     /// Emitted when every server has responded or timed out.
@@ -53,7 +55,7 @@ private:
     void queryAdminServer(std::size_t server, const QString& command,
                           const std::function<void(const QByteArray&)>& then);
     void finishServer();
-    views::SessionRow rowOf(const client::ConnectedClient& client, const ServerEntry& server) const;
+    RemoteSession rowOf(const client::ConnectedClient& client, const ServerEntry& server) const;
 
     std::vector<ServerEntry> m_servers;
     const std::optional<net::TlsOptions> m_tls;

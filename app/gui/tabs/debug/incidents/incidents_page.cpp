@@ -9,6 +9,7 @@
 #include "app/gui/ui/widgets/master_list.h"
 #include "app/gui/ui/widgets/notice.h"
 #include "app/model/diagnostics/incident_text.h"
+#include "app/gui/ui/widgets/empty_state.h"
 
 namespace qs::tabs {
 
@@ -19,6 +20,7 @@ namespace {
 constexpr int MaxIncidentListWidth = 440;
 /// Every row has its own height, so the list must measure all of them.
 constexpr std::size_t MaxListedIncidents = 200;
+const command::Command CrashOfLeader = command::Kill{{command::NodeSelector::leader()}};
 
 ui::Tone toneOf(analysis::IncidentKind kind) {
     using enum analysis::IncidentKind;
@@ -53,6 +55,7 @@ Result<std::shared_ptr<trace::Recording>> recordingOf(const HistorySummary& run,
 
 IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& feed)
     : m_feed(feed),
+ m_sink(context.sink),
       m_list(ui::named(new ui::MasterList(tr("Incidents")), u"incidentList"_s)),
       m_limitations(new ui::Notice(u"historyLimitations"_s)),
       m_details(ui::named(new ReportView(context), u"incidentDetails"_s)),
@@ -66,7 +69,12 @@ IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& fe
     m_limitations->setContentsMargins(8, 8, 8, 8);
     auto* left = new QWidget;
     ui::vbox(left, ui::NoMargins, {{m_list, 1}, m_limitations})->setSpacing(0);
-    ui::hbox(this, ui::NoMargins, {{left, 3}, {m_details, 7}})->setSpacing(0);
+    auto* history = new QWidget;
+    ui::hbox(history, ui::NoMargins, {{left, 3}, {m_details, 7}})->setSpacing(0);
+    addWidget(history);
+    addWidget(ui::makeEmptyState({ui::Icon::Fault, tr("No incidents yet"),
+        tr("This page explains leader changes, slow requests and expired sessions, and names their causes. It also charts the activity once a program sends requests."),
+        tr("Crash the leader"), u"firstIncident"_s}, [&sink = context.sink] { sink.submit(CrashOfLeader); }));
     left->setMaximumWidth(ui::scaled(MaxIncidentListWidth));
     left->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setList({}, {});
@@ -165,6 +173,18 @@ void IncidentsPage::refresh() {
 
     m_limitations->setMessage(joinSentences(limitations));
     refreshDetails();
+    setCurrentIndex(isUneventful() ? 1 : 0);
+}
+
+/// Whether a running ensemble has had no incident and too few requests for a chart, and the user asks nothing.
+bool IncidentsPage::isUneventful() const {
+    constexpr int MinBusySamples = 3;
+    const HistorySummaryPtr& history = m_feed.summary();
+    const bool hasQuestion = m_askedRequest || m_askedTime || !m_filter.text.isEmpty();
+    if (!history || hasQuestion || !m_sink.disabledReason(CrashOfLeader).isEmpty()) return false;
+
+    const auto hasNoIncident = [](const HistorySummaryPtr& run) { return run->incidents.empty(); };
+    return std::ranges::all_of(runsOf(history), hasNoIncident) && std::ranges::count_if(history->samples, &analysis::Sample::requestCount) < MinBusySamples;
 }
 
 void IncidentsPage::refreshList(const HistoryQuery& query) {

@@ -3,7 +3,7 @@
 // place shows the waterfall of a request that the user has asked about.
 #pragma once
 
-#include <QWidget>
+#include <QStackedWidget>
 
 #include "app/gui/tabs/debug/incidents/incident_feed.h"
 #include "app/gui/tabs/debug/incidents/report.h"
@@ -18,7 +18,7 @@ namespace qs::tabs {
 
 class ReportView;
 
-class IncidentsPage : public QWidget {
+class IncidentsPage : public QStackedWidget {
     Q_OBJECT
 public:
     IncidentsPage(const model::ViewContext& context, IncidentFeed& feed);
@@ -36,6 +36,7 @@ protected:
 
 private:
     void refresh();
+    bool isUneventful() const;
     void refreshList(const HistoryQuery& query);
     /// The first entry stands for the whole period, and its key is empty. It is selected if no other one is.
     void setList(const std::vector<const ListedIncident*>& incidents, const QString& overview);
@@ -50,6 +51,7 @@ private:
     void forgetDetails();
 
     IncidentFeed& m_feed;
+    model::CommandSink& m_sink;
     ui::MasterList* m_list;
     ui::Notice* m_limitations;
     ReportView* m_details;

@@ -13,6 +13,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
+#include <QTabWidget>
 
 #include "app/gui/tabs/start/duration_spin_box.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
@@ -42,12 +43,17 @@ private slots:
     void showsOnlySupportedSettingsOnRequest() {
         const auto shown = [this] {
             QStringList names = u"Voters Seed Port Tick ReadOnly Retry Grace"_s.split(u' ');
-            names.removeIf([this](const QString& name) { return !field(qPrintable(u"new"_s + name)).isVisible(); });
+            QTabWidget& groups = *m_dialog->findChild<QTabWidget*>();
+            names.removeIf([&](const QString& name) {
+                const QWidget& setting = field(qPrintable(u"new"_s + name));
+                if (groups.isAncestorOf(&setting)) groups.setCurrentWidget(setting.parentWidget());
+                return !setting.isVisible();
+            });
             return names.join(u' ');
         };
         QCOMPARE(shown(), u"Voters"_s);
 
-        field<QToolButton>("newMore").click();
+        field<QAbstractButton>("newMore").click();
         QCOMPARE(shown(), u"Voters Seed Port Tick ReadOnly"_s);
 
         type("newFinalizeWait", u"invalid"_s);
@@ -63,9 +69,9 @@ private slots:
     void unfoldsRememberedSettings() {
         EnsembleOptions options;
         options.simulatorConfig.voterCount = 5;
-        QVERIFY(!test::child<QToolButton>(NewEnsembleDialog(options), "newMore").isChecked());
+        QVERIFY(!test::child<QAbstractButton>(NewEnsembleDialog(options), "newMore").isChecked());
         options.simulatorConfig.seed = 7;
-        QVERIFY(test::child<QToolButton>(NewEnsembleDialog(options), "newMore").isChecked());
+        QVERIFY(test::child<QAbstractButton>(NewEnsembleDialog(options), "newMore").isChecked());
     }
 
     void previewsMatchFields() {
@@ -278,7 +284,7 @@ private slots:
     }
 
     void copiesPreviews() {
-        field<QToolButton>("newMore").click();
+        field<QAbstractButton>("newMore").click();
         test::click(field<QToolButton>("newScenarioLineCopy"));
         QCOMPARE(QGuiApplication::clipboard()->text(), scenarioLine());
         test::click(field<QToolButton>("newCommandLineCopy"));
@@ -331,7 +337,7 @@ private:
     }
     QString scenarioLine() const { return field<QPlainTextEdit>("newScenarioLine").toPlainText(); }
     QString commandLine() const { return field<QPlainTextEdit>("newCommandLine").toPlainText(); }
-    QString problem() const { return field<QLabel>("newProblem").text(); }
+    QString problem() const { return field<QLabel>("dialogError").text(); }
     bool canStart() const { return field("newStart").isEnabled(); }
     void restoreDefaults() const { test::click(field<QPushButton>("newDefaults")); }
     /// Types over the text of the field. Pressing Enter would start the ensemble.

@@ -60,7 +60,7 @@ private slots:
         ConnectDialog dialog;
         QTest::keyClicks(&test::child<QLineEdit>(dialog, "attachAddress"), u"a:1,b:1/app"_s);
         QCOMPARE(dialog.connection().shortTitle(), u"Production, EU"_s);
-        QCOMPARE(SavedConnection{dialog.connection().address}.shortTitle(), u"a:1,\u2026/app"_s);
+        QCOMPARE(SavedConnection{dialog.connection().address}.shortTitle(), u"a:1/app"_s);
     }
 
 private:
