@@ -1,5 +1,6 @@
 #include "app/cli/znode_actions.h"
 
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -47,10 +48,14 @@ void printBytes(QByteArrayView bytes) {
     std::fwrite(bytes.data(), 1, static_cast<std::size_t>(bytes.size()), stdout);
 }
 
-/// Gives the file that the shell has opened for `> FILE` the mode of any other export.
+/// Gives the file that the shell has opened for `> FILE` the mode of any other export. A file with other contents, such
+/// as the log of a job, belongs to its other writers.
 Result<void> makeRedirectedOutputPrivate() {
     struct stat output {};
     if (::fstat(STDOUT_FILENO, &output) != 0 || !S_ISREG(output.st_mode)) return {};
+
+    const bool isShared = output.st_size > 0 || (::fcntl(STDOUT_FILENO, F_GETFL) & O_APPEND) != 0;
+    if (isShared) return {};
     if (::fchmod(STDOUT_FILENO, S_IRUSR | S_IWUSR) == 0) return {};
     return Error{"standard output", "cannot restrict the file to its owner; name another file"};
 }
@@ -448,10 +453,17 @@ private:
 
         model::SubtreeImport copy(m_input.subtree, *tree,
                                   {.target = m_path, .access = ensembleAccess(), .overwrites = options.overwrites});
+        announceSequenceIncrease(copy.plan());
         runImport(copy);
         printImportResult(copy);
         if (copy.plan().differences.empty()) return {};
         return Error{m_path, "the copy is not faithful; see the list of differences"};
+    }
+
+    static void announceSequenceIncrease(const model::ImportPlan& plan) {
+        const std::uint64_t count = plan.sequenceIncrease;
+        if (count == 0) return;
+        process::printDiagnostic(u"to raise the sequence counters, the import creates and deletes a temporary child %1 times; recursive watches receive %2 events"_s.arg(count).arg(2 * count));
     }
 
     /// SIGINT and SIGTERM stop the import after the current request, so that the result is still reported.

@@ -5,16 +5,14 @@
 #include <cerrno>
 #include <cstring>
 
-#include "engine/base/io/output_file.h"
-
 namespace qs {
 
 std::filesystem::path nativePath(const QString& file) {
     return QFile::encodeName(file).toStdString();
 }
 
-Result<void> saveFile(const QString& file, QByteArrayView bytes) {
-    return io::saveFile(nativePath(file), {bytes.data(), static_cast<std::size_t>(bytes.size())});
+Result<void> saveFile(const QString& file, QByteArrayView bytes, io::FileAccess access) {
+    return io::saveFile(nativePath(file), {bytes.data(), static_cast<std::size_t>(bytes.size())}, access);
 }
 
 Result<void> saveFile(const QString& file, const std::function<void(QIODevice&)>& write) {

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <functional>
 
-#include "engine/base/result.h"
+#include "engine/base/io/output_file.h"
 
 class QIODevice;
 
@@ -16,7 +16,7 @@ namespace qs {
 std::filesystem::path nativePath(const QString& file);
 
 /// Saves `bytes` as `file`. An error names the file.
-Result<void> saveFile(const QString& file, QByteArrayView bytes);
+Result<void> saveFile(const QString& file, QByteArrayView bytes, io::FileAccess access = io::FileAccess::Default);
 /// Saves the output of `write`, such as an image or a PDF document.
 Result<void> saveFile(const QString& file, const std::function<void(QIODevice&)>& write);
 

@@ -14,6 +14,7 @@ from kazoo_clients import client, stop
 from user_project import ci_examples
 
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
+STORED_LOGS = pathlib.Path(__file__).resolve().with_name("stored_logs") / "3.8.tar.xz"
 # One example opens a window, which test_clusters.py covers. test_ci.py runs the second. The third is the first line of a
 # loop.
 SKIPPED = re.compile(r"quorumscope cluster open |quorumscope run again.scenario |.*; do$")
@@ -35,6 +36,7 @@ program() {
     echo 'expect present path=/done on leader' > test.scenario
     printf '#!/bin/sh\necho $ZOOKEEPER_HOSTS > hosts\nquorumscope znode create $ZOOKEEPER_HOSTS /done\n' > "$1" && chmod +x "$1"
 }
+logs() { tar xf "$STORED_LOGS" --strip-components=1 client_paused; }
 old() {
     q cluster create old --start && q znode create old /app old
     for value in 1 2 3; do q znode set old /app new; done
@@ -102,6 +104,11 @@ EFFECTS = [
      "grep /orders/1 out && ! grep /app out"),
     (r"history requests demo --failed .*", "q znode delete demo /missing || true", "grep NoNode out && ! grep /app out"),
     (r"history record demo --output failover.qsrec", "", "q history trace failover.qsrec | grep /app"),
+    (r"history incidents (zk.log|zk1.log zk2.log zk3.log|-)",
+     r"""logs && cp zk3.log zk.log && printf '#!/bin/sh\ncat zk3.log' > docker && chmod +x docker""", "grep -i expired out"),
+    (r"history explain zk\*.log \w+", "logs", "grep -i expired out"),
+    (r"history requests clusters/demo/1 --path .*", "", "grep 'create.*/app' out"),
+    (r"cluster status 127.0.0.1:2181,.*", "", "grep -i leader out"),
     (r"history trace demo", "", "grep /app out"),
     (r"history check demo", "", "grep '^ok: ' out"),
     (r"history sessions demo", "", "grep ' closed ' out"),
@@ -180,12 +187,14 @@ class Examples(unittest.TestCase):
         example = re.sub(r"(exec|incidents|remove) class\b", r"\1 demo", example)
         example = example.replace("--observe 500ms ", "")  # A dry run gets its own value below.
         example = re.sub(r"--seeds 1\.\.\d+", "--seeds 1..2", example)
+        example = example.replace("/var/lib/zookeeper", "clusters/demo/1").replace("0x100000aca530000", "0x1000006d1320001")
+        example = re.sub(r"zk(\d):2181", r"127.0.0.1:218\1", example)
         words = re.search(r"quorumscope (.*)", example).group(1)
         entries = [entry for entry in EFFECTS if re.fullmatch(entry[0], words)]
         self.assertTrue(entries, "add this example to EFFECTS")
         _, preparation, effect = entries[0]
         os.symlink(RESOURCES, os.path.join(self.home, "resources"))
-        if re.match(r"cluster (?!create)|znode |history \w+ demo|export demo|.* --cluster ", words):
+        if re.match(r"cluster (?!create)|znode |history \w+ (demo|clusters/)|export demo|.* --cluster ", words):
             self.shell("q cluster create demo --port 2181 --start && q znode create demo /app old")
         self.shell(preparation)
         zk = client("127.0.0.1:2181") if "client billing.py" in example else None
@@ -212,7 +221,7 @@ class Examples(unittest.TestCase):
         self.assertGreater(len(examples()), len(EFFECTS))
         for example in examples():
             with self.subTest(example), tempfile.TemporaryDirectory(prefix="examples-") as self.home:
-                self.environment = dict(os.environ, HOME=self.home, QUORUMSCOPE_HOME=self.home,
+                self.environment = dict(os.environ, HOME=self.home, QUORUMSCOPE_HOME=self.home, STORED_LOGS=str(STORED_LOGS),
                                         PATH=os.pathsep.join([os.path.dirname(os.path.abspath(PROGRAM)), self.home, os.environ["PATH"]]))
                 try:
                     self.check(example)

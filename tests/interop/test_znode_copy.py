@@ -438,6 +438,11 @@ class CopyCases:
             subprocess.run(self.arguments("export", self.source), stdout=redirected, stderr=subprocess.DEVNULL, check=True)
         self.assertEqual(self.file.stat().st_mode & 0o777, 0o600)
 
+        log = self.file.with_name("job.log")
+        with log.open("ab") as appended:
+            subprocess.run(self.arguments("export", self.source), stdout=appended, stderr=subprocess.DEVNULL, check=True)
+        self.assertEqual(log.stat().st_mode & 0o777, 0o666)
+
         complete = self.file.read_bytes()
         for name in "ab":
             self.zk.create(self.source + "/" + name, acl=ONLY_ALICE)

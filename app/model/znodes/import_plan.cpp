@@ -195,6 +195,7 @@ private:
             }
             m_work[index].checksSequence = true;
             m_work[index].sequenceIncrease = increase;
+            m_plan.sequenceIncrease = total;
         }
     }
 

@@ -54,6 +54,7 @@ struct ImportStep {
 struct ImportPlan {
     std::vector<ImportedZnode> znodes;
     std::vector<ImportStep> steps;
+    std::uint64_t sequenceIncrease = 0;  ///< The sum over all RaiseSequence steps.
     /// The known differences, keyed by the index of the znode and the aspect.
     std::map<std::pair<std::size_t, CopyDifference::Aspect>, CopyDifference> differences;
 

@@ -330,8 +330,7 @@ Result<QByteArray> serializeSubtree(const SubtreeFile& file) {
 }
 
 Result<void> saveExport(const QString& file, QByteArrayView bytes) {
-    const std::string_view content(bytes.data(), static_cast<std::size_t>(bytes.size()));
-    return io::saveFile(nativePath(file), content, io::FileAccess::OwnerOnly);
+    return saveFile(file, bytes, io::FileAccess::OwnerOnly);
 }
 
 Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {

@@ -21,6 +21,7 @@
 #include "app/testing/fault_test/trial_steps.h"
 #include "app/testing/test_run/headless.h"
 #include "app/testing/test_run/report_output.h"
+#include <ranges>
 
 namespace qs::testing {
 
@@ -553,11 +554,12 @@ Result<void> Campaign::checkCoverage() const {
     if (!m_report.findings().empty()) return {};
 
     const auto hasFailed = [](const FaultRun& run) { return isFailure(run.judgment.outcome); };
-    const auto takesOverInOtherShard = [](const FaultRun& run) {
-        return run.plan.exclusion == Exclusion::Shard && disablesInstance(run.plan.inject.fault);
-    };
-    if (m_failedHandover && std::ranges::none_of(m_report.runs, hasFailed) &&
-        std::ranges::none_of(m_report.runs, takesOverInOtherShard))
+    const auto isInOtherShard = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::Shard; };
+    auto takeovers = m_report.runs | std::views::filter([](const FaultRun& run) { return disablesInstance(run.plan.inject.fault); });
+
+    // Every shard with such a run answers for the failure, because none can know that another one reports it.
+    const bool isLeftToOtherShards = !takeovers.empty() && std::ranges::all_of(takeovers, isInOtherShard);
+    if (m_failedHandover && std::ranges::none_of(m_report.runs, hasFailed) && !isLeftToOtherShards)
         return plainError(
             tr("the program failed when its leader was taken away: %1; the faults crash and isolate show how")
                 .arg(*m_failedHandover));

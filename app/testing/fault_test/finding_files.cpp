@@ -66,7 +66,7 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     const QString name = baseNameOf(run.plan);
 
     const QString scenario = pathOf(name + u".scenario"_s);
-    QS_TRY(saveFile(scenario, trialScenario(m_options, scenarioTitleOf(inject), steps)));
+    QS_TRY(saveFile(scenario, trialScenario(m_options, scenarioTitleOf(inject), steps), io::FileAccess::OwnerOnly));
     run.scenarioFile = scenario;
     run.reproduction = shellCommand(trialCommand(m_options, scenario));
     if (m_savedBytes > MaxSavedBytes) return {};
@@ -89,7 +89,7 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     m_savedBytes += QFileInfo(*copy).size() + output.size();
 
     const QString log = pathOf(name + u".log"_s);
-    QS_TRY(saveFile(log, output.toUtf8()));
+    QS_TRY(saveFile(log, output.toUtf8(), io::FileAccess::OwnerOnly));
     run.outputFile = log;
     return {};
 }

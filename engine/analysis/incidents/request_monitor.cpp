@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/zookeeper/codec/client_protocol.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -62,12 +64,20 @@ void RequestMonitor::growRing() {
     m_records = std::move(larger);
 }
 
+/// A program that ends after a slow request closes its session about as slowly. That says nothing new.
+bool RequestMonitor::isSideEffect(const ReceivedRequest& request, VirtualTime latency, const SlowRequests& slow) {
+    const bool closesSession = request.opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
+    return closesSession && slow.slowest.end == RequestEnd::Answered && latency.us < 2 * slow.slowest.latency.us;
+}
+
 void RequestMonitor::onEnded(const ReceivedRequest& request, const trace::Record& end, TableView tables) {
     const VirtualTime latency = end.at - request.receivedAt;
     m_latencies.push_back(latency);
     if (latency < SlowRequestTime) return;
 
     SlowRequests& slow = m_slowRequests.add({}, {}, request.receivedAt, end.at);
+    if (isSideEffect(request, latency, slow)) return;
+
     ++(request.isWrite ? slow.writeCount : slow.otherCount);
     if (latency >= slow.slowest.latency) setSlowest(slow, describeEnded(request, end, m_sessions, tables));
 }
@@ -114,7 +124,8 @@ void RequestMonitor::check(VirtualTime now, TableView tables) {
 
         if (now - request.receivedAt >= SlowRequestTime) {
             SlowRequests& slow = m_slowRequests.add({}, {}, request.receivedAt, VirtualTime::never());
-            if (now - request.receivedAt > slow.slowest.latency)
+            const VirtualTime waited = now - request.receivedAt;
+            if (waited > slow.slowest.latency && !isSideEffect(request, waited, slow))
                 setSlowest(slow, describePending(request, now, m_sessions, tables));
         }
     }

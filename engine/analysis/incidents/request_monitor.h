@@ -29,6 +29,7 @@ private:
     void remember(const trace::Record& record);
     void growRing();
     void onEnded(const ReceivedRequest& request, const trace::Record& end, TableView tables);
+    static bool isSideEffect(const ReceivedRequest& request, VirtualTime latency, const SlowRequests& slow);
     /// Makes the request the slowest of its symptom.
     void setSlowest(SlowRequests& slow, TracedRequest request);
 
