@@ -932,10 +932,10 @@ The current branch is kept, with everything that the clients have done.</numerus
 <context>
     <name>RemoteWatchPage</name>
     <message numerus="yes">
-        <source>%n watch(es) listed.</source>
+        <source>ZooKeeper does not list child watches. %n watch(es) listed.</source>
         <translation>
-            <numerusform>%n watch listed.</numerusform>
-            <numerusform>%n watches listed.</numerusform>
+            <numerusform>ZooKeeper does not list child watches. %n watch(es) listed.</numerusform>
+            <numerusform>ZooKeeper does not list child watches. %n watch(es) listed.</numerusform>
         </translation>
     </message>
 </context>

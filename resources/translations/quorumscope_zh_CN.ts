@@ -4479,6 +4479,10 @@ The current branch is kept, with everything that the clients have done.</source>
             <numerusform>%n 台服务器</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Not connected</source>
+        <translation>未连接</translation>
+    </message>
 </context>
 <context>
     <name>ClusterLogView</name>
@@ -4835,16 +4839,16 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>忘记此连接(&amp;F)</translation>
     </message>
     <message>
-        <source>The connection is read-only until you allow changes.</source>
-        <translation>在你允许修改之前，连接是只读的。</translation>
-    </message>
-    <message>
         <source>Not connected</source>
         <translation>未连接</translation>
     </message>
     <message>
         <source>&amp;Edit...</source>
         <translation>编辑(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>Connect to see the servers, znodes, sessions and watches of this ensemble. The connection is read-only until you allow changes.</source>
+        <translation>连接后可以查看该集群的服务器、znode、会话和监听。在你允许修改之前，连接是只读的。</translation>
     </message>
 </context>
 <context>
@@ -9209,6 +9213,26 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     </message>
 </context>
 <context>
+    <name>FormPage</name>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Timing</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>协议</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <comment>a group of settings</comment>
+        <translation>运行</translation>
+    </message>
+</context>
+<context>
     <name>FrameBody</name>
     <message>
         <source>Show panels</source>
@@ -9248,10 +9272,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Enter the term of each entry, as in 1 1 2 2 4.</source>
         <translation>输入每个日志项的任期，例如 1 1 2 2 4。</translation>
-    </message>
-    <message>
-        <source>Ballot 3.2 is round 3 of P2, and needs two proposers. A round alone belongs to P1. A proposer continues after its last round.</source>
-        <translation>提案编号 3.2 表示 P2 的第 3 轮，因此需要两个提议者。只写轮次则属于 P1。提议者从它的上一轮次之后继续。</translation>
     </message>
     <message>
         <source>Proposers</source>
@@ -9344,6 +9364,26 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>No node can win, because too many are down.</source>
         <translation>宕机的节点太多，没有节点能当选。</translation>
+    </message>
+    <message>
+        <source>Value in flight</source>
+        <translation>在途的值</translation>
+    </message>
+    <message>
+        <source>Ballot 3.2 is round 3 of P2, and needs two proposers. A round alone belongs to P1. A value in flight is an ACCEPT of the proposer&apos;s last round that has yet to arrive.</source>
+        <translation>提案编号 3.2 表示 P2 的第 3 轮，需要两个提议者。只写轮次时属于 P1。在途的值是提议者最后一轮发出、尚未到达的 ACCEPT。</translation>
+    </message>
+    <message>
+        <source>Fast backtracking</source>
+        <translation>快速回退</translation>
+    </message>
+    <message>
+        <source>After a rejection, the leader skips a whole term instead of one entry.</source>
+        <translation>被拒绝之后，Leader 跳过整个任期，而不是一项。</translation>
+    </message>
+    <message>
+        <source>Empty disks</source>
+        <translation>空磁盘</translation>
     </message>
 </context>
 <context>
@@ -10907,6 +10947,18 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Incidents</source>
         <translation>异常事件</translation>
+    </message>
+    <message>
+        <source>No incidents yet</source>
+        <translation>还没有异常事件</translation>
+    </message>
+    <message>
+        <source>This page explains leader changes, slow requests and expired sessions, and names their causes. It also charts the activity once a program sends requests.</source>
+        <translation>此页面解释 Leader 变更、慢请求和会话过期，并指出其原因。程序发送请求之后，这里还会显示活动图表。</translation>
+    </message>
+    <message>
+        <source>Crash the leader</source>
+        <translation>让 Leader 崩溃</translation>
     </message>
 </context>
 <context>
@@ -16147,10 +16199,6 @@ token (czxid) %4</source>
         <translation>它承诺了 %1，却接受了更高的提案编号 %2，但接受一个提案编号也就承诺了它</translation>
     </message>
     <message>
-        <source>it has accepted ballot %1, but no quorum has promised that ballot or a higher one. A proposer needs those promises first</source>
-        <translation>它接受了提案编号 %1，但没有任何多数派承诺过该编号或更高的编号。提议者必须先得到这些承诺</translation>
-    </message>
-    <message>
         <source>ballot %1 has another value on %2, but a ballot has only one value</source>
         <translation>提案编号 %1 在 %2 上有另一个值，但一个提案编号只有一个值</translation>
     </message>
@@ -16161,6 +16209,22 @@ token (czxid) %4</source>
     <message>
         <source>down must be on or off, found &quot;%1&quot;</source>
         <translation>down 必须是 on 或 off，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>ballot %1 has a value, but no quorum has promised that ballot or a higher one. A proposer needs those promises first</source>
+        <translation>提案编号 %1 已经有值，但没有多数派承诺过该编号或更高的编号。提议者必须先获得这些承诺</translation>
+    </message>
+    <message>
+        <source>an ACCEPT in flight needs the round of its ballot</source>
+        <translation>在途的 ACCEPT 需要给出其提案编号的轮次</translation>
+    </message>
+    <message>
+        <source>an ACCEPT in flight belongs to the proposer&apos;s last round, but it also owns the later ballot %1. Give the two ballots to different proposers</source>
+        <translation>在途的 ACCEPT 属于提议者的最后一轮，但更晚的提案编号 %1 也属于它。请把这两个提案编号分给不同的提议者</translation>
+    </message>
+    <message>
+        <source>my entry %1 is from term %2, which starts at index %3 in my log, but yours is from term %4</source>
+        <translation>我的第 %1 项来自任期 %2，该任期在我的日志中从索引 %3 开始，而你的来自任期 %4</translation>
     </message>
 </context>
 <context>
@@ -17637,6 +17701,18 @@ token (czxid) %4</source>
         <source>%1 of the %2 servers in the connect string are serving.</source>
         <translation>连接串中的 %2 台服务器有 %1 台在提供服务。</translation>
     </message>
+    <message>
+        <source>Connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>Connecting</source>
+        <translation>正在连接</translation>
+    </message>
 </context>
 <context>
     <name>RemoteSceneText</name>
@@ -17683,22 +17759,12 @@ token (czxid) %4</source>
         <translation>列出 Watch</translation>
     </message>
     <message>
-        <source>⚠ Listing watches can stall a server that has many of them, so it is done only on request. ZooKeeper lists data watches and exists watches, but not child watches.</source>
-        <translation>⚠ 如果服务器上的 Watch 很多，列出它们可能使服务器停顿，因此仅在请求时执行。ZooKeeper 会列出数据 Watch 和 exists Watch，但不列出子节点 Watch。</translation>
-    </message>
-    <message>
         <source>Path, session or server</source>
         <translation>路径、会话或服务器</translation>
     </message>
     <message>
         <source>Watches</source>
         <translation>Watch</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n watch(es) listed.</source>
-        <translation>
-            <numerusform>已列出 %n 个 Watch。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Querying %1...</source>
@@ -17715,6 +17781,24 @@ token (czxid) %4</source>
     <message>
         <source>not serving</source>
         <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>Who watches what?</source>
+        <translation>谁在监听什么？</translation>
+    </message>
+    <message>
+        <source>Listing watches can stall a server that has many of them, so it is done only on request.</source>
+        <translation>列出监听可能使监听很多的服务器停顿，因此只在你要求时进行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>ZooKeeper does not list child watches. %n watch(es) listed.</source>
+        <translation>
+            <numerusform>已列出 %n 个监听。ZooKeeper 不列出子节点监听。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19465,6 +19549,10 @@ token (czxid) %4</source>
         <source>server %1</source>
         <translation>服务器 %1</translation>
     </message>
+    <message>
+        <source>PID %1</source>
+        <translation>PID %1</translation>
+    </message>
 </context>
 <context>
     <name>SessionRow</name>
@@ -19519,8 +19607,20 @@ token (czxid) %4</source>
         <translation>%1（本窗口）</translation>
     </message>
     <message>
-        <source>Requests: %1, last: %2, mean latency: %3 ms</source>
-        <translation>请求数：%1，最近：%2，平均延迟：%3 ms</translation>
+        <source>Requests</source>
+        <translation>请求数</translation>
+    </message>
+    <message>
+        <source>Last request</source>
+        <translation>最近的请求</translation>
+    </message>
+    <message>
+        <source>Mean latency</source>
+        <translation>平均延迟</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
     </message>
 </context>
 <context>
@@ -20074,6 +20174,10 @@ token (czxid) %4</source>
     <message>
         <source>&amp;Apply</source>
         <translation>应用(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Drag a node to another site. Messages between two sites take half of their round-trip time.</source>
+        <translation>可以把节点拖到另一个站点。两个站点之间的消息耗时为往返时间的一半。</translation>
     </message>
 </context>
 <context>
@@ -20848,7 +20952,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>SubtreeSizes::Size</name>
+    <name>SubtreeSizes</name>
     <message>
         <source>%1 below, %2</source>
         <translation>%1 个后代，%2</translation>

@@ -684,7 +684,7 @@ AppendEntriesReply Peer::checkConsistency(const AppendEntries& m, const Step& st
         reply.conflictIndex = m_log.endOfTerm(reply.conflictTerm - 1) + 1;  // The first entry of that term.
         reply.reason =
             m_config.variant.hasFastBacktracking()
-                ? makeText<Phrase::TermConflicts>(m.prevLogIndex, ownTerm, m.prevLogTerm, reply.conflictIndex)
+                ? makeText<Phrase::TermConflicts>(m.prevLogIndex, ownTerm, reply.conflictIndex, m.prevLogTerm)
                 : makeText<Phrase::EntryConflicts>(m.prevLogIndex, ownTerm, m.prevLogTerm);
         return reply;
     }

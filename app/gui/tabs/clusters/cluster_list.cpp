@@ -3,8 +3,8 @@
 #include "app/client/saved_connection.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/connection_color.h"
-#include "app/gui/ui/style/theme.h"
 #include "app/gui/tabs/clusters/remote/remote_ensembles.h"
+#include "app/gui/ui/style/theme.h"
 
 namespace qs::tabs {
 
@@ -42,7 +42,8 @@ QString protocolTitle(const cluster::ClusterStatus& status) {
     return toQString(traitsOf(status.report.protocol).name);
 }
 
-ClusterList::ClusterList(const RemoteEnsembles& remotes) : MasterList(tr("Local clusters and connections")), m_remotes(remotes) {
+ClusterList::ClusterList(const RemoteEnsembles& remotes)
+    : MasterList(tr("Local clusters and connections")), m_remotes(remotes) {
     setObjectName(u"clusterList"_s);
     connect(this, &QListWidget::currentRowChanged, this, &ClusterList::updateSelection);
 }
@@ -66,7 +67,7 @@ void ClusterList::setClusters(const QList<cluster::ClusterStatus>& clusters) {
         const QColor color = backgroundColorOf(each.color);
         listed.append({.title = each.shortTitle(),
                        .key = listKeyOf({}, each.address),
-                       .summary = state.text + u" · " + tr("%n server(s)", nullptr, serverCount),
+                       .summary = state.text + u" · "_s + tr("%n server(s)", nullptr, serverCount),
                        .mark = color.isValid() ? color : ui::colorsOf(state.tone, theme).ink});
     }
 
