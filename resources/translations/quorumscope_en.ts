@@ -934,8 +934,8 @@ The current branch is kept, with everything that the clients have done.</numerus
     <message numerus="yes">
         <source>ZooKeeper does not list child watches. %n watch(es) listed.</source>
         <translation>
-            <numerusform>ZooKeeper does not list child watches. %n watch(es) listed.</numerusform>
-            <numerusform>ZooKeeper does not list child watches. %n watch(es) listed.</numerusform>
+            <numerusform>ZooKeeper does not list child watches. %n watch listed.</numerusform>
+            <numerusform>ZooKeeper does not list child watches. %n watches listed.</numerusform>
         </translation>
     </message>
 </context>

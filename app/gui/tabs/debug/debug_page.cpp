@@ -31,6 +31,8 @@ constexpr int CompactOverviewHeight = 180;
 constexpr int MinOverviewHeight = 100;
 constexpr int DataWidth = 340;
 constexpr int MinDataWidth = 280;
+constexpr int MinWidthForData =
+    920;  ///< A narrower page, such as one beside the guide, needs its width for the requests.
 constexpr int FaultColumnWidth = 372;
 constexpr int MinFaultColumnWidth = 288;
 constexpr int SessionsHeight = 150;
@@ -147,7 +149,10 @@ void DebugPage::layoutFaultColumn() {
 }
 
 void DebugPage::layoutColumns() {
-    const int left = std::clamp(width() / 4, ui::scaled(MinDataWidth), ui::scaled(DataWidth));
+    const bool showsData = width() >= MinWidthForData;
+    m_znodeContainer->setVisible(showsData);
+
+    const int left = showsData ? std::clamp(width() / 4, ui::scaled(MinDataWidth), ui::scaled(DataWidth)) : 0;
     const int right = m_context.live.capabilities().isReadOnly
                           ? width() / 6
                           : std::clamp(width() / 4, ui::scaled(MinFaultColumnWidth), ui::scaled(FaultColumnWidth));

@@ -170,7 +170,6 @@ void RequestView::setUpTable() {
 
     m_table->setFrameShape(QFrame::NoFrame);
     ui::setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
-    m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);  // The top row is never cut off.
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable
@@ -227,6 +226,10 @@ void RequestView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_table->setColumnHidden(RequestModel::Time, width() < ui::scaled(MinWidthForTime));
     m_table->setColumnHidden(RequestModel::Latency, width() < ui::scaled(MinWidthForLatency));
+
+    // The list has a whole number of rows, so that its top row is not cut off.
+    const int room = m_table->viewport()->height() + layout()->contentsMargins().bottom();
+    layout()->setContentsMargins(0, 0, 0, room % ui::scaled(RowHeight));
 }
 
 void RequestView::refresh() {

@@ -6,10 +6,10 @@
 #include "app/gui/tabs/debug/incidents/request_search.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/empty_state.h"
 #include "app/gui/ui/widgets/master_list.h"
 #include "app/gui/ui/widgets/notice.h"
 #include "app/model/diagnostics/incident_text.h"
-#include "app/gui/ui/widgets/empty_state.h"
 
 namespace qs::tabs {
 
@@ -55,7 +55,7 @@ Result<std::shared_ptr<trace::Recording>> recordingOf(const HistorySummary& run,
 
 IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& feed)
     : m_feed(feed),
- m_sink(context.sink),
+      m_sink(context.sink),
       m_list(ui::named(new ui::MasterList(tr("Incidents")), u"incidentList"_s)),
       m_limitations(new ui::Notice(u"historyLimitations"_s)),
       m_details(ui::named(new ReportView(context), u"incidentDetails"_s)),
@@ -73,8 +73,10 @@ IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& fe
     ui::hbox(history, ui::NoMargins, {{left, 3}, {m_details, 7}})->setSpacing(0);
     addWidget(history);
     addWidget(ui::makeEmptyState({ui::Icon::Fault, tr("No incidents yet"),
-        tr("This page explains leader changes, slow requests and expired sessions, and names their causes. It also charts the activity once a program sends requests."),
-        tr("Crash the leader"), u"firstIncident"_s}, [&sink = context.sink] { sink.submit(CrashOfLeader); }));
+                                  tr("This page explains leader changes, slow requests and expired sessions, and names "
+                                     "their causes. It also charts the activity once a program sends requests."),
+                                  tr("Crash the leader"), u"firstIncident"_s},
+                                 [&sink = context.sink] { sink.submit(CrashOfLeader); }));
     left->setMaximumWidth(ui::scaled(MaxIncidentListWidth));
     left->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setList({}, {});
@@ -173,7 +175,11 @@ void IncidentsPage::refresh() {
 
     m_limitations->setMessage(joinSentences(limitations));
     refreshDetails();
-    setCurrentIndex(isUneventful() ? 1 : 0);
+
+    // The focus must not pass to the button, where a stray key would crash a server.
+    const bool isEmpty = isUneventful();
+    if (isEmpty) m_list->clearFocus();
+    setCurrentIndex(isEmpty ? 1 : 0);
 }
 
 /// Whether a running ensemble has had no incident and too few requests for a chart, and the user asks nothing.
@@ -184,7 +190,8 @@ bool IncidentsPage::isUneventful() const {
     if (!history || hasQuestion || !m_sink.disabledReason(CrashOfLeader).isEmpty()) return false;
 
     const auto hasNoIncident = [](const HistorySummaryPtr& run) { return run->incidents.empty(); };
-    return std::ranges::all_of(runsOf(history), hasNoIncident) && std::ranges::count_if(history->samples, &analysis::Sample::requestCount) < MinBusySamples;
+    return std::ranges::all_of(runsOf(history), hasNoIncident) &&
+           std::ranges::count_if(history->samples, &analysis::Sample::requestCount) < MinBusySamples;
 }
 
 void IncidentsPage::refreshList(const HistoryQuery& query) {
