@@ -80,16 +80,16 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
     QS_TRY(traceQueue);
     m_traceQueue = std::move(traceQueue).value();
 
-    QStringList lines;
+    QByteArray frames;
     for (const control::ControlCommand& each : commands)
-        lines << toQString(control::toLine(each));
+        frames.append(control::CommandCodec::encode(each));
 
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QString::fromLatin1(control::DescriptorEnvVar), QString::number(m_channel->childFd()));
     environment.insert(QString::fromLatin1(control::TraceLevelEnvVar), u"protocol"_s);
     environment.insert(QString::fromLatin1(control::TraceDescriptorEnvVar),
                        QString::number(m_traceQueue->descriptor()));
-    environment.insert(QString::fromLatin1(control::CommandsEnvVar), lines.join(u';'));
+    environment.insert(QString::fromLatin1(control::CommandsEnvVar), QString::fromLatin1(frames.toHex()));
     m_process.setProcessEnvironment(environment);
 
     // Runs in the child between fork and exec, so it must not allocate.
@@ -140,8 +140,8 @@ bool ServerProcess::readTrace(std::size_t enoughBytes) {
 
 /// Drops the command if the control channel is full, which can happen while the child is frozen.
 std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlCommand) {
-    const std::string line = control::toLine(controlCommand) + '\n';
-    if (::send(m_channel->parentFd(), line.data(), line.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_commandsSent;
+    const std::string frame = control::CommandCodec::encode(controlCommand);
+    if (::send(m_channel->parentFd(), frame.data(), frame.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_commandsSent;
     return m_commandsSent;
 }
 
@@ -211,14 +211,13 @@ bool ServerProcess::readSome() {
     }
 }
 
-void ServerProcess::handle(const control::ChannelReader::Message& message) {
-    using Reader = control::ChannelReader;
+void ServerProcess::handle(const control::Report& message) {
     std::visit(overload{
                    [this](const control::Status& status) { setStatus(status); },
-                   [this](const Reader::CommandsCompleted& done) { emit commandsAcknowledged(done.commandCount); },
-                   [this](const Reader::Paused&) { emit paused(); },
-                   [this](const Reader::ClientWaiting& client) { emit admissionRequested(client.connection); },
-                   [this](const Reader::Untraced&) {
+                   [this](const control::CommandsCompleted& done) { emit commandsAcknowledged(done.commandCount); },
+                   [this](const control::Paused&) { emit paused(); },
+                   [this](const control::ClientWaiting& client) { emit admissionRequested(client.connection); },
+                   [this](const control::Untraced&) {
                        readTrace(SIZE_MAX);
                        emit traceEnded();
                    },

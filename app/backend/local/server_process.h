@@ -68,7 +68,7 @@ signals:
     /// The child has sent trace sections (engine/server/control/channel.h). All sections are delivered before
     /// statusChanged reports that the child has exited. `sections` is valid only during the call.
     void traceReceived(std::string_view sections);
-    /// See control::UntracedLine. All sections have been delivered.
+    /// See control::Untraced. All sections have been delivered.
     void traceEnded();
     /// The child has exited without kill() or terminate() being called.
     void exitedUnexpectedly(const qs::Text& reason);
@@ -79,7 +79,7 @@ private:
     void sendSignal(int number) const;
     /// Reads once. Returns false if no data is available or the channel is broken.
     bool readSome();
-    void handle(const control::ChannelReader::Message& message);
+    void handle(const control::Report& message);
     void breakChannel();
     void onFinished(int exitCode, QProcess::ExitStatus exitStatus);
     void setStatus(const control::Status& status);
@@ -88,7 +88,7 @@ private:
     const QString m_log;
     std::unique_ptr<Channel> m_channel;
     std::unique_ptr<control::TraceQueue> m_traceQueue;
-    control::ChannelReader m_reader;
+    control::ReportCodec m_reader;
     control::Status m_status;
     std::uint64_t m_commandsSent = 0;  ///< number of control commands sent since the child started
     bool m_channelBroken = false;      ///< the channel is closed or contained undecodable data

@@ -202,7 +202,7 @@ bool DaemonBackend::readOnce() {
 
     const QByteArray bytes = m_socket->isOpen() ? m_socket->read(ReadChunkBytes) : QByteArray();
     if (bytes.isEmpty()) return false;
-    m_decoder.feed(bytes);
+    m_decoder.feed(bytes.toStdString());
     return true;
 }
 

@@ -83,7 +83,7 @@ Result<daemon_protocol::Message> DaemonConnection::next(const QDeadlineTimer& de
             const bool isConnected = m_socket.state() == QLocalSocket::ConnectedState;
             return Error{{}, isConnected ? makeText<Phrase::DaemonUnresponsive>() : makeText<Phrase::DaemonExited>()};
         }
-        m_decoder.feed(m_socket.readAll());
+        m_decoder.feed(m_socket.readAll().toStdString());
     }
 }
 

@@ -151,7 +151,7 @@ void DaemonServer::subscribe(QLocalSocket* socket, const daemon_protocol::Subscr
 
 void DaemonServer::readMessages(QLocalSocket* socket) {
     const QPointer<QLocalSocket> alive(socket);
-    m_clients.at(socket).decoder.feed(socket->readAll());
+    m_clients.at(socket).decoder.feed(socket->readAll().toStdString());
     while (alive && socket->state() == QLocalSocket::ConnectedState) {
         const auto message = m_clients.at(socket).decoder.next();
         if (!message) return socket->abort();

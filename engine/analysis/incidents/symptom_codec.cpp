@@ -1,88 +1,10 @@
 #include "engine/analysis/incidents/symptom_codec.h"
 
-#include "engine/base/for_each_member.h"
-#include "engine/trace/stream/encoding.h"
+#include "engine/trace/stream/member_codec.h"
 
 namespace qs::analysis {
 
 namespace {
-
-/// Sums and small multiples of times up to this one cannot overflow.
-constexpr std::int64_t MaxMicroseconds = std::int64_t{1} << 52U;
-
-template <class T>
-concept List = requires(T list) {
-    list.emplace_back();
-};
-
-template <class T>
-concept Number = std::is_integral_v<T> || std::is_enum_v<T>;
-
-/// Writes the members of aggregates in the order of their declaration.
-struct Writer {
-    void operator()(const std::string& text) { out.bytes(text); }
-    void operator()(const NodeSet& nodes) { out.integer(nodes.bits()); }
-    void operator()(const NodeId& node) { out.field(node); }
-    void operator()(const Symptom::Detail& detail) {
-        out.integer(static_cast<std::uint8_t>(detail.index()));
-        std::visit(*this, detail);
-    }
-    template <class T>
-    void operator()(const T& value) {
-        if constexpr (Number<T>) {
-            out.field(value);
-        } else if constexpr (List<T>) {
-            out.count(value.size());
-            std::ranges::for_each(value, *this);
-        } else {
-            forEachMember(value, *this);
-        }
-    }
-
-    trace::Encoder& out;
-};
-
-struct Reader {
-    void operator()(std::string& text) { text = in.bytes(); }
-    void operator()(bool& flag) { flag = in.boolean(); }
-    void operator()(NodeSet& nodes) {
-        nodes = NodeSet(in.integer<std::uint64_t>());
-        if (nodes.contains(NodeId{0})) in.fail("invalid node");
-    }
-    void operator()(NodeId& node) {
-        node = NodeId::fromByte(in.integer<std::uint8_t>());
-        if (node && !node.canBeTraced()) in.fail("invalid node");
-    }
-    void operator()(VirtualTime& time) {
-        time.us = in.integer<std::int64_t>();
-        if (time.us < 0 || (time.us > MaxMicroseconds && !time.isNever())) in.fail("invalid time");
-    }
-    void operator()(Symptom::Detail& detail) { readAlternative<0>(in.integer<std::uint8_t>(), detail); }
-    template <class T>
-    void operator()(T& value) {
-        if constexpr (Number<T>) {
-            value = static_cast<T>(in.integer<decltype(trace::integerOf(value))>());
-        } else if constexpr (List<T>) {
-            for (auto count = in.integer<std::uint32_t>(); count > 0 && in.ok(); --count)
-                (*this)(value.emplace_back());
-        } else {
-            forEachMember(value, *this);
-        }
-    }
-
-    template <std::size_t Index>
-    void readAlternative(std::size_t index, Symptom::Detail& detail) {
-        if constexpr (Index == std::variant_size_v<Symptom::Detail>) {
-            in.fail("invalid symptom");
-        } else if (index == Index) {
-            (*this)(detail.emplace<Index>());
-        } else {
-            readAlternative<Index + 1>(index, detail);
-        }
-    }
-
-    trace::Decoder& in;
-};
 
 bool areFinite(std::initializer_list<VirtualTime> times) {
     return std::ranges::none_of(times, &VirtualTime::isNever);
@@ -116,7 +38,7 @@ struct Validator {
     bool operator()(const Misconfiguration& e) const { return node && e.peer; }
     bool operator()(const HeldRole& e) const { return node && e.role <= trace::Role::Observing; }
     bool operator()(const Gap&) const { return static_cast<bool>(node); }
-    bool operator()(const ClockJump& e) const { return e.startUnixMs >= 0 && e.startUnixMs <= MaxMicroseconds / 1000; }
+    bool operator()(const ClockJump& e) const { return e.startUnixMs >= 0 && e.startUnixMs <= trace::MemberReader::MaxMicroseconds / 1000; }
     bool operator()(const OneOf<Reconfiguration, Outage, Herd, FailedRequests, FaultCommand, Shutdown> auto&) const {
         return true;
     }
@@ -144,7 +66,7 @@ std::string encodeObservations(const Observations& observations) {
 
     trace::Encoder out(bytes);
     out.integer(SymptomFormat);
-    Writer{out}(observations);
+    trace::MemberWriter{out}(observations);
     return bytes;
 }
 
@@ -153,7 +75,7 @@ std::optional<Observations> decodeObservations(std::string_view bytes) {
     trace::Decoder in(bytes, 0);
     while (in.ok() && !in.atEnd()) {
         if (in.integer<std::uint8_t>() != SymptomFormat) return std::nullopt;
-        Reader{in}(out);  // Appends to the lists.
+        trace::MemberReader{in}(out);  // Appends to the lists.
     }
 
     const bool areValid = std::ranges::all_of(out.symptoms, isValid) && std::ranges::all_of(out.samples, isValidSample);

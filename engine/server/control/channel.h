@@ -1,8 +1,5 @@
 // The control channel carries output from a replica to its supervisor, the process that started it.
-//   channel = (status '\n' | "DONE" SPACE count '\n' | "PAUSED\n" | "CLIENT" SPACE connection '\n' | "UNTRACED\n")*
-// Status lines are described in status.h. The count is the number of control commands (control_command.h) handled since
-// startup, including malformed ones. DONE follows the records of those commands, and of the input that was ready when
-// they arrived.
+// Each Report is one frame of engine/trace/stream/member_codec.h.
 //
 // The trace travels beside the channel, in a TraceQueue. Its frames are trace stream sections
 // (engine/trace/stream/stream_writer.h), and a stream header starts a new stream. The records differ from those in an
@@ -17,12 +14,10 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
-#include <string>
-#include <string_view>
 #include <variant>
 
 #include "engine/server/control/status.h"
+#include "engine/trace/stream/member_codec.h"
 
 namespace qs::control {
 
@@ -35,39 +30,19 @@ inline constexpr const char* TraceLevelEnvVar = "QUORUMSCOPE_TRACE";
 /// Environment variable that holds the file descriptor of the TraceQueue. It must be set if the trace level is.
 inline constexpr const char* TraceDescriptorEnvVar = "QUORUMSCOPE_TRACE_FD";
 
-/// The line that a replica sends when a trigger (SetTrigger) pauses it. It follows the records that matched.
-inline constexpr std::string_view PausedLine = "PAUSED";
-/// The line that a replica sends when it permanently stops tracing.
-inline constexpr std::string_view UntracedLine = "UNTRACED";
-
-/// Returns the DONE line without a trailing newline.
-std::string formatDoneLine(std::uint64_t commandCount);
-/// Returns the line for a client that waits for AdmitClient, without a trailing newline. It follows the ClientConnected
-/// record.
-std::string formatClientLine(ConnectionId connection);
-
-class ChannelReader {
-public:
-    struct CommandsCompleted {
-        std::uint64_t commandCount = 0;
-    };
-    struct Paused {};
-    struct Untraced {};
-    struct ClientWaiting {
-        ConnectionId connection;
-    };
-    using Message = std::variant<Status, CommandsCompleted, Paused, Untraced, ClientWaiting>;
-
-    void feed(std::string_view bytes) { m_in += bytes; }
-    /// Reads the next line. Returns nullopt if more bytes are needed, or an error if the
-    /// input is malformed. Errors are not recoverable.
-    Result<std::optional<Message>> next();
-
-private:
-    static constexpr std::size_t MaxLineBytes = 1024;
-
-    std::string m_in;
-    std::size_t m_offset = 0;  ///< number of bytes of m_in that have been read
+/// Follows the records of the control commands, and of the input that was ready when they arrived.
+struct CommandsCompleted {
+    std::uint64_t commandCount = 0;  ///< Since the start of the process.
 };
+/// A trigger (SetTrigger) has paused the replica. Follows the records that matched.
+struct Paused {};
+/// The replica has stopped tracing for good.
+struct Untraced {};
+/// A client waits for AdmitClient. Follows the ClientConnected record.
+struct ClientWaiting {
+    ConnectionId connection;
+};
+using Report = std::variant<Status, CommandsCompleted, Paused, Untraced, ClientWaiting>;
+using ReportCodec = trace::FrameCodec<Report>;
 
 }  // namespace qs::control

@@ -1,11 +1,6 @@
 // The status that a replica reports on its control channel whenever its role, phase or serving state changes.
-//   line = ROLE PHASE LEADER EPOCH ZXID ("serving" | "waiting")        "LEADING broadcast 3 2 2:17 serving"
 #pragma once
 
-#include <string>
-#include <string_view>
-
-#include "engine/base/result.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::control {
@@ -19,10 +14,5 @@ struct Status {
     bool serving = false;
     bool operator==(const Status&) const = default;
 };
-
-/// Formats a status as a line without a trailing newline.
-std::string toLine(const Status& status);
-/// Parses a status line. The error identifies the invalid field.
-Result<Status> parseStatus(std::string_view line);
 
 }  // namespace qs::control

@@ -8,7 +8,6 @@
 #include <asio/post.hpp>
 #include <cerrno>
 #include <cstdlib>
-#include <sstream>
 #include <utility>
 
 #include "engine/base/format.h"
@@ -18,8 +17,6 @@
 namespace qs::server {
 
 namespace {
-
-constexpr std::size_t MaxLineBytes = 4096;
 
 /// Returns a duplicate of the descriptor that the environment variable names. The original stays open, because an
 /// in-process restart of the server needs it. Child processes inherit neither.
@@ -69,8 +66,12 @@ bool ControlLink::read() {
     std::array<char, 256> buffer{};
     asio::error_code error;
     while (!error)
-        onBytes({buffer.data(), m_descriptor.read_some(asio::buffer(buffer), error)});
-    if (error == asio::error::would_block || error == asio::error::interrupted) return true;
+        m_commands.feed({buffer.data(), m_descriptor.read_some(asio::buffer(buffer), error)});
+
+    const Result<void> executed = executeCommands();
+    if (!executed) logLine(LogLevel::Warn, "control channel: " + executed.error().message());
+    if (executed && (error == asio::error::would_block || error == asio::error::interrupted)) return true;
+
     m_onEnd();
     return false;
 }
@@ -85,7 +86,7 @@ void ControlLink::acknowledge() {
 }
 
 void ControlLink::pause(const std::function<bool()>& isPaused) {
-    m_out += fmt::format("{}\n", control::PausedLine);
+    m_out += control::ReportCodec::encode(control::Paused{});
     do {
         acknowledge();
         writeBlocking();
@@ -95,28 +96,32 @@ void ControlLink::pause(const std::function<bool()>& isPaused) {
     acknowledge();
 }
 
-void ControlLink::onBytes(std::string_view bytes) {
-    m_line += bytes;
-    for (std::size_t end = m_line.find('\n'); end != std::string::npos; end = m_line.find('\n')) {
-        const auto command = control::parseControlCommand(std::string_view(m_line).substr(0, end));
-        m_line.erase(0, end + 1);
-        if (!command) logLine(LogLevel::Warn, "control channel: " + command.error().message());
-        if (command && m_onCommand) m_onCommand(*command);
-        ++m_commandCount;
+Result<void> ControlLink::executeCommands() {
+    for (;; ++m_commandCount) {
+        const auto command = m_commands.next();
+        QS_TRY(command);
+        if (!*command) return {};
+        if (m_onCommand) m_onCommand(**command);
     }
-    if (m_line.size() > MaxLineBytes) m_line.clear();
 }
 
 Result<std::vector<control::ControlCommand>> ControlLink::initialCommands() {
-    std::vector<control::ControlCommand> out;
     const char* named = std::getenv(control::CommandsEnvVar);
-    std::istringstream lines{std::string(named ? named : "")};
-    for (std::string line; std::getline(lines, line, ';');) {
-        const auto command = control::parseControlCommand(line);
-        if (!command) return Error{control::CommandsEnvVar, command.error().message()};
-        out.push_back(*command);
+    const std::string_view digits = named ? named : "";
+    control::CommandCodec commands;
+    for (std::size_t at = 0; at < digits.size(); at += 2) {
+        const auto byte = parseInteger<std::uint8_t>(digits.substr(at, 2), 16);
+        if (!byte) return Error{control::CommandsEnvVar, "expected hexadecimal digits"};
+        commands.feed(std::string(1, static_cast<char>(*byte)));
     }
-    return out;
+
+    std::vector<control::ControlCommand> out;
+    for (;;) {
+        const auto command = commands.next();
+        if (!command) return Error{control::CommandsEnvVar, command.error().message()};
+        if (!*command) return out;
+        out.push_back(**command);
+    }
 }
 
 Result<trace::TraceLevel> ControlLink::requestedTraceLevel() {
@@ -133,8 +138,8 @@ void ControlLink::sendStatus(const control::Status& status) {
     if (!m_waiting) write();
 }
 
-void ControlLink::sendLine(std::string_view line) {
-    m_out += fmt::format("{}\n", line);
+void ControlLink::send(const control::Report& report) {
+    m_out += control::ReportCodec::encode(report);
     if (!m_waiting) write();
 }
 
@@ -146,8 +151,8 @@ void ControlLink::writeBlocking() {
 }
 
 void ControlLink::appendUpdates() {
-    if (std::exchange(m_donePending, false)) m_out += control::formatDoneLine(m_acknowledgedCount) + '\n';
-    if (m_pendingStatus) m_out += control::toLine(*std::exchange(m_pendingStatus, std::nullopt)) + '\n';
+    if (std::exchange(m_donePending, false)) m_out += control::ReportCodec::encode(control::CommandsCompleted{m_acknowledgedCount});
+    if (m_pendingStatus) m_out += control::ReportCodec::encode(*std::exchange(m_pendingStatus, std::nullopt));
 }
 
 void ControlLink::write() {

@@ -27,7 +27,7 @@ public:
     /// closes the channel. `commandCount` is the commandCount() of this process's previous link, if it had one.
     static Result<std::unique_ptr<ControlLink>> open(asio::io_context& loop, std::function<void()> onEnd,
                                                      std::uint64_t commandCount = 0);
-    /// Returns the number of commands that the process has received, including malformed ones.
+    /// Returns the number of commands that the process has received.
     std::uint64_t commandCount() const { return m_commandCount; }
     /// Sets the handler for control commands. The link calls `flushTrace` before it acknowledges commands.
     void setCommandHandler(std::function<void(const control::ControlCommand&)> onCommand,
@@ -48,23 +48,23 @@ public:
 
     /// Sends a status without blocking. If the supervisor is slow, the newest status replaces any unsent one.
     void sendStatus(const control::Status& status);
-    /// See control::UntracedLine.
-    void reportUntraced() { sendLine(control::UntracedLine); }
+    /// See control::Untraced.
+    void reportUntraced() { send(control::Untraced{}); }
     /// See control::RequireAdmission.
-    void requestAdmission(ConnectionId connection) { sendLine(control::formatClientLine(connection)); }
+    void requestAdmission(ConnectionId connection) { send(control::ClientWaiting{connection}); }
     /// Reports a pause, and blocks the event loop while `isPaused` returns true. Control commands are still executed.
     void pause(const std::function<bool()>& isPaused);
 
 private:
     ControlLink(asio::io_context& loop, int descriptor, std::function<void()> onEnd, std::uint64_t commandCount);
     void listen();
-    /// Executes the commands that have arrived. Returns false if the channel has closed.
+    /// Executes the commands that have arrived. Returns false if the channel has closed or is corrupt.
     bool read();
-    /// Sends the records and then the DONE line, if there have been commands since the last one.
+    /// Sends the records and then CommandsCompleted, if there have been commands since the last one.
     void acknowledge();
-    void sendLine(std::string_view line);
+    void send(const control::Report& report);
     void writeBlocking();
-    void onBytes(std::string_view bytes);
+    Result<void> executeCommands();
     void appendUpdates();
     void write();
     void writeWhenReady();
@@ -73,7 +73,7 @@ private:
     std::function<void()> m_onEnd;
     std::function<void(const control::ControlCommand&)> m_onCommand;
     std::function<void()> m_flushTrace;
-    std::string m_line;
+    control::CommandCodec m_commands;
     std::uint64_t m_commandCount;
     std::uint64_t m_acknowledgedCount = 0;  ///< the commands whose records are in the trace queue
     bool m_donePending = false;             ///< the new m_acknowledgedCount has not been reported yet

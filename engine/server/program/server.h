@@ -32,7 +32,7 @@ public:
         std::function<void(const control::Status&)> onStatus = {};
         /// Receives the trace before the messages and responses that it describes are sent. Null if tracing is off.
         std::unique_ptr<control::TraceQueue> traceQueue = {};
-        std::function<void()> onTraceEnded = {};  ///< See control::UntracedLine. May be empty if tracing is off.
+        std::function<void()> onTraceEnded = {};  ///< See control::Untraced. May be empty if tracing is off.
         /// Executes control commands for as long as its argument returns true. May be empty if tracing is off.
         std::function<void(const std::function<bool()>&)> pause = {};
         trace::TraceLevel traceLevel = trace::TraceLevel::Off;

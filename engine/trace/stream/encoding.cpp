@@ -35,6 +35,7 @@ bool emplaceByNumber(std::uint8_t number, Event& event) {
         event.emplace<Type>(); \
         return true;
 #include "engine/trace/stream/event_numbers.def"
+#include "engine/base/phrases.h"
 #undef EVENT
         default:
             return false;
@@ -362,6 +363,27 @@ std::string_view Decoder::bytes() {
     if (!ok()) return {};
     m_at += length;
     return m_bytes.substr(m_at - length, length);
+}
+
+void Encoder::text(const Text& value) {
+    const bool isPhrase = value.phrase != Phrase::None;
+    integer(static_cast<std::uint8_t>(isPhrase ? 'P' : 'T'));
+    bytes(isPhrase ? nameOf(value.phrase) : std::string_view(value.english));
+    for (const Text& part : value.parts)
+        text(part);
+}
+
+Text Decoder::text(std::uint8_t tag, int maxDepth) {
+    if (tag == 'T') return bytes();
+    if (tag != 'P') fail("expected literal text (T) or a phrase (P)");
+    const auto phrase = phraseFromName(bytes());
+    if (!phrase) fail("unknown phrase");
+    if (maxDepth == 0) fail("phrases are nested too deeply");
+
+    std::vector<Text> parts;
+    while (ok() && parts.size() < placeholderCount(*phrase))
+        parts.push_back(text(integer<std::uint8_t>(), maxDepth - 1));
+    return ok() ? Text(*phrase, std::move(parts)) : Text();
 }
 
 bool Decoder::boolean() {

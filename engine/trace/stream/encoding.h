@@ -59,6 +59,8 @@ public:
         count(value.size());
         m_out += value;
     }
+    /// Appends a tag, and then the literal text, or the name of the phrase and its arguments.
+    void text(const Text& value);
     /// Appends a field of an event.
     template <class T>
     void field(const T& value) {
@@ -104,6 +106,8 @@ public:
     }
     std::string_view bytes();
     bool boolean();
+    /// Reads a text whose tag has been read. Its phrases may be nested `maxDepth` deep.
+    Text text(std::uint8_t tag, int maxDepth);
     /// Reads a time that is neither negative nor infinite.
     VirtualTime timestamp();
     EnsembleSettings settings(bool hasCoverage);

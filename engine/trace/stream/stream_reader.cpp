@@ -14,19 +14,6 @@ namespace {
 
 constexpr int MaxPhraseDepth = 4;  ///< limit for nested phrases
 
-/// Reads a text whose tag byte is `kind`. `depth` is the number of enclosing phrases.
-Text readText(Decoder& c, std::uint8_t kind, int depth = 0) {
-    if (kind == 'T') return c.bytes();
-    if (kind != 'P') c.fail("expected literal text (T) or a phrase (P)");
-    const auto phrase = phraseFromName(c.bytes());
-    if (!phrase) c.fail("unknown phrase");
-    if (depth == MaxPhraseDepth) c.fail("phrases are nested too deeply");
-    std::vector<Text> parts;
-    while (c.ok() && parts.size() < placeholderCount(*phrase))
-        parts.push_back(readText(c, c.integer<std::uint8_t>(), depth + 1));
-    return c.ok() ? Text(*phrase, std::move(parts)) : Text();
-}
-
 TxnEntry readTxn(Decoder& c, std::uint32_t txns) {
     TxnEntry entry;
     entry.previous.index = c.integer<std::uint32_t>();
@@ -77,7 +64,7 @@ Result<Batch> StreamReader::next(std::size_t limit) {
         Decoder c(m_bytes, m_at);
         const auto kind = c.integer<std::uint8_t>();
         if (kind == 'T' || kind == 'P') {
-            Text text = readText(c, kind);
+            Text text = c.text(kind, MaxPhraseDepth);
             c.verifyChecksum(m_at);
             if (c.ok()) batch.texts.push_back(std::move(text));
             m_texts += c.ok() ? 1 : 0;

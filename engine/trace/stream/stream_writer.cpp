@@ -8,14 +8,6 @@ namespace qs::trace {
 
 namespace {
 
-void writeText(const Text& text, Encoder& out) {
-    const bool isPhrase = text.phrase != Phrase::None;
-    out.integer(static_cast<std::uint8_t>(isPhrase ? 'P' : 'T'));
-    out.bytes(isPhrase ? nameOf(text.phrase) : std::string_view(text.english));
-    for (const Text& part : text.parts)
-        writeText(part, out);
-}
-
 /// Appends `tag`, the bytes that `write` produces, and the checksum of both.
 template <class Write>
 void writeSection(std::string& bytes, std::string_view tag, Write write) {
@@ -35,7 +27,7 @@ StreamWriter::StreamWriter(std::string& out, const EnsembleSettings& settings) :
 
 void StreamWriter::write(const Batch& batch) {
     for (const Text& text : batch.texts)
-        writeSection(m_out, {}, [&](Encoder& out) { writeText(text, out); });
+        writeSection(m_out, {}, [&](Encoder& out) { out.text(text); });
     for (const TxnEntry& entry : batch.txns) {
         writeSection(m_out, "X", [&](Encoder& out) {
             out.field(entry.previous);

@@ -78,12 +78,12 @@ private slots:
         daemon_protocol::Decoder decoder;
         std::size_t read = 0;
         for (qsizetype at = 0; at < bytes.size(); at += piece) {
-            decoder.feed(bytes.mid(at, piece));
+            decoder.feed(bytes.mid(at, piece).toStdString());
             for (;;) {
                 const auto message = decoder.next();
                 QVERIFY(message.ok());
                 if (!*message) break;
-                QVERIFY(**message == examples().at(read));
+                QCOMPARE(daemon_protocol::encode(**message), daemon_protocol::encode(examples().at(read)));
                 ++read;
             }
         }
@@ -93,20 +93,20 @@ private slots:
     void rejectsMalformedMessage_data() {
         QTest::addColumn<QByteArray>("bytes");
         QByteArray longer = daemon_protocol::encode(daemon_protocol::ReportRequest{});
-        longer[3] = 2;
+        longer[0] = 2;
         longer += '\0';
         QByteArray many = daemon_protocol::encode(daemon_protocol::EndpointsUpdate{});
         many[5] = '\x7f';  // declares more endpoints than the message contains
         QTest::newRow("zero length") << QByteArray(4, '\0');
-        QTest::newRow("too long") << QByteArray("\x7f\0\0\0\1", 5);
-        QTest::newRow("unknown kind") << QByteArray("\0\0\0\1\x63", 5);
+        QTest::newRow("too long") << QByteArray("\0\0\0\x7f\1", 5);
+        QTest::newRow("unknown kind") << QByteArray("\1\0\0\0\x63", 5);
         QTest::newRow("trailing bytes") << longer;
         QTest::newRow("truncated list") << many;
     }
     void rejectsMalformedMessage() {
         QFETCH(QByteArray, bytes);
         daemon_protocol::Decoder decoder;
-        decoder.feed(bytes);
+        decoder.feed(bytes.toStdString());
         QVERIFY(!decoder.next().ok());
     }
 };

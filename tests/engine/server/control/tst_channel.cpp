@@ -1,5 +1,5 @@
-// Tests for ChannelReader, which parses a replica's control channel. It returns statuses and command counts in order,
-// however the stream is split, and rejects anything else.
+// Tests the frames of the control channel. Reports arrive in order, however the stream is split, and anything else is
+// rejected.
 #include <QTest>
 
 #include "engine/server/control/channel.h"
@@ -15,8 +15,8 @@ namespace {
 const Status Leads{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true};
 
 std::string sampleStream() {
-    return toLine(Status{}) + '\n' + formatDoneLine(3) + '\n' + toLine(Leads) + '\n' +
-           formatDoneLine(18446744073709551615U) + '\n';
+    return ReportCodec::encode(Status{}) + ReportCodec::encode(CommandsCompleted{3}) + ReportCodec::encode(Leads) +
+           ReportCodec::encode(CommandsCompleted{UINT64_MAX});
 }
 
 struct Messages {
@@ -24,13 +24,13 @@ struct Messages {
     std::vector<std::uint64_t> done;
     QString problem;
 
-    void take(ChannelReader& reader) {
+    void take(ReportCodec& reader) {
         for (;;) {
             const auto message = reader.next();
             if (!message) problem = QString::fromStdString(message.error().message());
             if (!message || !*message) return;
             if (const auto* status = std::get_if<Status>(&**message)) statuses.push_back(*status);
-            if (const auto* d = std::get_if<ChannelReader::CommandsCompleted>(&**message))
+            if (const auto* d = std::get_if<CommandsCompleted>(&**message))
                 done.push_back(d->commandCount);
         }
     }
@@ -44,7 +44,7 @@ private slots:
     void parsesStreamSplitAtAnyByte() {
         const std::string bytes = sampleStream();
         for (std::size_t cut = 0; cut <= bytes.size(); ++cut) {
-            ChannelReader reader;
+            ReportCodec reader;
             Messages messages;
             for (const std::string& part : {bytes.substr(0, cut), bytes.substr(cut)}) {
                 reader.feed(part);
@@ -59,15 +59,14 @@ private slots:
     void rejectsInvalidInput_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("problem");
-        QTest::newRow("word") << QByteArray("hello\n") << u"expected a role, found \"hello\""_s;
-        QTest::newRow("count") << QByteArray("DONE 18446744073709551616\n")
-                               << u"expected a command count, found \"18446744073709551616\""_s;
-        QTest::newRow("endless") << QByteArray(2000, 'x') << u"line too long"_s;
+        QTest::newRow("text") << QByteArray("hello\n") << u"invalid message length"_s;
+        QTest::newRow("kind") << QByteArray("\1\0\0\0\x63", 5) << u"byte 0: unknown kind"_s;
+        QTest::newRow("surplus") << QByteArray("\2\0\0\0\2\0", 6) << u"byte 0: unexpected bytes after a message"_s;
     }
     void rejectsInvalidInput() {
         QFETCH(QByteArray, bytes);
         QFETCH(QString, problem);
-        ChannelReader reader;
+        ReportCodec reader;
         reader.feed(bytes.toStdString());
         Messages messages;
         messages.take(reader);
