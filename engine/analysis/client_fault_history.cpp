@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 void ClientFaultHistory::apply(const trace::Record& record, const trace::Tables& tables) {
@@ -10,19 +12,19 @@ void ClientFaultHistory::apply(const trace::Record& record, const trace::Tables&
 }
 
 ClientFault ClientFaultHistory::faultAt(const std::string& client, std::uint64_t seq) const {
-    const auto changes = m_changes.find(client);
-    if (changes == m_changes.end()) return {};
+    auto* changes = findValue(m_changes, client);
+    if (!changes) return {};
 
-    const auto later = std::ranges::upper_bound(changes->second, seq, {}, &Change::seq);
-    return later == changes->second.begin() ? ClientFault{} : std::prev(later)->fault;
+    const auto later = std::ranges::upper_bound(*changes, seq, {}, &Change::seq);
+    return later == changes->begin() ? ClientFault{} : std::prev(later)->fault;
 }
 
 VirtualTime ClientFaultHistory::cutTime(const std::string& client, NodeId node, VirtualTime t) const {
-    const auto changes = m_changes.find(client);
-    if (changes == m_changes.end()) return VirtualTime::never();
+    auto* changes = findValue(m_changes, client);
+    if (!changes) return VirtualTime::never();
 
     VirtualTime cutSince = VirtualTime::never();
-    for (const Change& change : changes->second) {
+    for (const Change& change : *changes) {
         if (change.at > t) break;
         const bool isCut = change.fault.unreachableNodes.contains(node);
         cutSince = isCut ? std::min(cutSince, change.at) : VirtualTime::never();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::analysis {
@@ -35,9 +36,8 @@ void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
         watch.endTime = std::min(watch.endTime, at);
     m_activeWatches.erase(span.id);
 
-    const auto state = m_sessions.find(span.session);
-    if (state != m_sessions.end() && state->second.isBuiltIn)
-        state->second.pendingWriteCount = m_pending.writeCountOf(span.id);
+    auto* state = findValue(m_sessions, span.session);
+    if (state && state->isBuiltIn) state->pendingWriteCount = m_pending.writeCountOf(span.id);
     if (m_keepsHistory) return;
 
     std::vector<ConnectionId>& ofSession = m_bySession[span.session];
@@ -52,17 +52,17 @@ void ClientIndex::onSession(const trace::Record& record) {
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         onOpened(record, *opened);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
-        const auto span = m_connections.find(disconnected->connection);
-        if (span == m_connections.end()) return;
-        span->second.isClosedByClient = m_tables->translatableText(disconnected->reason).phrase == Phrase::ClientClosed;
-        close(span->second, record.at);
+        auto* span = findValue(m_connections, disconnected->connection);
+        if (!span) return;
+        span->isClosedByClient = m_tables->translatableText(disconnected->reason).phrase == Phrase::ClientClosed;
+        close(*span, record.at);
     } else if (trace::as<trace::NodeKilled>(record)) {
         // Close the killed node's connections here, because a killed process emits no disconnect records.
         for (const ConnectionId id : std::set(m_open))
             if (ConnectionSpan& span = m_connections.at(id); span.node == record.node) close(span, record.at);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-        const auto state = m_sessions.find(expired->session);
-        if (state != m_sessions.end()) state->second.expiryCauseSeq = record.cause;
+        auto* state = findValue(m_sessions, expired->session);
+        if (state) state->expiryCauseSeq = record.cause;
     } else if (const auto* committed = trace::as<trace::Committed>(record)) {
         const tree::Txn& txn = *m_tables->txn(committed->txn);
         if (std::holds_alternative<tree::CloseSessionTxn>(txn.body)) m_sessions.erase(txn.session);
@@ -77,33 +77,33 @@ void ClientIndex::onConnected(const trace::Record& record, const trace::ClientCo
 }
 
 void ClientIndex::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
-    const auto span = m_connections.find(opened.connection);
-    const bool isKnown = span != m_connections.end();
-    m_sessions[opened.session] = {.node = record.node, .isBuiltIn = isKnown && !span->second.isExternal};
+    auto* span = findValue(m_connections, opened.connection);
+    const bool isKnown = span;
+    m_sessions[opened.session] = {.node = record.node, .isBuiltIn = isKnown && !span->isExternal};
     if (!isKnown) return;
 
-    span->second.session = opened.session;
+    span->session = opened.session;
     m_bySession[opened.session].push_back(opened.connection);
 }
 
 void ClientIndex::onExpired(SessionId session, VirtualTime at) {
     if (m_keepsHistory) m_expired.emplace(session, at);
 
-    const auto ofSession = m_bySession.find(session);
-    if (ofSession == m_bySession.end()) return;
-    for (const ConnectionId id : ofSession->second)
+    auto* ofSession = findValue(m_bySession, session);
+    if (!ofSession) return;
+    for (const ConnectionId id : *ofSession)
         m_connections.at(id).hasSessionExpired = true;
 }
 
 /// Ends the connection's watches on `path` whose kind satisfies `ends`.
 template <class Predicate>
 void ClientIndex::endWatches(ConnectionId connection, trace::TextRef path, VirtualTime at, Predicate ends) {
-    const auto span = m_connections.find(connection);
-    if (span == m_connections.end()) return;
+    auto* span = findValue(m_connections, connection);
+    if (!span) return;
 
     auto& active = m_activeWatches[connection];
     for (auto [it, last] = active.equal_range(m_tables->text(path)); it != last;) {
-        WatchSpan& watch = span->second.watches[it->second];
+        WatchSpan& watch = span->watches[it->second];
         if (ends(watch.kind)) watch.endTime = std::min(watch.endTime, at);
         it = watch.isSetAt(at) ? std::next(it) : active.erase(it);
     }
@@ -121,37 +121,34 @@ void ClientIndex::onWatch(const trace::Record& record) {
 }
 
 void ClientIndex::onWatchSet(const trace::Record& record, const trace::WatchSet& set) {
-    const auto span = m_connections.find(set.connection);
-    if (span == m_connections.end()) return;
+    auto* span = findValue(m_connections, set.connection);
+    if (!span) return;
 
     // The new watch replaces an earlier one of the same type.
     endWatches(set.connection, set.path, record.at, std::bind_front(tree::selects, tree::watcherTypeOf(set.kind)));
 
-    std::vector<WatchSpan>& watches = span->second.watches;
+    std::vector<WatchSpan>& watches = span->watches;
     m_activeWatches[set.connection].emplace(m_tables->text(set.path), watches.size());
     watches.push_back({set.kind, set.path, record.seq, lastApplied(record.node), record.at});
 }
 
 const SessionState* ClientIndex::session(SessionId id) const {
-    const auto it = m_sessions.find(id);
-    return it == m_sessions.end() ? nullptr : &it->second;
+    return findValue(m_sessions, id);
 }
 
 trace::TxnRef ClientIndex::lastApplied(NodeId node) const {
-    const auto it = m_applied.find(node);
-    return it == m_applied.end() ? trace::TxnRef() : it->second;
+    return valueOr(m_applied, node);
 }
 
 const ConnectionSpan* ClientIndex::connection(ConnectionId id) const {
-    const auto it = m_connections.find(id);
-    return it == m_connections.end() ? nullptr : &it->second;
+    return findValue(m_connections, id);
 }
 
 const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t) const {
-    const auto it = m_bySession.find(session);
-    if (it == m_bySession.end()) return nullptr;
+    auto* it = findValue(m_bySession, session);
+    if (!it) return nullptr;
     const ConnectionSpan* closed = nullptr;
-    for (auto id = it->second.rbegin(); id != it->second.rend(); ++id) {
+    for (auto id = it->rbegin(); id != it->rend(); ++id) {
         const ConnectionSpan& span = m_connections.at(*id);
         if (span.isOpenAt(t)) return &span;
         if (!closed && span.openedAt <= t) closed = &span;
@@ -161,9 +158,9 @@ const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t
 
 VirtualTime ClientIndex::lastDisconnectTime(SessionId session, VirtualTime t) const {
     VirtualTime out;
-    const auto it = m_bySession.find(session);
-    if (it == m_bySession.end()) return out;
-    for (const ConnectionId id : it->second)
+    auto* it = findValue(m_bySession, session);
+    if (!it) return out;
+    for (const ConnectionId id : *it)
         if (const VirtualTime to = m_connections.at(id).closedAt; to <= t) out = std::max(out, to);
     return out;
 }
@@ -173,10 +170,10 @@ std::vector<trace::TxnRef> ClientIndex::lastAppliedAtReads(SessionId session, co
     constexpr std::ptrdiff_t NewestConnections = 8;
     constexpr std::ptrdiff_t NewestWatches = 32;
     std::vector<trace::TxnRef> out;
-    const auto it = m_bySession.find(session);
-    if (it == m_bySession.end()) return out;
-    const auto newest = std::min(NewestConnections, std::ssize(it->second));
-    for (auto id = it->second.rbegin(); id != it->second.rbegin() + newest; ++id) {
+    auto* it = findValue(m_bySession, session);
+    if (!it) return out;
+    const auto newest = std::min(NewestConnections, std::ssize(*it));
+    for (auto id = it->rbegin(); id != it->rbegin() + newest; ++id) {
         const std::vector<WatchSpan>& watches = m_connections.at(*id).watches;
         const auto last = std::min(NewestWatches, std::ssize(watches));
         for (auto watch = watches.rbegin(); watch != watches.rbegin() + last; ++watch)
@@ -187,8 +184,7 @@ std::vector<trace::TxnRef> ClientIndex::lastAppliedAtReads(SessionId session, co
 }
 
 VirtualTime ClientIndex::expiredAt(SessionId session) const {
-    const auto it = m_expired.find(session);
-    return it == m_expired.end() ? VirtualTime::never() : it->second;
+    return valueOr(m_expired, session, VirtualTime::never());
 }
 
 }  // namespace qs::analysis

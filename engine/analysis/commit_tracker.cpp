@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/overload.h"
+
 namespace qs::analysis {
 
 bool isUnrequestedClose(const tree::Txn& txn) {
@@ -21,8 +23,7 @@ void CommitTracker::apply(const trace::Record& record, const trace::Tables& tabl
     m_committedExpiries.clear();
     if (!record.node) return;
 
-    if (trace::as<trace::NodeStarted>(record) || trace::as<trace::ServingStopped>(record))
-        m_recovering.insert(record.node);
+    if (isOneOf<trace::NodeStarted, trace::ServingStopped>(record.event)) m_recovering.insert(record.node);
     if (trace::as<trace::ServingStarted>(record)) m_recovering.erase(record.node);
     if (const auto* expired = trace::as<trace::SessionExpired>(record)) m_proposedExpiries.insert(expired->session);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::analysis {
@@ -44,7 +45,7 @@ void ExpiryTracker::advance(VirtualTime now) {
 }
 
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
-    if (std::ranges::count(m_unnotifiedExpiries, session, &Event::session) != 0) return;
+    if (hasElement(m_unnotifiedExpiries, session, &Event::session)) return;
 
     const ConnectionSpan* last = m_clients->connectionOf(session, record.at);
     m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
@@ -70,7 +71,7 @@ void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
 void ExpiryTracker::onRejected(Event rejection) {
     m_rejections.push_back(rejection);
 
-    const bool isFirstNotice = std::ranges::count(m_unnotifiedExpiries, rejection.session, &Event::session) != 0;
+    const bool isFirstNotice = hasElement(m_unnotifiedExpiries, rejection.session, &Event::session);
     if (isFirstNotice) recordNotice(rejection.session, {ExpiryNotice::Kind::Notified, rejection.at});
 }
 
@@ -98,8 +99,7 @@ void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
 }
 
 ExpiryNotice ExpiryTracker::noticeFor(SessionId session, VirtualTime t) const {
-    if (const auto known = m_notices.find(session); known != m_notices.end())
-        return known->second.noticeTime <= t ? known->second : ExpiryNotice{};
+    if (auto* known = findValue(m_notices, session)) return known->noticeTime <= t ? *known : ExpiryNotice{};
 
     const auto expired = std::ranges::find(m_unnotifiedExpiries, session, &Event::session);
     if (expired == m_unnotifiedExpiries.end()) return {ExpiryNotice::Kind::Unknown};
@@ -112,8 +112,7 @@ ExpiryNotice ExpiryTracker::noticeFor(SessionId session, VirtualTime t) const {
 }
 
 VirtualTime ExpiryTracker::exitTime(SessionId session) const {
-    const auto end = m_exitTimes.find(session);
-    return end == m_exitTimes.end() ? VirtualTime::never() : end->second;
+    return valueOr(m_exitTimes, session, VirtualTime::never());
 }
 
 }  // namespace qs::analysis

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 
@@ -143,7 +144,7 @@ const ProgramSession* FaultAudit::findOpenSession(SessionId id) const {
 }
 
 bool FaultAudit::isPending(Need need) const {
-    return std::ranges::find(m_pending, need, &PendingFault::need) != m_pending.end();
+    return hasElement(m_pending, need, &PendingFault::need);
 }
 
 // --- Faults

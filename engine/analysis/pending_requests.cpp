@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::analysis {
@@ -50,8 +51,7 @@ void PendingRequests::abort(const trace::Record& record) {
 }
 
 const ReceivedRequest* PendingRequests::find(const trace::ClientReturn& response) const {
-    const auto found = m_pending.find({response.connection, response.xid});
-    return found == m_pending.end() ? nullptr : &found->second;
+    return findValue(m_pending, {response.connection, response.xid});
 }
 
 int PendingRequests::writeCountOf(ConnectionId connection) const {

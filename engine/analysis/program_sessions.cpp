@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/recording/segment.h"
@@ -177,8 +178,8 @@ void ProgramSessions::endSession(SessionId id) {
 }
 
 const ProgramSession* ProgramSessions::find(SessionId id) const {
-    if (const auto open = m_open.find(id); open != m_open.end()) return &open->second;
-    if (const auto ended = m_ended.find(id); ended != m_ended.end()) return &ended->second;
+    if (auto* open = findValue(m_open, id)) return open;
+    if (auto* ended = findValue(m_ended, id)) return ended;
     return nullptr;
 }
 
@@ -203,8 +204,7 @@ bool ProgramSessions::isDeserted(SessionId id) const {
 }
 
 NodeSet ProgramSessions::unreachableServers(const std::string& client) const {
-    const auto found = m_unreachableServers.find(client);
-    return found == m_unreachableServers.end() ? NodeSet() : found->second;
+    return valueOr(m_unreachableServers, client);
 }
 
 }  // namespace qs::analysis

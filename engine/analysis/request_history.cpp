@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -33,9 +35,9 @@ void RequestHistory::addPending(std::uint64_t number, RequestOutcome request, st
 }
 
 void RequestHistory::update(std::uint64_t number, const RequestOutcome& request, std::uint64_t seq) {
-    const auto client = m_entries.find(request.client);
-    if (client == m_entries.end()) return;
-    std::deque<Entry>& entries = client->second;
+    auto* client = findValue(m_entries, request.client);
+    if (!client) return;
+    std::deque<Entry>& entries = *client;
     const auto entry = std::ranges::lower_bound(entries, number, {}, &Entry::number);
     if (entry == entries.end() || entry->number != number) return;
 
@@ -57,9 +59,9 @@ void RequestHistory::changeClientName(const std::string& client, const std::stri
 }
 
 std::optional<RequestOutcome> RequestHistory::lastRequest(const std::string& client, std::uint64_t seq) const {
-    const auto known = m_entries.find(client);
-    if (known == m_entries.end()) return std::nullopt;
-    const std::deque<Entry>& entries = known->second;
+    auto* known = findValue(m_entries, client);
+    if (!known) return std::nullopt;
+    const std::deque<Entry>& entries = *known;
     const auto last =
         std::find_if(entries.rbegin(), entries.rend(), [seq](const Entry& entry) { return entry.requestedSeq <= seq; });
     if (last == entries.rend()) return std::nullopt;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/analysis/program_name.h"
+#include "engine/base/containers.h"
 #include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
@@ -102,15 +103,15 @@ std::optional<ClientVerb> verbForOpcode(std::int32_t opcode) {
 
 const std::string& RequestTracker::builtInClientNameOf(SessionId session) const {
     static const std::string noName;
-    if (const auto named = m_names.find(session); named != m_names.end()) return named->second;
-    const auto guessed = m_guesses.find(session);
-    return guessed == m_guesses.end() ? noName : guessed->second;
+    if (auto* named = findValue(m_names, session)) return *named;
+    auto* guessed = findValue(m_guesses, session);
+    return guessed ? *guessed : noName;
 }
 
 const std::string& RequestTracker::externalName(SessionId session) const {
     static const std::string noName;
-    const auto it = m_externalNames.find(session);
-    return it == m_externalNames.end() ? noName : it->second;
+    auto* it = findValue(m_externalNames, session);
+    return it ? *it : noName;
 }
 
 const std::string& RequestTracker::clientNameOf(SessionId session) const {
@@ -211,10 +212,10 @@ void RequestTracker::nameBuiltIn(SessionId session, const std::string& client) {
 
 void RequestTracker::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
     const auto given = m_connectionNames.extract(opened.connection);
-    if (const auto known = m_externalNames.find(opened.session); known != m_externalNames.end()) {
+    if (auto* known = findValue(m_externalNames, opened.session)) {
         // A session that has lost its name to a newer one regains the name when it reconnects.
-        const std::string program = programNameOf(known->second);
-        if (program != known->second) nameExternal(opened.session, program);
+        const std::string program = programNameOf(*known);
+        if (program != *known) nameExternal(opened.session, program);
     } else if (given) {
         nameExternal(opened.session, given.mapped());
     }
@@ -239,8 +240,8 @@ void RequestTracker::guessOwner(SessionId session, NodeId node) {
 
 void RequestTracker::onExpired(SessionId session, VirtualTime at) {
     releaseName(session);
-    const auto client = m_clients.find(builtInClientNameOf(session));
-    if (client != m_clients.end()) client->second.lostSessions.push_back({session, at});
+    auto* client = findValue(m_clients, builtInClientNameOf(session));
+    if (client) client->lostSessions.push_back({session, at});
 }
 
 void RequestTracker::onCommand(const trace::Record& record, const command::Command& command) {
@@ -335,9 +336,9 @@ bool RequestTracker::matches(const TrackedRequest& tracked, const trace::ClientC
     const command::ClientRequest& request = tracked.request.request;
     if (verbForOpcode(call.opcode) != request.verb) return false;
 
-    const auto client = m_clients.find(request.client);
-    if (client == m_clients.end()) return path == request.path;
-    return path == withChroot(client->second.chroot, request.path);
+    auto* client = findValue(m_clients, request.client);
+    if (!client) return path == request.path;
+    return path == withChroot(client->chroot, request.path);
 }
 
 /// Returns the clients that could have made the call, sorted by rankOf(). A client that is pinned to another node
@@ -361,8 +362,8 @@ std::vector<std::string> RequestTracker::possibleCallers(const trace::Record& re
 bool RequestTracker::hasConfirmedConnection(const std::string& client) const {
     return std::ranges::any_of(m_index->openConnections(), [&](ConnectionId id) {
         const ConnectionSpan& span = *m_index->connection(id);
-        const auto named = m_names.find(span.session);
-        return !span.hasSessionExpired && named != m_names.end() && named->second == client;
+        auto* named = findValue(m_names, span.session);
+        return !span.hasSessionExpired && named && *named == client;
     });
 }
 
@@ -383,8 +384,8 @@ std::size_t RequestTracker::unconfirmedConnectionsBefore(ConnectionId connection
 /// the lower connection IDs.
 std::optional<std::string> RequestTracker::callerOf(const trace::Record& record, const trace::ClientCall& call,
                                                     const std::string& path) {
-    const auto known = m_names.find(call.session);
-    if (known != m_names.end()) return known->second;
+    auto* known = findValue(m_names, call.session);
+    if (known) return *known;
 
     std::vector<std::string> callers = possibleCallers(record, call, path);
     std::erase_if(callers, [this](const std::string& name) { return hasConfirmedConnection(name); });
@@ -479,9 +480,9 @@ void RequestTracker::finishWithConnectionLoss(TrackedRequest& tracked, const tra
 
 /// Handles a client's report that it abandoned a request. The server may already have reported the connection loss.
 void RequestTracker::onAbandoned(const trace::Record& record, const trace::RequestAbandoned& abandoned) {
-    const auto known = m_waiting.find(m_tables->text(abandoned.client));
-    if (known == m_waiting.end()) return;
-    std::deque<TrackedRequest>& waiting = known->second;
+    auto* known = findValue(m_waiting, m_tables->text(abandoned.client));
+    if (!known) return;
+    std::deque<TrackedRequest>& waiting = *known;
     const auto tracked = std::ranges::find(waiting, abandoned.request, &TrackedRequest::number);
     if (tracked == waiting.end()) return;
 

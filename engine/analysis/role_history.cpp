@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 RoleHistory::RoleHistory(NodeSet nodes) {
@@ -11,10 +13,10 @@ RoleHistory::RoleHistory(NodeSet nodes) {
 
 void RoleHistory::apply(const trace::Record& record) {
     if (trace::as<trace::ServerAdded>(record) && !contains(record.node)) m_spans[record.node].emplace_back();
-    const auto found = m_spans.find(record.node);
-    if (found == m_spans.end()) return;
+    auto* found = findValue(m_spans, record.node);
+    if (!found) return;
 
-    std::vector<NodeSpan>& spans = found->second;
+    std::vector<NodeSpan>& spans = *found;
     NodeSpan next = spans.back();
     next.updateRole(record);
     if (trace::as<trace::ServingStarted>(record)) {

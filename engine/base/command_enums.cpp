@@ -5,13 +5,11 @@
 namespace qs::command {
 
 std::string_view toString(LatencyDistribution distribution) {
-    static constexpr std::string_view Names[] = {"exactly", "exp", "pareto"};
-    return enumName(distribution, Names);
+    return enumName(distribution, {"exactly", "exp", "pareto"});
 }
 
 std::string_view toString(Recipe recipe) {
-    static constexpr std::string_view Names[] = {"lock", "election", "registry", "config", "names"};
-    return enumName(recipe, Names);
+    return enumName(recipe, {"lock", "election", "registry", "config", "names"});
 }
 
 }  // namespace qs::command

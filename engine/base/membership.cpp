@@ -1,12 +1,12 @@
 #include "engine/base/membership.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs {
 
 std::uint64_t Membership::weightOf(NodeId voter) const {
-    const auto it = weights.find(voter);
-    return it == weights.end() ? 1 : it->second;
+    return valueOr(weights, voter, 1);
 }
 
 std::uint64_t Membership::weightOf(NodeSet nodes) const {

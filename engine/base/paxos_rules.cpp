@@ -18,8 +18,7 @@ NodeSet nodesFrom(int first, int count) {
 }  // namespace
 
 std::string_view toString(BackoffPolicy v) {
-    static constexpr std::string_view Names[] = {"none", "fixed", "random"};
-    return enumName(v, Names);
+    return enumName(v, {"none", "fixed", "random"});
 }
 
 std::optional<BackoffPolicy> parseBackoff(std::string_view text) {

@@ -2,6 +2,8 @@
 
 #include <cstring>
 
+#include "engine/base/containers.h"
+
 namespace qs {
 
 namespace {
@@ -38,7 +40,7 @@ Fingerprint fingerprintOf(std::span<const std::uint64_t> words) {
 }
 
 void StateEncoding::append(const StateEncoding& other) {
-    m_words.insert(m_words.end(), other.m_words.begin(), other.m_words.end());
+    appendAll(m_words, other.m_words);
 }
 
 }  // namespace qs

@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
@@ -91,10 +92,10 @@ private:
 
     void onCall(const trace::Record& r, const trace::ClientCall& call) {
         Node& node = m_nodes[r.node];
-        const auto timeout = node.timeouts.find(call.connection);
-        if (!node.leader || timeout == node.timeouts.end()) return;
+        auto* timeout = findValue(node.timeouts, call.connection);
+        if (!node.leader || !timeout) return;
 
-        node.unreported[call.session] = {r.at, timeout->second, m_nodes[node.leader].tickCount};
+        node.unreported[call.session] = {r.at, *timeout, m_nodes[node.leader].tickCount};
     }
 
     void onTimer(const trace::Record& r, TimerKind timer) {
@@ -154,11 +155,11 @@ private:
 
         for (const auto& [id, node] : m_nodes) {
             for (const Report& report : node.reports) {
-                const auto contact = report.contacts.find(session);
-                if (report.leader != r.node || report.isInTransit() || contact == report.contacts.end()) continue;
-                if (!isWithinTimeout(contact->second, r)) continue;
+                auto* contact = findValue(report.contacts, session);
+                if (report.leader != r.node || report.isInTransit() || !contact) continue;
+                if (!isWithinTimeout(*contact, r)) continue;
 
-                return reportViolation(r, makeText<Phrase::ActiveSessionExpired>(session, id, contact->second.at));
+                return reportViolation(r, makeText<Phrase::ActiveSessionExpired>(session, id, contact->at));
             }
         }
     }

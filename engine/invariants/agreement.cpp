@@ -1,5 +1,6 @@
 #include <map>
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
@@ -29,7 +30,7 @@ public:
         } else if (trace::as<trace::ServingStarted>(r)) {
             m_nodes[r.node].serving = true;
             verify(r, m_nodes[r.node], tables);
-        } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
+        } else if (isOneOf<trace::ServingStopped, trace::NodeKilled>(r.event)) {
             m_nodes[r.node].serving = false;
         }
     }

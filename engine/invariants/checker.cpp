@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/committed_tree.h"
 #include "engine/invariants/durable_logs.h"
@@ -233,8 +234,8 @@ bool CheckerSuite::joinsUnrelatedHistories(const trace::Record& record, const tr
     if (const auto* reset = trace::as<trace::TreeReset>(record))
         m_firstTrees.try_emplace(record.node, tables.zxid(reset->txn));
     if (const auto* applied = trace::as<trace::Applied>(record)) {
-        const auto first = m_firstTrees.find(record.node);
-        return first != m_firstTrees.end() && first->second != Zxid{} && applied->zxid <= first->second;
+        auto* first = findValue(m_firstTrees, record.node);
+        return first && *first != Zxid{} && applied->zxid <= *first;
     }
     if (m_snapshots.empty()) return false;
     if (const auto* logged = trace::as<trace::TxnLogged>(record)) return m_snapshots.contains(logged->zxid);

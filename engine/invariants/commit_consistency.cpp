@@ -1,5 +1,6 @@
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/history_tree.h"
 #include "engine/invariants/properties.h"
@@ -19,13 +20,13 @@ public:
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
             m_initial[established->epoch] = established->txn;
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
-            const auto initial = m_initial.find(serving->epoch);
+            auto* initial = findValue(m_initial, serving->epoch);
             // The Z-19 checker reports a node that serves in an epoch that was never established.
-            if (initial == m_initial.end()) return;
-            recordEvaluation(static_cast<bool>(initial->second));
-            if (isHistoryPrefix(initial->second, serving->txn, tables)) return;
+            if (!initial) return;
+            recordEvaluation(static_cast<bool>(*initial));
+            if (isHistoryPrefix(*initial, serving->txn, tables)) return;
             reportViolation(r, makeText<Phrase::ServesWithoutHistory>(r.node, serving->epoch, serving->zxid,
-                                                                      tables.zxid(initial->second)));
+                                                                      tables.zxid(*initial)));
         }
     }
 

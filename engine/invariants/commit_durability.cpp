@@ -1,5 +1,6 @@
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/committed_order.h"
 #include "engine/invariants/log_checker.h"
@@ -39,8 +40,8 @@ public:
             const trace::TxnRef ref = before[i];
             const std::size_t committed = m_committed.find(ref);
             if (committed == m_committed.size() || m_disks->contains(r.node, ref, tables)) continue;
-            const auto atSync = m_committedAtSync.find(r.node);
-            const bool syncChosenEarlier = atSync != m_committedAtSync.end() && atSync->second <= committed;
+            auto* atSync = findValue(m_committedAtSync, r.node);
+            const bool syncChosenEarlier = atSync && *atSync <= committed;
             if (syncChosenEarlier && isQuorumDurable(committed, tables)) continue;
             reportViolation(r, makeText<Phrase::RemovesCommitted>(r.node, tables.zxid(ref), txnName(ref, tables)));
             return;

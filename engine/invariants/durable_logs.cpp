@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::invariants {
 
 bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tables) {
@@ -45,8 +47,8 @@ bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tabl
 
 const DurableLogs::Log& DurableLogs::logOf(NodeId node) const {
     static const Log empty;
-    const auto it = m_logs.find(node);
-    return it == m_logs.end() ? empty : it->second;
+    auto* it = findValue(m_logs, node);
+    return it ? *it : empty;
 }
 
 trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tables) const {

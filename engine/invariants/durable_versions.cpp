@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::invariants {
 
 DurableVersions::Version DurableVersions::versionOf(trace::TxnRef txn, const trace::Tables& tables) {
@@ -24,7 +26,7 @@ void DurableVersions::erase(DurableServerState& server, const std::string& path,
 
 void DurableVersions::insert(DurableServerState& server, const std::string& path, const Version& version) {
     Versions& versions = server.znodes[path];
-    if (std::ranges::find(versions, version.zxid, &Version::zxid) != versions.end()) return;
+    if (hasElement(versions, version.zxid, &Version::zxid)) return;
     const auto later = std::ranges::find_if(versions, [&](const Version& each) { return version.isBefore(each); });
     versions.insert(later, version);
     server.digest += version.hash;
@@ -52,15 +54,15 @@ void DurableVersions::observe(const trace::Record& r, const trace::Tables& table
 
 const DurableVersions::DurableServerState& DurableVersions::serverState(NodeId node) const {
     static const DurableServerState none;
-    const auto it = m_servers.find(node);
-    return it == m_servers.end() ? none : it->second;
+    auto* it = findValue(m_servers, node);
+    return it ? *it : none;
 }
 
 const DurableVersions::Versions& DurableVersions::versions(NodeId node, std::string_view path) const {
     static const Versions none;
     const auto& znodes = serverState(node).znodes;
-    const auto it = znodes.find(path);
-    return it == znodes.end() ? none : it->second;
+    auto* it = findValue(znodes, path);
+    return it ? *it : none;
 }
 
 const DurableVersions::Version* DurableVersions::newestVersion(NodeId node, std::string_view path) const {
@@ -70,15 +72,13 @@ const DurableVersions::Version* DurableVersions::newestVersion(NodeId node, std:
 
 const DurableVersions::Version* DurableVersions::purgedTombstone(NodeId node, std::string_view path) const {
     const auto& purged = serverState(node).purgedTombstones;
-    const auto it = purged.find(path);
-    return it == purged.end() ? nullptr : &it->second;
+    return findValue(purged, path);
 }
 
 bool DurableVersions::isOnAnyServer(std::string_view path, Zxid version) const {
     return std::ranges::any_of(m_servers, [&](const auto& server) {
-        const auto it = server.second.znodes.find(path);
-        return it != server.second.znodes.end() &&
-               std::ranges::find(it->second, version, &Version::zxid) != it->second.end();
+        auto* it = findValue(server.second.znodes, path);
+        return it && std::ranges::find(*it, version, &Version::zxid) != it->end();
     });
 }
 

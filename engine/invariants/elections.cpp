@@ -2,6 +2,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
@@ -40,7 +41,7 @@ public:
             onVote(r, node, *vote, tables);
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             onRole(r, node, *role);
-        } else if (trace::as<trace::FaultChanged>(r) || trace::as<trace::NodeKilled>(r)) {
+        } else if (isOneOf<trace::FaultChanged, trace::NodeKilled>(r.event)) {
             m_faults.apply(r, tables);
             if (trace::as<trace::NodeKilled>(r)) node = {};
             if (!isTimely(r.node)) node.leaderDeadline = VirtualTime::never();

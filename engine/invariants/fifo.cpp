@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
@@ -83,12 +84,12 @@ private:
     }
 
     void removeMessage(const Direction& direction, std::uint64_t sent) {
-        const auto it = m_directions.find(direction);
-        if (it == m_directions.end()) return;
-        if (!it->second.empty() && it->second.front() == sent) {
-            it->second.pop_front();
+        auto* it = findValue(m_directions, direction);
+        if (!it) return;
+        if (!it->empty() && it->front() == sent) {
+            it->pop_front();
         } else {
-            std::erase(it->second, sent);
+            std::erase(*it, sent);
         }
     }
 

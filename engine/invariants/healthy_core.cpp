@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::invariants {
@@ -15,7 +16,7 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
         isFault = typeOf(fault->kind).scope != FaultScope::Client;
         const VirtualTime end = trace::toFault(*fault, tables).endTime();
         if (!end.isNever()) m_quietSince = std::max(m_quietSince, end);
-    } else if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeKilled>(r)) {
+    } else if (isOneOf<trace::NodeStarted, trace::NodeKilled>(r.event)) {
         m_faults.apply(r, tables);
         isFault = true;
         if (trace::as<trace::NodeStarted>(r)) {

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
@@ -52,10 +53,10 @@ private:
     }
 
     void verify(const trace::Record& r, const trace::Tables& tables) {
-        const auto mine = m_synced.find(r.node);
-        if (mine == m_synced.end()) return;
+        auto* mine = findValue(m_synced, r.node);
+        if (!mine) return;
         for (const auto& [other, with] : m_synced) {
-            if (other == r.node || with != mine->second) continue;
+            if (other == r.node || with != *mine) continue;
             const DurableLogs::Log& a = m_disks->logOf(r.node);
             const DurableLogs::Log& b = m_disks->logOf(other);
             const std::size_t common = std::min(a.txns.size(), b.txns.size());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::invariants {
@@ -13,15 +14,13 @@ void ConnectionIdentities::update(const trace::Record& record) {
 
 const IdentityHashes& ConnectionIdentities::identitiesOf(ConnectionId connection) const {
     static const IdentityHashes nobody;
-    const auto it = m_hashes.find(connection);
-    return it == m_hashes.end() ? nobody : it->second;
+    auto* it = findValue(m_hashes, connection);
+    return it ? *it : nobody;
 }
 
 std::optional<bool> aclPermits(const tree::AclList& acl, tree::AclPermission perm, const IdentityHashes& identities) {
     if (acl->empty()) return true;
-    const auto hasIdentity = [&](std::uint64_t identity) {
-        return std::ranges::find(identities, identity) != identities.end();
-    };
+    const auto hasIdentity = [&](std::uint64_t identity) { return hasElement(identities, identity); };
     bool byAddress = false;
     for (const tree::Acl& a : *acl) {
         if ((a.perms & static_cast<std::int32_t>(perm)) == 0) continue;

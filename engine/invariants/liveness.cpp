@@ -4,7 +4,9 @@
 #include <map>
 #include <vector>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/healthy_core.h"
 #include "engine/invariants/history_tree.h"
@@ -110,8 +112,7 @@ private:
     void measureDisk(const trace::Record& r) {
         m_times.resize(TimeBufferSize);
         m_times[r.seq % TimeBufferSize] = r.at;
-        const bool isWrite =
-            trace::as<trace::Persisted>(r) || trace::as<trace::SlotAccepted>(r) || trace::as<trace::BallotPromised>(r);
+        const bool isWrite = isOneOf<trace::Persisted, trace::SlotAccepted, trace::BallotPromised>(r.event);
         if (!isWrite || r.cause == 0 || !m_core.contains(r.node)) return;
         const VirtualTime begun = m_times[(r.seq - r.cause < TimeBufferSize ? r.cause : r.seq + 1) % TimeBufferSize];
         if (begun >= m_faults.lastFaultTime()) m_maxWriteLatency = std::max(m_maxWriteLatency, r.at - begun);
@@ -154,9 +155,8 @@ private:
         const Node* leader = leaderOfCore();
         if (!leader) return false;
         for (const NodeId n : m_core.nodes()) {
-            const auto it = m_nodes.find(n);
-            if (it == m_nodes.end() || !it->second.pending.empty() || it->second.applied != leader->applied)
-                return false;
+            auto* it = findValue(m_nodes, n);
+            if (!it || !it->pending.empty() || it->applied != leader->applied) return false;
         }
         return true;
     }
@@ -164,9 +164,9 @@ private:
     const Node* leaderOfCore() const {
         const Node* leader = nullptr;
         for (const NodeId n : m_core.nodes()) {
-            const auto it = m_nodes.find(n);
-            if (it == m_nodes.end() || !it->second.serving) return nullptr;
-            if (it->second.leads) leader = &it->second;
+            auto* it = findValue(m_nodes, n);
+            if (!it || !it->serving) return nullptr;
+            if (it->leads) leader = it;
         }
         if (!leader) return nullptr;
         for (const NodeId n : m_core.nodes())

@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 #include "engine/trace/record/membership_tracker.h"
@@ -203,8 +204,8 @@ private:
 
     /// Stops checking a connection that duplicated a message, because duplication is outside the fault model.
     void onRepeated(const trace::MessageDuplicated& e) {
-        const auto copy = m_sent.find(e.copy);
-        if (copy != m_sent.end() && copy->second.connection != 0) m_lossy.insert(copy->second.connection);
+        auto* copy = findValue(m_sent, e.copy);
+        if (copy && copy->connection != 0) m_lossy.insert(copy->connection);
     }
 
     /// Returns true if an expected message of this kind can still be rejected for its contents: a TRUNC below the
@@ -212,7 +213,7 @@ private:
     static bool mayBeInvalid(MessageKind kind) {
         constexpr std::array Kinds{MessageKind::Trunc,        MessageKind::Diff,         MessageKind::Snap,
                                    MessageKind::Notification, MessageKind::FollowerInfo, MessageKind::ObserverInfo};
-        return std::ranges::find(Kinds, kind) != Kinds.end();
+        return hasElement(Kinds, kind);
     }
 
     /// Checks the message that the node has finished handling.

@@ -1,6 +1,7 @@
 #include <map>
 #include <optional>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/identities.h"
 #include "engine/invariants/opcodes.h"
@@ -65,9 +66,9 @@ private:
     }
 
     void recordOutcome(ConnectionId connection, trace::TextRef path, Outcome outcome) {
-        const auto it = m_replays.find(connection);
-        if (it == m_replays.end()) return;
-        RestoredWatch& last = it->second.back();
+        auto* it = findValue(m_replays, connection);
+        if (!it) return;
+        RestoredWatch& last = it->back();
         if (last.watch.path == path && !last.outcome) last.outcome = outcome;
     }
 

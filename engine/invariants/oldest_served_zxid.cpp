@@ -1,5 +1,7 @@
 #include "engine/invariants/oldest_served_zxid.h"
 
+#include "engine/base/overload.h"
+
 namespace qs::invariants {
 
 void OldestServedZxid::observe(const trace::Record& r) {
@@ -9,7 +11,7 @@ void OldestServedZxid::observe(const trace::Record& r) {
         m_nodes[r.node].zxid = reset->zxid;
     } else if (trace::as<trace::ServingStarted>(r)) {
         m_nodes[r.node].serves = true;
-    } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
+    } else if (isOneOf<trace::ServingStopped, trace::NodeKilled>(r.event)) {
         m_nodes[r.node].serves = false;
     }
 }

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 
+#include "engine/base/containers.h"
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
@@ -23,8 +24,8 @@ public:
             return acceptedProposals.empty() ? Ballot{} : acceptedProposals.rbegin()->first;
         }
         bool hasAccepted(Ballot ballot, trace::TextRef value) const {
-            const auto it = acceptedProposals.find(ballot);
-            return it != acceptedProposals.end() && it->second == value;
+            auto* it = findValue(acceptedProposals, ballot);
+            return it && *it == value;
         }
         /// Returns the proposal that a promise for this ballot must report, if any.
         std::optional<std::pair<Ballot, trace::TextRef>> proposalToReport(Ballot ballot) const {
@@ -52,8 +53,8 @@ public:
 
     const Acceptor& acceptorState(NodeId node) const {
         static const Acceptor none;
-        const auto it = m_acceptors.find(node);
-        return it == m_acceptors.end() ? none : it->second;
+        auto* it = findValue(m_acceptors, node);
+        return it ? *it : none;
     }
     const std::map<NodeId, Acceptor>& acceptors() const { return m_acceptors; }
 

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/healthy_core.h"
 #include "engine/invariants/paxos_acceptor_states.h"
@@ -139,7 +140,7 @@ private:
             m_learned.insert(r.node);
         }
         // A given state can have a value that was submitted before the first start.
-        if (trace::as<trace::NodeKilled>(r) || trace::as<trace::NodeStarted>(r)) {
+        if (isOneOf<trace::NodeKilled, trace::NodeStarted>(r.event)) {
             m_waiting.erase(r.node);
             m_learned.erase(r.node);
         }

@@ -1,5 +1,6 @@
 #include <map>
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
@@ -28,7 +29,7 @@ public:
             m_serving.insert(r.node);
             for (trace::TxnRef at = serving->txn; at && !m_delivered.contains(at); at = tables.previous(at))
                 deliver(r, at, tables);
-        } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
+        } else if (isOneOf<trace::ServingStopped, trace::NodeKilled>(r.event)) {
             m_serving.erase(r.node);
         }
     }

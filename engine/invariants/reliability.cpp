@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/history_tree.h"
 #include "engine/invariants/opcodes.h"
@@ -54,8 +55,8 @@ private:
 
     void onCall(const Key& key) {
         Request fresh;
-        const auto it = m_requests.find(key);
-        fresh.ambiguous = it != m_requests.end() && (it->second.ambiguous || it->second.open);
+        auto* it = findValue(m_requests, key);
+        fresh.ambiguous = it && (it->ambiguous || it->open);
         m_requests[key] = fresh;
     }
 

@@ -1,12 +1,14 @@
 #include "engine/invariants/replica_digest_comparator.h"
 
+#include "engine/base/overload.h"
+
 namespace qs::invariants {
 
 ReplicaDigestComparator::Comparison ReplicaDigestComparator::update(const trace::Record& record,
                                                                     const trace::Tables& tables,
                                                                     const CommittedTree& tree,
                                                                     const CommittedTree::CommittedTxn*& step) {
-    if (trace::as<trace::TreeReset>(record) || trace::as<trace::NodeStarted>(record)) m_diverged[record.node] = false;
+    if (isOneOf<trace::TreeReset, trace::NodeStarted>(record.event)) m_diverged[record.node] = false;
     const auto* applied = trace::as<trace::Applied>(record);
     if (!applied) return Comparison::Skipped;
     bool& diverged = m_diverged[record.node];

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/tree_checker.h"
@@ -87,7 +88,7 @@ public:
 
     void check(const trace::Record& r, const trace::Tables&) override {
         if (trace::as<trace::ServingStarted>(r)) m_serving.insert(r.node);
-        if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) m_serving.erase(r.node);
+        if (isOneOf<trace::ServingStopped, trace::NodeKilled>(r.event)) m_serving.erase(r.node);
         if (const auto* reset = trace::as<trace::TreeReset>(r); reset && m_serving.contains(r.node))
             reportViolation(r, makeText<Phrase::SlotsSkippedWhileServing>(r.node, reset->zxid.value));
         const auto* applied = trace::as<trace::Applied>(r);

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 
@@ -34,9 +35,9 @@ public:
         }
         const auto* e = trace::as<trace::ClientReturn>(r);
         if (!e || e->zxid == Zxid{} || e->zxid == Zxid{UINT64_MAX}) return;  // The reply has no zxid.
-        const auto it = m_seen.find(e->session);
-        if (it == m_seen.end() || it->second.connection != e->connection) return;
-        Seen& seen = it->second;
+        auto* it = findValue(m_seen, e->session);
+        if (!it || it->connection != e->connection) return;
+        Seen& seen = *it;
         recordEvaluation(seen.moved && seen.zxid > Zxid{});
         if (e->zxid < seen.zxid) {
             reportViolation(r, makeText<Phrase::SeesOlderState>(e->session, e->zxid, seen.zxid));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::invariants {
 
 void SlotHistory::advance(const trace::Record& record) {
@@ -66,8 +68,8 @@ const SlotHistory::Proposals& SlotHistory::proposalsIn(std::uint64_t slot) const
 }
 
 Ballot SlotHistory::promiseOf(NodeId node) const {
-    const auto found = m_promises.find(node);
-    return found == m_promises.end() ? Ballot{} : found->second.onDisk;
+    auto* found = findValue(m_promises, node);
+    return found ? found->onDisk : Ballot{};
 }
 
 NodeSet SlotHistory::promisersOf(Ballot ballot) const {

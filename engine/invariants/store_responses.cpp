@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/durable_versions.h"
 #include "engine/invariants/healthy_core.h"
@@ -75,10 +76,9 @@ public:
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (call->opcode == opcode::GetData) m_pending[call->connection].emplace(call->xid, call->path);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            const auto pending = m_pending.find(response->connection);
-            if (pending == m_pending.end() || response->opcode != opcode::GetData) return;
-            if (const auto path = takeOldest(pending->second, response->xid))
-                verify(r, *response, tables.text(*path), tables);
+            auto* pending = findValue(m_pending, response->connection);
+            if (!pending || response->opcode != opcode::GetData) return;
+            if (const auto path = takeOldest(*pending, response->xid)) verify(r, *response, tables.text(*path), tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_pending.erase(gone->connection);
         }
@@ -151,17 +151,17 @@ public:
 private:
     /// Checks that no request is overdue. The timeout restarts whenever a fault affects the server.
     void verify(const trace::Record& r) {
-        const auto open = m_open.find(r.node);
-        if (open == m_open.end()) return;
+        auto* open = findValue(m_open, r.node);
+        if (!open) return;
         if (!m_faults.isHealthy(r.node)) m_healthySince[r.node] = r.at;
-        for (auto it = open->second.begin(); it != open->second.end();) {
+        for (auto it = open->begin(); it != open->end();) {
             const VirtualTime since = std::max(it->second, m_healthySince[r.node]);
             if (r.at - since <= m_timeout) {
                 ++it;
                 continue;
             }
             reportViolation(r, makeText<Phrase::ResponseOverdue>(r.node, toString(it->second)));
-            it = open->second.erase(it);
+            it = open->erase(it);
         }
     }
 
@@ -255,9 +255,9 @@ private:
     }
 
     void checkRead(const trace::Record& r, const trace::ClientReturn& response) {
-        const auto connection = m_pending.find(response.connection);
-        if (connection == m_pending.end()) return;
-        const auto pending = takeOldest(connection->second, response.xid);
+        auto* connection = findValue(m_pending, response.connection);
+        if (!connection) return;
+        const auto pending = takeOldest(*connection, response.xid);
         if (!pending) return;
         const auto& [path, newest] = *pending;
         const DurableVersions::Version* shown = m_versions.newestVersion(r.node, path);
@@ -345,11 +345,11 @@ private:
     bool dependsOn(Zxid later, Zxid earlier) const {
         std::set<Zxid> seen{later};
         for (std::vector<Zxid> next{later}; !next.empty();) {
-            const auto below = m_dependencies.find(next.back());
+            auto* below = findValue(m_dependencies, next.back());
             next.pop_back();
-            if (below == m_dependencies.end()) continue;
-            if (below->second.contains(earlier)) return true;
-            for (const Zxid each : below->second)
+            if (!below) continue;
+            if (below->contains(earlier)) return true;
+            for (const Zxid each : *below)
                 if (seen.insert(each).second) next.push_back(each);
         }
         return false;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/opcodes.h"
@@ -65,9 +66,9 @@ WatchTracker::Classification WatchTracker::classifyEvent(const trace::WatchFired
 }
 
 WatchTracker::Classification WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
-    const auto it = m_connections.find(e.connection);
-    if (it == m_connections.end() || it->second.isUnchecked) return Classification::Irrelevant;
-    Connection& c = it->second;
+    auto* it = findValue(m_connections, e.connection);
+    if (!it || it->isUnchecked) return Classification::Irrelevant;
+    Connection& c = *it;
     if (opcode::isSetWatches(e.opcode) && c.setWatchesCalls > 0) --c.setWatchesCalls;
     if (!c.due.empty()) {
         path = c.due.begin()->path;
@@ -125,9 +126,9 @@ void WatchTracker::noteAcl(const std::string& path, const tree::AclList& acl, Zx
 }
 
 void WatchTracker::noteDeletion(const std::string& path, Zxid zxid) {
-    const auto restricted = m_restricted.find(path);
-    if (restricted == m_restricted.end() || restricted->second >= zxid) return;
-    m_deletedRestricted.emplace_back(restricted->second = zxid, path);
+    auto* restricted = findValue(m_restricted, path);
+    if (!restricted || *restricted >= zxid) return;
+    m_deletedRestricted.emplace_back(*restricted = zxid, path);
     if (m_deletedRestricted.size() <= MaxRememberedPaths) return;
     const auto oldest = m_restricted.find(m_deletedRestricted.front().second);
     if (oldest != m_restricted.end() && oldest->second == m_deletedRestricted.front().first) m_restricted.erase(oldest);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -111,8 +113,8 @@ void walkBack(const Record& from, const Record& to, const WriteRecords& write, c
         PathStep step = stepBetween(cause.value_or(from), current, records);
 
         // One fsync covers many writes, and its records name the last of them. Follow this request's write instead.
-        const auto fsync = write.fsyncs.find(current.node);
-        if (step.kind == StepKind::Fsync && fsync != write.fsyncs.end() && fsync->second.at == current.at) {
+        auto* fsync = findValue(write.fsyncs, current.node);
+        if (step.kind == StepKind::Fsync && fsync && fsync->at == current.at) {
             cause = write.submissions.at(current.node);
             step.start = cause->at;
         }

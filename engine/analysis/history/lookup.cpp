@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -13,7 +15,7 @@ Result<std::size_t> segmentThatApplies(trace::Recording& recording, Zxid zxid) {
     while (first < last) {
         const std::size_t middle = last - (last - first) / 2;
         const auto segment = recording.segment(middle);
-        if (!segment) return segment.error();
+        QS_TRY(segment);
 
         const trace::Checkpoint& checkpoint = (*segment)->checkpoint;
         const Zxid committed = (*segment)->tables.zxid(checkpoint.lastCommittedTxn((*segment)->tables));
@@ -76,7 +78,7 @@ public:
     void apply(const trace::Record& record, TableView tables) override {
         const auto* applied = trace::as<trace::Applied>(record);
         const tree::Txn* txn = applied && applied->zxid > m_last ? tables.txn(applied->txn) : nullptr;
-        if (txn && std::ranges::count(tree::pathsOf(txn->body), m_path) > 0) m_last = applied->zxid;
+        if (txn && hasElement(tree::pathsOf(txn->body), m_path)) m_last = applied->zxid;
     }
 
     Zxid last() const { return m_last; }
@@ -90,14 +92,14 @@ private:
 
 Result<std::optional<TracedTxn>> findTxn(trace::Recording& recording, Zxid zxid) {
     const Result<std::size_t> segment = segmentThatApplies(recording, zxid);
-    if (!segment) return segment.error();
+    QS_TRY(segment);
 
     // Several segments can start at the same time, and the cursor picks the last of them.
     RecordingCursor cursor(recording.summary(*segment).startTime - VirtualTime{1});
     TxnFinder finder(zxid);
     while (!finder.isDone()) {
         const Result<bool> hasRead = cursor.readSegment(recording, finder);
-        if (!hasRead) return hasRead.error();
+        QS_TRY(hasRead);
         if (!*hasRead) break;
     }
 
@@ -116,7 +118,7 @@ Result<std::optional<TracedSession>> findSession(trace::Recording& recording, Se
     RecordingCursor cursor;
     while (!found) {
         const Result<bool> hasRead = cursor.readSegment(recording, scanner);
-        if (!hasRead) return hasRead.error();
+        QS_TRY(hasRead);
         if (!*hasRead) break;
     }
 

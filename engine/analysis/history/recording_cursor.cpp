@@ -20,7 +20,7 @@ Result<bool> RecordingCursor::readSegment(trace::Recording& recording, RecordCon
     if (m_lastSeq == summary.lastSeq && m_time >= summary.endTime) return false;
 
     const auto loaded = recording.segment(number);
-    if (!loaded) return loaded.error();
+    QS_TRY(loaded);
     const trace::Segment& segment = **loaded;
     if (!m_lastSeq) {
         consumer.restore(segment.checkpoint, segment.tables);
@@ -40,7 +40,7 @@ Result<bool> RecordingCursor::readSegment(trace::Recording& recording, RecordCon
 Result<void> RecordingCursor::read(trace::Recording& recording, RecordConsumer& consumer, VirtualTime until) {
     for (;;) {
         const Result<bool> hasRead = readSegment(recording, consumer);
-        if (!hasRead) return hasRead.error();
+        QS_TRY(hasRead);
         if (!*hasRead || m_time > until) return {};
     }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/analysis/commit_tracker.h"
+#include "engine/base/containers.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::analysis {
@@ -49,7 +50,7 @@ void SessionDirectory::restore(const trace::Checkpoint& checkpoint, TableView ta
         apply(record, tables);
 
     for (const auto& [name, client] : checkpoint.clients)
-        if (const auto session = m_open.find(client.session); session != m_open.end()) session->second.client = {name};
+        if (auto* session = findValue(m_open, client.session)) session->client = {name};
     for (const auto& [node, log] : checkpoint.logs)
         m_lastZxid = std::max(m_lastZxid, log.lastAppliedZxid);
 }
@@ -68,8 +69,8 @@ void SessionDirectory::apply(const trace::Record& record, TableView tables) {
         ClientProcess client;
         if (connected->external) {
             client.address = tables.text(connected->address).english;
-        } else if (const auto requester = m_requesters.find(record.cause); requester != m_requesters.end()) {
-            client.name = requester->second;
+        } else if (auto* requester = findValue(m_requesters, record.cause)) {
+            client.name = *requester;
         }
         m_connections[connected->connection] = {.server = record.node, .openedAt = record.at, .client = client};
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
@@ -86,8 +87,8 @@ void SessionDirectory::apply(const trace::Record& record, TableView tables) {
     } else if (const command::Command* command = trace::commandOf(record, tables)) {
         onCommand(record, *command);
     } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
-        const auto session = m_open.find(named->session);
-        if (session != m_open.end()) session->second.client = {tables.text(named->client).english};
+        auto* session = findValue(m_open, named->session);
+        if (session) session->client = {tables.text(named->client).english};
     } else if (const auto* inherited = trace::as<trace::SessionInherited>(record)) {
         const ClientProcess client{.name = tables.text(inherited->name).english,
                                    .program = tables.text(inherited->program).english,
@@ -105,8 +106,8 @@ void SessionDirectory::onCommand(const trace::Record& record, const command::Com
     const auto connection = named ? m_connections.find(named->connection) : m_connections.end();
     if (connection == m_connections.end()) return;
 
-    const auto session = m_open.find(connection->second.session);
-    ClientProcess& owner = session == m_open.end() ? connection->second.client : session->second.client;
+    auto* session = findValue(m_open, connection->second.session);
+    ClientProcess& owner = !session ? connection->second.client : session->client;
     setOwner(owner, {.name = named->name, .program = named->program, .processId = named->processId});
 }
 
@@ -133,13 +134,13 @@ void SessionDirectory::onOpened(const trace::Record& record, const trace::Sessio
 }
 
 void SessionDirectory::onCall(const trace::Record& record, const trace::ClientCall& call) {
-    const auto session = m_open.find(call.session);
-    if (session == m_open.end()) return;
+    auto* session = findValue(m_open, call.session);
+    if (!session) return;
 
-    ++session->second.requestCount;
-    const auto requester = m_requesters.find(record.cause);
-    ClientProcess& owner = session->second.client;
-    if (requester != m_requesters.end() && owner.name.empty()) owner = {requester->second};
+    ++session->requestCount;
+    auto* requester = findValue(m_requesters, record.cause);
+    ClientProcess& owner = session->client;
+    if (requester && owner.name.empty()) owner = {*requester};
 }
 
 void SessionDirectory::onApplied(const trace::Record& record, const tree::Txn& txn) {
@@ -163,10 +164,10 @@ void SessionDirectory::onApplied(const trace::Record& record, const tree::Txn& t
 void SessionDirectory::close(ConnectionId id, VirtualTime at, const Text& reason, VirtualTime silence) {
     auto connection = m_connections.extract(id);
     m_closed = connection ? std::move(connection.mapped()) : Connection{{}, at};
-    const auto session = m_open.find(m_closed.session);
-    if (session == m_open.end()) return;
+    auto* session = findValue(m_open, m_closed.session);
+    if (!session) return;
 
-    for (SessionConnection& each : session->second.connections) {
+    for (SessionConnection& each : session->connections) {
         if (each.id != id || !each.isOpen()) continue;
         each.closedAt = at;
         each.closeReason = reason;
@@ -175,7 +176,7 @@ void SessionDirectory::close(ConnectionId id, VirtualTime at, const Text& reason
 }
 
 const TracedSession* SessionDirectory::find(SessionId id) const {
-    if (const auto open = m_open.find(id); open != m_open.end()) return &open->second;
+    if (auto* open = findValue(m_open, id)) return open;
 
     const auto ended = std::ranges::find(m_ended, id, &TracedSession::id);
     return ended == m_ended.end() ? nullptr : &*ended;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -44,8 +46,8 @@ std::vector<Symptom> joinLags(std::span<const Symptom> symptoms) {
     for (const Symptom& symptom : symptoms) {
         if (!symptom.as<Lag>()) continue;
 
-        const auto last = lastLag.find(symptom.node);
-        Symptom* previous = last == lastLag.end() ? nullptr : &out[last->second];
+        auto* last = findValue(lastLag, symptom.node);
+        Symptom* previous = last ? &out[*last] : nullptr;
         if (previous && previous->as<Lag>()->catchUp == CatchUp::Backlog && symptom.start - MaxPause <= previous->end) {
             const NodeId leader = previous->as<Lag>()->leader;
             previous->end = std::max(previous->start, symptom.end);
@@ -105,7 +107,7 @@ Diagnosis::Diagnosis(std::span<const Symptom> symptoms, const trace::EnsembleSet
 
 std::vector<Effect> Diagnosis::effects() const {
     std::vector<Effect> out = m_outages;
-    out.insert(out.end(), m_lags.begin(), m_lags.end());
+    appendAll(out, m_lags);
 
     for (const Symptom& symptom : m_symptoms) {
         if (isRepeatedFailure(symptom) || isOneOf<Misconfiguration, Herd, Growth, Gap>(symptom.detail)) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::analysis {
@@ -48,8 +49,8 @@ void ExpiryMonitor::onDecided(const trace::Record& record, SessionId session) {
 }
 
 void ExpiryMonitor::onExpired(const TracedSession& session, NodeId appliedBy) {
-    const auto decided = m_decisions.find(session.id);
-    const Decision decision = decided == m_decisions.end() ? Decision{session.endedAt, appliedBy} : decided->second;
+    auto* decided = findValue(m_decisions, session.id);
+    const Decision decision = !decided ? Decision{session.endedAt, appliedBy} : *decided;
 
     Expiry expiry = m_disconnected[session.id];
     expiry.session = session.id;
@@ -96,8 +97,8 @@ void ExpiryMonitor::onDisconnected(const trace::Record& record, const trace::Cli
                                 session->connections.back().id != gone.connection;
         if (hasMovedOn) return;
 
-        const auto decided = m_decisions.find(id);
-        const VirtualTime deadline = decided == m_decisions.end() ? VirtualTime::never() : decided->second.at;
+        auto* decided = findValue(m_decisions, id);
+        const VirtualTime deadline = decided ? decided->at : VirtualTime::never();
         return addEvidence(m_disconnected[id], deadline, record, reason);
     }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -243,9 +245,8 @@ void FaultHistory::removePlannedStops() {
     for (const Cause& fault : m_faults)
         if (isRemoval(fault)) removedAt[fault.node] = fault.start;
     std::erase_if(m_faults, [&removedAt](const Cause& fault) {
-        const auto removal = removedAt.find(fault.node);
-        return fault.kind == CauseKind::Stopped && removal != removedAt.end() &&
-               fault.start >= removal->second - ExitReportDelay;
+        auto* removal = findValue(removedAt, fault.node);
+        return fault.kind == CauseKind::Stopped && removal && fault.start >= *removal - ExitReportDelay;
     });
 }
 

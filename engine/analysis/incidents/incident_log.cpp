@@ -83,7 +83,7 @@ Result<bool> IncidentLog::readMore(trace::Recording& recording) {
 Result<void> IncidentLog::read(trace::Recording& recording) {
     for (;;) {
         const Result<bool> hasRead = readMore(recording);
-        if (!hasRead) return hasRead.error();
+        QS_TRY(hasRead);
         if (!*hasRead) return {};
     }
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
@@ -179,7 +180,7 @@ void ProcessMonitor::onKilled(const trace::Record& record, trace::ExitKind how, 
     Downtime downtime = std::move(process.nextDowntime);
     if (downtime.exit == Downtime::Exit::Unknown) {
         downtime.exit = how == trace::ExitKind::Shutdown ? Downtime::Exit::Shutdown : Downtime::Exit::Crash;
-        downtime.isCommanded = std::ranges::count(m_faultCommands, record.cause) > 0;
+        downtime.isCommanded = hasElement(m_faultCommands, record.cause);
     }
     process = {};
     m_sink.begin(process.downtime, record.node, record.at, std::move(downtime));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -76,10 +78,10 @@ void UsageMonitor::apply(const trace::Record& record, TableView tables) {
 
 void UsageMonitor::removeWatches(ConnectionId id, const std::string& path,
                                  const std::function<bool(tree::WatchKind)>& isRemoved) {
-    const auto connection = m_connections.find(id);
-    if (connection == m_connections.end()) return;
+    auto* connection = findValue(m_connections, id);
+    if (!connection) return;
 
-    auto& watches = connection->second.watches;
+    auto& watches = connection->watches;
     for (auto watch = watches.lower_bound({path, {}}); watch != watches.end() && watch->first == path;)
         watch = isRemoved(watch->second) ? watches.erase(watch) : std::next(watch);
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -132,10 +134,10 @@ Symptom LineSymptoms::expiryOf(const Session& session,
     // The highest byte of the ID is the server that has opened the session. Moves to other servers are not logged, but
     // the client must have moved if that server has been out of service.
     const NodeId opener{static_cast<std::uint16_t>(static_cast<std::uint64_t>(traced.id.value) >> 56U)};
-    if (const auto starts = lagStarts.find(opener); starts != lagStarts.end()) {
+    if (auto* starts = findValue(lagStarts, opener)) {
         const auto first =
-            std::ranges::lower_bound(starts->second, traced.openedAt.isNever() ? VirtualTime{} : traced.openedAt);
-        if (first != starts->second.end() && *first >= out.start - tick - tick) out.node = opener;
+            std::ranges::lower_bound(*starts, traced.openedAt.isNever() ? VirtualTime{} : traced.openedAt);
+        if (first != starts->end() && *first >= out.start - tick - tick) out.node = opener;
     }
 
     // After an earlier departure, the client must have returned.

@@ -4,6 +4,8 @@
 #include <charconv>
 #include <ranges>
 
+#include "engine/base/containers.h"
+
 namespace qs::analysis {
 
 namespace {
@@ -273,8 +275,7 @@ void LogReader::endWarning(Origin& origin) {
     if (m_warningsByShape.size() < MaxUnknownWarnings &&
         m_warningsByShape.try_emplace(shape, m_warningsByShape.size()).second)
         m_skipped.unknownWarnings.emplace_back(std::move(warning), 0);
-    if (const auto known = m_warningsByShape.find(shape); known != m_warningsByShape.end())
-        ++m_skipped.unknownWarnings[known->second].second;
+    if (auto* known = findValue(m_warningsByShape, shape)) ++m_skipped.unknownWarnings[*known].second;
 }
 
 void LogReader::addEntry(const Origin& origin, Citation citation, const LogMessage& message) {
@@ -304,9 +305,9 @@ bool LogReader::addRepetition(std::size_t stream, const LogEntry& entry) {
     if (entry.meaning < Meaning::DuplicateId || entry.meaning > Meaning::AuthenticationFailed) return false;
 
     std::vector<LogEntry>& entries = m_streams[stream].entries;
-    const auto latest = m_repeatable.find({stream, entry.meaning, entry.subject()});
-    if (latest != m_repeatable.end() && entry.at - entries[latest->second].at < MaxRepetitionTime) {
-        LogEntry& first = entries[latest->second];
+    auto* latest = findValue(m_repeatable, {stream, entry.meaning, entry.subject()});
+    if (latest && entry.at - entries[*latest].at < MaxRepetitionTime) {
+        LogEntry& first = entries[*latest];
         ++first.count;
         first.duration = entry.at - first.at;
         return true;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::analysis {
@@ -16,7 +17,7 @@ constexpr VirtualTime MaxClockOffset = VirtualTime::ofMs(14 * 3'600'000);
 using Streams = std::vector<LogStream>;
 
 bool has(const LogStream& stream, Meaning meaning) {
-    return std::ranges::count(stream.entries, meaning, &LogEntry::meaning) > 0;
+    return hasElement(stream.entries, meaning, &LogEntry::meaning);
 }
 
 void shift(LogStream& stream, VirtualTime offset) {
@@ -204,14 +205,14 @@ std::map<NodeId, std::map<NodeId, VirtualTime>> findLeads(const Streams& streams
     std::map<std::pair<NodeId, NodeId>, VirtualTime> provenLeads;
     for (const auto& [vote, receivers] : loggedAt) {
         const NodeId sender = LogEntry{{}, Meaning::Vote, vote}.node(0);
-        const auto sent = receivers.find(sender);
-        if (sent == receivers.end()) continue;
+        auto* sent = findValue(receivers, sender);
+        if (!sent) continue;
 
         for (const auto& [receiver, times] : receivers) {
-            estimates[{sender, receiver}].push_back(sent->second.start - times.start);
-            estimates[{receiver, sender}].push_back(times.start - sent->second.start);
+            estimates[{sender, receiver}].push_back(sent->start - times.start);
+            estimates[{receiver, sender}].push_back(times.start - sent->start);
 
-            const VirtualTime lead = sent->second.start - times.end;
+            const VirtualTime lead = sent->start - times.end;
             if (lead > MaxClockError && lead < MaxClockOffset)
                 provenLeads[{sender, receiver}] = std::max(provenLeads[{sender, receiver}], lead);
         }
@@ -244,11 +245,11 @@ void correctClocks(Streams& streams, ServerLogs& out) {
 }  // namespace
 
 bool ServerLogs::wasActive(NodeId server, Period period) const {
-    const auto periods = activity.find(server);
-    if (periods == activity.end()) return false;
+    auto* periods = findValue(activity, server);
+    if (!periods) return false;
 
-    const auto next = std::ranges::upper_bound(periods->second, period.start, {}, &Period::end);
-    return next != periods->second.end() && next->start < period.end && period.start < period.end;
+    const auto next = std::ranges::upper_bound(*periods, period.start, {}, &Period::end);
+    return next != periods->end() && next->start < period.end && period.start < period.end;
 }
 
 Result<ServerLogs> mergeLogs(LogReader& reader) {

@@ -7,6 +7,7 @@
 #include <iostream>
 
 #include "engine/base/cli/spelling.h"
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
 #include "engine/base/printable.h"
@@ -83,7 +84,7 @@ OptionValue appendedTo(std::vector<std::string>& out) {
 }
 
 OptionValue oneOf(std::string& out, const std::vector<std::string>& choices) {
-    return {[&out, choices](const std::string& text) { return std::ranges::count(choices, out = text) > 0; },
+    return {[&out, choices](const std::string& text) { return hasElement(choices, out = text); },
             fmt::format("{}", fmt::join(choices, " or "))};
 }
 
@@ -344,7 +345,7 @@ Result<std::vector<std::string>> CommandLine::replaceHelpCommand(std::vector<std
 Result<std::string> CommandLine::parse(const std::vector<std::string>& arguments,
                                        const std::function<std::string(const std::string&)>& spell) {
     const auto expanded = replaceHelpCommand(arguments);
-    if (!expanded) return expanded.error();
+    QS_TRY(expanded);
 
     // CLI11 would read this as -h and the unknown option -elp.
     if (std::ranges::find(arguments, "-help") < std::ranges::find(arguments, "--"))

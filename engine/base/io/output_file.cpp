@@ -26,7 +26,7 @@ std::string OutputFile::randomTemporaryName() {
 
 Result<OutputFile> OutputFile::replace(const fs::path& path, const fs::path& temporary, std::optional<mode_t> mode) {
     Result<DirectoryEntry> target = DirectoryEntry::openInParentDirectory(path);
-    if (!target) return target.error();
+    QS_TRY(target);
     return replace(path, std::move(target).value(), temporary.filename().string(), mode);
 }
 
@@ -57,7 +57,7 @@ Result<void> OutputFile::write(std::string_view bytes) {
 
 Result<void> saveFile(const fs::path& path, std::string_view bytes, FileAccess access) {
     Result<OutputFile> created = OutputFile::create(path, access);
-    if (!created) return created.error();
+    QS_TRY(created);
     OutputFile file = std::move(created).value();
     QS_TRY(file.write(bytes));
     return file.commit();

@@ -71,7 +71,7 @@ Result<OutputFile> OutputFile::create(const fs::path& path, FileAccess access) {
     if (const std::optional<int> stream = ::stat(path.c_str(), &old) == 0 ? standardStreamOf(old) : std::nullopt)
         return duplicate(*stream);
     Result<DirectoryEntry> resolved = DirectoryEntry::resolve(path);
-    if (!resolved) return resolved.error();
+    QS_TRY(resolved);
     DirectoryEntry target = std::move(resolved).value();
     const char* name = target.name().c_str();
     if (target.isFdLink()) {

@@ -37,7 +37,7 @@ Result<OutputFile> OutputFile::create(const fs::path& path, FileAccess access) {
     }
     if (access == FileAccess::OwnerOnly) mode = 0600;
     Result<DirectoryEntry> target = DirectoryEntry::resolve(path);
-    if (!target) return target.error();
+    QS_TRY(target);
     return replace(path, std::move(target).value(), randomTemporaryName(), mode);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -41,9 +42,8 @@ void NameAllocator::onResponse(const client::Response& response, Actions& out) {
         return createPath(out);
     }
     if (!response.path.empty()) addName(std::string(tree::baseName(response.path)), out);
-    const auto found = std::ranges::find_if(response.children, [this](const std::string& name) {
-        return isOwn(name) && std::ranges::find(m_names, name) == m_names.end();
-    });
+    const auto found = std::ranges::find_if(
+        response.children, [this](const std::string& name) { return isOwn(name) && !hasElement(m_names, name); });
     if (found != response.children.end()) addName(*found, out);
     requestName(out);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -47,9 +48,9 @@ Text rejectionReason(trace::ClientProcessState state, const std::string& client)
 // --- Groups ----------------------------------------------------------------------------------------------------------
 
 Text RecipeClients::rejectionReason(const command::RunRecipe& request) const {
-    const auto known = m_groups.find(request.recipe);
-    if (known == m_groups.end() || known->second.clients.empty()) return {};
-    const Group& group = known->second;
+    auto* known = findValue(m_groups, request.recipe);
+    if (!known || known->clients.empty()) return {};
+    const Group& group = *known;
     if (group.path != request.path) return makeText<Phrase::RecipePathConflict>(group.path);
     const bool unchanged = request.clientCount.value_or(group.clients.size()) == group.clients.size() &&
                            request.wakesAllWaiters.value_or(group.herdEffect) == group.herdEffect &&
@@ -61,11 +62,10 @@ Text RecipeClients::rejectionReason(const command::RunRecipe& request) const {
 
 Text RecipeClients::run(const command::RunRecipe& request, const std::function<bool(const std::string&)>& isTaken,
                         Effects& out) {
-    const auto known = m_groups.find(request.recipe);
-    const bool isRunning = known != m_groups.end() && !known->second.clients.empty();
-    const std::size_t before = isRunning ? known->second.clients.size() : defaultClientCount(request.recipe);
-    if (known == m_groups.end() || known->second.path != request.path)
-        m_groups.insert_or_assign(request.recipe, Group{request.path});
+    auto* known = findValue(m_groups, request.recipe);
+    const bool isRunning = known && !known->clients.empty();
+    const std::size_t before = isRunning ? known->clients.size() : defaultClientCount(request.recipe);
+    if (!known || known->path != request.path) m_groups.insert_or_assign(request.recipe, Group{request.path});
     Group& group = m_groups.at(request.recipe);
     group.herdEffect = request.wakesAllWaiters.value_or(group.herdEffect);
     group.file.fencingEnabled = request.usesFencing.value_or(group.file.fencingEnabled);
@@ -145,10 +145,10 @@ void RecipeClients::remove(const std::string& client, Effects& out) {
 }
 
 void RecipeClients::applySettings(const std::string& client, Effects& out) {
-    const auto entry = m_clients.find(client);
+    auto* entry = findValue(m_clients, client);
     // A frozen client receives the settings when it is thawed.
-    if (entry == m_clients.end() || entry->second.isFrozen) return;
-    const Group& group = m_groups.at(entry->second.recipe);
+    if (!entry || entry->isFrozen) return;
+    const Group& group = m_groups.at(entry->recipe);
     Actions actions;
     std::visit(overload{
                    [&](Lock& lock) { lock.setHerdEffect(group.herdEffect, actions); },
@@ -157,7 +157,7 @@ void RecipeClients::applySettings(const std::string& client, Effects& out) {
                    [](const ServiceProvider&) {},
                    [](const ZnodeWatcher&) {},
                },
-               entry->second.role);
+               entry->role);
     applyActions(client, actions, out);
 }
 
@@ -206,26 +206,25 @@ Text RecipeClients::responseTo(const command::ClientAction& act, const std::stri
 }
 
 void RecipeClients::step(const std::string& client, const client::Effect& effect, Effects& out) {
-    const auto entry = m_clients.find(client);
-    if (entry == m_clients.end()) return;
+    auto* entry = findValue(m_clients, client);
+    if (!entry) return;
     const auto* session = std::get_if<client::SessionEstablished>(&effect);
     if (session && !session->isResumed)
-        out.emplace_back(
-            RecordEvent{trace::Event{trace::SessionNamed{{}, session->session, entry->second.recipe}}, client});
+        out.emplace_back(RecordEvent{trace::Event{trace::SessionNamed{{}, session->session, entry->recipe}}, client});
     Actions actions;
-    entry->second.member().step(effect, actions);
+    entry->member().step(effect, actions);
     applyActions(client, actions, out);
 }
 
 void RecipeClients::freeze(const std::string& client) {
-    if (const auto entry = m_clients.find(client); entry != m_clients.end()) entry->second.isFrozen = true;
+    if (auto* entry = findValue(m_clients, client)) entry->isFrozen = true;
 }
 
 void RecipeClients::thaw(const std::string& client, bool isConnected, Effects& out) {
-    const auto entry = m_clients.find(client);
-    if (entry == m_clients.end()) return;
-    entry->second.isFrozen = false;
-    if (std::exchange(entry->second.workPending, false)) doWork(client, lockOf(client)->token(), isConnected, out);
+    auto* entry = findValue(m_clients, client);
+    if (!entry) return;
+    entry->isFrozen = false;
+    if (std::exchange(entry->workPending, false)) doWork(client, lockOf(client)->token(), isConnected, out);
 }
 
 void RecipeClients::applyActions(const std::string& client, const Actions& actions, Effects& out) {
@@ -254,8 +253,8 @@ void RecipeClients::applyActions(const std::string& client, const Actions& actio
 // --- Locks and elections ---------------------------------------------------------------------------------------------
 
 const Lock* RecipeClients::lockOf(const std::string& client) const {
-    const auto entry = m_clients.find(client);
-    return entry == m_clients.end() ? nullptr : std::get_if<Lock>(&entry->second.role);
+    auto* entry = findValue(m_clients, client);
+    return !entry ? nullptr : std::get_if<Lock>(&entry->role);
 }
 
 std::string RecipeClients::lockHolder() const {

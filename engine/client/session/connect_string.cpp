@@ -56,7 +56,7 @@ Result<ConnectString> parseConnectString(std::string_view text) {
         const std::string_view one = trimmed(text.substr(0, comma));
         if (!one.empty()) {
             const auto server = parseServer(one);
-            if (!server) return server.error();
+            QS_TRY(server);
             out.servers.push_back(*server);
         }
         text = comma == std::string_view::npos ? std::string_view() : text.substr(comma + 1);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "engine/base/containers.h"
 #include "engine/protocols/eventual/replicator.h"
 
 namespace qs::eventual {
@@ -23,8 +24,8 @@ std::set<std::string> differingChildren(const Versions& versions, const List& li
 
     std::set<std::string> differing;
     for (const Versions::ChildDigest& own : versions.childDigests(list.path)) {
-        const auto other = theirs.find(own.name);
-        const bool isEqual = other != theirs.end() && other->second == own.digest;
+        auto* other = findValue(theirs, own.name);
+        const bool isEqual = other && *other == own.digest;
         if (!isEqual) differing.insert(own.name);
         theirs.erase(own.name);
     }

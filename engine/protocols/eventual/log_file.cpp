@@ -175,7 +175,7 @@ Result<DecodedLog> decodeLog(std::string_view bytes) {
     DecodedLog out;
     const auto apply = [&out](std::string_view content) { return applyRecord(content, out.state); };
     const auto validBytes = protocols::readRecordLog(bytes, LogMagic.size(), StoreFileName, apply);
-    if (!validBytes) return validBytes.error();
+    QS_TRY(validBytes);
 
     out.validBytes = *validBytes;
     return out;

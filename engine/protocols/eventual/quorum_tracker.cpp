@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::eventual {
 
 // --- Writes --------------------------------------------------------------------------------------------------------
@@ -66,10 +68,10 @@ void QuorumTracker::retryReads(const Core& core, Effects& out) const {
 }
 
 std::optional<ConnectionId> QuorumTracker::onReadResponse(const Core& core, NodeId from, std::uint64_t queryId) {
-    const auto pending = m_reads.find(queryId);
-    if (pending == m_reads.end()) return std::nullopt;
+    auto* pending = findValue(m_reads, queryId);
+    if (!pending) return std::nullopt;
 
-    PendingRead& read = pending->second;
+    PendingRead& read = *pending;
     read.responded.insert(from);
     read.persistId = std::max(read.persistId, core.lastPersistId());
     return read.connection;

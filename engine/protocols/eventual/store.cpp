@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -294,8 +295,7 @@ VersionVector Store::contextOf(const Connection& connection, const tree::TxnBody
 
     // A setData supersedes only the versions that the client has read. Any other version remains as a sibling.
     if (std::holds_alternative<tree::SetDataTxn>(write)) {
-        const auto read = connection.readContexts.find(path);
-        return read == connection.readContexts.end() ? VersionVector() : read->second;
+        return valueOr(connection.readContexts, path);
     }
 
     // A create or delete supersedes all local versions.

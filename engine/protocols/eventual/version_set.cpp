@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <iterator>
 
+#include "engine/base/containers.h"
+
 namespace qs::eventual {
 
 bool coversVersion(const VersionVector& seen, const tree::Txn& version) {
     const Timestamp stamp = timestampOf(version);
-    const auto last = seen.find(stamp.node);
-    return last != seen.end() && last->second >= stamp.counter;
+    auto* last = findValue(seen, stamp.node);
+    return last && *last >= stamp.counter;
 }
 
 bool contains(const std::vector<tree::TxnPtr>& versions, const tree::Txn& version) {

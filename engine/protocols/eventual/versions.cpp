@@ -2,6 +2,8 @@
 
 #include <optional>
 
+#include "engine/base/containers.h"
+
 namespace qs::eventual {
 
 namespace {
@@ -63,7 +65,7 @@ std::vector<tree::TxnPtr> Versions::purgeTombstones(const Timestamp& upTo) {
         if (tombstones.empty()) continue;
 
         removeTombstones(path, tombstones);
-        purged.insert(purged.end(), tombstones.begin(), tombstones.end());
+        appendAll(purged, tombstones);
     }
     return purged;
 }

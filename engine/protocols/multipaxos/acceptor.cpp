@@ -1,5 +1,6 @@
 #include "engine/protocols/multipaxos/acceptor.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 
 namespace qs::multipaxos {
@@ -48,8 +49,7 @@ void Acceptor::remember(const Accept& proposal) {
 }
 
 const Vote* Acceptor::voteIn(Slot slot) const {
-    const auto found = m_votes.find(slot);
-    return found == m_votes.end() ? nullptr : &found->second;
+    return findValue(m_votes, slot);
 }
 
 void Acceptor::trim(Slot firstOpen) {

@@ -1,5 +1,6 @@
 #include "engine/protocols/multipaxos/effects.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::multipaxos {
@@ -64,8 +65,8 @@ bool DurableState::hasLost(const DurableState& earlier) const {
 }
 
 Ballot DurableState::ballotIn(Slot slot) const {
-    const auto vote = votes.find(slot);
-    return vote == votes.end() ? Ballot{} : vote->second.ballot;
+    auto* vote = findValue(votes, slot);
+    return vote ? vote->ballot : Ballot{};
 }
 
 const Entry* entryOf(const DurableOp& op) {

@@ -1,5 +1,7 @@
 #include "engine/protocols/multipaxos/election.h"
 
+#include "engine/base/containers.h"
+
 namespace qs::multipaxos {
 
 void Election::onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) {
@@ -8,10 +10,10 @@ void Election::onPreVote(NodeId from, const PreVote& preVote, VirtualTime now) {
 
 /// A node without a leader repeats its pre-vote at each heartbeat, so a pre-vote expires after two intervals.
 bool Election::hears(NodeId node, const Config& config, VirtualTime now) const {
-    const auto found = m_preVotes.find(node);
-    if (found == m_preVotes.end()) return false;
+    auto* found = findValue(m_preVotes, node);
+    if (!found) return false;
 
-    const VirtualTime age = now - found->second.receivedAt;
+    const VirtualTime age = now - found->receivedAt;
     return age.us <= 2 * config.heartbeatInterval().us;
 }
 

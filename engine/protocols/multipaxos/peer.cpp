@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 
@@ -482,8 +483,8 @@ void Peer::onHeartbeatTimer(const Step& step) {
 /// so m_lastContact is set.
 Chosen Peer::progressFor(NodeId to, VirtualTime now) const {
     Chosen out{.ballot = m_ballot, .firstOpen = m_learner.firstOpenSlot(), .contactAge = now - m_lastContact.value()};
-    const auto echo = m_echoes.find(to);
-    if (echo != m_echoes.end()) out.echo = echo->second;
+    auto* echo = findValue(m_echoes, to);
+    if (echo) out.echo = *echo;
     return out;
 }
 

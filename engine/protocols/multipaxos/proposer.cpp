@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 
 namespace qs::multipaxos {
@@ -176,8 +177,8 @@ std::optional<Proposer::Proposal> Proposer::takeChosen() {
 void Proposer::resend(NodeId voter, VirtualTime lostBefore, const Step& step) {
     if (QS_MUTANT(MultiPaxosNeverRetransmits)) return;
 
-    const auto resentAt = m_resentAt.find(voter);
-    const bool isResendInFlight = resentAt != m_resentAt.end() && resentAt->second >= lostBefore;
+    auto* resentAt = findValue(m_resentAt, voter);
+    const bool isResendInFlight = resentAt && *resentAt >= lostBefore;
     if (isResendInFlight) return;
 
     for (const Proposal& proposal : m_proposals) {

@@ -1,5 +1,6 @@
 #include "engine/protocols/request_log/replicated_state.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
@@ -151,8 +152,7 @@ struct Executor {
 }  // namespace
 
 RequestId ReplicatedState::lastRequestOf(NodeId server) const {
-    const auto found = lastRequests.find(server);
-    return found == lastRequests.end() ? RequestId{server} : found->second;
+    return valueOr(lastRequests, server, RequestId{server});
 }
 
 Execution execute(ReplicatedState& state, const Entry& entry) {

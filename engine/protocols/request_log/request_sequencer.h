@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/base/membership.h"
 #include "engine/protocols/request_log/replicated_state.h"
 
@@ -17,10 +18,10 @@ public:
     /// Calls `propose` with the request if it is the next one of its server, and then with the held requests that
     /// follow it. Holds the request if it is early. Drops it if it is a duplicate or arrives before start().
     void add(const RequestPtr& request, const auto& propose) {
-        const auto found = m_origins.find(request->id.server);
-        if (found == m_origins.end()) return;
+        auto* found = findValue(m_origins, request->id.server);
+        if (!found) return;
 
-        Origin& origin = found->second;
+        Origin& origin = *found;
         const bool isDuplicate = request->id <= origin.lastProposed;
         if (isDuplicate) return;
 
@@ -47,8 +48,8 @@ public:
     /// Returns the request of `server` up to which all have been proposed. A held request does not count, so the server
     /// sends it again together with the missing one.
     RequestId lastReceived(NodeId server) const {
-        const auto found = m_origins.find(server);
-        return found == m_origins.end() ? RequestId{server} : found->second.lastProposed;
+        auto* found = findValue(m_origins, server);
+        return found ? found->lastProposed : RequestId{server};
     }
 
 private:

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 
 namespace qs::zab {
@@ -225,8 +226,8 @@ bool Election::isLeaderConfirmed(const Core& core, NodeId leader, std::uint32_t 
     // Votes for this server from another round refer to an epoch that it no longer leads.
     if (leader == core.config.self) return round == m_round;
 
-    const auto leadersVote = m_settled.find(leader);
-    return leadersVote != m_settled.end() && leadersVote->second.state == Role::Leading;
+    auto* leadersVote = findValue(m_settled, leader);
+    return leadersVote && leadersVote->state == Role::Leading;
 }
 
 /// Returns the voters in `votes` that agree with `vote` (FastLeaderElection.getVoteTracker).

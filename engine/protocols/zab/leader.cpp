@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -86,8 +87,8 @@ void Leader::stop(Effects& out) {
 /// Starts the handshake from the beginning. The packets in flight on the learner's previous connection are lost, so
 /// continuing that stream would leave a gap in the learner's log.
 void Leader::onConnection(Core&, const ConnectionUp& up, VirtualTime now, Effects& out) {
-    const auto previous = m_learners.find(up.peer);
-    if (previous != m_learners.end()) previous->second.close(out);
+    auto* previous = findValue(m_learners, up.peer);
+    if (previous) previous->close(out);
 
     m_learners.insert_or_assign(up.peer, LearnerHandler(up, now));
 }
@@ -102,14 +103,14 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                       Effects& out) {
     // Ignore a packet from a connection that was closed or replaced. An ACK from that connection could refer to a
     // proposal that the learner has since truncated.
-    const auto it = m_learners.find(from);
-    const bool isCurrentConnection = it != m_learners.end() && it->second.connection() == connection;
+    auto* it = findValue(m_learners, from);
+    const bool isCurrentConnection = it && it->connection() == connection;
     if (!isCurrentConnection) {
         recordRejection(from, packet, RejectReason::Stale, out);
         return;
     }
 
-    LearnerHandler& learner = it->second;
+    LearnerHandler& learner = *it;
     if (!learner.isExpected(packet, m_epoch, serving())) {
         rejectLearner(learner, packet, RejectReason::OutOfOrder, out);
         return;
@@ -138,8 +139,8 @@ void Leader::rejectLearner(const LearnerHandler& learner, const QuorumPacket& pa
 }
 
 void Leader::send(NodeId to, const QuorumPacket& packet, Effects& out) {
-    const auto it = m_learners.find(to);
-    if (it != m_learners.end() && it->second.isSynced()) it->second.send(packet, out);
+    auto* it = findValue(m_learners, to);
+    if (it && it->isSynced()) it->send(packet, out);
 }
 
 // --- Discovery -----------------------------------------------------------------------------------------------------
@@ -657,8 +658,8 @@ bool Leader::isWithholdingAck(const Config& config, const LearnerHandler& learne
 // --- Queries -------------------------------------------------------------------------------------------------------
 
 std::uint32_t Leader::connectionIdOf(NodeId learner) const {
-    const auto it = m_learners.find(learner);
-    return it == m_learners.end() ? 0 : it->second.connection();
+    auto* it = findValue(m_learners, learner);
+    return !it ? 0 : it->connection();
 }
 
 NodeSet Leader::syncedFollowers() const {

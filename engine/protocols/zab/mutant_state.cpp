@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/protocols/zab/core.h"
 
 namespace qs::zab {
@@ -32,7 +33,7 @@ void MutantState::dropLastTxnFromHistory(Core& core) {
 }
 
 bool MutantState::isInCommitLog(Zxid zxid) const {
-    return std::ranges::find(m_omittedFromCommitLog, zxid) == m_omittedFromCommitLog.end();
+    return !hasElement(m_omittedFromCommitLog, zxid);
 }
 
 void MutantState::appendState(StateEncoding& out) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::apache {
@@ -38,8 +39,8 @@ void ClientRelay::record(const trace::Event& event, std::optional<Text> text) {
 // --- Faults --------------------------------------------------------------------------------------------------------
 
 void ClientRelay::applyFault() {
-    const auto found = m_settings.faults.find(m_session);
-    const control::SetClientFault fault = found == m_settings.faults.end() ? control::SetClientFault() : found->second;
+    auto* found = findValue(m_settings.faults, m_session);
+    const control::SetClientFault fault = found ? *found : control::SetClientFault();
     // A held connection is still read, so that it ends when the client gives up.
     m_isCut = fault.isCut && m_stage != Stage::Held && (m_isCut || !isClosed());
     stream(Remote).setLinkCut(m_isCut);
@@ -172,8 +173,8 @@ void ClientRelay::onConnectRequest(const codec::ConnectRequest& request) {
     m_session = request.session;
     m_lastZxidSeen = request.lastZxidSeen;
     m_requestedTimeoutMs = request.timeoutMs;
-    const auto fault = m_settings.faults.find(m_session);
-    m_stage = fault != m_settings.faults.end() && fault->second.isCut ? Stage::Held : Stage::Connecting;
+    auto* fault = findValue(m_settings.faults, m_session);
+    m_stage = fault && fault->isCut ? Stage::Held : Stage::Connecting;
     if (m_stage == Stage::Held) return;
     setRemoteHeld(false);
     applyFault();
@@ -238,15 +239,15 @@ void ClientRelay::onConnectResponse(const codec::ConnectResponse& response) {
 Result<void> ClientRelay::onResponse(const std::string& payload) {
     if (m_stage != Stage::Open) {
         const auto response = codec::decodeConnectResponse(payload);
-        if (!response) return response.error();
+        QS_TRY(response);
         onConnectResponse(*response);
         return {};
     }
     const auto header = codec::decodeReplyHeader(payload);
-    if (!header) return header.error();
+    QS_TRY(header);
     if (header->xid == codec::XidNotification) {
         const auto event = codec::decodeWatcherEvent(payload);
-        if (!event) return event.error();
+        QS_TRY(event);
         m_context.replica.onWatchEvent(*event);
         if (m_gate.shutsAtEvent(event->path)) m_settings.requestAdmission(m_id);
         if (!m_gate.isShut()) record(trace::WatchFired{m_id, m_session, event->type, {}}, event->path);
@@ -272,7 +273,7 @@ Result<void> ClientRelay::onResponse(const std::string& payload) {
         return {};
     }
     const auto body = codec::decodeReplyBody(payload, call.opcode);
-    if (!body) return body.error();
+    QS_TRY(body);
     onReturn(call, *header, codec::contentHash(call.opcode, *body), payload.size());
     return {};
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::apache {
@@ -148,9 +149,9 @@ void InferredReplica::onVoteReceived(NodeId from, const zab::Notification& vote)
 
 void InferredReplica::onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet) {
     // The packets of a former leader can still be in the socket's buffer after its role has ended.
-    if (const auto learner = m_learners.find(connection); learner != m_learners.end()) {
-        m_recorder.setCause(learner->second.lastReceived);
-        if (isLeader()) onSentByLeader(to, learner->second, packet);
+    if (auto* learner = findValue(m_learners, connection)) {
+        m_recorder.setCause(learner->lastReceived);
+        if (isLeader()) onSentByLeader(to, *learner, packet);
     } else if (to == m_leader) {
         m_recorder.setCause(m_lastInput);
         onSentByLearner(packet);

@@ -131,7 +131,7 @@ Result<std::vector<std::string>> prepareServerCommand(const control::ApacheInsta
 Result<storage::RecoveryResult> readDisk(const config::ZooConfig& config) {
     constexpr std::chrono::seconds LockTimeout{2};
     auto opened = server::openDataDirectory(config, LockTimeout);
-    if (!opened) return opened.error();
+    QS_TRY(opened);
     server::DataDirectory files = std::move(opened).value();
     auto recovered = server::recoverStateFromDisk(config, files, {});
     if (recovered) return recovered;

@@ -90,7 +90,7 @@ Result<ApacheInstallation> findApacheInstallation(const std::string& home) {
         if (version.empty()) continue;
         if (majorAndMinor(version) < MinVersion) return Error{{}, makeText<Phrase::ApacheTooOld>(version, home)};
         const auto java = findJava();
-        if (!java) return java.error();
+        QS_TRY(java);
         // Debian keeps all Java libraries in one directory, and lists those of the server in its manifest.
         const bool isDebian = isFile(jars / "zookeeper.jar");
         const std::string classPath =

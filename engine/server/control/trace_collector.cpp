@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -53,8 +55,7 @@ std::optional<trace::TxnRef> committedTxnFor(const trace::TxnEntry& entry, trace
 }
 
 bool isVoteOrPromise(const Record& record) {
-    return trace::as<trace::SlotAccepted>(record) || trace::as<trace::BallotPromised>(record) ||
-           trace::as<trace::VoteSaved>(record);
+    return isOneOf<trace::SlotAccepted, trace::BallotPromised, trace::VoteSaved>(record.event);
 }
 
 bool hasNewEntries(VoteTracker known, const std::vector<Record>& found) {
@@ -74,8 +75,7 @@ Event promiseIn(const Record& last) {
 
 Result<void> TraceCollector::feed(NodeId server, std::string_view sections) {
     if (sections.starts_with(trace::StreamMagic)) {
-        if (const auto before = m_current.find(server); before != m_current.end())
-            m_runs.at(before->second).ended = true;
+        if (auto* before = findValue(m_current, server)) m_runs.at(*before).ended = true;
         Run& run = m_runs[++m_lastRun];
         m_current[server] = m_lastRun;
         m_inputs[server].isStarting = false;
@@ -87,10 +87,9 @@ Result<void> TraceCollector::feed(NodeId server, std::string_view sections) {
         if (m_knownServers) run.reader->allowAnyNode();
         return readInto(run);
     }
-    const auto current = m_current.find(server);
-    if (current == m_current.end() || !m_runs.at(current->second).reader)
-        return Error{"byte 0", "missing trace header"};
-    Run& run = m_runs.at(current->second);
+    auto* current = findValue(m_current, server);
+    if (!current || !m_runs.at(*current).reader) return Error{"byte 0", "missing trace header"};
+    Run& run = m_runs.at(*current);
     run.awaited = 0;
     run.reader->continueWith(sections);
     return readInto(run);
@@ -105,7 +104,7 @@ Result<void> TraceCollector::readInto(Run& run) {
         }
         for (const Text& text : read->texts)
             run.texts.emplace_back(text, m_journal.internText(text));
-        run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
+        appendAll(run.entries, read->txns);
         internComplete(run);
         if (read->records.empty()) return {};
 
@@ -163,9 +162,9 @@ void TraceCollector::onProcessStarting(VirtualTime at, NodeId server, std::uint6
 
 void TraceCollector::onTraceEnded(NodeId server) {
     const Input input = std::exchange(m_inputs[server], {});
-    const auto current = m_current.find(server);
-    if (current == m_current.end() || input.isInGap) return;
-    m_runs.at(current->second).waiting.push_back({0, input.completeUpTo, 0, server, Event{trace::TraceGap{true}}});
+    auto* current = findValue(m_current, server);
+    if (!current || input.isInGap) return;
+    m_runs.at(*current).waiting.push_back({0, input.completeUpTo, 0, server, Event{trace::TraceGap{true}}});
 }
 
 void TraceCollector::onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause, trace::ExitKind how) {
@@ -269,8 +268,8 @@ NodeId TraceCollector::vanishedPeerOf(const Record& record) const {
     const auto* closed = trace::as<trace::ConnectionClosed>(record);
     if (!closed || record.cause != 0) return {};
 
-    const auto link = m_links.find(keyOf(LinkName{closed->connection}, record.node, closed->peer));
-    const bool isOpenAtPeer = link != m_links.end() && link->second.open.contains(closed->peer);
+    auto* link = findValue(m_links, keyOf(LinkName{closed->connection}, record.node, closed->peer));
+    const bool isOpenAtPeer = link && link->open.contains(closed->peer);
     return isOpenAtPeer ? closed->peer : NodeId();
 }
 
@@ -292,23 +291,23 @@ TraceCollector::Run* TraceCollector::lateExitBehind(const Record& effect) {
 /// connection that has closed waits until the peer shows that it is still running, or exits.
 TraceCollector::Blocker TraceCollector::blockerOf(const Run& run, const Record& record, VirtualTime upTo) const {
     if (const NodeId peer = vanishedPeerOf(record)) {
-        const auto process = m_current.find(peer);
-        const bool isSilent = process != m_current.end() && m_runs.at(process->second).waiting.empty();
-        if (isSilent && upTo - record.at < MaxExitDelay) return {Wait::Process, process->second};
+        auto* process = findValue(m_current, peer);
+        const bool isSilent = process && m_runs.at(*process).waiting.empty();
+        if (isSilent && upTo - record.at < MaxExitDelay) return {Wait::Process, *process};
     }
 
     const auto* e = trace::as<trace::MessageReceived>(record);
     if (!e || m_inGap.contains(e->from)) return {};
     const auto name = WireMessageId::unpack(e->sent);
-    const auto lane = m_messages.find({e->channel, name.link, e->from, run.node});
-    if (lane != m_messages.end() && lane->second.sent >= name.messageNumber) return {};
+    auto* lane = findValue(m_messages, {e->channel, name.link, e->from, run.node});
+    if (lane && lane->sent >= name.messageNumber) return {};
     for (const auto& [id, from] : m_runs)
         if (from.node == e->from && !from.waiting.empty() && from.waiting.front().at <= record.at) return {Wait::Tie};
-    const auto sender = m_current.find(e->from);
-    if (sender == m_current.end()) return {};
-    const Run& from = m_runs.at(sender->second);
+    auto* sender = findValue(m_current, e->from);
+    if (!sender) return {};
+    const Run& from = m_runs.at(*sender);
     if (!from.waiting.empty() || from.awaited >= MaxSenderWaits) return {};
-    return {Wait::Process, sender->second};
+    return {Wait::Process, *sender};
 }
 
 // --- Output --------------------------------------------------------------------------------------------------------
@@ -406,9 +405,9 @@ trace::TxnRef TraceCollector::mergedTxn(Run& run, trace::TxnRef txn) {
 void TraceCollector::internNext(Run& run) {
     const trace::TxnEntry& entry = run.entries.front();
     const Zxid zxid = entry.txn->zxid;
-    const auto known = m_txnsByZxid.find(zxid);
+    auto* known = findValue(m_txnsByZxid, zxid);
     const std::optional<trace::TxnRef> existing =
-        known != m_txnsByZxid.end() ? known->second : committedTxnFor(entry, m_committed, m_journal.tables());
+        known ? *known : committedTxnFor(entry, m_committed, m_journal.tables());
     const trace::TxnRef txn =
         existing ? *existing : m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn);
     // Changed files may hold a snapshot of another ensemble, whose zxid this one will use for another transaction.
@@ -521,8 +520,8 @@ void TraceCollector::finishDiskReport(Run& run) {
 
 std::uint64_t TraceCollector::onStarted(NodeId node) {
     if (m_alive.contains(node)) onKilled(node);  // the previous process's exit was not reported
-    const auto by = m_startedBy.find(node);
-    if (by != m_startedBy.end()) m_journal.setCause(seqOf(m_runs.at(ExternalRun), by->second));
+    auto* by = findValue(m_startedBy, node);
+    if (by) m_journal.setCause(seqOf(m_runs.at(ExternalRun), *by));
     m_alive.insert(node);
     std::erase_if(m_clients, [node](const auto& client) { return client.first.first == node; });
     std::erase_if(m_closedClients, [node](const auto& client) { return client.first == node; });
@@ -530,8 +529,7 @@ std::uint64_t TraceCollector::onStarted(NodeId node) {
 }
 
 ConnectionId TraceCollector::mergedConnection(NodeId server, ConnectionId connection) const {
-    const auto client = m_clients.find({server, connection});
-    return client == m_clients.end() ? ConnectionId{} : client->second;
+    return valueOr(m_clients, {server, connection});
 }
 
 std::optional<std::pair<NodeId, std::uint16_t>> TraceCollector::clientEndpoint(ConnectionId client) const {
@@ -631,13 +629,12 @@ std::uint64_t TraceCollector::onSent(NodeId node, trace::MessageSent e) {
     }
     const bool vote = e.channel == Channel::Election;
     const Lane lane{e.channel, vote ? m_voteLinks[{node, e.to}] : LinkName{e.connection}, node, e.to};
-    const auto link = m_links.find(keyOf(lane.link, node, e.to));
-    e.connection = vote || link == m_links.end() ? 0 : link->second.number;
+    auto* link = findValue(m_links, keyOf(lane.link, node, e.to));
+    e.connection = vote || link ? link->number : 0;
     e.expectedAt = expectedArrival(lane);
     const std::uint64_t sent = writeEvent(node, Event{e});
     markInFlight(lane, sent);
-    const bool closed =
-        vote ? m_leftByReceiver.contains(lane) : link != m_links.end() && link->second.closed.contains(e.to);
+    const bool closed = vote ? m_leftByReceiver.contains(lane) : link && link->closed.contains(e.to);
     dropIfUndeliverable(lane, closed);
     return sent;
 }
@@ -661,9 +658,9 @@ VirtualTime TraceCollector::expectedArrival(const Lane& lane) {
 }
 
 const TraceCollector::Arrival* TraceCollector::findArrival(const Lane& lane, std::uint32_t number) const {
-    const auto found = m_arrivals.find(lane);
-    if (found == m_arrivals.end()) return nullptr;
-    const std::deque<Arrival>& arrivals = found->second;
+    auto* found = findValue(m_arrivals, lane);
+    if (!found) return nullptr;
+    const std::deque<Arrival>& arrivals = *found;
     const std::uint32_t index = number - arrivals.front().messageNumber;
     if (arrivals.back().messageNumber - arrivals.front().messageNumber == arrivals.size() - 1)
         return index < arrivals.size() ? &arrivals[index] : nullptr;
@@ -726,9 +723,9 @@ std::uint64_t TraceCollector::onReceived(NodeId node, trace::MessageReceived e) 
         if (own != queue.end()) queue.erase(queue.begin(), std::next(own));
         if (queue.empty()) m_arrivals.erase(arrivals);
     }
-    const auto messages = m_messages.find(lane);
-    if (messages == m_messages.end()) return 0;
-    auto& inFlight = messages->second.inFlight;
+    auto* messages = findValue(m_messages, lane);
+    if (!messages) return 0;
+    auto& inFlight = messages->inFlight;
     const auto sent = std::ranges::lower_bound(inFlight, name.messageNumber, {}, [](auto each) { return each.first; });
     if (sent == inFlight.end() || sent->first != name.messageNumber) return 0;
     e.sent = sent->second;
@@ -739,13 +736,13 @@ std::uint64_t TraceCollector::onReceived(NodeId node, trace::MessageReceived e) 
 
 /// Drops the in-flight messages in one direction of a connection, except those whose arrival has been reported.
 void TraceCollector::dropInFlight(const Lane& lane, DropReason reason) {
-    const auto messages = m_messages.find(lane);
-    if (messages == m_messages.end()) return;
+    auto* messages = findValue(m_messages, lane);
+    if (!messages) return;
     const std::uint64_t cause = m_journal.cause();
-    for (const auto& [number, sent] : std::exchange(messages->second.inFlight, {})) {
+    for (const auto& [number, sent] : std::exchange(messages->inFlight, {})) {
         if (findArrival(lane, number)) {
             // Keep the message, because the receiver has reported its arrival.
-            messages->second.inFlight.emplace_back(number, sent);
+            messages->inFlight.emplace_back(number, sent);
             continue;
         }
         m_journal.setCause(sent);
@@ -765,8 +762,8 @@ void TraceCollector::onVoteLink(NodeId node, const trace::ConnectionOpened& e) {
         dropInFlight(in, DropReason::ConnectionBroken);
         m_leftByReceiver.insert(in);
         const bool receiverLeft = m_leftByReceiver.erase(out) > 0;
-        const auto there = m_voteLinks.find({e.peer, node});
-        if (receiverLeft || (there != m_voteLinks.end() && there->second == link)) {
+        auto* there = findValue(m_voteLinks, {e.peer, node});
+        if (receiverLeft || (there && *there == link)) {
             dropInFlight(out, DropReason::ConnectionBroken);
             m_messages.erase(out);
         } else {

@@ -1,6 +1,7 @@
 #include "engine/server/control/trigger_filter.h"
 
 #include "engine/base/format.h"
+#include "engine/base/overload.h"
 
 namespace qs::control {
 
@@ -28,7 +29,7 @@ bool TriggerFilter::matches(const trace::Record& record, const trace::Tables& ta
         const tree::TxnPtr& txn = tables.txn(txnOf(record));
         if (txn && !tree::affectsPath(txn->body, m_trigger.path)) return false;
         // A Multi-Paxos entry is not a transaction until it is executed, so any entry may have the path.
-        const bool isEntry = trace::as<trace::SlotProposed>(record) || trace::as<trace::SlotAccepted>(record);
+        const bool isEntry = isOneOf<trace::SlotProposed, trace::SlotAccepted>(record.event);
         m_hasSeenPath = m_hasSeenPath || txn || isEntry;
         if (!m_hasSeenPath) return false;
     }

@@ -13,6 +13,7 @@
 #include <thread>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
@@ -304,7 +305,7 @@ Result<std::vector<std::string>> DataDirectory::fileNames() const {
         for (const auto& entry : fs::directory_iterator(directory, error)) {
             const std::string name = entry.path().filename().string();
             if (!entry.is_regular_file() || !belongsToStore(name)) continue;
-            if (std::ranges::find(m_open->staleMarkers, name) != m_open->staleMarkers.end()) continue;
+            if (hasElement(m_open->staleMarkers, name)) continue;
             if (m_open->logs != m_open->data && isLog(name) != logs) {
                 return Error{entry.path().string(),
                              logs ? "unexpected snapshot or epoch file in the transaction log directory"

@@ -5,6 +5,7 @@
 #include <map>
 #include <sstream>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/server/files/whole_file.h"
 #include "engine/server/storage/names.h"
@@ -62,8 +63,8 @@ std::string formatFileInventory(const std::vector<fs::path>& directories) {
 bool inventoryHasGrown(const std::string& now, const std::string& before) {
     const Sizes known = read(before);
     return !known.empty() && std::ranges::any_of(read(now), [&known](const auto& file) {
-        const auto it = known.find(file.first);
-        return it == known.end() || it->second < file.second;
+        auto* it = findValue(known, file.first);
+        return !it || *it < file.second;
     });
 }
 

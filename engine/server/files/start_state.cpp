@@ -15,9 +15,9 @@ Result<NodeId> readServerId(const config::ZooConfig& config) {
     if (!config.isEnsemble()) return NodeId{1};
     const std::string file = (std::filesystem::path(config.dataDir) / "myid").string();
     const auto text = io::readFile(file, io::MaxConfigBytes);
-    if (!text) return text.error();
+    QS_TRY(text);
     const auto read = config::parseMyId(*text, file);
-    if (!read) return read.error();
+    QS_TRY(read);
     if (read->warning) logLine(LogLevel::Warn, read->warning->message());
     if (!config.ensemble.servers.contains(read->id))
         return Error{file, "no entry for server." + toString(read->id) + " in zoo.cfg"};

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/server/control/link_name.h"
@@ -147,24 +148,24 @@ void ClientConnectionManager::dropConnection(SessionId session) {
 }
 
 void ClientConnectionManager::dropUnadmitted(ConnectionId connection) {
-    const auto it = m_links.find(connection);
-    if (it != m_links.end() && it->second.awaitsAdmission) drop(connection);
+    auto* it = findValue(m_links, connection);
+    if (it && it->awaitsAdmission) drop(connection);
 }
 
 void ClientConnectionManager::drop(ConnectionId connection) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end()) return;
-    it->second.stream->close();
+    auto* it = findValue(m_links, connection);
+    if (!it) return;
+    it->stream->close();
     reportClosed(connection, Phrase::ClosedByCommand);
 }
 
 void ClientConnectionManager::setFault(const control::SetClientFault& command) {
-    const auto current = m_links.find(m_replica.connectionOf(command.session));
-    const StreamPtr currentStream = current != m_links.end() ? current->second.stream : nullptr;
+    auto* current = findValue(m_links, m_replica.connectionOf(command.session));
+    const StreamPtr currentStream = current ? current->stream : nullptr;
     const std::vector<StreamPtr> affected = m_faults.set(command, currentStream);
 
     for (auto& [id, link] : m_links) {
-        if (std::ranges::find(affected, link.stream) == affected.end()) continue;
+        if (!hasElement(affected, link.stream)) continue;
 
         link.isCut = command.isCut;
         resumeLater(id);
@@ -172,7 +173,7 @@ void ClientConnectionManager::setFault(const control::SetClientFault& command) {
 }
 
 void ClientConnectionManager::admit(ConnectionId connection) {
-    if (const auto it = m_links.find(connection); it != m_links.end()) it->second.awaitsAdmission = false;
+    if (auto* it = findValue(m_links, connection)) it->awaitsAdmission = false;
     resumeLater(connection);
 }
 
@@ -243,9 +244,9 @@ void ClientConnectionManager::passToReplica(ConnectionId connection, const repli
     m_onInput(input);
     const auto taken = std::chrono::steady_clock::now() - begin;
     m_worked += taken;
-    const auto it = m_links.find(connection);
-    if (it == m_links.end()) return;
-    Link& link = it->second;
+    auto* it = findValue(m_links, connection);
+    if (!it) return;
+    Link& link = *it;
     constexpr int MaxSamples = 16;
     link.sampleCount = std::min(link.sampleCount + 1, MaxSamples);
     link.averageCost += (std::min<std::chrono::nanoseconds>(taken, MaxSliceCost) - link.averageCost) / link.sampleCount;
@@ -265,10 +266,10 @@ std::chrono::nanoseconds ClientConnectionManager::expectedCost(ConnectionId conn
 
 void ClientConnectionManager::scheduleClientSlices(const std::vector<ConnectionId>& clients) {
     for (const ConnectionId connection : clients) {
-        const auto it = m_links.find(connection);
-        if (it == m_links.end()) continue;
-        it->second.needsSlice = true;
-        it->second.awaitsDeferredWork = m_replica.awaitsDeferredWork(connection);
+        auto* it = findValue(m_links, connection);
+        if (!it) continue;
+        it->needsSlice = true;
+        it->awaitsDeferredWork = m_replica.awaitsDeferredWork(connection);
         resumeLater(connection);
     }
 }
@@ -276,9 +277,9 @@ void ClientConnectionManager::scheduleClientSlices(const std::vector<ConnectionI
 /// Schedules a ready connection instead of serving it now, because the caller may be iterating over the connections and
 /// serving can remove some.
 void ClientConnectionManager::resumeLater(ConnectionId connection) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end() || !it->second.isDue() || std::exchange(it->second.queued, true)) return;
-    m_resumed.push(connection, workOf(expectedCost(connection, it->second)));
+    auto* it = findValue(m_links, connection);
+    if (!it || !it->isDue() || std::exchange(it->queued, true)) return;
+    m_resumed.push(connection, workOf(expectedCost(connection, *it)));
     resumeSoon();
 }
 
@@ -295,11 +296,11 @@ void ClientConnectionManager::resumeSoon() {
 void ClientConnectionManager::serveReadyConnections() {
     for (std::size_t left = m_resumed.size(); left > 0 && m_worked <= TimeBudget; --left) {
         const ConnectionId connection = m_resumed.pop();
-        const auto it = m_links.find(connection);
-        if (it == m_links.end()) continue;
-        it->second.queued = false;
+        auto* it = findValue(m_links, connection);
+        if (!it) continue;
+        it->queued = false;
         const auto before = m_worked;
-        if (it->second.isDue()) serveConnection(connection, it->second);
+        if (it->isDue()) serveConnection(connection, *it);
         m_resumed.charge(workOf(m_worked - before));
         resumeLater(connection);
     }
@@ -329,9 +330,9 @@ void ClientConnectionManager::removeConnection(ConnectionId connection) {
 }
 
 void ClientConnectionManager::send(replica::ClientSend&& what) {
-    const auto it = m_links.find(what.connection);
-    if (it == m_links.end() || it->second.ended) return;
-    Link& link = it->second;
+    auto* it = findValue(m_links, what.connection);
+    if (!it || it->ended) return;
+    Link& link = *it;
     if (!std::exchange(link.handshakeDone, true)) {
         link.lastActivity = std::chrono::steady_clock::now();
         link.stream->setReadPaused(false);
@@ -372,18 +373,18 @@ void ClientConnectionManager::enforceBacklogLimit() {
 }
 
 void ClientConnectionManager::onDrained(ConnectionId connection) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end()) return;
-    setBacklog(it->second, 0);
-    it->second.events = 0;
-    if (std::exchange(it->second.slow, false)) resumeLater(connection);
+    auto* it = findValue(m_links, connection);
+    if (!it) return;
+    setBacklog(*it, 0);
+    it->events = 0;
+    if (std::exchange(it->slow, false)) resumeLater(connection);
 }
 
 void ClientConnectionManager::close(ConnectionId connection) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end()) return;
-    it->second.stream->closeGracefully();
-    m_closing.add(it->second.stream, it->second.backlog);
+    auto* it = findValue(m_links, connection);
+    if (!it) return;
+    it->stream->closeGracefully();
+    m_closing.add(it->stream, it->backlog);
     removeConnection(connection);
     if (m_closing.mayExceedBytesLimit()) m_closing.enforceBytesLimit();
 }
@@ -433,14 +434,14 @@ void ClientConnectionManager::closeIdleConnections() {
     for (const ConnectionId id : readPaused)
         m_onInput(replica::ClientReceived{id, {}});
     for (const ConnectionId id : silent) {
-        const auto it = m_links.find(id);
-        if (it == m_links.end()) continue;
-        if (!it->second.handshakeDone) ++m_counts.sessionlessTimeouts;
-        if (it->second.isCut) {
+        auto* it = findValue(m_links, id);
+        if (!it) continue;
+        if (!it->handshakeDone) ++m_counts.sessionlessTimeouts;
+        if (it->isCut) {
             // A client whose link is cut does not see the close until the link is healed.
-            it->second.stream->closeGracefully();
+            it->stream->closeGracefully();
         } else {
-            it->second.stream->close();
+            it->stream->close();
         }
         reportClosed(id, Phrase::ClientIdle);
     }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::server {
 
 namespace {
@@ -35,9 +37,9 @@ std::vector<StreamPtr> ClientLinkFaults::set(const control::SetClientFault& comm
 }
 
 const control::SetClientFault* ClientLinkFaults::attach(SessionId session, const StreamPtr& stream) {
-    const auto it = m_faults.find(session);
-    if (it == m_faults.end()) return nullptr;
-    Fault& fault = it->second;
+    auto* it = findValue(m_faults, session);
+    if (!it) return nullptr;
+    Fault& fault = *it;
 
     const bool isAttached = std::ranges::any_of(fault.streams, [&](const auto& each) { return each.lock() == stream; });
     if (!isAttached) {

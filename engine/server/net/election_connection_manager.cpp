@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/protocols/registry/consensus_modules.h"
@@ -57,9 +58,9 @@ Result<void> ElectionConnectionManager::listen() {
 }
 
 void ElectionConnectionManager::send(NodeId to, const zab::Notification& vote) {
-    const auto it = m_peers.find(to);
-    if (it == m_peers.end()) return;
-    Peer& peer = it->second;
+    auto* it = findValue(m_peers, to);
+    if (!it) return;
+    Peer& peer = *it;
     if (!peer.stream) {
         queueVote(to, vote);
         return dial(to);
@@ -113,9 +114,9 @@ void ElectionConnectionManager::dial(NodeId to) {
 /// Applies the simulated link faults. If the link has been healed, also dials the peer so that a queued vote can be
 /// sent.
 void ElectionConnectionManager::applyFaults(NodeId peer) {
-    const auto it = m_peers.find(peer);
-    if (it == m_peers.end()) return;
-    Peer& p = it->second;
+    auto* it = findValue(m_peers, peer);
+    if (!it) return;
+    Peer& p = *it;
     if (p.stream) {
         p.stream->setReadPaused(m_faults.isInboundCut(peer));
         p.stream->setReadDelay(m_faults.delayFrom(peer));

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "engine/base/containers.h"
 #include "engine/server/control/control_command.h"
 
 namespace qs::server {
@@ -29,10 +30,7 @@ public:
     /// separately.
     bool blocksDialing(NodeId peer) const { return m_in.contains(peer) || m_out.contains(peer); }
     /// Returns the delay applied to data from `peer`.
-    std::chrono::microseconds delayFrom(NodeId peer) const {
-        const auto it = m_delays.find(peer);
-        return it == m_delays.end() ? std::chrono::microseconds{} : it->second;
-    }
+    std::chrono::microseconds delayFrom(NodeId peer) const { return valueOr(m_delays, peer); }
 
 private:
     std::set<NodeId> m_in;

@@ -2,6 +2,7 @@
 
 #include <asio/post.hpp>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
 #include "engine/server/files/log.h"
@@ -97,12 +98,12 @@ void MeshConnectionManager::sendHello(Link& link, bool isFirst) {
 
 void MeshConnectionManager::onHello(std::uint32_t connection, const request_log::Hello& hello) {
     Link& link = m_links.at(connection);
-    const auto peer = m_peers.find(hello.sender);
-    if (peer == m_peers.end() || (link.peer ? link.peer != hello.sender : hello.sender < m_self))
+    auto* peer = findValue(m_peers, hello.sender);
+    if (!peer || (link.peer ? link.peer != hello.sender : hello.sender < m_self))
         return refuse(connection, fmt::format("it has the unexpected server ID {}", hello.sender));
-    const bool isNew = peer->second.connection != connection;
+    const bool isNew = peer->connection != connection;
     // An open connection is never replaced. Otherwise, anyone could disconnect a server by claiming its ID.
-    if (isNew && peer->second.connection != 0)
+    if (isNew && peer->connection != 0)
         return refuse(connection, fmt::format("server {} is already connected", hello.sender));
     // The response goes out even before a refusal, so that both servers log the reason.
     if (!std::exchange(link.peer, hello.sender)) sendHello(link, true);
@@ -114,8 +115,8 @@ void MeshConnectionManager::onHello(std::uint32_t connection, const request_log:
                       "its data belongs to a different ensemble. Restart the server that has the wrong data with its "
                       "own data or with an empty directory");
     if (!isNew) return;
-    peer->second.connection = connection;
-    peer->second.redialDelay = MinRedialDelay;
+    peer->connection = connection;
+    peer->redialDelay = MinRedialDelay;
     applyFaults(link);
     m_callbacks.onConnectionUp({hello.sender, connection});
 }
@@ -164,10 +165,10 @@ void MeshConnectionManager::keepAlive() {
 }
 
 void MeshConnectionManager::applyFaults(NodeId id) {
-    const auto peer = m_peers.find(id);
-    if (peer == m_peers.end()) return;
-    if (peer->second.connection != 0) applyFaults(m_links.at(peer->second.connection));
-    if (m_faults.blocksDialing(id)) peer->second.dialer.reset();
+    auto* peer = findValue(m_peers, id);
+    if (!peer) return;
+    if (peer->connection != 0) applyFaults(m_links.at(peer->connection));
+    if (m_faults.blocksDialing(id)) peer->dialer.reset();
     dial(id);
 }
 
@@ -227,8 +228,8 @@ bool MeshConnectionManager::resumePausedConnections() {
 // --- Sending -------------------------------------------------------------------------------------------------------
 
 std::uint32_t MeshConnectionManager::connectionTo(NodeId id) const {
-    const auto peer = m_peers.find(id);
-    return peer == m_peers.end() ? 0 : peer->second.connection;
+    auto* peer = findValue(m_peers, id);
+    return peer ? peer->connection : 0;
 }
 
 void MeshConnectionManager::sendSnapshot(std::uint32_t connection, const request_log::Snapshot& snapshot) {
@@ -242,9 +243,9 @@ void MeshConnectionManager::sendSnapshot(std::uint32_t connection, const request
 
 /// Runs whenever the kernel has accepted all data, so the transfer uses little memory and does not delay heartbeats.
 void MeshConnectionManager::continueSnapshot(std::uint32_t connection) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end() || !it->second.snapshot) return;
-    Link& link = it->second;
+    auto* it = findValue(m_links, connection);
+    if (!it || !it->snapshot) return;
+    Link& link = *it;
     write(link, link.snapshot->nextFrame());
     if (!link.snapshot->isDone()) return;
     m_callbacks.onSnapshotSent(link.peer, connection, link.snapshot->snapshot());

@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/zookeeper/config/server_list.h"
 
 namespace qs::server {
@@ -21,10 +22,7 @@ public:
 
     const std::map<NodeId, config::ServerLine>& servers() const { return m_servers; }
     /// Returns the entry for `server`, or null if it is in neither configuration.
-    const config::ServerLine* find(NodeId server) const {
-        const auto it = m_servers.find(server);
-        return it == m_servers.end() ? nullptr : &it->second;
-    }
+    const config::ServerLine* find(NodeId server) const { return findValue(m_servers, server); }
     /// Returns this server's entry. The server must belong to an ensemble.
     const config::ServerLine& ownEntry() const { return m_servers.at(m_self); }
 

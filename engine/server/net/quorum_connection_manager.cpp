@@ -3,6 +3,7 @@
 #include <asio/post.hpp>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/server/files/log.h"
 
@@ -133,19 +134,19 @@ void QuorumConnectionManager::begin(std::uint32_t connection) {
 }
 
 void QuorumConnectionManager::onBytes(std::uint32_t connection, std::string_view bytes) {
-    const auto found = m_links.find(connection);
-    if (found == m_links.end()) return;
-    found->second.lastReceived = std::chrono::steady_clock::now();
-    found->second.packets.feed(bytes);
+    auto* found = findValue(m_links, connection);
+    if (!found) return;
+    found->lastReceived = std::chrono::steady_clock::now();
+    found->packets.feed(bytes);
     processPackets(connection);
 }
 
 void QuorumConnectionManager::processPackets(std::uint32_t connection) {
     for (;;) {
         // Look the connection up again, because handling the last input may have closed it.
-        const auto it = m_links.find(connection);
-        if (it == m_links.end() || it->second.firstPacket) return;
-        Link& link = it->second;
+        auto* it = findValue(m_links, connection);
+        if (!it || it->firstPacket) return;
+        Link& link = *it;
         if (link.peer && !m_timeSlicer.canProcessInput()) {
             if (!std::exchange(link.isPaused, true)) m_paused.push_back(connection);
             return applyFaults(link);
@@ -180,15 +181,15 @@ bool QuorumConnectionManager::resumePausedConnections() {
     for (std::size_t left = m_paused.size(); left > 0 && m_timeSlicer.canProcessInput(); --left) {
         const std::uint32_t connection = m_paused.front();
         m_paused.pop_front();
-        const auto it = m_links.find(connection);
-        if (it == m_links.end()) continue;
-        if (m_faults.isInboundCut(it->second.peer)) {
+        auto* it = findValue(m_links, connection);
+        if (!it) continue;
+        if (m_faults.isInboundCut(it->peer)) {
             m_paused.push_back(connection);
             continue;
         }
-        it->second.isPaused = false;
-        it->second.lastReceived = std::chrono::steady_clock::now();
-        applyFaults(it->second);
+        it->isPaused = false;
+        it->lastReceived = std::chrono::steady_clock::now();
+        applyFaults(*it);
         processPackets(connection);
     }
     return !m_paused.empty() && !m_timeSlicer.canProcessInput();
@@ -212,13 +213,13 @@ void QuorumConnectionManager::admitWaitingLearners() {
         if (link.firstPacket) waiting.push_back(connection);
     bool wait = false;
     for (const std::uint32_t connection : waiting) {
-        const auto it = m_links.find(connection);
-        if (it == m_links.end()) continue;
-        if (hasLiveConnection(it->second.packets.learnerId())) {
+        auto* it = findValue(m_links, connection);
+        if (!it) continue;
+        if (hasLiveConnection(it->packets.learnerId())) {
             wait = true;
             continue;
         }
-        admit(connection, *std::exchange(it->second.firstPacket, std::nullopt));
+        admit(connection, *std::exchange(it->firstPacket, std::nullopt));
         processPackets(connection);
     }
     if (!wait) return;
@@ -233,14 +234,14 @@ void QuorumConnectionManager::admit(std::uint32_t connection, zab::QuorumPacket 
     link.peer = link.packets.learnerId();
     applyFaults(link);
     m_onInput(zab::ConnectionUp{link.peer, connection});
-    if (const auto it = m_links.find(connection); it != m_links.end())
-        m_onInput(zab::Received{it->second.peer, connection, std::move(firstPacket)});
+    if (auto* it = findValue(m_links, connection))
+        m_onInput(zab::Received{it->peer, connection, std::move(firstPacket)});
 }
 
 void QuorumConnectionManager::onEnd(std::uint32_t connection) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end()) return;
-    const NodeId peer = it->second.peer;
+    auto* it = findValue(m_links, connection);
+    if (!it) return;
+    const NodeId peer = it->peer;
     close(connection);
     if (!peer) return;
     m_onInput(zab::ConnectionDown{peer, connection});
@@ -255,9 +256,9 @@ void QuorumConnectionManager::close(std::uint32_t connection) {
 }
 
 void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPacket& packet) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end()) return;
-    Link& link = it->second;
+    auto* it = findValue(m_links, connection);
+    if (!it) return;
+    Link& link = *it;
     if (std::holds_alternative<zab::UpToDate>(packet)) link.maxUnsent = link.stream->unsentBytes() + MaxLagBytes;
     if (link.snapshot) {
         if (link.afterSnapshot.empty() || link.afterSnapshot.back().size() > Stream::ChunkBytes)
@@ -278,9 +279,9 @@ void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPa
 /// function runs whenever the kernel has accepted the previous chunk, so the transfer uses little memory and does not
 /// block the event loop.
 void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
-    const auto it = m_links.find(connection);
-    if (it == m_links.end() || !it->second.snapshot) return;
-    Link& link = it->second;
+    auto* it = findValue(m_links, connection);
+    if (!it || !it->snapshot) return;
+    Link& link = *it;
     if (const auto piece = link.snapshot->nextChunk()) {
         link.stream->write(*piece);
         return link.stream->flush();

@@ -8,7 +8,7 @@ using asio::ip::tcp;
 
 Result<std::string> SocketTransport::listen(const config::HostPort& at, bool anyAddress, OnConnection onAccept) {
     const auto resolved = resolveListenAddress(m_loop, at, false);
-    if (!resolved) return resolved.error();
+    QS_TRY(resolved);
     const tcp::endpoint where = anyAddress ? tcp::endpoint(tcp::v4(), at.port) : *resolved;
     QS_TRY(Listener::open(m_loop, where, std::move(onAccept), m_listener));
     return config::formatHostPort({resolved->address().to_string(), at.port});

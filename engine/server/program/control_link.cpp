@@ -35,13 +35,13 @@ Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, s
                                                        std::uint64_t commandCount) {
     if (!std::getenv(control::DescriptorEnvVar)) return std::unique_ptr<ControlLink>();
     const auto descriptor = duplicateDescriptor(control::DescriptorEnvVar);
-    if (!descriptor) return descriptor.error();
+    QS_TRY(descriptor);
     return std::unique_ptr<ControlLink>(new ControlLink(loop, *descriptor, std::move(onEnd), commandCount));
 }
 
 Result<std::unique_ptr<control::TraceQueue>> ControlLink::openTraceQueue() {
     const auto descriptor = duplicateDescriptor(control::TraceDescriptorEnvVar);
-    if (!descriptor) return descriptor.error();
+    QS_TRY(descriptor);
     return std::make_unique<control::TraceQueue>(*descriptor);
 }
 
@@ -151,7 +151,8 @@ void ControlLink::writeBlocking() {
 }
 
 void ControlLink::appendUpdates() {
-    if (std::exchange(m_donePending, false)) m_out += control::ReportCodec::encode(control::CommandsCompleted{m_acknowledgedCount});
+    if (std::exchange(m_donePending, false))
+        m_out += control::ReportCodec::encode(control::CommandsCompleted{m_acknowledgedCount});
     if (m_pendingStatus) m_out += control::ReportCodec::encode(*std::exchange(m_pendingStatus, std::nullopt));
 }
 

@@ -1,5 +1,6 @@
 #include "engine/server/program/expiry_log.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/server/files/log.h"
 
@@ -13,8 +14,8 @@ void ExpiryLog::onInput(const replica::Input& input, VirtualTime now) {
     if (const auto* opened = std::get_if<replica::ClientOpened>(&input)) {
         m_clients[opened->connection.value] = {.address = opened->address, .port = opened->port, .lastContactAt = now};
     } else if (const auto* received = std::get_if<replica::ClientReceived>(&input)) {
-        const auto client = m_clients.find(received->connection.value);
-        if (client != m_clients.end()) client->second.lastContactAt = now;
+        auto* client = findValue(m_clients, received->connection.value);
+        if (client) client->lastContactAt = now;
     }
 }
 
@@ -32,10 +33,10 @@ void ExpiryLog::onEvent(const trace::EmittedEvent& emitted, const tree::Tree& tr
 
 void ExpiryLog::onOpened(const trace::SessionOpened& opened, const tree::Tree& tree) {
     // An earlier effect of the same step may have caused another step that has closed the connection.
-    const auto client = m_clients.find(opened.connection.value);
-    if (client == m_clients.end()) return;
+    auto* client = findValue(m_clients, opened.connection.value);
+    if (!client) return;
 
-    client->second.session = opened.session;
+    client->session = opened.session;
     m_sessions[opened.session] = {.connection = opened.connection, .timeoutMs = opened.timeoutMs};
 
     // A local session ends without a transaction, and a snapshot can hide the end of any other.
@@ -50,12 +51,12 @@ void ExpiryLog::onDisconnected(ConnectionId connection) {
     const auto client = m_clients.extract(connection.value);
     if (!client) return;
 
-    const auto session = m_sessions.find(client.mapped().session);
-    if (session == m_sessions.end() || session->second.connection != connection) return;
+    auto* session = findValue(m_sessions, client.mapped().session);
+    if (!session || session->connection != connection) return;
 
-    session->second.connection = {};
-    session->second.departed = std::move(client.mapped());
-    session->second.departed.disconnectedAt = m_now;
+    session->connection = {};
+    session->departed = std::move(client.mapped());
+    session->departed.disconnectedAt = m_now;
 }
 
 void ExpiryLog::onExpiring(SessionId id, const tree::Tree& tree) {

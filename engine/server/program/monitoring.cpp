@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/server/replica/admin_commands.h"
 #include "engine/server/replica/client_connections.h"
@@ -159,11 +160,11 @@ Json digestList(const MonitoredServer& s) {
 }
 
 Json leaderInfo(const MonitoredServer& s) {
-    const auto found = s.members.servers.find(s.leader);
-    if (found == s.members.servers.end()) return Json::object({{"error", "server is not initialized"}});
+    auto* found = findValue(s.members.servers, s.leader);
+    if (!found) return Json::object({{"error", "server is not initialized"}});
     return {{"is_leader", s.leader == s.replica.config.peer.self},
             {"leader_id", s.leader.value},
-            {"leader_ip", found->second.quorumAddress.host}};
+            {"leader_ip", found->quorumAddress.host}};
 }
 
 Json votingView(const MonitoredServer& s) {
@@ -234,7 +235,7 @@ bool isCounter(std::string_view key) {
     constexpr std::string_view Counters[] = {
         "packets_received", "packets_sent",        "stale_sessions_expired",         "response_bytes",
         "watch_bytes",      "connection_rejected", "sessionless_connections_expired"};
-    return key.ends_with("_count") ? std::ranges::count(Gauges, key) == 0 : std::ranges::count(Counters, key) != 0;
+    return key.ends_with("_count") ? !hasElement(Gauges, key) : hasElement(Counters, key);
 }
 
 }  // namespace

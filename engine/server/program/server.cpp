@@ -92,7 +92,7 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
         // Send the trace now, because reading the disk can be slow.
         QS_TRY(supervisor.traceQueue->append(recorder->takeSections()));
     }
-    if (!directory) return directory.error();
+    QS_TRY(directory);
 
     DataDirectory files = std::move(directory).value();
     reserveTreeMemory(files.largestSnapshotBytes());

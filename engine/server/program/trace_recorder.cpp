@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include "engine/base/containers.h"
+
 namespace qs::server {
 
 using trace::Channel;
@@ -97,12 +99,12 @@ void TraceRecorder::onPersistsDurable(std::uint64_t id) {
 /// Only the first SnapData packet of a snapshot is recorded, because a real connection sends the whole snapshot as one
 /// message.
 void TraceRecorder::onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet) {
-    const auto link = m_links.find(connection);
+    auto* link = findValue(m_links, connection);
     const auto* piece = std::get_if<zab::SnapData>(&packet);
-    if (link == m_links.end() || (piece && piece->pieceNumber > 1)) return;
+    if (!link || (piece && piece->pieceNumber > 1)) return;
     trace::EmittedEvent described = zab::describe(packet);
     std::get<trace::MessageSent>(described.event).opensSession = zab::opensSession(packet, m_journal.tables());
-    writeSent(std::move(described), to, link->second);
+    writeSent(std::move(described), to, *link);
 }
 
 void TraceRecorder::onMessageSent(NodeId to, std::uint32_t connection, trace::EmittedEvent described) {

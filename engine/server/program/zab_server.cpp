@@ -15,7 +15,7 @@ Result<std::unique_ptr<Server>> ZabServer::start(Startup& startup, HistoryScope 
     storage::HistoryLimit limit;
     if (scope != HistoryScope::Whole) limit.txnCount = zab::Config{}.commitLogCount;
     auto recovered = recoverStateFromDisk(startup.config, startup.files, limit);
-    if (!recovered) return recovered.error();
+    QS_TRY(recovered);
     storage::RecoveryResult found = std::move(recovered).value();
     if (startup.recorder && scope != HistoryScope::Whole) shortenLogForTracing(found.state);
     if (startup.recorder) startup.recorder->onRecovered(found);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/server/replica/client_connections.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
@@ -44,7 +45,7 @@ bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& 
         isHashed ? std::string(credentials) : tree::digestIdentity(credentials, ctx.config.passwordHashAlgorithm);
     const tree::Identity identity{"digest", std::move(id)};
 
-    const bool isKnown = std::ranges::find(c.identities, identity) != c.identities.end();
+    const bool isKnown = hasElement(c.identities, identity);
     if (isKnown) return true;
     if (!hasCapacityFor(identity, c.identities)) return false;
 

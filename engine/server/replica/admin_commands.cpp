@@ -7,6 +7,7 @@
 #include <limits>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/client_connections.h"
@@ -372,8 +373,8 @@ std::string furtherMetrics(const StepContext& ctx) {
     out.put("propagation_latency", s.propagationLatency);
 
     for (const auto& [type, name] : WatcherNames) {
-        const auto watchers = s.watchersPerChange.find(type);
-        out.put(name, watchers == s.watchersPerChange.end() ? MetricSummary{} : watchers->second);
+        auto* watchers = findValue(s.watchersPerChange, type);
+        out.put(name, !watchers ? MetricSummary{} : *watchers);
     }
     if (ctx.config.isStandalone) return out.take();
 

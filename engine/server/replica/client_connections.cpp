@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/access_control.h"
 #include "engine/server/replica/admin_commands.h"
@@ -82,8 +83,7 @@ void PendingRequest::hashEncodedReply() {
 }
 
 const ClientConnection* ClientConnections::find(ConnectionId id) const {
-    const auto it = m_connections.find(id);
-    return it == m_connections.end() ? nullptr : &it->second;
+    return findValue(m_connections, id);
 }
 
 ClientConnection* ClientConnections::find(ConnectionId id) {

@@ -4,6 +4,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/base/containers.h"
 #include "engine/zookeeper/config/server_list.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -75,7 +76,7 @@ bool shareAddress(const ServerLine& a, const ServerLine& b) {
     const std::vector<config::HostPort> addressesOfB = addressesOf(b);
     for (const config::HostPort& address : addressesOf(a)) {
         if (isLocalAddress(address.host)) continue;
-        if (std::ranges::find(addressesOfB, address) != addressesOfB.end()) return true;
+        if (hasElement(addressesOfB, address)) return true;
     }
     return false;
 }

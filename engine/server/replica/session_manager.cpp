@@ -1,5 +1,6 @@
 #include "engine/server/replica/session_manager.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/base/phrases.h"
 #include "engine/protocols/common/redirect.h"
@@ -44,8 +45,7 @@ SessionId SessionManager::nextId() {
 ConnectionId SessionManager::connectionOf(SessionId session) const {
     if (!session) return {};
 
-    const auto it = m_connections.find(session);
-    return it == m_connections.end() ? ConnectionId{} : it->second;
+    return valueOr(m_connections, session);
 }
 
 void SessionManager::detach(const ClientConnection& c) {

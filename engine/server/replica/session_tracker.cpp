@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::replica {
 
 void SessionTracker::add(SessionId session, std::int32_t timeoutMs, NodeId owner, VirtualTime now) {
@@ -10,11 +12,11 @@ void SessionTracker::add(SessionId session, std::int32_t timeoutMs, NodeId owner
 }
 
 bool SessionTracker::touch(SessionId session, std::int32_t timeoutMs, VirtualTime now) {
-    const auto it = m_sessions.find(session);
-    if (it == m_sessions.end()) return false;
+    auto* it = findValue(m_sessions, session);
+    if (!it) return false;
 
     // An expiry is final, because its closeSession may already be proposed (zookeeper-protocol.md 7.2).
-    Entry& entry = it->second;
+    Entry& entry = *it;
     if (entry.isClosing) return false;
 
     // A touch never brings the expiry forward. That would undo an extension by extendAll().
@@ -24,23 +26,23 @@ bool SessionTracker::touch(SessionId session, std::int32_t timeoutMs, VirtualTim
 }
 
 bool SessionTracker::isActive(SessionId session) const {
-    const auto it = m_sessions.find(session);
-    return it != m_sessions.end() && !it->second.isClosing;
+    auto* it = findValue(m_sessions, session);
+    return it && !it->isClosing;
 }
 
 NodeId SessionTracker::owner(SessionId session) const {
-    const auto it = m_sessions.find(session);
-    return it == m_sessions.end() ? NodeId{} : it->second.owner;
+    auto* it = findValue(m_sessions, session);
+    return it ? it->owner : NodeId{};
 }
 
 void SessionTracker::setOwner(SessionId session, NodeId owner) {
-    const auto it = m_sessions.find(session);
-    if (it != m_sessions.end()) it->second.owner = owner;
+    auto* it = findValue(m_sessions, session);
+    if (it) it->owner = owner;
 }
 
 void SessionTracker::setClosing(SessionId session) {
-    const auto it = m_sessions.find(session);
-    if (it != m_sessions.end()) it->second.isClosing = true;
+    auto* it = findValue(m_sessions, session);
+    if (it) it->isClosing = true;
 }
 
 /// Extends all session timeouts after a server stall of duration `late`. Adds one to two more ticks, so that the

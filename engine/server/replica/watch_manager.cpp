@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/access_control.h"
@@ -168,8 +169,8 @@ void WatchManager::fireForAllConnections(EventSendMode mode, StepContext& ctx) {
     // sendEventsFor() may have fired a change for a connection already. Firing it again would duplicate the event of a
     // persistent watch, or trigger a watch that the connection has set after the transaction.
     const auto hasFiredEarly = [&pending](ConnectionId id) {
-        const auto batch = pending.batches.find(id);
-        return batch != pending.batches.end() && batch->second.firedCount > pending.firedCount;
+        auto* batch = findValue(pending.batches, id);
+        return batch && batch->firedCount > pending.firedCount;
     };
     const tree::ConnectionFilter audience{.isExcluded = hasFiredEarly};
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "engine/base/check.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/zookeeper/codec/txn_log.h"
 
@@ -31,9 +32,9 @@ void MemoryFiles::apply(const Entry& entry, Directory& directory) {
 }
 
 MemoryFiles::Inode& MemoryFiles::inodeOf(const std::string& name) {
-    const auto it = m_written.find(name);
-    QS_CHECK(it != m_written.end());
-    return m_inodes.at(it->second);
+    auto* it = findValue(m_written, name);
+    QS_CHECK(it);
+    return m_inodes.at(*it);
 }
 
 void MemoryFiles::change(const Entry& entry) {

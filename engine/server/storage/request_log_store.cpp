@@ -15,7 +15,7 @@ Result<std::string> readWholeFile(const DirectoryReader& directory, const std::s
     while (size == out.size()) {
         out.resize(2 * size + 4096);
         const auto count = directory.read(name, size, std::span(out).subspan(size));
-        if (!count) return count.error();
+        QS_TRY(count);
         size += *count;
     }
     out.resize(size);
@@ -73,7 +73,7 @@ template <class Consensus>
 auto RequestLogStore<Consensus>::recover(const DirectoryReader& directory, const tree::Tree& fresh) const
     -> Result<Recovered> {
     const auto names = directory.fileNames();
-    if (!names) return names.error();
+    QS_TRY(names);
     Recovered out{DurableState{{fresh}}};
     for (const std::string& name : *names) {
         if (name.ends_with(TemporarySuffix)) {
@@ -95,12 +95,12 @@ auto RequestLogStore<Consensus>::recover(const DirectoryReader& directory, const
     if (exists(Files.snapshotFile)) {
         const auto bytes = readWholeFile(directory, Files.snapshotFile);
         auto snapshot = bytes ? request_log::decodeSnapshot(*bytes, Files) : bytes.error();
-        if (!snapshot) return snapshot.error();
+        QS_TRY(snapshot);
         out.state.snapshot = std::move(snapshot).value();
     }
     const auto bytes = readWholeFile(directory, Files.logFile);
     auto log = bytes ? Consensus::DecodeLog(*bytes, out.state.snapshot, m_owner) : bytes.error();
-    if (!log) return log.error();
+    QS_TRY(log);
     out.logBytes = log->validBytes;
     out.state = std::move(log).value().state;
     // Direct I/O pads the last sector with zeros.

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
@@ -194,7 +195,7 @@ FileSteps Store::snapshotAndRollLog(const zab::Snapshot& snapshot) {
     if (m_held || (!m_snapshots.empty() && m_snapshots.back() >= zxid)) return steps;
     writeFile(temporarySnapshotName(zxid), codec::encodeSnapshot(snapshot.tree), steps);
     const FileSteps rest = adoptSnapshotAndRollLog(zxid);
-    steps.insert(steps.end(), rest.begin(), rest.end());
+    appendAll(steps, rest);
     return steps;
 }
 

@@ -21,9 +21,9 @@ struct CompareOptions {
 
 Result<int> compareSystems(const CompareOptions& options) {
     const auto text = io::readFile(options.file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
-    if (!text) return text.error();
+    QS_TRY(text);
     const auto plan = compare::parsePlan(*text, options.file);
-    if (!plan) return plan.error();
+    QS_TRY(plan);
 
     compare::Comparison comparison(*plan);
     do {
@@ -44,7 +44,7 @@ Result<int> compareSystems(const CompareOptions& options) {
 
 Result<int> compareDeployments(const CompareOptions& options) {
     const auto deployments = compare::parseDeployments(options.deployments);
-    if (!deployments) return deployments.error();
+    QS_TRY(deployments);
 
     std::vector<compare::DeploymentResult> results;
     for (const compare::Deployment& deployment : *deployments)

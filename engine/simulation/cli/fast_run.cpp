@@ -116,7 +116,7 @@ Result<int> playAtFullSpeed(const FastRunOptions& options, const std::vector<sce
     for (const scenario::Scenario& branch : branches) {
         if (branches.size() > 1) transcript += "=== " + toPrintable(branch.name.text) + "\n";
         const Result<int> exitCode = playBranch(options, branch, transcript);
-        if (!exitCode) return exitCode.error();
+        QS_TRY(exitCode);
         worst = std::max(worst, *exitCode);
     }
 

@@ -78,7 +78,7 @@ Result<void> saveFailures(const std::string& directory, const fuzz::FuzzResult& 
 
 Result<int> runCampaign(const FuzzCommandOptions& options) {
     const auto campaign = campaignOf(options);
-    if (!campaign) return campaign.error();
+    QS_TRY(campaign);
 
     const std::clock_t begin = std::clock();
     fuzz::FuzzResult result = fuzz::runFuzzCampaign(*campaign);

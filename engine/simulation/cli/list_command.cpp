@@ -3,6 +3,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/printable.h"
@@ -35,7 +36,7 @@ Result<int> listScenarios(bool asJson) {
     std::ranges::sort(files);
     for (const std::string& file : files) {
         const auto parsed = readScenario(file);
-        if (!parsed) return parsed.error();
+        QS_TRY(parsed);
         printEntry(file + "  " + parsed->name.text, {{"file", file}, {"title", parsed->name.text}}, asJson);
     }
     return 0;
@@ -45,10 +46,10 @@ int listChecks(bool asJson) {
     std::vector<trace::CheckerStatus> checks;
     for (const Protocol protocol : AllProtocols) {
         for (const trace::CheckerStatus& each : invariants::initialStatuses(protocol))
-            if (std::ranges::count(checks, each.id, &trace::CheckerStatus::id) == 0) checks.push_back(each);
+            if (!hasElement(checks, each.id, &trace::CheckerStatus::id)) checks.push_back(each);
     }
     const fuzz::FuzzerSelfChecks selfChecks;
-    checks.insert(checks.end(), selfChecks.statuses().begin(), selfChecks.statuses().end());
+    appendAll(checks, selfChecks.statuses());
 
     for (const trace::CheckerStatus& check : checks) {
         printEntry(fmt::format("{}  {}: {}", check.id, check.name, check.description),

@@ -22,9 +22,9 @@ constexpr const char* Program = "quorumscope-sim";
 
 Result<int> playFile(const cli::FastRunOptions& options) {
     const auto text = io::readFile(options.scenarioFile, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
-    if (!text) return text.error();
+    QS_TRY(text);
     const auto branches = scenario::parseBranches(*text, options.scenarioFile, options.selection);
-    if (!branches) return branches.error();
+    QS_TRY(branches);
     return cli::playAtFullSpeed(options, *branches);
 }
 
@@ -48,7 +48,7 @@ using RecordingReader = decltype(&cli::printTrace);
 Result<int> readRecording(const std::string& file, RecordingReader read, bool asJson) {
     constexpr std::size_t MaxBytes = std::size_t{1} << 31U;
     auto bytes = io::readFile(file, MaxBytes);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
     auto parsed = cli::parseRecording(std::move(bytes).value());
     if (!parsed) return Error{file, parsed.error().message()};
 

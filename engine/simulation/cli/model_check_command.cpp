@@ -30,15 +30,15 @@ std::string resolveExample(const std::string& typed) {
 
 Result<int> checkModel(const ModelCheckCommandOptions& options) {
     const auto initial = readScenario(resolveExample(options.scenarioFile), options.bounds);
-    if (!initial) return initial.error();
+    QS_TRY(initial);
     const auto explored = model_check::modelCheck(*initial, options.search);
-    if (!explored) return explored.error();
+    QS_TRY(explored);
 
     std::string savedFile;
     if (explored->counterexample && !options.outputDirectory.empty()) {
         const std::string name = "model-check-" + explored->searchStats.violation->checkId + ".scenario";
         const auto saved = saveScenario(options.outputDirectory, name, scenario::format(*explored->counterexample));
-        if (!saved) return saved.error();
+        QS_TRY(saved);
         savedFile = *saved;
     }
 

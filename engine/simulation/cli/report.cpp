@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/scenario/report.h"
@@ -27,8 +28,7 @@ double statesPerSecond(const model_check::ModelCheckResult& e) {
 }
 
 std::uint64_t syncCount(const fuzz::FuzzTotals& t, trace::SyncMode mode) {
-    const auto it = t.syncCountsByMode.find(mode);
-    return it == t.syncCountsByMode.end() ? 0 : it->second;
+    return valueOr(t.syncCountsByMode, mode);
 }
 
 std::string formatHundredths(std::int64_t hundredths) {
@@ -108,7 +108,7 @@ std::string totalsText(const fuzz::FuzzTotals& t, Protocol protocol) {
 /// Returns the per-run checks followed by the campaign-level checks.
 std::vector<trace::CheckerStatus> allChecks(const fuzz::FuzzResult& r) {
     std::vector<trace::CheckerStatus> out = r.totals.checkerStatuses;
-    out.insert(out.end(), r.metaChecks.statuses().begin(), r.metaChecks.statuses().end());
+    appendAll(out, r.metaChecks.statuses());
     return out;
 }
 

@@ -34,7 +34,7 @@ std::filesystem::path findResourceDirectory(const std::string& name) {
 
 Result<scenario::Scenario> readScenario(const std::string& file, const scenario::ParameterOverrides& parameters) {
     const auto text = io::readFile(file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
-    if (!text) return text.error();
+    QS_TRY(text);
     return scenario::parse(*text, file, parameters);
 }
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
@@ -68,7 +69,7 @@ struct TraceCheckResult {
 Result<TraceCheckResult> runCheckers(trace::Recording& recording) {
     if (recording.problem() && !recording.isUnfinished()) return *recording.problem();
     const auto last = recording.segment(recording.lastSegment());
-    if (!last) return last.error();
+    QS_TRY(last);
 
     const std::uint64_t firstSeq = recording.summary(recording.firstSegment()).firstSeq;
     const trace::SegmentSummary& end = (*last)->summary;
@@ -84,7 +85,7 @@ Result<TraceCheckResult> runCheckers(trace::Recording& recording) {
     out.violations.clear();
     const Result<void> read = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
         suite.observe(batch, tables);
-        out.violations.insert(out.violations.end(), batch.violations.begin(), batch.violations.end());
+        appendAll(out.violations, batch.violations);
         return true;
     });
     QS_TRY(read);
@@ -146,7 +147,7 @@ Result<int> printTrace(trace::Recording& recording, bool asJson, std::ostream& o
 
 Result<int> checkTrace(trace::Recording& recording, bool asJson, std::ostream& out) {
     const auto result = runCheckers(recording);
-    if (!result) return result.error();
+    QS_TRY(result);
 
     if (asJson) {
         printCheckJson(*result, out);
@@ -159,7 +160,7 @@ Result<int> checkTrace(trace::Recording& recording, bool asJson, std::ostream& o
 Result<trace::Recording> parseRecording(std::string bytes) {
     const trace::RecordingFilePtr file = trace::makeMemoryFile(std::move(bytes));
     const auto header = trace::readRecordingHeader(*file);
-    if (!header) return header.error();
+    QS_TRY(header);
 
     return trace::Recording::open({file}, invariants::CheckerSuite(header->settings).statuses());
 }

@@ -33,7 +33,7 @@ public:
             if (system.config.membership().allMembers() != m_out.systems.front().config.membership().allMembers())
                 return Error{m_file, "all systems must have the same number of nodes"};
         const auto parsed = scenario::parse(steps, m_file, {}, scenario::EnsembleCheck::None);
-        if (!parsed) return parsed.error();
+        QS_TRY(parsed);
         m_out.name = parsed->name;
         for (const scenario::ScenarioStep& step : parsed->steps)
             if (!readStep(step)) return *m_error;

@@ -162,7 +162,7 @@ NodeId Deployment::leader() const {
 
 Result<Deployment> parseDeployment(std::string_view text) {
     const auto tokens = command::tokenize(text);
-    if (!tokens) return tokens.error();
+    QS_TRY(tokens);
 
     Deployment out;
     const std::vector<Token> words = joinSums(*tokens);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/enum_names.h"
 #include "engine/simulation/compare/linearizable.h"
 #include "engine/simulation/compare/sequential_consistency.h"
@@ -161,9 +162,7 @@ StaleReadStats countStaleReads(const OperationHistory& history) {
 }
 
 std::string_view toString(ConsistencyLevel v) {
-    static constexpr std::string_view Names[] = {"none", "per session", "per session, possibly sequential",
-                                                 "sequential", "linearizable"};
-    return enumName(v, Names);
+    return enumName(v, {"none", "per session", "per session, possibly sequential", "sequential", "linearizable"});
 }
 
 ConsistencyLevel classifyConsistency(const OperationHistory& history, const WriteLineage& lineage) {
@@ -219,17 +218,16 @@ std::vector<LostWrite> lostWrites(const OperationHistory& history, const WriteLi
     for (const Operation& op : history) {
         if (!op.isWrite || op.outcome != OperationOutcome::Ok) continue;
         const WriteLineage::Write* write = lineage.find(registerPath(op.key), op.value);
-        const auto earlier = overwritten.find(&op);
-        const bool toEarlier = earlier != overwritten.end();
+        auto* earlier = findValue(overwritten, &op);
+        const bool toEarlier = earlier;
         if (write && !toEarlier && lineage.survivesOnAnyDisk(*write)) continue;
         LostWrite& lost = out.emplace_back();
         lost.write = op;
         if (!write) continue;
         lost.lostToEarlierWrite = toEarlier;
-        lost.lostAt = toEarlier ? earlier->second.at : write->lostAt;
+        lost.lostAt = toEarlier ? earlier->at : write->lostAt;
         if (!toEarlier && !write->overwrittenBy) continue;
-        const WriteLineage::Write& winner =
-            lineage.writes()[toEarlier ? earlier->second.writeId : *write->overwrittenBy];
+        const WriteLineage::Write& winner = lineage.writes()[toEarlier ? earlier->writeId : *write->overwrittenBy];
         lost.replacedBy = winner.value;
         lost.lostAcrossPartition = std::ranges::any_of(partitions, [&](const PartitionPeriod& partition) {
             return partition.startTime <= lost.lostAt && partition.endTime >= op.completedAt &&

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/base/containers.h"
 #include "engine/simulation/compare/linearizable.h"
 
 namespace qs::compare {
@@ -20,10 +21,10 @@ public:
             if (op.outcome != OperationOutcome::Ok) continue;
             const auto client = clients.try_emplace({op.node, op.isWrite}, m_clients.size()).first->second;
             if (client == m_clients.size()) m_clients.emplace_back();
-            const auto source = m_sources.find({op.key, op.value});
-            m_hasUnwrittenValue = m_hasUnwrittenValue || source == m_sources.end();
-            if (source == m_sources.end() || !source->second.isAcknowledged) continue;
-            if (op.isWrite) source->second.step = m_steps.size();
+            auto* source = findValue(m_sources, {op.key, op.value});
+            m_hasUnwrittenValue = m_hasUnwrittenValue || !source;
+            if (!source || !source->isAcknowledged) continue;
+            if (op.isWrite) source->step = m_steps.size();
             add(client, op.key, op.isWrite, op.value);
         }
         for (Step& step : m_steps) {
@@ -118,9 +119,9 @@ private:
         const std::size_t sourceWrite = m_steps[read].source;
         bool changed = false;
         for (const Client& client : m_clients) {
-            const auto writes = client.writes.find(m_steps[read].key);
-            if (writes == client.writes.end()) continue;
-            const std::vector<std::size_t>& all = writes->second;
+            auto* writes = findValue(client.writes, m_steps[read].key);
+            if (!writes) continue;
+            const std::vector<std::size_t>& all = *writes;
             const auto end = std::ranges::partition_point(all, [&](std::size_t w) { return isBefore(w, read); });
             if (end != all.begin() && *(end - 1) != sourceWrite && isBefore(*(end - 1), read))
                 changed = addEdge(*(end - 1), sourceWrite) || changed;

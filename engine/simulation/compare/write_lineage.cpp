@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
+
 namespace qs::compare {
 
 /// Adds the transaction as a write and returns its ID. Returns the existing ID if the transaction was already added.
@@ -26,8 +28,8 @@ WriteLineage::WriteId WriteLineage::add(trace::TxnRef txn, NodeId node, const tr
 }
 
 std::optional<WriteLineage::WriteId> WriteLineage::idOf(const std::string& path, Zxid zxid) const {
-    const auto it = m_byZxid.find({path, zxid});
-    return it == m_byZxid.end() ? std::nullopt : std::optional(it->second);
+    auto* it = findValue(m_byZxid, {path, zxid});
+    return !it ? std::nullopt : std::optional(*it);
 }
 
 void WriteLineage::addParent(WriteId child, std::optional<WriteId> parent) {
@@ -76,9 +78,9 @@ void WriteLineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTim
     if (fresh.empty() && !canRollBack) return;
     for (; !m_history.empty() && m_history.back() != common; m_history.pop_back()) {
         m_inHistory.erase(m_history.back().index);
-        const auto id = m_byTxn.find(m_history.back().index);
-        if (id == m_byTxn.end()) continue;
-        Write& write = m_writes[id->second];
+        auto* id = findValue(m_byTxn, m_history.back().index);
+        if (!id) continue;
+        Write& write = m_writes[*id];
         write.isRolledBack = true;
         write.lostAt = at;
         m_committed.erase(write.path);
@@ -116,13 +118,12 @@ void WriteLineage::recordStored(const trace::VersionStored& kept, const trace::R
 }
 
 const WriteLineage::Write* WriteLineage::find(const std::string& path, const std::string& value) const {
-    const auto it = m_byValue.find({path, value});
-    return it == m_byValue.end() ? nullptr : &m_writes[it->second];
+    auto* it = findValue(m_byValue, {path, value});
+    return it ? &m_writes[*it] : nullptr;
 }
 
 const WriteLineage::Write* WriteLineage::newestWriteOn(const NodeSet& nodes, const std::string& path) const {
-    if (const auto committed = m_committed.find(path); committed != m_committed.end())
-        return &m_writes[committed->second];
+    if (auto* committed = findValue(m_committed, path)) return &m_writes[*committed];
     const Write* out = nullptr;
     for (const NodeId node : nodes.nodes()) {
         const invariants::DurableVersions::Version* held = m_disks.newestVersion(node, path);

@@ -77,7 +77,7 @@ Response CommandExecutor::forEachNode(const command::NodeSelection& selection, c
                                       Phrase ineligible, Phrase done, const std::function<void(NodeId)>& action) {
     const command::NodeRoles selectionContext = m_target.nodeRoles();
     const auto chosen = command::selectEligible(selectionContext, selection, isEligible, ineligible);
-    if (!chosen) return chosen.error();
+    QS_TRY(chosen);
     recordCommand();
     std::string names;
     for (const NodeId n : *chosen) {
@@ -95,7 +95,7 @@ Response CommandExecutor::forEachDeadNode(const command::NodeSelection& selectio
                                           Phrase rejection, Phrase groupIneligible, Phrase done,
                                           const std::function<Result<void>(NodeId)>& action) {
     const auto nodes = select(selection);
-    if (!nodes) return nodes.error();
+    QS_TRY(nodes);
     for (const NodeId n : *nodes) {
         const Text problem = selection.isGroup() ? Text() : diskProblem(n);
         if (!problem.empty()) return reject(Text(rejection, {nameOf(n), problem}));
@@ -177,7 +177,7 @@ Response CommandExecutor::setNodeFaults(const command::SetFault& c) {
 
 Response CommandExecutor::setLinkFaults(const command::SetFault& c) {
     const auto selected = links(c);
-    if (!selected) return selected.error();
+    QS_TRY(selected);
     const auto on = [&c](Link link) {
         Fault out = c.fault;
         std::tie(out.from, out.to) = link;
@@ -195,7 +195,7 @@ Response CommandExecutor::setLinkFaults(const command::SetFault& c) {
 /// A fault can be cleared even if its client no longer exists.
 Response CommandExecutor::setClientFault(const command::SetFault& c) {
     const auto nodes = select(c.to.set.empty() ? command::NodeSelection{command::NodeSelector::all()} : c.to);
-    if (!nodes) return nodes.error();
+    QS_TRY(nodes);
     const std::string& name = c.fault.text;
     const ClientInfo client = m_target.client(name);
     if (c.fault.on && !client.exists()) return reject(unknownClientText(name, m_target));
@@ -229,7 +229,7 @@ Response CommandExecutor::run(const command::RemoveServer& c) {
     if (Text reason = m_target.fixedMembershipReason(); !reason.empty()) return reject(std::move(reason));
     const command::NodeRoles roles = m_target.nodeRoles();
     const auto selected = command::selectEligible(roles, c.nodes, anyNode, Phrase::None);
-    if (!selected) return selected.error();
+    QS_TRY(selected);
     if (selected->size() > 1) return reject(makeText<Phrase::RemoveOneServer>());
     NodeSet running;
     for (const NodeId n : roles.membership.allMembers().nodes())
@@ -274,7 +274,7 @@ Response CommandExecutor::run(const command::SetSites& c) {
 
 Response CommandExecutor::run(const command::Reset& c) {
     const auto selected = links(c);
-    if (!selected) return selected.error();
+    QS_TRY(selected);
     if (std::ranges::none_of(*selected, [&](Link link) { return m_target.mayBeConnected(link); }))
         return reject(makeText<Phrase::NoConnectionToReset>());
     recordCommand();
@@ -302,7 +302,7 @@ Response CommandExecutor::run(const command::StartClient& c) {
         return makeText<Phrase::ClientAlreadyRunning>(c.name);
     }
     const auto servers = select(c.nodes);
-    if (!servers) return servers.error();
+    QS_TRY(servers);
     recordCommand();
     m_target.startClient(c, *servers);
     return makeText<Phrase::ClientStarted>(c.name);

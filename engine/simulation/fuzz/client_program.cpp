@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 
 namespace qs::fuzz {
@@ -248,10 +249,10 @@ std::string ClientProgram::onResponse(const client::ResponseWithClientName& resp
     const Request sent = it->second;
     m_pending.erase(it);
     m_lastCompleted = sent;
-    const auto expected = m_expected.find(sent.path);
-    if (expected != m_expected.end()) expected->second.busy = false;
+    auto* expected = findValue(m_expected, sent.path);
+    if (expected) expected->busy = false;
     if (response.connectionLoss) {
-        if (expected != m_expected.end()) expected->second.unknown = true;
+        if (expected) expected->unknown = true;
         return "";
     }
     if (sent.kind >= Kind::CreateInBox) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/rng.h"
 #include "engine/invariants/checker.h"
 #include "engine/simulation/fuzz/shrink.h"
@@ -21,7 +22,7 @@ bool violatesCheck(const scenario::Scenario& s, const std::string& check) try {
         simulator.runUntil(until);
         trace::Batch batch = simulator.takeBatch();
         suite.observe(batch, simulator.tables());
-        return std::ranges::find(batch.violations, check, &trace::Violation::checkerId) != batch.violations.end();
+        return hasElement(batch.violations, check, &trace::Violation::checkerId);
     };
     for (const scenario::ScenarioStep& step : s.steps) {
         if (const auto* delay = std::get_if<scenario::DelayStep>(&step.action)) {

@@ -1,5 +1,6 @@
 #include "engine/simulation/fuzz/goal_tracker.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -119,8 +120,8 @@ void GoalTracker::observe(const trace::Record& r, const trace::Tables& tables) {
     } else if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
         onExpired(expired->session);
     } else if (const auto* set = trace::as<trace::WatchSet>(r)) {
-        const auto it = m_sessions.find(set->session);
-        if (it != m_sessions.end()) it->second.resumed = false;
+        auto* it = findValue(m_sessions, set->session);
+        if (it) it->resumed = false;
     } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
         onFired(*fired);
     } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
@@ -356,15 +357,15 @@ void GoalTracker::onSession(NodeId id, const trace::SessionOpened& e) {
 }
 
 void GoalTracker::onExpired(SessionId session) {
-    const auto it = m_sessions.find(session);
-    if (it != m_sessions.end() && it->second.established < m_established) hit(31);
+    auto* it = findValue(m_sessions, session);
+    if (it && it->established < m_established) hit(31);
 }
 
 void GoalTracker::onFired(const trace::WatchFired& e) {
-    const auto it = m_sessions.find(e.session);
-    if (it == m_sessions.end() || !it->second.resumed || it->second.connection != e.connection) return;
+    auto* it = findValue(m_sessions, e.session);
+    if (!it || !it->resumed || it->connection != e.connection) return;
     hit(33);
-    if (++it->second.replayed == 2) hit(34);
+    if (++it->replayed == 2) hit(34);
 }
 
 /// Marks the connection's pending writes as lost.

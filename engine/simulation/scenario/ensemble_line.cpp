@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
@@ -391,7 +392,7 @@ std::vector<RivalProtocol> rivalsOf(const simulator::SimulatorConfig& config) {
 
     std::vector<RivalProtocol> out;
     for (const RivalProtocol& each : candidates)
-        if (std::ranges::count(out, each) == 0 && isRivalOf(config, each)) out.push_back(each);
+        if (!hasElement(out, each) && isRivalOf(config, each)) out.push_back(each);
     return out;
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/simulation/scenario/scenario.h"
 
+#include "engine/base/containers.h"
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/task_tracker.h"
 
@@ -48,7 +49,7 @@ private:
         if (!parsed || isOneOf<command::StartClient>(*parsed)) return {};
 
         const MoveKind kind = moveKindOf(*parsed);
-        if (std::ranges::count(m_moveOptions->allowedMoves, kind) > 0) return {};
+        if (hasElement(m_moveOptions->allowedMoves, kind)) return {};
         return "the student may not make this move; its task needs `allow " + keywordFor(MoveKeywords, kind) + "`";
     }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::scenario {
 
 namespace {
@@ -100,7 +102,7 @@ bool LessonProgress::isOffTask(const command::Command& command, RemainingSteps s
         if (std::holds_alternative<command::StartClient>(command)) return false;
 
         const bool isStudentsTurn = m_position.stage == Stage::Task && m_position.attempt != Attempt::Playing;
-        return !isStudentsTurn || std::ranges::count(m_goalOptions->allowedMoves, kind) == 0;
+        return !isStudentsTurn || !hasElement(m_goalOptions->allowedMoves, kind);
     }
 
     if (!changesData(command)) return false;

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/checker.h"
@@ -327,7 +328,7 @@ private:
     }
 
     bool isParameter(std::string_view name) const {
-        return std::ranges::count(m_out.parameters, name, &ScenarioParameter::name) > 0;
+        return hasElement(m_out.parameters, name, &ScenarioParameter::name);
     }
 
     void parameter(LineReader& in) {
@@ -339,8 +340,8 @@ private:
         if (isParameter(name)) return in.fail(t, "parameter " + command::quote(name) + " is already defined");
         if (m_out.parameters.size() == MaxParameters)
             return in.fail(t, fmt::format("a scenario can have at most {} parameters", MaxParameters));
-        const auto set = m_settings.find(name);
-        const std::string value = set == m_settings.end() ? t.text.substr(equals + 1) : set->second;
+        auto* set = findValue(m_settings, name);
+        const std::string value = !set ? t.text.substr(equals + 1) : *set;
         if (value.find('$') != std::string::npos) return in.fail(t, "a parameter value cannot contain $");
         m_out.parameters.push_back({name, value});
     }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
+#include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/path_pattern.h"
 
@@ -86,7 +88,7 @@ void RunObserver::restore(const trace::Checkpoint& checkpoint, const trace::Tabl
     m_order = invariants::CommittedOrder(checkpoint.lastCommittedTxn(tables));
     m_proposed.clear();
     for (const trace::Record& r : checkpoint.retained)
-        if (trace::as<trace::Proposed>(r) || trace::as<trace::ServingStarted>(r)) observe({r}, tables);
+        if (isOneOf<trace::Proposed, trace::ServingStarted>(r.event)) observe({r}, tables);
 }
 
 void RunObserver::observe(std::vector<client::ResponseWithClientName> responses) {
@@ -118,8 +120,8 @@ bool RunObserver::hasCommittedPath(std::string_view pattern) const {
 }
 
 std::optional<trace::SyncMode> RunObserver::lastSyncMode(NodeId node) const {
-    const auto it = m_sync.find(node);
-    return it == m_sync.end() ? std::nullopt : std::optional(it->second);
+    auto* it = findValue(m_sync, node);
+    return !it ? std::nullopt : std::optional(*it);
 }
 
 void RunObserver::forgetPastEvents() {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/analysis/program_sessions.h"
+#include "engine/base/containers.h"
 #include "engine/invariants/committed_order.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/scenario/stale_read_detector.h"
@@ -74,8 +75,8 @@ public:
     bool isAnyValueChosen() const { return !m_chosen.empty(); }
     /// Returns true if the node has learned the value since it last started.
     bool hasLearned(NodeId node, const std::string& value) const {
-        const auto it = m_learned.find(node);
-        return it != m_learned.end() && it->second == value;
+        auto* it = findValue(m_learned, node);
+        return it && *it == value;
     }
     /// Returns the number of distinct Paxos ballots started. A ballot can start twice if its proposer crashed before
     /// persisting the round.
@@ -84,8 +85,7 @@ public:
 private:
     template <class Key, class Value>
     static Value valueOrDefault(const std::map<Key, Value>& map, const Key& key) {
-        const auto it = map.find(key);
-        return it == map.end() ? Value{} : it->second;
+        return valueOr(map, key);
     }
     void recordCommitted(trace::TxnRef txn, const trace::Tables& tables);
     void observeCommand(const command::Command& command);

@@ -5,7 +5,7 @@ namespace qs::scenario {
 Result<std::vector<Scenario>> parseBranches(std::string_view text, const std::string& file,
                                             const Selection& selection) {
     auto parsed = parse(text, file, selection.parameters);
-    if (!parsed) return parsed.error();
+    QS_TRY(parsed);
     Scenario whole = std::move(parsed).value();
     if (selection.seed) whole.config.seed = *selection.seed;
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::scenario {
@@ -24,8 +25,8 @@ void StaleReadDetector::onCall(const trace::ClientCall& call, const trace::Table
     if (m_lastWrites.size() > MaxEntries) m_lastWrites.clear();
 
     const std::string& path = tables.text(call.path);
-    const auto write = m_lastWrites.find(path);
-    m_calls[{call.session, call.xid}] = {path, isWrite, write == m_lastWrites.end() ? Zxid{} : write->second};
+    auto* write = findValue(m_lastWrites, path);
+    m_calls[{call.session, call.xid}] = {path, isWrite, write ? *write } : Zxid{};
 }
 
 void StaleReadDetector::onReturn(const trace::ClientReturn& response) {

@@ -6,6 +6,7 @@
 #include <concepts>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -173,7 +174,7 @@ public:
 
     bool matches(const WaitForEvent& s, const trace::Record& r) const {
         auto nodes = nodesOf(s.nodeSelector);
-        nodes.insert(nodes.end(), m_evaluator.m_nodesBefore.begin(), m_evaluator.m_nodesBefore.end());
+        appendAll(nodes, m_evaluator.m_nodesBefore);
         const auto about = [&](WaitForEvent::EventKind what, NodeId node, trace::TxnRef txn) {
             if (s.eventKind != what || !txn || std::find(nodes.begin(), nodes.end(), node) == nodes.end()) return false;
             return affectsPath(s.path, txn) && (!s.zxid || m_probe.tables().zxid(txn) == *s.zxid);
@@ -183,7 +184,7 @@ public:
         const auto aboutSlot = [&](WaitForEvent::EventKind what, std::uint64_t slot, trace::TextRef label) {
             const std::string_view text = m_probe.tables().text(label);
             const std::string_view target = text.substr(text.find(' ') + 1);
-            if (s.eventKind != what || std::ranges::count(nodes, r.node) == 0) return false;
+            if (s.eventKind != what || !hasElement(nodes, r.node)) return false;
             if (s.zxid && s.zxid->value != slot) return false;
             if (s.path.empty()) return true;
 
@@ -225,7 +226,7 @@ public:
     bool matchesOther(const WaitForEvent& s, const trace::Record& r, const std::vector<NodeId>& nodes) const {
         if (std::find(nodes.begin(), nodes.end(), r.node) == nodes.end()) return false;
         const auto isPeer = [&](NodeId node) {
-            return s.peerSelector.empty() || std::ranges::count(nodesOf(s.peerSelector), node) > 0;
+            return s.peerSelector.empty() || hasElement(nodesOf(s.peerSelector), node);
         };
         using enum WaitForEvent::EventKind;
         if (const auto* e = trace::as<trace::MessageSent>(r)) {
@@ -431,7 +432,7 @@ public:
         if (!m_checks.empty() && std::ranges::none_of(m_checks, canFail))
             return failed(makeText<Phrase::NotChecked>().english);
         for (const trace::CheckerStatus& c : m_checks)
-            if (!c.isObservable && std::ranges::count(s.checkIds, c.id) > 0)
+            if (!c.isObservable && hasElement(s.checkIds, c.id))
                 return failed(std::string(c.id) + " is not observable on this cluster");
         return true;
     }

@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::scenario {
@@ -209,8 +210,8 @@ std::vector<command::Command> TaskTracker::remainingCommands(const std::vector<c
 
 bool TaskTracker::wasExecuted(const command::Command& wanted, const ServersByClient& servers) const {
     const auto at = [&](const ServersByClient& of, const std::string& client) {
-        const auto found = of.find(client);
-        return found == of.end() ? std::vector<command::NodeSelector>() : found->second.set;
+        auto* found = findValue(of, client);
+        return !found ? std::vector<command::NodeSelector>() : found->set;
     };
     return std::ranges::any_of(m_executed, [&](const command::Command& executed) {
         if (executed.index() != wanted.index()) return false;
@@ -230,7 +231,7 @@ bool TaskTracker::wasExecuted(const command::Command& wanted, const ServersByCli
         const auto allowed = at(servers, request->client);
         return same && request->path == other.path &&
                std::ranges::all_of(at(m_servers, other.client),
-                                   [&](const auto& node) { return std::ranges::count(allowed, node) > 0; });
+                                   [&](const auto& node) { return hasElement(allowed, node); });
     });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ctime>
 
+#include "engine/base/containers.h"
 #include "engine/simulation/model_check/paxos_model.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario_runner.h"
@@ -37,7 +38,7 @@ SearchResult<typename M::Event> runSearch(M& model, const ModelCheckOptions& opt
 
 Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const ModelCheckOptions& options) {
     const Result<ModelCheckPlan> plan = planModelCheck(scenario);
-    if (!plan) return plan.error();
+    QS_TRY(plan);
     ModelCheckResult out;
     ZabModel model(plan->voterCount);
     const ZabModel::State start = model.initial();
@@ -45,7 +46,7 @@ Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const
     const std::vector<ModelEvent> path = runSearch(model, options, out).path;
     if (!out.searchStats.violation) return out;
     std::vector<ModelEvent> events = plan->setupEvents;
-    events.insert(events.end(), path.begin(), path.end());
+    appendAll(events, path);
     model.setInitialState(start, {});
     out.counterexample = buildReplayScenario(
         model, events, out.searchStats.violation->checkId + ", found by model checking " + scenario.name.text);
@@ -97,7 +98,7 @@ scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::
 
 Result<ModelCheckResult> modelCheckPaxos(const scenario::Scenario& scenario, const ModelCheckOptions& options) {
     const auto values = paxosValues(scenario);
-    if (!values) return values.error();
+    QS_TRY(values);
     PaxosModel model(scenario.config.paxosSettings.rules, *values);
     ModelCheckResult out;
     const std::vector<PaxosModel::Event> path = runSearch(model, options, out).path;

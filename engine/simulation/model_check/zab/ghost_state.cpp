@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 
@@ -72,8 +73,8 @@ void GhostState::onCommitted(TxnHash txn, const HistoryGraph& histories) {
 void GhostState::onRemoved(NodeId node, TxnHash txn, const std::vector<const DurableLog*>& disks,
                            const Membership& membership, const HistoryGraph& histories) {
     if (!m_all.contains(txn)) return;
-    const auto ordered = m_tailAtTruncation.find(node);
-    const bool before = ordered != m_tailAtTruncation.end() && !histories.isPrefix(txn, ordered->second);
+    auto* ordered = findValue(m_tailAtTruncation, node);
+    const bool before = ordered && !histories.isPrefix(txn, *ordered);
     if (before && membership.isQuorum(holders(txn, disks))) return;
     reportViolation("Z-15",
                     fmt::format("node {} removed committed transaction {} from its disk", node, histories.zxidOf(txn)));

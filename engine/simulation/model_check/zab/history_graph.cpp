@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::model_check {
 
 tree::TxnPtr HistoryGraph::createTxn(std::uint32_t number, Zxid zxid, const tree::TxnPtr& previous) {
@@ -17,13 +19,13 @@ tree::TxnPtr HistoryGraph::createTxn(std::uint32_t number, Zxid zxid, const tree
 }
 
 TxnHash HistoryGraph::predecessorOf(TxnHash txn) const {
-    const auto it = m_entries.find(txn);
-    return it == m_entries.end() ? 0 : it->second.previous;
+    auto* it = findValue(m_entries, txn);
+    return it ? it->previous : 0;
 }
 
 Zxid HistoryGraph::zxidOf(TxnHash txn) const {
-    const auto it = m_entries.find(txn);
-    return it == m_entries.end() ? Zxid{} : it->second.txn->zxid;
+    auto* it = findValue(m_entries, txn);
+    return it ? it->txn->zxid : Zxid{};
 }
 
 std::vector<TxnHash> HistoryGraph::historyUpTo(TxnHash end) const {

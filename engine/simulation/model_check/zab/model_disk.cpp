@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::model_check {
@@ -179,7 +180,7 @@ void ModelDisk::runUntilSync() {
         if (m_steps.empty()) {
             for (storage::FileStep& step : m_store->write(m_waiting))
                 m_steps.push_back(std::move(step));
-            m_inFlight.insert(m_inFlight.end(), m_waiting.begin(), m_waiting.end());
+            appendAll(m_inFlight, m_waiting);
             m_waiting.clear();
         }
         m_syncing = !m_steps.empty() && isSync(m_steps.front().op);

@@ -1,5 +1,6 @@
 #include "engine/simulation/model_check/zab/model_node.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::model_check {
@@ -48,9 +49,9 @@ void ModelNode::handle(const NodeInput& input, NodeOutputs& out) {
                        feed(zab::ConnectionDown{i.from, number}, out);
                    },
                    [&](const BreakConnection& i) {
-                       const auto end = m_ends.find(i.peer);
-                       if (end == m_ends.end()) return;
-                       const std::uint32_t number = end->second.number;
+                       auto* end = findValue(m_ends, i.peer);
+                       if (!end) return;
+                       const std::uint32_t number = end->number;
                        close(i.peer, true, out);
                        feed(zab::ConnectionDown{i.peer, number}, out);
                    },
@@ -128,8 +129,8 @@ void ModelNode::execute(zab::Effects& effects, NodeOutputs& out) {
                        [&](zab::CancelTimer& e) { m_timers &= ~bit(e.timer); },
                        [&](zab::Dial& e) { out.push_back(DialedPeer{e.peer}); },
                        [&](zab::CloseConnection& e) {
-                           const auto end = m_ends.find(e.peer);
-                           if (end != m_ends.end() && end->second.number == e.connection) close(e.peer, false, out);
+                           auto* end = findValue(m_ends, e.peer);
+                           if (end && end->number == e.connection) close(e.peer, false, out);
                        },
                        [&](zab::Emit& e) { observe(e.event, out); },
                        [](zab::Delivered&) {},
@@ -154,11 +155,11 @@ void ModelNode::send(zab::Send& send, NodeOutputs& out) {
         out.push_back(SentMessage{send.to, std::move(send.message)});
         return;
     }
-    const auto end = m_ends.find(send.to);
-    if (end == m_ends.end() || end->second.number != send.connection) return;
+    auto* end = findValue(m_ends, send.to);
+    if (!end || end->number != send.connection) return;
     if (send.afterPersistId == 0) return transmit(send, out);
 
-    auto& waiting = end->second.waiting;
+    auto& waiting = end->waiting;
     waiting.push_back(std::move(send));
     if (waiting.size() == 1) flush(out);
 }

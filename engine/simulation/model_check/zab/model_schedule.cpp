@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/line_reader.h"
 
@@ -149,7 +150,7 @@ private:
     bool isPossible(const ModelEvent& event) const {
         std::vector<ModelEvent> all;
         m_model.appendPossibleEvents(m_state, all);
-        return std::ranges::find(all, event) != all.end();
+        return hasElement(all, event);
     }
     void perform(const ModelEvent& event) {
         if (m_error) return;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::model_check {
 
 using Kind = ModelEvent::Kind;
@@ -170,8 +172,8 @@ const ZabModel::Result& ZabModel::cachedStep(std::uint32_t node, const NodeInput
     QS_CHECK(argument < MaxArguments && node < (1U << 28U));
     const std::uint64_t key = std::uint64_t{node} << 36U | from << 32U | input.index() << 24U | argument;
     if (m_caching == CachingMode::Off) return m_last = computeStep(node, input);
-    const auto it = m_results.find(key);
-    if (it != m_results.end()) return it->second;
+    auto* it = findValue(m_results, key);
+    if (it) return *it;
     return m_results.emplace(key, computeStep(node, input)).first->second;
 }
 
