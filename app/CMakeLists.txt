@@ -87,8 +87,8 @@ qs_module(cluster/directory USES engine/base engine/base/io engine/zookeeper/tre
           common/strings common common/net backend/local backend/recording_files)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common/strings
           common)
-qs_module(cluster/daemon USES engine/base engine/base/platform engine/analysis/history common/strings common common/net
-          common/process backend/api backend/local cluster/directory)
+qs_module(cluster/daemon USES engine/base engine/base/platform engine/analysis/history engine/trace/stream common/strings common
+          common/net common/process backend/api backend/local cluster/directory)
 qs_module(cluster/lifecycle USES engine/base common/strings common/process cluster/directory cluster/daemon)
 qs_module(cluster/backend_factory USES engine/base backend/simulator backend/local backend/recording_files
           cluster/daemon)

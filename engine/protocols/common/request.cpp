@@ -44,7 +44,7 @@ void writeForwardedOp(codec::JuteWriter& w, const ForwardedOp& op) {
     const overload write{
         [&](const tree::CreateSessionRequest& r) {
             w.writeInt32(CreateSessionType);
-            w.writeInt32(r.timeoutMs);
+            w.write(r.timeoutMs);
         },
         // The original bytes of a rejected request are gone, so write a substitute that is rejected for the same
         // reason. A create without a body is malformed, and deleteContainer on the root is a bad argument.

@@ -36,20 +36,19 @@ void executeVotes(const ChosenVotes& chosen, DurableState& state) {
 /// does not start with its header.
 bool applyRecord(std::string_view content, DurableState& state, std::optional<LogHeader>& header) {
     codec::JuteReader r(content);
-    const auto readNumber = [&r] { return static_cast<std::uint64_t>(r.readInt64()); };
     switch (r.readInt32()) {
         case BootRecord:
-            state.apply(SaveBootNumber{static_cast<std::uint32_t>(r.readInt32())});
+            state.apply(SaveBootNumber{r.readUint32()});
             break;
         case PromiseRecord:
-            state.apply(SavePromise{Ballot{readNumber()}});
+            state.apply(SavePromise{Ballot{r.readUint64()}});
             break;
         case VoteRecord:
             state.apply(
-                SaveVote{.slot = readNumber(), .vote = {.ballot = Ballot{readNumber()}, .entry = readEntry(r)}});
+                SaveVote{.slot = r.readUint64(), .vote = {.ballot = Ballot{r.readUint64()}, .entry = readEntry(r)}});
             break;
         case ChosenRecord:
-            executeVotes({.first = readNumber(), .last = readNumber()}, state);
+            executeVotes({.first = r.readUint64(), .last = r.readUint64()}, state);
             break;
         case HeaderRecord:
             header = readLogHeader(r);
@@ -65,18 +64,10 @@ bool applyRecord(std::string_view content, DurableState& state, std::optional<Lo
 std::string encodeRecord(const DurableOp& op) {
     codec::JuteWriter w;
     const overload write{
-        [&](const SaveBootNumber& saved) {
-            w.writeInt32(BootRecord);
-            w.writeInt32(static_cast<std::int32_t>(saved.boot));
-        },
-        [&](const SavePromise& saved) {
-            w.writeInt32(PromiseRecord);
-            w.writeInt64(static_cast<std::int64_t>(saved.ballot.value));
-        },
+        [&](const SaveBootNumber& saved) { w.write(BootRecord, saved.boot); },
+        [&](const SavePromise& saved) { w.write(PromiseRecord, saved.ballot); },
         [&](const SaveVote& saved) {
-            w.writeInt32(VoteRecord);
-            w.writeInt64(static_cast<std::int64_t>(saved.slot));
-            w.writeInt64(static_cast<std::int64_t>(saved.vote.ballot.value));
+            w.write(VoteRecord, saved.slot, saved.vote.ballot);
             writeEntry(w, *saved.vote.entry);
         },
     };
@@ -86,9 +77,7 @@ std::string encodeRecord(const DurableOp& op) {
 
 std::string encodeRecord(const ChosenVotes& chosen) {
     codec::JuteWriter w;
-    w.writeInt32(ChosenRecord);
-    w.writeInt64(static_cast<std::int64_t>(chosen.first));
-    w.writeInt64(static_cast<std::int64_t>(chosen.last));
+    w.write(ChosenRecord, chosen.first, chosen.last);
     return protocols::encodeRecord(w.bytes());
 }
 
@@ -107,7 +96,7 @@ std::string encodeRecords(std::span<const Persist> persists) {
 
 std::string encodeLog(const DurableState& state, std::string_view owner) {
     codec::JuteWriter header;
-    header.writeInt32(HeaderRecord);
+    header.write(HeaderRecord);
     writeLogHeader(header, owner, state.snapshot);
 
     std::string records = protocols::encodeRecord(header.bytes());

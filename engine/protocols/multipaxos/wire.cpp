@@ -25,33 +25,24 @@ enum class FrameType : std::int32_t {
     SessionReport = 16,     ///< see writeSessionReport()
 };
 
-/// Writes the type of a payload, and the ballot or slots that follow it.
-void writeStart(codec::JuteWriter& w, FrameType type, std::initializer_list<std::uint64_t> numbers = {}) {
-    w.writeInt32(static_cast<std::int32_t>(type));
-    for (const std::uint64_t number : numbers)
-        w.writeInt64(static_cast<std::int64_t>(number));
-}
-
 void writePromise(codec::JuteWriter& w, const Promise& m) {
-    writeStart(w, FrameType::Promise, {m.ballot.value, m.firstOpen});
-    w.writeInt32(static_cast<std::int32_t>(m.votes.size()));
+    w.write(FrameType::Promise, m.ballot, m.firstOpen);
+    w.writeCount(m.votes.size());
     for (const auto& [slot, vote] : m.votes) {
-        w.writeInt64(static_cast<std::int64_t>(slot));
-        w.writeInt64(static_cast<std::int64_t>(vote.ballot.value));
+        w.write(slot, vote.ballot);
         writeEntry(w, *vote.entry);
     }
 }
 
 /// Writes a CHOSEN, or the start of a heartbeat.
 void writeProgress(codec::JuteWriter& w, FrameType type, const Chosen& m) {
-    writeStart(w, type, {m.ballot.value, m.firstOpen});
-    w.writeInt64(m.contactAge.us);
+    w.write(type, m.ballot, m.firstOpen, m.contactAge);
     writeEcho(w, m.echo);
 }
 
 void writeEntries(codec::JuteWriter& w, const Entries& m) {
-    writeStart(w, FrameType::Entries, {m.first});
-    w.writeInt32(static_cast<std::int32_t>(m.entries.size()));
+    w.write(FrameType::Entries, m.first);
+    w.writeCount(m.entries.size());
     for (const EntryPtr& entry : m.entries)
         writeEntry(w, *entry);
 }
@@ -59,46 +50,29 @@ void writeEntries(codec::JuteWriter& w, const Entries& m) {
 void writeMessage(codec::JuteWriter& w, const Message& message) {
     using Type = FrameType;
     const overload write{
-        [&w](const PreVote& m) {
-            writeStart(w, Type::PreVote, {m.highest.value, m.firstOpen});
-            w.writeBool(m.hearsReceiver);
-        },
-        [&w](const Prepare& m) {
-            writeStart(w, Type::Prepare, {m.ballot.value, m.firstOpen});
-            w.writeBool(m.lacksVotes);
-        },
+        [&w](const PreVote& m) { w.write(Type::PreVote, m.highest, m.firstOpen, m.hearsReceiver); },
+        [&w](const Prepare& m) { w.write(Type::Prepare, m.ballot, m.firstOpen, m.lacksVotes); },
         [&w](const Promise& m) { writePromise(w, m); },
-        [&w](const PromiseKeepAlive& m) {
-            writeStart(w, Type::PromiseKeepAlive, {m.ballot.value, m.firstOpen});
-        },
-        [&w](const Reject& m) { writeStart(w, Type::Reject, {m.highest.value}); },
-        [&w](const Forward& m) {
-            writeStart(w, Type::Forward);
-            w.writeString(m.request->encoded);
-        },
+        [&w](const PromiseKeepAlive& m) { w.write(Type::PromiseKeepAlive, m.ballot, m.firstOpen); },
+        [&w](const Reject& m) { w.write(Type::Reject, m.highest); },
+        [&w](const Forward& m) { w.write(Type::Forward, m.request->encoded); },
         [&w](const Accept& m) {
-            writeStart(w, Type::Accept, {m.ballot.value, m.slot});
+            w.write(Type::Accept, m.ballot, m.slot);
             writeEntry(w, *m.entry);
         },
-        [&w](const Accepted& m) {
-            writeStart(w, Type::Accepted, {m.ballot.value, m.slot});
-        },
+        [&w](const Accepted& m) { w.write(Type::Accepted, m.ballot, m.slot); },
         [&w](const Chosen& m) { writeProgress(w, Type::Chosen, m); },
         [&w](const Heartbeat& m) {
             writeProgress(w, Type::Heartbeat, m.progress);
-            w.writeInt64(m.sentAt.us);
+            w.write(m.sentAt);
             writeRequestId(w, m.lastReceived);
         },
-        [&w](const HeartbeatReply& m) {
-            writeStart(w, Type::HeartbeatReply, {m.ballot.value});
-            w.writeInt64(m.sentAt.us);
-            w.writeInt64(m.echo.us);
-        },
+        [&w](const HeartbeatReply& m) { w.write(Type::HeartbeatReply, m.ballot, m.sentAt, m.echo); },
         [&w](const SessionReport& m) {
-            writeStart(w, Type::SessionReport);
+            w.write(Type::SessionReport);
             writeSessionReport(w, m);
         },
-        [&w](const Ask& m) { writeStart(w, Type::Ask, {m.firstOpen}); },
+        [&w](const Ask& m) { w.write(Type::Ask, m.firstOpen); },
         [&w](const Entries& m) { writeEntries(w, m); },
         [](const Snapshot&) { QS_CHECK(false); },  // SnapshotEncoder encodes a snapshot.
     };
@@ -108,7 +82,7 @@ void writeMessage(codec::JuteWriter& w, const Message& message) {
 // The following functions set an error in `r` if the value is invalid.
 
 Ballot readBallot(codec::JuteReader& r) {
-    return Ballot{static_cast<std::uint64_t>(r.readInt64())};
+    return Ballot{r.readUint64()};
 }
 
 /// Only its proposer may send messages for a ballot. Two senders could propose two entries for one slot. (P-05)

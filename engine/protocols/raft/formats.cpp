@@ -19,25 +19,6 @@ enum FrameType : std::int32_t {
 };
 enum RecordType : std::int32_t { HeaderRecord, VoteRecord, EntryRecord };
 
-/// Writes each value according to its type.
-void writeAll(codec::JuteWriter& w, const auto&... values) {
-    const overload write{
-        [&w](bool value) { w.writeBool(value); },
-        [&w](OneOf<Term, std::int32_t, FrameType, RecordType> auto value) {
-            w.writeInt32(static_cast<std::int32_t>(value));
-        },
-        [&w](Index value) { w.writeInt64(static_cast<std::int64_t>(value)); },
-        [&w](VirtualTime time) { w.writeInt64(time.us); },
-        [&w](const RequestId& id) { writeRequestId(w, id); },
-        [&w](const EntryPtr& entry) { writeEntry(w, *entry); },
-    };
-    (write(values), ...);
-}
-
-Term readTerm(codec::JuteReader& r) {
-    return static_cast<Term>(r.readInt32());
-}
-
 /// Sets an error in `r` if the number is negative.
 Index readIndex(codec::JuteReader& r) {
     const std::int64_t out = r.readInt64();
@@ -51,9 +32,9 @@ VirtualTime readTime(codec::JuteReader& r) {
 }
 
 AppendEntries readAppendEntries(codec::JuteReader& r) {
-    AppendEntries out{.term = readTerm(r),
+    AppendEntries out{.term = r.readUint32(),
                       .prevLogIndex = readIndex(r),
-                      .prevLogTerm = readTerm(r),
+                      .prevLogTerm = r.readUint32(),
                       .leaderCommit = readIndex(r),
                       .isHeartbeat = r.readBool(),
                       .contact = {.sentAt = readTime(r), .quorumAge = readTime(r), .lastReceived = readRequestId(r)}};
@@ -77,19 +58,19 @@ AppendEntries readAppendEntries(codec::JuteReader& r) {
 Message readMessage(codec::JuteReader& r) {
     switch (r.readInt32()) {
         case VoteFrame:
-            return RequestVote{.term = readTerm(r),
+            return RequestVote{.term = r.readUint32(),
                                .lastLogIndex = readIndex(r),
-                               .lastLogTerm = readTerm(r),
+                               .lastLogTerm = r.readUint32(),
                                .isPreVote = r.readBool()};
         case VoteReplyFrame:
-            return RequestVoteReply{.term = readTerm(r), .voteGranted = r.readBool(), .isPreVote = r.readBool()};
+            return RequestVoteReply{.term = r.readUint32(), .voteGranted = r.readBool(), .isPreVote = r.readBool()};
         case AppendFrame:
             return readAppendEntries(r);
         case AppendReplyFrame:
-            return AppendEntriesReply{.term = readTerm(r),
+            return AppendEntriesReply{.term = r.readUint32(),
                                       .success = r.readBool(),
                                       .index = readIndex(r),
-                                      .conflictTerm = readTerm(r),
+                                      .conflictTerm = r.readUint32(),
                                       .conflictIndex = readIndex(r),
                                       .isHeartbeat = r.readBool(),
                                       .sentAt = readTime(r),
@@ -116,10 +97,11 @@ void writeAppendEntries(codec::JuteWriter& w, const AppendEntries& m) {
         capacity += capacityFor(entry.get());
     w.reserve(capacity);
 
-    writeAll(w, AppendFrame, m.term, m.prevLogIndex, m.prevLogTerm, m.leaderCommit, m.isHeartbeat);
-    writeAll(w, m.contact.sentAt, m.contact.quorumAge, m.contact.lastReceived);
+    w.write(AppendFrame, m.term, m.prevLogIndex, m.prevLogTerm, m.leaderCommit, m.isHeartbeat, m.contact.sentAt,
+            m.contact.quorumAge);
+    writeRequestId(w, m.contact.lastReceived);
     writeEcho(w, m.contact.echo);
-    w.writeInt32(static_cast<std::int32_t>(m.entries.size()));
+    w.writeCount(m.entries.size());
     for (const EntryPtr& entry : m.entries)
         writeEntry(w, *entry);
 }
@@ -129,23 +111,24 @@ void appendOperation(std::string& records, const DurableOp& op) {
     codec::JuteWriter w;
     w.reserve(capacityFor(entryOf(op)));
     if (const auto* vote = std::get_if<SaveVote>(&op)) {
-        writeAll(w, VoteRecord, vote->currentTerm, std::int32_t{vote->votedFor.toByte()}, vote->boot);
+        w.write(VoteRecord, vote->currentTerm, std::int32_t{vote->votedFor.toByte()}, vote->boot);
     } else {
         const auto& saved = std::get<SaveEntry>(op);
-        writeAll(w, EntryRecord, saved.index, saved.prevTerm, saved.commitIndex, saved.entry);
+        w.write(EntryRecord, saved.index, saved.prevTerm, saved.commitIndex);
+        writeEntry(w, *saved.entry);
     }
     protocols::appendRecord(records, w.bytes());
 }
 
 SaveVote readVoteRecord(codec::JuteReader& r) {
-    const Term currentTerm = readTerm(r);
+    const Term currentTerm = r.readUint32();
     const NodeId votedFor = NodeId::fromByte(readServerId(r).toByte());
-    const auto boot = static_cast<std::uint32_t>(r.readInt32());
+    const auto boot = r.readUint32();
     return {.currentTerm = currentTerm, .votedFor = votedFor, .boot = boot};
 }
 
 SaveEntry readEntryRecord(codec::JuteReader& r) {
-    return {.index = readIndex(r), .prevTerm = readTerm(r), .commitIndex = readIndex(r), .entry = readEntry(r)};
+    return {.index = readIndex(r), .prevTerm = r.readUint32(), .commitIndex = readIndex(r), .entry = readEntry(r)};
 }
 
 /// During recovery, executes the older committed entries on the snapshot and discards them, so that a long log need not
@@ -190,21 +173,18 @@ std::string encodeFrame(const Message& message) {
     codec::JuteWriter w;
     w.reserve(capacityFor(nullptr));
     const overload write{
-        [&w](const RequestVote& m) { writeAll(w, VoteFrame, m.term, m.lastLogIndex, m.lastLogTerm, m.isPreVote); },
-        [&w](const RequestVoteReply& m) { writeAll(w, VoteReplyFrame, m.term, m.voteGranted, m.isPreVote); },
+        [&w](const RequestVote& m) { w.write(VoteFrame, m.term, m.lastLogIndex, m.lastLogTerm, m.isPreVote); },
+        [&w](const RequestVoteReply& m) { w.write(VoteReplyFrame, m.term, m.voteGranted, m.isPreVote); },
         [&w](const AppendEntries& m) { writeAppendEntries(w, m); },
         [&w](const AppendEntriesReply& m) {
-            writeAll(w, AppendReplyFrame, m.term, m.success, m.index, m.conflictTerm, m.conflictIndex, m.isHeartbeat,
-                     m.sentAt, m.echo);
+            w.write(AppendReplyFrame, m.term, m.success, m.index, m.conflictTerm, m.conflictIndex, m.isHeartbeat,
+                    m.sentAt, m.echo);
         },
         [&w](const SessionReport& m) {
-            writeAll(w, ReportFrame);
+            w.write(ReportFrame);
             writeSessionReport(w, m);
         },
-        [&w](const Forward& m) {
-            writeAll(w, ForwardFrame);
-            w.writeString(m.request->encoded);
-        },
+        [&w](const Forward& m) { w.write(ForwardFrame, m.request->encoded); },
         [](const InstallSnapshot&) { QS_CHECK(false); },  // SnapshotEncoder encodes a snapshot.
     };
     std::visit(write, message);
@@ -232,7 +212,7 @@ std::string encodeRecords(std::span<const Persist> persists) {
 
 std::string encodeLog(const DurableState& state, std::string_view owner) {
     codec::JuteWriter header;
-    writeAll(header, HeaderRecord);
+    header.write(HeaderRecord);
     writeLogHeader(header, owner, state.snapshot);
 
     std::string records = protocols::encodeRecord(header.bytes());

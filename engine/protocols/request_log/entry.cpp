@@ -110,16 +110,11 @@ std::string ClientRequest::label() const {
 RequestPtr makeRequest(ClientRequest request) {
     codec::JuteWriter w;
     writeRequestId(w, request.id);
-    w.writeInt64(request.session.value);
-    w.writeInt32(request.cxid);
-    w.writeIdentities(request.identities);
+    w.write(request.session, request.cxid, request.identities);
 
-    w.writeBool(std::holds_alternative<ResumeSession>(request.op));
+    w.write(std::holds_alternative<ResumeSession>(request.op));
     const overload writeOp{
-        [&](const ResumeSession& op) {
-            w.writeInt32(op.timeoutMs);
-            w.writeInt64(static_cast<std::int64_t>(op.knownSlot));
-        },
+        [&](const ResumeSession& op) { w.write(op.timeoutMs, op.knownSlot); },
         [&](const protocols::ForwardedOp& op) { protocols::writeForwardedOp(w, op); },
     };
     std::visit(writeOp, request.op);
@@ -174,27 +169,23 @@ std::size_t Entry::size() const {
 }
 
 void writeEntry(codec::JuteWriter& w, const Entry& entry) {
-    w.writeInt64(static_cast<std::int64_t>(entry.origin.value));
-    w.writeInt64(entry.timeMs);
-    w.writeBool(entry.rules.extendedTypes);
-    w.writeBool(entry.rules.enforceQuota);
-    w.writeBool(entry.rules.skipAcl);
+    w.write(entry.origin, entry.timeMs, entry.rules.extendedTypes, entry.rules.enforceQuota, entry.rules.skipAcl);
 
     w.writeInt32(static_cast<std::int32_t>(entry.kind()));
     const overload writeBody{
         [](const OneOf<NoOp, Leads> auto&) {},
-        [&](const RequestPtr& c) { w.writeString(c->encoded); },
-        [&](const ExpireSession& c) { w.writeInt64(c.session.value); },
-        [&](const CleanUp& c) { w.writeString(c.path); },
+        [&](const RequestPtr& c) { w.write(c->encoded); },
+        [&](const ExpireSession& c) { w.write(c.session); },
+        [&](const CleanUp& c) { w.write(c.path); },
     };
     std::visit(writeBody, entry.command);
 
-    w.writeString(entry.result ? codec::encodeTxn(*entry.result) : std::string());
+    w.write(entry.result ? codec::encodeTxn(*entry.result) : std::string());
 }
 
 EntryPtr readEntry(codec::JuteReader& r) {
     Entry out;
-    out.origin = Term{static_cast<std::uint64_t>(r.readInt64())};
+    out.origin = Term{r.readUint64()};
     out.timeMs = r.readInt64();
     out.rules.extendedTypes = r.readBool();
     out.rules.enforceQuota = r.readBool();
@@ -214,14 +205,11 @@ RequestPtr readRequest(codec::JuteReader& r) {
 
 void writeRequestId(codec::JuteWriter& w, const RequestId& id) {
     w.writeInt32(id.server.value);
-    w.writeInt32(static_cast<std::int32_t>(id.boot));
-    w.writeInt64(static_cast<std::int64_t>(id.number));
+    w.write(id.boot, id.number);
 }
 
 RequestId readRequestId(codec::JuteReader& r) {
-    return {.server = readServerId(r),
-            .boot = static_cast<std::uint32_t>(r.readInt32()),
-            .number = static_cast<std::uint64_t>(r.readInt64())};
+    return {.server = readServerId(r), .boot = r.readUint32(), .number = r.readUint64()};
 }
 
 NodeId readServerId(codec::JuteReader& r) {

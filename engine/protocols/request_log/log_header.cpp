@@ -5,14 +5,11 @@
 namespace qs::request_log {
 
 void writeLogHeader(codec::JuteWriter& w, std::string_view owner, const ReplicatedState& snapshot) {
-    w.writeString(owner);
-    w.writeZxid(snapshot.tree.lastZxid());
-    w.writeInt64(static_cast<std::int64_t>(snapshot.ensembleId));
+    w.write(owner, snapshot.tree.lastZxid(), snapshot.ensembleId);
 }
 
 LogHeader readLogHeader(codec::JuteReader& r) {
-    return {
-        .owner = r.readString(), .snapshotSlot = r.readZxid(), .ensembleId = static_cast<std::uint64_t>(r.readInt64())};
+    return {.owner = r.readString(), .snapshotSlot = r.readZxid(), .ensembleId = r.readUint64()};
 }
 
 Result<void> checkLogHeader(const LogHeader& header, std::string_view owner, const ReplicatedState& snapshot,

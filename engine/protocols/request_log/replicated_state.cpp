@@ -184,25 +184,20 @@ Execution execute(ReplicatedState& state, const Entry& entry) {
 }
 
 void writeStateWithoutTree(codec::JuteWriter& w, const ReplicatedState& state) {
-    w.writeZxid(state.tree.lastZxid());
-    w.writeInt64(static_cast<std::int64_t>(state.ensembleId));
-    w.writeInt64(static_cast<std::int64_t>(state.leader.value));
+    w.write(state.tree.lastZxid(), state.ensembleId, state.leader);
 
-    w.writeInt32(static_cast<std::int32_t>(state.lastRequests.size()));
+    w.writeCount(state.lastRequests.size());
     for (const auto& [server, id] : state.lastRequests)
         writeRequestId(w, id);
 
-    w.writeInt32(static_cast<std::int32_t>(state.sessionOwners.size()));
+    w.writeCount(state.sessionOwners.size());
     state.sessionOwners.forEach([&w](SessionId session, NodeId owner) {
-        w.writeInt64(session.value);
+        w.write(session);
         w.writeInt32(owner.value);
     });
 
-    w.writeInt32(static_cast<std::int32_t>(state.lastResumptions.size()));
-    state.lastResumptions.forEach([&w](SessionId session, Slot slot) {
-        w.writeInt64(session.value);
-        w.writeInt64(static_cast<std::int64_t>(slot));
-    });
+    w.writeCount(state.lastResumptions.size());
+    state.lastResumptions.forEach([&w](SessionId session, Slot slot) { w.write(session, slot); });
 }
 
 ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
@@ -210,8 +205,8 @@ ReplicatedState readStateWithoutTree(codec::JuteReader& r) {
     const Zxid zxid = r.readZxid();
     if (static_cast<std::int64_t>(zxid.value) <= 0) r.setError("invalid slot");
     out.lastTxn = tree::placeholderTxn(zxid);
-    out.ensembleId = static_cast<std::uint64_t>(r.readInt64());
-    out.leader = Term{static_cast<std::uint64_t>(r.readInt64())};
+    out.ensembleId = r.readUint64();
+    out.leader = Term{r.readUint64()};
 
     for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
         const RequestId id = readRequestId(r);

@@ -29,10 +29,9 @@ std::string describeMembers(const Membership& membership) {
 }
 
 void writeSessionReport(codec::JuteWriter& w, const SessionReport& report) {
-    w.writeInt32(static_cast<std::int32_t>(report.touchedSessions.size()));
+    w.writeCount(report.touchedSessions.size());
     for (const protocols::SessionTouch& touch : report.touchedSessions) {
-        w.writeInt64(touch.session.value);
-        w.writeInt32(touch.timeoutMs);
+        w.write(touch.session, touch.timeoutMs);
     }
 }
 
@@ -55,24 +54,21 @@ std::optional<VirtualTime> readEcho(codec::JuteReader& r) {
 
 std::string encodeHello(const Hello& hello, const Formats& formats) {
     codec::JuteWriter w;
-    w.writeInt32(HelloFrame);
-    w.writeInt32(formats.rulesVersion);
+    w.write(HelloFrame, formats.rulesVersion);
     w.writeInt32(hello.sender.value);
-    w.writeString(hello.members);
-    w.writeInt64(static_cast<std::int64_t>(hello.ensembleId));
+    w.write(hello.members, hello.ensembleId);
     return protocols::encodeRecordBatch(w.bytes());
 }
 
 std::string SnapshotEncoder::nextFrame() {
     codec::JuteWriter w;
     if (m_hasBegun) {
-        w.writeInt32(SnapshotChunkFrame);
+        w.write(SnapshotChunkFrame);
         const bool hasMoreChunks = m_tree.writeNextChunk(w);
         m_isDone = !hasMoreChunks;
     } else {
         m_hasBegun = true;
-        w.writeInt32(SnapshotStartFrame);
-        w.writeInt64(static_cast<std::int64_t>(m_snapshot.term.value));
+        w.write(SnapshotStartFrame, m_snapshot.term);
         writeStateWithoutTree(w, *m_snapshot.state);
     }
     return protocols::encodeRecordBatch(w.bytes());
@@ -168,8 +164,7 @@ Hello WireDecoder::readHello(codec::JuteReader& r) {
     const std::int32_t rulesVersion = r.readInt32();
     if (rulesVersion != m_formats->rulesVersion) r.setError("the peer has a different rules version");
 
-    Hello hello{
-        .sender = readServerId(r), .members = r.readString(), .ensembleId = static_cast<std::uint64_t>(r.readInt64())};
+    Hello hello{.sender = readServerId(r), .members = r.readString(), .ensembleId = r.readUint64()};
     if (m_sender && hello.sender != m_sender) r.setError("the server ID has changed");
     m_sender = hello.sender;
     return hello;
@@ -177,7 +172,7 @@ Hello WireDecoder::readHello(codec::JuteReader& r) {
 
 /// Starts a new snapshot, and drops an incomplete one.
 void WireDecoder::readSnapshotStart(codec::JuteReader& r) {
-    m_snapshotTerm = Term{static_cast<std::uint64_t>(r.readInt64())};
+    m_snapshotTerm = Term{r.readUint64()};
     m_snapshot = readStateWithoutTree(r);
     constexpr bool HasExtendedTypes = true;
     m_tree.emplace(m_snapshot.lastTxn->zxid, HasExtendedTypes);

@@ -99,7 +99,7 @@ void ClientRelay::onBytes(Side from, std::string_view bytes) {
 
 void ClientRelay::forwardFrame(Side from, const std::string& payload) {
     codec::JuteWriter length;
-    length.writeInt32(static_cast<std::int32_t>(payload.size()));
+    length.writeCount(payload.size());
     forward(from, length.bytes());
     forward(from, payload);
 }

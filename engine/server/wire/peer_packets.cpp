@@ -23,15 +23,13 @@ constexpr std::uint64_t NoZxid = ~std::uint64_t{0};
 
 /// Encodes an ensemble ID as i64 value, i32 proposalEpoch and bool agreed.
 void writeEnsembleId(JuteWriter& w, const zab::EnsembleId& id) {
-    w.writeInt64(static_cast<std::int64_t>(id.value));
-    w.writeInt32(static_cast<std::int32_t>(id.proposalEpoch.value));
-    w.writeBool(id.agreed);
+    w.write(id.value, id.proposalEpoch, id.agreed);
 }
 
 zab::EnsembleId readEnsembleId(JuteReader& r) {
     zab::EnsembleId out;
-    out.value = static_cast<std::uint64_t>(r.readInt64());
-    out.proposalEpoch = Epoch{static_cast<std::uint32_t>(r.readInt32())};
+    out.value = r.readUint64();
+    out.proposalEpoch = Epoch{r.readUint32()};
     out.agreed = r.readBool();
     return out;
 }
@@ -48,8 +46,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender, JuteW
     const overload toRaw{
         [&](const zab::LearnerInfo& m) {
             w.writeInt64(sender.self.value);
-            w.writeInt32(ProtocolVersion);
-            w.writeInt64(static_cast<std::int64_t>(m.configVersion));
+            w.write(ProtocolVersion, m.configVersion);
             // A Quorumscope extension. Apache ZooKeeper leaders ignore anything after the version.
             if (m.currentEpoch) w.writeInt32(static_cast<std::int32_t>(m.currentEpoch->value));
             if (m.currentEpoch && m.ensembleId) writeEnsembleId(w, *m.ensembleId);
@@ -57,7 +54,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender, JuteW
             return RawPacket{type, Zxid::of(m.acceptedEpoch, 0), w.bytes()};
         },
         [&](const zab::LeaderInfo& m) {
-            w.writeInt32(ProtocolVersion);
+            w.write(ProtocolVersion);
             return RawPacket{PacketType::LeaderInfo, Zxid::of(m.newEpoch, 0), w.bytes()};
         },
         [&](const zab::AckEpoch& m) {
@@ -83,7 +80,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender, JuteW
         },
         [&](const zab::UpToDate& m) {
             if (!m.isEnsembleIdAgreed) return RawPacket{PacketType::UpToDate, Zxid{NoZxid}};
-            w.writeBool(true);
+            w.write(true);
             return RawPacket{PacketType::UpToDate, Zxid{NoZxid}, w.bytes()};
         },
         [&](const zab::Proposal& m) {
@@ -102,24 +99,22 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender, JuteW
                              w.bytes()};
         },
         [&](const zab::Request& m) {
-            w.writeInt64(m.session.value);
-            w.writeInt32(m.cxid);
+            w.write(m.session, m.cxid);
             protocols::writeForwardedOp(w, m.op);
             return RawPacket{PacketType::ForwardedRequest, Zxid{NoZxid}, w.bytes(), m.identities};
         },
         [&](const zab::Ping& m) {
             for (const zab::SessionTouch& t : m.touchedSessions) {
-                w.writeInt64(t.session.value);
-                w.writeInt32(t.timeoutMs);
+                w.write(t.session, t.timeoutMs);
             }
             return RawPacket{PacketType::Ping, m.zxid, w.bytes()};
         },
         [&](const zab::Revalidate& m) {
-            w.writeInt64(m.session.value);
+            w.write(m.session);
             if (m.isSessionValid) {
-                w.writeBool(*m.isSessionValid);
+                w.write(*m.isSessionValid);
             } else {
-                w.writeInt32(m.timeoutMs);
+                w.write(m.timeoutMs);
             }
             return RawPacket{PacketType::Revalidate, Zxid{NoZxid}, w.bytes()};
         },
@@ -311,7 +306,7 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::learnerInfo(const RawPacke
     const std::int64_t configVersion = r.remaining() > 0 ? r.readInt64() : 0;
     zab::LearnerInfo out{raw.zxid.epoch(), raw.type == PacketType::ObserverInfo,
                          static_cast<std::uint64_t>(configVersion)};
-    if (r.remaining() > 0) out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.readInt32())};
+    if (r.remaining() > 0) out.currentEpoch = Epoch{r.readUint32()};
     if (r.remaining() > 0) out.ensembleId = readEnsembleId(r);
     if (!r.ok()) return fail(r.error("learner info").message());
     return out;

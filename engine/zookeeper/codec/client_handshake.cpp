@@ -13,7 +13,7 @@ constexpr std::size_t PasswordSize = 16;
 
 std::string keyedPassword(SessionId session, std::string_view secret) {
     JuteWriter id;
-    id.writeInt64(session.value);
+    id.write(session);
     std::string out(SHA256_DIGEST_SIZE, '\0');
     hmac_sha256_ctx hmac{};
     hmac_sha256_set_key(&hmac, secret.size(), reinterpret_cast<const std::uint8_t*>(secret.data()));
@@ -54,21 +54,18 @@ Result<ConnectResponse> decodeConnectResponse(std::string_view payload) {
 std::string encodeConnectRequest(const ConnectRequest& request) {
     JuteWriter w;
     w.writeInt32(0);
-    w.writeZxid(request.lastZxidSeen);
-    w.writeInt32(request.timeoutMs);
-    w.writeInt64(request.session.value);
-    w.writeString(request.password.empty() ? std::string(PasswordSize, '\0') : request.password);
-    if (request.hasReadOnlyByte) w.writeBool(request.readOnly);
+    w.write(request.lastZxidSeen, request.timeoutMs, request.session,
+            request.password.empty() ? std::string(PasswordSize, '\0') : request.password);
+    if (request.hasReadOnlyByte) w.write(request.readOnly);
     return w.takeFrame();
 }
 
 std::string encodeConnectResponse(const ConnectResponse& response) {
     JuteWriter w;
     w.writeInt32(0);
-    w.writeInt32(response.timeoutMs);
-    w.writeInt64(response.session.value);
-    w.writeString(response.password.empty() ? std::string(PasswordSize, '\0') : response.password);
-    if (response.hasReadOnlyByte) w.writeBool(response.readOnly);
+    w.write(response.timeoutMs, response.session,
+            response.password.empty() ? std::string(PasswordSize, '\0') : response.password);
+    if (response.hasReadOnlyByte) w.write(response.readOnly);
     return w.takeFrame();
 }
 

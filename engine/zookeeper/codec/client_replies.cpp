@@ -80,9 +80,7 @@ void addParts(tree::ContentHash& h, const std::vector<ReplyBody::Part>& parts) {
 }
 
 void writeHeader(JuteWriter& w, const ReplyHeader& header) {
-    w.writeInt32(header.xid);
-    w.writeZxid(header.zxid);
-    w.writeInt32(static_cast<std::int32_t>(header.error));
+    w.write(header.xid, header.zxid, header.error);
 }
 
 ReplyHeader readHeader(JuteReader& r) {
@@ -98,15 +96,15 @@ void writeReplyPrefix(JuteWriter& w, std::size_t length, const ReplyHeader& head
 
 void writeReplyBody(JuteWriter& w, std::int32_t opcode, const ReplyBody& body) {
     const auto [field, hasStat] = layoutOf(opcode);
-    if (field == Field::Path) w.writeString(body.path);
-    if (field == Field::Data) w.writeBuffer(body.data);
-    if (field == Field::Acl) w.writeAcl(body.acl);
-    if (field == Field::Children) w.writeStrings(body.children);
-    if (field == Field::Number) w.writeInt32(body.descendantCount);
+    if (field == Field::Path) w.write(body.path);
+    if (field == Field::Data) w.write(body.data);
+    if (field == Field::Acl) w.write(body.acl);
+    if (field == Field::Children) w.write(body.children);
+    if (field == Field::Number) w.write(body.descendantCount);
     if (field == Field::Zero) w.writeInt32(0);
-    if (field == Field::Identities) w.writeIdentities(body.identities);
+    if (field == Field::Identities) w.write(body.identities);
     if (field == Field::Parts) writeMultiResults(w, body.parts);
-    if (hasStat) w.writeStat(body.stat);
+    if (hasStat) w.write(body.stat);
 }
 
 std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const ReplyBody& body) {
@@ -172,8 +170,7 @@ std::string encodeWatcherEvent(const WatcherEvent& event) {
     JuteWriter w;
     writeHeader(w, {XidNotification, event.zxid, tree::ErrorCode::Ok});
     w.writeInt32(static_cast<std::int32_t>(event.type));
-    w.writeInt32(SyncConnected);
-    w.writeString(event.path);
+    w.write(SyncConnected, event.path);
     return w.takeFrame();
 }
 

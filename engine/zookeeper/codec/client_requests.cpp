@@ -86,63 +86,24 @@ Request readBody(JuteReader& r, Opcode opcode) {
     return UnsupportedRequest{};
 }
 
+/// The requests whose members are the fields of their record.
+template <class T>
+concept PlainRequest = OneOf<T, tree::DeleteRequest, tree::SetDataRequest, tree::SetAclRequest, tree::ReconfigRequest,
+                             tree::CloseSessionRequest, AddWatchRequest, CheckWatchesRequest, RemoveWatchesRequest,
+                             GetEphemeralsRequest, GetAllChildrenNumberRequest, WhoAmIRequest, SaslRequest, SyncRequest,
+                             ExistsRequest, GetDataRequest, GetAclRequest, PingRequest, AuthRequest>;
+
 void writeBody(JuteWriter& w, const Request& request) {
-    const auto pathAndFlag = [&w](const std::string& path, bool flag) {
-        w.writeString(path);
-        w.writeBool(flag);
-    };
-    const auto pathAndNumber = [&w](const std::string& path, std::int32_t number) {
-        w.writeString(path);
-        w.writeInt32(number);
-    };
     std::visit(overload{
-                   [&](const tree::CreateRequest& r) { write(w, r); },
-                   [&](const tree::DeleteRequest& r) { write(w, r); },
-                   [&](const tree::SetDataRequest& r) { write(w, r); },
-                   [&](const tree::SetAclRequest& r) {
-                       w.writeString(r.path);
-                       w.writeAcl(r.acl);
-                       w.writeInt32(r.version);
-                   },
-                   [&](const tree::MultiRequest& r) { write(w, r); },
+                   [&](const PlainRequest auto& r) { w.write(r); },
+                   [&](const OneOf<tree::CreateRequest, tree::MultiRequest, MultiReadRequest> auto& r) { write(w, r); },
                    [&](const tree::DeleteContainerRequest& r) { w.writeRaw(r.path); },
-                   [&](const MultiReadRequest& r) { write(w, r); },
-                   [&](const AddWatchRequest& r) { pathAndNumber(r.path, r.mode); },
-                   [&](const CheckWatchesRequest& r) { pathAndNumber(r.path, r.type); },
-                   [&](const RemoveWatchesRequest& r) { pathAndNumber(r.path, r.type); },
-                   [&](const GetEphemeralsRequest& r) { w.writeString(r.path); },
-                   [&](const GetAllChildrenNumberRequest& r) { w.writeString(r.path); },
-                   [](const WhoAmIRequest&) {},
-                   [&](const SaslRequest& r) { w.writeBuffer(r.token); },
-                   [&](const tree::ReconfigRequest& r) {
-                       w.writeBuffer(r.joining);
-                       w.writeBuffer(r.leaving);
-                       w.writeBuffer(r.newMembers);
-                       w.writeInt64(r.fromVersion);
-                   },
-                   [](const tree::CloseSessionRequest&) {},
-                   [&](const SyncRequest& r) { w.writeString(r.path); },
-                   [&](const ExistsRequest& r) { pathAndFlag(r.path, r.watch); },
-                   [&](const GetDataRequest& r) { pathAndFlag(r.path, r.watch); },
-                   [&](const GetAclRequest& r) { w.writeString(r.path); },
-                   [&](const GetChildrenRequest& r) { pathAndFlag(r.path, r.watch); },
-                   [](const PingRequest&) {},
+                   [&](const GetChildrenRequest& r) { w.write(r.path, r.watch); },
                    [&](const SetWatchesRequest& r) {
-                       w.writeZxid(r.relativeZxid);
-                       w.writeStrings(r.dataWatches);
-                       w.writeStrings(r.existWatches);
-                       w.writeStrings(r.childWatches);
-                       if (!r.isSetWatches2) return;
-                       w.writeStrings(r.persistentWatches);
-                       w.writeStrings(r.persistentRecursiveWatches);
+                       w.write(r.relativeZxid, r.dataWatches, r.existWatches, r.childWatches);
+                       if (r.isSetWatches2) w.write(r.persistentWatches, r.persistentRecursiveWatches);
                    },
-                   [&](const AuthRequest& r) {
-                       w.writeInt32(r.type);
-                       w.writeString(r.scheme);
-                       w.writeBuffer(r.credentials);
-                   },
-                   [](const UnsupportedRequest&) { QS_CHECK(false); },
-                   [](const MalformedRequest&) { QS_CHECK(false); },
+                   [](const OneOf<UnsupportedRequest, MalformedRequest> auto&) { QS_CHECK(false); },
                },
                request);
 }
@@ -232,7 +193,7 @@ void writeRequest(JuteWriter& w, const Request& request) {
 
 std::string encodeRequest(std::int32_t xid, const Request& request) {
     JuteWriter w;
-    w.writeInt32(xid);
+    w.write(xid);
     writeRequest(w, request);
     return w.takeFrame();
 }

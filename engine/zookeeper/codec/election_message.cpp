@@ -17,8 +17,7 @@ constexpr std::size_t SizeWithoutEpoch = 28;
 std::string encodeElectionHandshake(const ElectionHandshake& handshake) {
     JuteWriter w;
     w.writeInt64(OneAddress);
-    w.writeInt64(handshake.sid);
-    w.writeString(handshake.addresses);
+    w.write(handshake.sid, handshake.addresses);
     return w.take();
 }
 
@@ -50,13 +49,8 @@ Result<std::optional<ElectionHandshake>> readElectionHandshake(std::string_view 
 std::string encodeNotification(const ElectionNotification& n) {
     JuteWriter w;
     w.writeInt32(static_cast<std::int32_t>(n.state));
-    w.writeInt64(n.leader);
-    w.writeInt64(n.zxid);
-    w.writeInt64(n.round);
-    w.writeInt64(n.peerEpoch);
-    w.writeInt32(NotificationVersion);
-    w.writeString(n.configText);
-    if (n.ensembleId != 0) w.writeInt64(static_cast<std::int64_t>(n.ensembleId));
+    w.write(n.leader, n.zxid, n.round, n.peerEpoch, NotificationVersion, n.configText);
+    if (n.ensembleId != 0) w.write(n.ensembleId);
     return w.takeFrame();
 }
 
@@ -73,7 +67,7 @@ Result<ElectionNotification> decodeNotification(std::string_view payload) {
     if (r.ok() && r.remaining() > 0) {
         r.readInt32();
         out.configText = r.remaining() > 0 ? r.readNullableString() : std::string();
-        if (r.remaining() == sizeof(out.ensembleId)) out.ensembleId = static_cast<std::uint64_t>(r.readInt64());
+        if (r.remaining() == sizeof(out.ensembleId)) out.ensembleId = r.readUint64();
     }
     if (!r.ok()) return r.error("notification");
     return out;

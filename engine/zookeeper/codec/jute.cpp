@@ -4,50 +4,23 @@
 
 namespace qs::codec {
 
-void JuteWriter::writeString(std::string_view v) {
-    writeInt32(static_cast<std::int32_t>(v.size()));
-    m_out += v;
-}
-
-void JuteWriter::writeBuffer(const tree::Data& v) {
-    if (v) {
-        writeString(*v);
+void JuteWriter::writeValue(const tree::Data& data) {
+    if (data) {
+        writeValue(*data);
     } else {
         writeInt32(-1);
     }
 }
 
-void JuteWriter::writeStrings(const std::vector<std::string>& v) {
-    writeInt32(static_cast<std::int32_t>(v.size()));
-    for (const auto& s : v)
-        writeString(s);
-}
-
-void JuteWriter::writeAcl(const std::vector<tree::Acl>& v) {
-    writeInt32(static_cast<std::int32_t>(v.size()));
-    for (const auto& a : v) {
-        writeInt32(a.perms);
-        writeString(a.scheme);
-        writeString(a.id);
-    }
-}
-
-void JuteWriter::writeStat(const tree::Stat& v) {
-    writeNumbers(v.czxid.value, v.mzxid.value, v.ctimeMs, v.mtimeMs, v.version, v.cversion, v.aversion,
-                 v.ephemeralOwner.value, v.dataLength, v.numChildren, v.pzxid.value);
-}
-
-void JuteWriter::writeIdentities(const tree::Identities& v) {
-    writeInt32(static_cast<std::int32_t>(v.size()));
-    for (const tree::Identity& identity : v) {
-        writeString(identity.scheme);
-        writeString(identity.id);
-    }
+/// Most responses have a stat, so its members are written in one piece.
+void JuteWriter::writeValue(const tree::Stat& stat) {
+    writeNumbers(stat.czxid.value, stat.mzxid.value, stat.ctimeMs, stat.mtimeMs, stat.version, stat.cversion,
+                 stat.aversion, stat.ephemeralOwner.value, stat.dataLength, stat.numChildren, stat.pzxid.value);
 }
 
 std::string JuteWriter::takeFrame() {
     JuteWriter length;
-    length.writeInt32(static_cast<std::int32_t>(m_out.size()));
+    length.writeCount(m_out.size());
     m_out.insert(0, length.m_out);
     return take();
 }

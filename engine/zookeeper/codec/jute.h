@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/for_each_member.h"
 #include "engine/base/result.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -34,30 +35,21 @@ public:
     /// Continues after `bytes`, and reuses their capacity.
     explicit JuteWriter(std::string bytes) : m_out(std::move(bytes)) {}
 
-    /// Writes each integer at the width of its type. One call is cheaper than several.
-    template <std::integral... Numbers>
-    void writeNumbers(Numbers... numbers) {
-        std::array<char, (sizeof(Numbers) + ...)> packed;
-        char* at = packed.data();
-        const auto put = [&at](auto number) {
-            const std::uint64_t word =
-                swapIfLittleEndian(static_cast<std::uint64_t>(number) << (64 - 8 * sizeof number));
-            std::memcpy(std::exchange(at, at + sizeof number), &word, sizeof number);
-        };
-        (put(numbers), ...);
-        m_out.append(packed.data(), packed.size());
+    /// Writes each value according to its type: a bool, a number or enumerator of 4 or 8 bytes, a string, tree::Data, a
+    /// vector, or an aggregate of these. Consecutive numbers are cheaper in one call. Never pass a std::size_t, whose
+    /// width varies.
+    template <class... Values>
+    void write(const Values&... values) {
+        if constexpr ((std::integral<Values> && ...)) {
+            writeNumbers(values...);
+        } else {
+            (writeValue(values), ...);
+        }
     }
-
-    void writeBool(bool v) { m_out += static_cast<char>(v ? 1 : 0); }
     void writeInt32(std::int32_t v) { writeNumbers(v); }
     void writeInt64(std::int64_t v) { writeNumbers(v); }
-    void writeZxid(Zxid v) { writeNumbers(v.value); }
-    void writeString(std::string_view v);
-    void writeBuffer(const tree::Data& v);
-    void writeStrings(const std::vector<std::string>& v);
-    void writeAcl(const std::vector<tree::Acl>& v);
-    void writeStat(const tree::Stat& v);
-    void writeIdentities(const tree::Identities& v);
+    /// Writes the number of elements of a vector.
+    void writeCount(std::size_t count) { writeInt32(static_cast<std::int32_t>(count)); }
     /// Adds bytes that are already encoded.
     void writeRaw(std::string_view v) { m_out += v; }
     /// Overwrites the bytes at `offset` with those of `other`. Requires: they fit within the existing bytes.
@@ -75,6 +67,38 @@ public:
     std::string takeFrame();
 
 private:
+    template <class... Numbers>
+    void writeNumbers(Numbers... numbers) {
+        static_assert(((sizeof(Numbers) >= 4 || std::same_as<Numbers, bool>)&&...), "Jute has no short integers");
+        std::array<char, (sizeof(Numbers) + ...)> packed;
+        char* at = packed.data();
+        const auto put = [&at](auto number) {
+            const std::uint64_t word =
+                swapIfLittleEndian(static_cast<std::uint64_t>(number) << (64 - 8 * sizeof number));
+            std::memcpy(std::exchange(at, at + sizeof number), &word, sizeof number);
+        };
+        (put(numbers), ...);
+        m_out.append(packed.data(), packed.size());
+    }
+
+    void writeValue(const tree::Data& data);
+    void writeValue(const tree::Stat& stat);
+    template <class T>
+    void writeValue(const T& value) {
+        if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
+            writeNumbers(value);
+        } else if constexpr (std::is_convertible_v<const T&, std::string_view>) {
+            writeCount(std::string_view(value).size());
+            m_out += value;
+        } else if constexpr (requires { value.begin(); }) {
+            writeCount(value.size());
+            for (const auto& element : value)
+                writeValue(element);
+        } else {
+            forEachMember(value, [this](const auto& member) { writeValue(member); });
+        }
+    }
+
     std::string m_out;
 };
 
@@ -93,7 +117,9 @@ public:
     bool readBool() { return bigEndian<1>() != 0; }
     std::int32_t readInt32() { return static_cast<std::int32_t>(bigEndian<4>()); }
     std::int64_t readInt64() { return static_cast<std::int64_t>(bigEndian<8>()); }
-    Zxid readZxid() { return Zxid{static_cast<std::uint64_t>(readInt64())}; }
+    std::uint32_t readUint32() { return static_cast<std::uint32_t>(bigEndian<4>()); }
+    std::uint64_t readUint64() { return bigEndian<8>(); }
+    Zxid readZxid() { return Zxid{readUint64()}; }
     /// Reads a string. Fails if it is null.
     std::string readString();
     /// Reads a string and treats null as empty. Use this for fields that clients may send as null or empty, such as the

@@ -23,12 +23,12 @@ bool isValidType(std::int32_t type) {
 
 void writePacket(JuteWriter& w, const RawPacket& packet) {
     const std::int32_t length = packet.data ? static_cast<std::int32_t>(packet.data->size()) : -1;
-    w.writeNumbers(static_cast<std::int32_t>(packet.type), packet.zxid.value, length);
+    w.write(static_cast<std::int32_t>(packet.type), packet.zxid.value, length);
     if (packet.data) w.writeRaw(*packet.data);
     if (packet.authInfo.empty()) {
         w.writeInt32(-1);
     } else {
-        w.writeIdentities(packet.authInfo);
+        w.write(packet.authInfo);
     }
 }
 
@@ -50,7 +50,7 @@ std::optional<std::string> SnapshotStream::nextChunk() {
     if (m_done) return std::nullopt;
     JuteWriter w;
     m_done = !m_tree.writeNextChunk(w);
-    if (m_done) w.writeString(Signature);
+    if (m_done) w.write(Signature);
     return w.take();
 }
 

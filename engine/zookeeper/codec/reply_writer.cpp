@@ -16,7 +16,7 @@ void ReplyWriter::beginNameList() {
 }
 
 void ReplyWriter::writeName(std::string_view name) {
-    m_chunks.back().writeString(name);
+    m_chunks.back().write(name);
     ++m_count.names;
 }
 
@@ -31,11 +31,11 @@ void ReplyWriter::writeMultiResult(const ReplyBody::Part& part) {
 }
 
 void ReplyWriter::beginChildrenResult() {
-    writeMultiHeader(m_chunks.back(), {static_cast<std::int32_t>(Opcode::GetChildren), false, 0});
+    m_chunks.back().write(MultiHeader{static_cast<std::int32_t>(Opcode::GetChildren), false, 0});
 }
 
 void ReplyWriter::endMultiResults() {
-    writeMultiHeader(m_chunks.back(), {});
+    m_chunks.back().write(MultiHeader{});
 }
 
 std::list<std::string> ReplyWriter::takeFrame(const ReplyHeader& header) && {

@@ -19,7 +19,7 @@ public:
     void beginNameList();
     void writeName(std::string_view name);
     void endNameList();
-    void writeStat(const tree::Stat& stat) { m_chunks.back().writeStat(stat); }
+    void writeStat(const tree::Stat& stat) { m_chunks.back().write(stat); }
     void writeInt32(std::int32_t number) { m_chunks.back().writeInt32(number); }
     /// Writes one complete multiRead result.
     void writeMultiResult(const ReplyBody::Part& part);

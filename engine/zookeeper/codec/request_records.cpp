@@ -19,12 +19,6 @@ MultiHeader readMultiHeader(JuteReader& r) {
 
 }  // namespace
 
-void writeMultiHeader(JuteWriter& w, const MultiHeader& h) {
-    w.writeInt32(h.opcode);
-    w.writeBool(h.done);
-    w.writeInt32(h.error);
-}
-
 tree::CreateRequest readCreateRequest(JuteReader& r, Opcode opcode) {
     tree::CreateRequest out{.path = r.readString(), .data = r.readBuffer(), .acl = r.readAcl(), .flags = r.readInt32()};
     out.createOpcode =
@@ -42,27 +36,12 @@ tree::SetDataRequest readSetDataRequest(JuteReader& r) {
 }
 
 void write(JuteWriter& w, const tree::CreateRequest& r) {
-    w.writeString(r.path);
-    w.writeBuffer(r.data);
-    w.writeAcl(r.acl);
-    w.writeInt32(r.flags);
-    if (r.createOpcode == tree::CreateOpcode::CreateTtl) w.writeInt64(r.ttlMs);
+    w.write(r.path, r.data, r.acl, r.flags);
+    if (r.createOpcode == tree::CreateOpcode::CreateTtl) w.write(r.ttlMs);
 }
 
-void write(JuteWriter& w, const tree::DeleteRequest& r) {
-    w.writeString(r.path);
-    w.writeInt32(r.version);
-}
-
-void write(JuteWriter& w, const tree::SetDataRequest& r) {
-    w.writeString(r.path);
-    w.writeBuffer(r.data);
-    w.writeInt32(r.version);
-}
-
-static void write(JuteWriter& w, const tree::CheckRequest& r) {
-    w.writeString(r.path);
-    w.writeInt32(r.version);
+static void write(JuteWriter& w, const OneOf<tree::DeleteRequest, tree::SetDataRequest, tree::CheckRequest> auto& r) {
+    w.write(r);
 }
 
 Opcode opcodeOf(const tree::CreateRequest& r) {
@@ -129,29 +108,24 @@ MultiReadRequest readMultiReadRequest(JuteReader& r) {
 
 void write(JuteWriter& w, const tree::MultiRequest& r) {
     for (const auto& part : r.parts) {
-        writeMultiHeader(w, {opcodeOf(part), false, -1});
+        w.write(MultiHeader{opcodeOf(part), false, -1});
         std::visit([&w](const auto& p) { write(w, p); }, part);
     }
-    writeMultiHeader(w, {});
+    w.write(MultiHeader{});
 }
 
 void write(JuteWriter& w, const MultiReadRequest& r) {
     for (const auto& part : r.parts) {
         const bool children = std::holds_alternative<GetChildrenRequest>(part);
-        writeMultiHeader(w, {static_cast<std::int32_t>(children ? Opcode::GetChildren : Opcode::GetData), false, -1});
-        std::visit(
-            [&](const auto& p) {
-                w.writeString(p.path);
-                w.writeBool(p.watch);
-            },
-            part);
+        w.write(MultiHeader{static_cast<std::int32_t>(children ? Opcode::GetChildren : Opcode::GetData), false, -1});
+        std::visit([&](const auto& p) { w.write(p.path, p.watch); }, part);
     }
-    writeMultiHeader(w, {});
+    w.write(MultiHeader{});
 }
 
 void writeMultiResultEntry(JuteWriter& w, const ReplyBody::Part& part) {
     const auto error = static_cast<std::int32_t>(part.error);
-    writeMultiHeader(w, {part.failed ? -1 : part.opcode, false, error});
+    w.write(MultiHeader{part.failed ? -1 : part.opcode, false, error});
     if (part.failed) {
         w.writeInt32(error);
     } else {
@@ -162,7 +136,7 @@ void writeMultiResultEntry(JuteWriter& w, const ReplyBody::Part& part) {
 void writeMultiResults(JuteWriter& w, const std::vector<ReplyBody::Part>& parts) {
     for (const auto& part : parts)
         writeMultiResultEntry(w, part);
-    writeMultiHeader(w, {});
+    w.write(MultiHeader{});
 }
 
 std::vector<ReplyBody::Part> readMultiResults(JuteReader& r) {

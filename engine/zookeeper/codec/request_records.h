@@ -12,8 +12,6 @@ tree::CreateRequest readCreateRequest(JuteReader& r, Opcode opcode);
 tree::DeleteRequest readDeleteRequest(JuteReader& r);
 tree::SetDataRequest readSetDataRequest(JuteReader& r);
 void write(JuteWriter& w, const tree::CreateRequest& r);
-void write(JuteWriter& w, const tree::DeleteRequest& r);
-void write(JuteWriter& w, const tree::SetDataRequest& r);
 Opcode opcodeOf(const tree::CreateRequest& r);
 
 /// Precedes each operation of a multi. The default values form the end marker.
@@ -22,7 +20,6 @@ struct MultiHeader {
     bool done = true;
     std::int32_t error = -1;
 };
-void writeMultiHeader(JuteWriter& w, const MultiHeader& h);
 
 tree::MultiRequest readMultiRequest(JuteReader& r);
 MultiReadRequest readMultiReadRequest(JuteReader& r);

@@ -32,18 +32,9 @@ private:
 };
 
 void writeZnode(JuteWriter& w, std::string_view path, const tree::Znode& n, std::int64_t aclKey) {
-    w.writeString(path == "/" ? std::string_view() : path);
-    w.writeBuffer(n.data);
+    w.write(path == "/" ? std::string_view() : path, n.data);
     w.writeInt64(aclKey);
-    w.writeZxid(n.czxid);
-    w.writeZxid(n.mzxid);
-    w.writeInt64(n.ctimeMs);
-    w.writeInt64(n.mtimeMs);
-    w.writeInt32(n.version);
-    w.writeInt32(n.cversion);
-    w.writeInt32(n.aversion);
-    w.writeInt64(n.owner.value);
-    w.writeZxid(n.pzxid);
+    w.write(n.czxid, n.mzxid, n.ctimeMs, n.mtimeMs, n.version, n.cversion, n.aversion, n.owner, n.pzxid);
 }
 
 void readPersistedStat(JuteReader& r, tree::Znode& n) {
@@ -69,7 +60,7 @@ public:
     void writeChecksum() {
         flush();
         m_writer.writeInt64(m_checksum.value());
-        m_writer.writeString(EndMark);
+        m_writer.write(EndMark);
     }
     /// Passes the buffered bytes to the sink. Returns false once the sink has rejected a chunk.
     bool flush() {
@@ -256,7 +247,7 @@ void TreeReader::finish() {
 std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
     if (acl == tree::openAcl() || *acl == *tree::openAcl()) return OpenAclKey;
     JuteWriter w;
-    w.writeAcl(*acl);
+    w.write(*acl);
     encoded += w.bytes().size();
     const auto next = static_cast<std::int64_t>(m_keys.size()) + 1;
     const auto [it, isNew] = m_keys.try_emplace(w.bytes(), next);
@@ -265,11 +256,8 @@ std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
 }
 
 void TreeWriter::writeSessions(JuteWriter& w) const {
-    w.writeInt32(static_cast<std::int32_t>(m_tree.sessions().size()));
-    m_tree.sessions().forEach([&w](SessionId id, const tree::SessionInfo& info) {
-        w.writeInt64(id.value);
-        w.writeInt32(info.timeoutMs);
-    });
+    w.writeCount(m_tree.sessions().size());
+    m_tree.sessions().forEach([&w](SessionId id, const tree::SessionInfo& info) { w.write(id, info.timeoutMs); });
 }
 
 bool TreeWriter::writeNextChunk(JuteWriter& w) {
@@ -278,7 +266,7 @@ bool TreeWriter::writeNextChunk(JuteWriter& w) {
         if (w.bytes().size() >= full) return true;
         const tree::AclList& acl = m_acls[m_aclsWritten++];
         w.writeInt64(static_cast<std::int64_t>(m_aclsWritten));
-        w.writeAcl(*acl);
+        w.write(*acl);
     }
     std::size_t seen = 0;
     std::size_t encoded = 0;  // size of the ACLs encoded in this step
@@ -296,13 +284,13 @@ bool TreeWriter::writeNextChunk(JuteWriter& w) {
     });
     if (!reachedEnd) return true;
     if (m_hasAcls) {
-        w.writeString(EndMark);
+        w.write(EndMark);
         return false;
     }
     m_nextPath = "/";
     m_hasAcls = true;
     writeSessions(w);
-    w.writeInt32(static_cast<std::int32_t>(m_acls.size()));
+    w.writeCount(m_acls.size());
     return true;
 }
 
@@ -311,15 +299,12 @@ bool TreeWriter::writeNextChunk(JuteWriter& w) {
 bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink) {
     ChunkWriter out(sink);
     JuteWriter& w = out.writer();
-    w.writeInt32(Magic);
-    w.writeInt32(Version);
+    w.write(Magic, Version);
     w.writeInt64(DbId);
     for (TreeWriter treeWriter(tree); treeWriter.writeNextChunk(w);)
         out.flushIfFull();
     out.writeChecksum();
-    w.writeZxid(tree.lastZxid());
-    w.writeInt32(DigestVersion);
-    w.writeInt64(static_cast<std::int64_t>(tree.digest()));
+    w.write(tree.lastZxid(), DigestVersion, tree.digest());
     out.writeChecksum();
     return out.flush();
 }

@@ -42,7 +42,7 @@ ParsedRecord parseRecord(std::string_view rest) {
         return s;
     }
     JuteReader r(rest);
-    s.checksum = static_cast<std::uint64_t>(r.readInt64());
+    s.checksum = r.readUint64();
     s.length = r.readInt32();
     if (s.length <= 0) {
         s.error = s.length == 0 ? "zero-length record" : "negative record length";
@@ -83,7 +83,7 @@ Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& batchOffset) 
         if (auto old = decodeOldCreate(entry)) return old;
     }
     JuteReader r(rest);
-    batchOffset = rest.empty() ? 0 : static_cast<std::uint32_t>(r.readInt32());
+    batchOffset = rest.empty() ? 0 : r.readUint32();
     if (r.remaining() > 0) r.setError("trailing data after the transaction");
     if (txn && !r.ok()) return r.error("end of the entry");
     return txn;
@@ -163,14 +163,14 @@ std::string encodeLogHeader(std::optional<Zxid> previousZxid) {
 std::string encodeLogRecord(const tree::Txn& txn, std::size_t batchOffset, std::string prefix) {
     const std::size_t start = prefix.size();
     JuteWriter w(std::move(prefix));
-    w.writeNumbers(std::int64_t{}, std::int32_t{});  // The checksum and the length are not known yet.
+    w.write(std::int64_t{}, std::int32_t{});  // The checksum and the length are not known yet.
     writeTxn(w, txn);
     if (batchOffset > 0) w.writeInt32(static_cast<std::int32_t>(batchOffset));
     const std::string_view entry = std::string_view(w.bytes()).substr(start + RecordHeadBytes);
     JuteWriter head;
-    head.writeNumbers(static_cast<std::int64_t>(adler32Of(entry)), static_cast<std::int32_t>(entry.size()));
+    head.write(static_cast<std::int64_t>(adler32Of(entry)), static_cast<std::int32_t>(entry.size()));
     w.overwrite(start, head);
-    w.writeNumbers(EndOfRecord);
+    w.writeRaw({&EndOfRecord, 1});
     return w.take();
 }
 

@@ -46,13 +46,17 @@ std::string readChildPath(JuteReader& r) {
     return path;
 }
 
+/// The members of these transactions are the fields of their record.
+void write(JuteWriter& w, const OneOf<tree::SetDataTxn, tree::CheckTxn, tree::CreateSessionTxn, tree::CloseSessionTxn,
+                                      tree::ErrorTxn> auto& b) {
+    w.write(b);
+}
+
 void write(JuteWriter& w, const tree::CreateTxn& b) {
-    w.writeString(b.path);
-    w.writeBuffer(b.data);
-    w.writeAcl(*b.acl);
-    if (TypeOf(b) == TxnType::Create) w.writeBool(b.kind == tree::ZnodeKind::Ephemeral);
-    w.writeInt32(b.parentCversion);
-    if (b.kind == tree::ZnodeKind::Ttl) w.writeInt64(b.ttlMs);
+    w.write(b.path, b.data, *b.acl);
+    if (TypeOf(b) == TxnType::Create) w.write(b.kind == tree::ZnodeKind::Ephemeral);
+    w.write(b.parentCversion);
+    if (b.kind == tree::ZnodeKind::Ttl) w.write(b.ttlMs);
 }
 tree::CreateTxn readCreate(JuteReader& r, tree::ZnodeKind kind) {
     tree::CreateTxn b{
@@ -64,14 +68,9 @@ tree::CreateTxn readCreate(JuteReader& r, tree::ZnodeKind kind) {
 }
 
 void write(JuteWriter& w, const tree::DeleteTxn& b) {
-    w.writeString(b.path);
+    w.write(b.path);
 }
 
-void write(JuteWriter& w, const tree::SetDataTxn& b) {
-    w.writeString(b.path);
-    w.writeBuffer(b.data);
-    w.writeInt32(b.version);
-}
 tree::SetDataTxn readSetDataTxn(JuteReader& r) {
     return {.path = readPath(r), .data = r.readBuffer(), .version = r.readInt32()};
 }
@@ -86,23 +85,9 @@ tree::ReconfigTxn readReconfigTxn(JuteReader& r) {
 }
 
 void write(JuteWriter& w, const tree::SetAclTxn& b) {
-    w.writeString(b.path);
-    w.writeAcl(*b.acl);
-    w.writeInt32(b.version);
+    w.write(b.path, *b.acl, b.version);
 }
 
-void write(JuteWriter& w, const tree::CheckTxn& b) {
-    w.writeString(b.path);
-    w.writeInt32(b.version);
-}
-
-void write(JuteWriter& w, const tree::CreateSessionTxn& b) {
-    w.writeInt32(b.timeoutMs);
-}
-
-void write(JuteWriter& w, const tree::CloseSessionTxn& b) {
-    w.writeStrings(b.paths);
-}
 /// Reads a closeSession record, which ZooKeeper omits before version 3.6 or if closeSessionTxn.enabled is false. With
 /// that setting, the digest directly follows the header and must not be misread as a list of two empty paths.
 tree::CloseSessionTxn readCloseSession(JuteReader& r) {
@@ -113,10 +98,6 @@ tree::CloseSessionTxn readCloseSession(JuteReader& r) {
     for (const std::string& path : b.paths)
         checkChildPath(r, path);
     return b;
-}
-
-void write(JuteWriter& w, const tree::ErrorTxn& b) {
-    w.writeInt32(static_cast<std::int32_t>(b.code));
 }
 
 /// Reads a record whose type can appear both standalone and in a multi. Returns false for any other type.
@@ -149,14 +130,14 @@ bool readPart(JuteReader& r, TxnType type, Body& body) {
 }
 
 void write(JuteWriter& w, const tree::MultiTxn& b) {
-    w.writeInt32(static_cast<std::int32_t>(b.parts.size()));
+    w.writeCount(b.parts.size());
     for (const tree::TxnPart& part : b.parts) {
         std::visit(
             [&w](const auto& body) {
                 w.writeInt32(static_cast<std::int32_t>(TypeOf(body)));
                 JuteWriter record;
                 write(record, body);
-                w.writeBuffer(tree::Data(record.bytes()));
+                w.write(tree::Data(record.bytes()));
             },
             part);
     }
@@ -224,10 +205,10 @@ std::size_t estimateTxnBytes(const tree::Txn& txn) {
 
 void writeTxn(JuteWriter& w, const tree::Txn& txn) {
     const auto type = static_cast<std::int32_t>(std::visit(TypeOf, txn.body));
-    w.writeNumbers(txn.session.value, txn.cxid, txn.zxid.value, txn.timeMs, type);
+    w.write(txn.session.value, txn.cxid, txn.zxid.value, txn.timeMs, type);
     std::visit([&w](const auto& body) { write(w, body); }, txn.body);
     if (txn.treeDigest != 0 && !std::holds_alternative<tree::ErrorTxn>(txn.body))
-        w.writeNumbers(DigestVersion, txn.treeDigest);
+        w.write(DigestVersion, txn.treeDigest);
 }
 
 std::string encodeTxn(const tree::Txn& txn) {
@@ -253,7 +234,7 @@ Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest) {
     if (r.ok() && r.remaining() >= tooMany) {
         const std::size_t digestAt = r.offset();
         const std::int32_t version = r.readInt32();
-        txn.treeDigest = static_cast<std::uint64_t>(r.readInt64());
+        txn.treeDigest = r.readUint64();
         // Digests of other versions use an unknown algorithm, so treat them as absent.
         if (version != DigestVersion) txn.treeDigest = 0;
         if (r.ok() && r.remaining() >= tooMany)

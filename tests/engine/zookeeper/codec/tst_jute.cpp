@@ -23,17 +23,17 @@ class TestJute : public QObject {
 private slots:
     void encodesEveryType() {
         JuteWriter w;
-        w.writeBool(true);
-        w.writeBool(false);
+        w.write(true);
+        w.write(false);
         w.writeInt32(-2);
         w.writeInt64(0x0102030405060708);
-        w.writeZxid(Zxid::of(Epoch{1}, 7));
-        w.writeString("/a");
-        w.writeBuffer(nullptr);
-        w.writeBuffer(tree::Data(""));
-        w.writeBuffer(tree::Data("d"));
-        w.writeStrings({"x", ""});
-        w.writeAcl({{31, "world", "anyone"}});
+        w.write(Zxid::of(Epoch{1}, 7));
+        w.write("/a");
+        w.write(tree::Data());
+        w.write(tree::Data(""));
+        w.write(tree::Data("d"));
+        w.write(std::vector<std::string>{"x", ""});
+        w.write(std::vector<tree::Acl>{{31, "world", "anyone"}});
         const std::string want = captured::bytes(
             "01 00 fffffffe 0102030405060708 0000000100000007 000000022f61 ffffffff 00000000 0000000164 "
             "00000002 0000000178 00000000 00000001 0000001f 00000005776f726c64 00000006616e796f6e65");
@@ -75,14 +75,14 @@ private slots:
         stat.numChildren = 10;
         stat.pzxid = Zxid{11};
         JuteWriter w;
-        w.writeStat(stat);
+        w.write(stat);
         QCOMPARE(captured::hex(w.bytes()),
                  captured::hex(captured::bytes("0000000000000001 0000000000000002 0000000000000003 0000000000000004 "
                                                "00000005 00000006 00000007 0000000000000008 00000009 0000000a "
                                                "000000000000000b")));
         JuteReader r(w.bytes());
         JuteWriter again;
-        again.writeStat(r.readStat());
+        again.write(r.readStat());
         QCOMPARE(captured::hex(again.bytes()), captured::hex(w.bytes()));
     }
 

@@ -245,11 +245,11 @@ private slots:
         std::string file = codec::encodeSnapshot(before.tree);
         file.resize(file.size() - static_cast<std::size_t>(digestBytes));
         codec::JuteWriter zxid;
-        zxid.writeZxid(before.tree.lastZxid());
+        zxid.write(before.tree.lastZxid());
         file += zxid.bytes();
         codec::JuteWriter checksum;
         checksum.writeInt64(libdeflate_adler32(1, file.data(), file.size()));
-        checksum.writeString("/");
+        checksum.write("/");
         file += checksum.bytes();
         const auto read = codec::decodeSnapshot(file, before.tree.lastZxid());
         QVERIFY2(read.ok(), read ? "" : read.error().message().c_str());
