@@ -145,10 +145,10 @@ const ConnectionSpan* ClientIndex::connection(ConnectionId id) const {
 }
 
 const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t) const {
-    auto* it = findValue(m_bySession, session);
-    if (!it) return nullptr;
+    auto* found = findValue(m_bySession, session);
+    if (!found) return nullptr;
     const ConnectionSpan* closed = nullptr;
-    for (auto id = it->rbegin(); id != it->rend(); ++id) {
+    for (auto id = found->rbegin(); id != found->rend(); ++id) {
         const ConnectionSpan& span = m_connections.at(*id);
         if (span.isOpenAt(t)) return &span;
         if (!closed && span.openedAt <= t) closed = &span;
@@ -158,9 +158,9 @@ const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t
 
 VirtualTime ClientIndex::lastDisconnectTime(SessionId session, VirtualTime t) const {
     VirtualTime out;
-    auto* it = findValue(m_bySession, session);
-    if (!it) return out;
-    for (const ConnectionId id : *it)
+    auto* found = findValue(m_bySession, session);
+    if (!found) return out;
+    for (const ConnectionId id : *found)
         if (const VirtualTime to = m_connections.at(id).closedAt; to <= t) out = std::max(out, to);
     return out;
 }
@@ -170,10 +170,10 @@ std::vector<trace::TxnRef> ClientIndex::lastAppliedAtReads(SessionId session, co
     constexpr std::ptrdiff_t NewestConnections = 8;
     constexpr std::ptrdiff_t NewestWatches = 32;
     std::vector<trace::TxnRef> out;
-    auto* it = findValue(m_bySession, session);
-    if (!it) return out;
-    const auto newest = std::min(NewestConnections, std::ssize(*it));
-    for (auto id = it->rbegin(); id != it->rbegin() + newest; ++id) {
+    auto* found = findValue(m_bySession, session);
+    if (!found) return out;
+    const auto newest = std::min(NewestConnections, std::ssize(*found));
+    for (auto id = found->rbegin(); id != found->rbegin() + newest; ++id) {
         const std::vector<WatchSpan>& watches = m_connections.at(*id).watches;
         const auto last = std::min(NewestWatches, std::ssize(watches));
         for (auto watch = watches.rbegin(); watch != watches.rbegin() + last; ++watch)

@@ -179,8 +179,7 @@ void ProgramSessions::endSession(SessionId id) {
 
 const ProgramSession* ProgramSessions::find(SessionId id) const {
     if (auto* open = findValue(m_open, id)) return open;
-    if (auto* ended = findValue(m_ended, id)) return ended;
-    return nullptr;
+    return findValue(m_ended, id);
 }
 
 ProgramSession* ProgramSessions::findMutable(SessionId id) {

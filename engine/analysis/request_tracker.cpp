@@ -110,8 +110,8 @@ const std::string& RequestTracker::builtInClientNameOf(SessionId session) const 
 
 const std::string& RequestTracker::externalName(SessionId session) const {
     static const std::string noName;
-    auto* it = findValue(m_externalNames, session);
-    return it ? *it : noName;
+    auto* found = findValue(m_externalNames, session);
+    return found ? *found : noName;
 }
 
 const std::string& RequestTracker::clientNameOf(SessionId session) const {

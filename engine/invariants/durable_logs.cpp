@@ -47,8 +47,8 @@ bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tabl
 
 const DurableLogs::Log& DurableLogs::logOf(NodeId node) const {
     static const Log empty;
-    auto* it = findValue(m_logs, node);
-    return it ? *it : empty;
+    auto* found = findValue(m_logs, node);
+    return found ? *found : empty;
 }
 
 trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tables) const {

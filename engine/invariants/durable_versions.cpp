@@ -54,15 +54,15 @@ void DurableVersions::observe(const trace::Record& r, const trace::Tables& table
 
 const DurableVersions::DurableServerState& DurableVersions::serverState(NodeId node) const {
     static const DurableServerState none;
-    auto* it = findValue(m_servers, node);
-    return it ? *it : none;
+    auto* found = findValue(m_servers, node);
+    return found ? *found : none;
 }
 
 const DurableVersions::Versions& DurableVersions::versions(NodeId node, std::string_view path) const {
     static const Versions none;
     const auto& znodes = serverState(node).znodes;
-    auto* it = findValue(znodes, path);
-    return it ? *it : none;
+    auto* found = findValue(znodes, path);
+    return found ? *found : none;
 }
 
 const DurableVersions::Version* DurableVersions::newestVersion(NodeId node, std::string_view path) const {
@@ -77,8 +77,8 @@ const DurableVersions::Version* DurableVersions::purgedTombstone(NodeId node, st
 
 bool DurableVersions::isOnAnyServer(std::string_view path, Zxid version) const {
     return std::ranges::any_of(m_servers, [&](const auto& server) {
-        auto* it = findValue(server.second.znodes, path);
-        return it && std::ranges::find(*it, version, &Version::zxid) != it->end();
+        auto* found = findValue(server.second.znodes, path);
+        return found && std::ranges::find(*found, version, &Version::zxid) != found->end();
     });
 }
 

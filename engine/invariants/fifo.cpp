@@ -84,12 +84,12 @@ private:
     }
 
     void removeMessage(const Direction& direction, std::uint64_t sent) {
-        auto* it = findValue(m_directions, direction);
-        if (!it) return;
-        if (!it->empty() && it->front() == sent) {
-            it->pop_front();
+        auto* found = findValue(m_directions, direction);
+        if (!found) return;
+        if (!found->empty() && found->front() == sent) {
+            found->pop_front();
         } else {
-            std::erase(*it, sent);
+            std::erase(*found, sent);
         }
     }
 

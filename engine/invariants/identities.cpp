@@ -14,8 +14,8 @@ void ConnectionIdentities::update(const trace::Record& record) {
 
 const IdentityHashes& ConnectionIdentities::identitiesOf(ConnectionId connection) const {
     static const IdentityHashes nobody;
-    auto* it = findValue(m_hashes, connection);
-    return it ? *it : nobody;
+    auto* found = findValue(m_hashes, connection);
+    return found ? *found : nobody;
 }
 
 std::optional<bool> aclPermits(const tree::AclList& acl, tree::AclPermission perm, const IdentityHashes& identities) {

@@ -155,8 +155,8 @@ private:
         const Node* leader = leaderOfCore();
         if (!leader) return false;
         for (const NodeId n : m_core.nodes()) {
-            auto* it = findValue(m_nodes, n);
-            if (!it || !it->pending.empty() || it->applied != leader->applied) return false;
+            auto* found = findValue(m_nodes, n);
+            if (!found || !found->pending.empty() || found->applied != leader->applied) return false;
         }
         return true;
     }
@@ -164,9 +164,9 @@ private:
     const Node* leaderOfCore() const {
         const Node* leader = nullptr;
         for (const NodeId n : m_core.nodes()) {
-            auto* it = findValue(m_nodes, n);
-            if (!it || !it->serving) return nullptr;
-            if (it->leads) leader = it;
+            auto* found = findValue(m_nodes, n);
+            if (!found || !found->serving) return nullptr;
+            if (found->leads) leader = found;
         }
         if (!leader) return nullptr;
         for (const NodeId n : m_core.nodes())

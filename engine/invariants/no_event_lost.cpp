@@ -66,9 +66,9 @@ private:
     }
 
     void recordOutcome(ConnectionId connection, trace::TextRef path, Outcome outcome) {
-        auto* it = findValue(m_replays, connection);
-        if (!it) return;
-        RestoredWatch& last = it->back();
+        auto* found = findValue(m_replays, connection);
+        if (!found) return;
+        RestoredWatch& last = found->back();
         if (last.watch.path == path && !last.outcome) last.outcome = outcome;
     }
 

@@ -24,8 +24,8 @@ public:
             return acceptedProposals.empty() ? Ballot{} : acceptedProposals.rbegin()->first;
         }
         bool hasAccepted(Ballot ballot, trace::TextRef value) const {
-            auto* it = findValue(acceptedProposals, ballot);
-            return it && *it == value;
+            auto* found = findValue(acceptedProposals, ballot);
+            return found && *found == value;
         }
         /// Returns the proposal that a promise for this ballot must report, if any.
         std::optional<std::pair<Ballot, trace::TextRef>> proposalToReport(Ballot ballot) const {
@@ -53,8 +53,8 @@ public:
 
     const Acceptor& acceptorState(NodeId node) const {
         static const Acceptor none;
-        auto* it = findValue(m_acceptors, node);
-        return it ? *it : none;
+        auto* found = findValue(m_acceptors, node);
+        return found ? *found : none;
     }
     const std::map<NodeId, Acceptor>& acceptors() const { return m_acceptors; }
 

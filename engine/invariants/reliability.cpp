@@ -55,8 +55,8 @@ private:
 
     void onCall(const Key& key) {
         Request fresh;
-        auto* it = findValue(m_requests, key);
-        fresh.ambiguous = it && (it->ambiguous || it->open);
+        auto* found = findValue(m_requests, key);
+        fresh.ambiguous = found && (found->ambiguous || found->open);
         m_requests[key] = fresh;
     }
 

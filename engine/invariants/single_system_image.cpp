@@ -35,9 +35,9 @@ public:
         }
         const auto* e = trace::as<trace::ClientReturn>(r);
         if (!e || e->zxid == Zxid{} || e->zxid == Zxid{UINT64_MAX}) return;  // The reply has no zxid.
-        auto* it = findValue(m_seen, e->session);
-        if (!it || it->connection != e->connection) return;
-        Seen& seen = *it;
+        auto* found = findValue(m_seen, e->session);
+        if (!found || found->connection != e->connection) return;
+        Seen& seen = *found;
         recordEvaluation(seen.moved && seen.zxid > Zxid{});
         if (e->zxid < seen.zxid) {
             reportViolation(r, makeText<Phrase::SeesOlderState>(e->session, e->zxid, seen.zxid));

@@ -66,9 +66,9 @@ WatchTracker::Classification WatchTracker::classifyEvent(const trace::WatchFired
 }
 
 WatchTracker::Classification WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
-    auto* it = findValue(m_connections, e.connection);
-    if (!it || it->isUnchecked) return Classification::Irrelevant;
-    Connection& c = *it;
+    auto* found = findValue(m_connections, e.connection);
+    if (!found || found->isUnchecked) return Classification::Irrelevant;
+    Connection& c = *found;
     if (opcode::isSetWatches(e.opcode) && c.setWatchesCalls > 0) --c.setWatchesCalls;
     if (!c.due.empty()) {
         path = c.due.begin()->path;

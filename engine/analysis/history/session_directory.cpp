@@ -107,7 +107,7 @@ void SessionDirectory::onCommand(const trace::Record& record, const command::Com
     if (connection == m_connections.end()) return;
 
     auto* session = findValue(m_open, connection->second.session);
-    ClientProcess& owner = !session ? connection->second.client : session->client;
+    ClientProcess& owner = session ? session->client : connection->second.client;
     setOwner(owner, {.name = named->name, .program = named->program, .processId = named->processId});
 }
 

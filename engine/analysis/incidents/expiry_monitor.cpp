@@ -50,7 +50,7 @@ void ExpiryMonitor::onDecided(const trace::Record& record, SessionId session) {
 
 void ExpiryMonitor::onExpired(const TracedSession& session, NodeId appliedBy) {
     auto* decided = findValue(m_decisions, session.id);
-    const Decision decision = !decided ? Decision{session.endedAt, appliedBy} : *decided;
+    const Decision decision = decided ? *decided : Decision{session.endedAt, appliedBy};
 
     Expiry expiry = m_disconnected[session.id];
     expiry.session = session.id;

@@ -254,7 +254,7 @@ void RecipeClients::applyActions(const std::string& client, const Actions& actio
 
 const Lock* RecipeClients::lockOf(const std::string& client) const {
     auto* entry = findValue(m_clients, client);
-    return !entry ? nullptr : std::get_if<Lock>(&entry->role);
+    return entry ? std::get_if<Lock>(&entry->role) : nullptr;
 }
 
 std::string RecipeClients::lockHolder() const {

@@ -103,14 +103,14 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                       Effects& out) {
     // Ignore a packet from a connection that was closed or replaced. An ACK from that connection could refer to a
     // proposal that the learner has since truncated.
-    auto* it = findValue(m_learners, from);
-    const bool isCurrentConnection = it && it->connection() == connection;
+    auto* found = findValue(m_learners, from);
+    const bool isCurrentConnection = found && found->connection() == connection;
     if (!isCurrentConnection) {
         recordRejection(from, packet, RejectReason::Stale, out);
         return;
     }
 
-    LearnerHandler& learner = *it;
+    LearnerHandler& learner = *found;
     if (!learner.isExpected(packet, m_epoch, serving())) {
         rejectLearner(learner, packet, RejectReason::OutOfOrder, out);
         return;
@@ -139,8 +139,8 @@ void Leader::rejectLearner(const LearnerHandler& learner, const QuorumPacket& pa
 }
 
 void Leader::send(NodeId to, const QuorumPacket& packet, Effects& out) {
-    auto* it = findValue(m_learners, to);
-    if (it && it->isSynced()) it->send(packet, out);
+    auto* found = findValue(m_learners, to);
+    if (found && found->isSynced()) found->send(packet, out);
 }
 
 // --- Discovery -----------------------------------------------------------------------------------------------------
@@ -658,8 +658,8 @@ bool Leader::isWithholdingAck(const Config& config, const LearnerHandler& learne
 // --- Queries -------------------------------------------------------------------------------------------------------
 
 std::uint32_t Leader::connectionIdOf(NodeId learner) const {
-    auto* it = findValue(m_learners, learner);
-    return !it ? 0 : it->connection();
+    auto* found = findValue(m_learners, learner);
+    return found ? found->connection() : 0;
 }
 
 NodeSet Leader::syncedFollowers() const {

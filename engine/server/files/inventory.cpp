@@ -63,8 +63,8 @@ std::string formatFileInventory(const std::vector<fs::path>& directories) {
 bool inventoryHasGrown(const std::string& now, const std::string& before) {
     const Sizes known = read(before);
     return !known.empty() && std::ranges::any_of(read(now), [&known](const auto& file) {
-        auto* it = findValue(known, file.first);
-        return !it || *it < file.second;
+        auto* found = findValue(known, file.first);
+        return !found || *found < file.second;
     });
 }
 

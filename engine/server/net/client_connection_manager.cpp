@@ -148,14 +148,14 @@ void ClientConnectionManager::dropConnection(SessionId session) {
 }
 
 void ClientConnectionManager::dropUnadmitted(ConnectionId connection) {
-    auto* it = findValue(m_links, connection);
-    if (it && it->awaitsAdmission) drop(connection);
+    auto* found = findValue(m_links, connection);
+    if (found && found->awaitsAdmission) drop(connection);
 }
 
 void ClientConnectionManager::drop(ConnectionId connection) {
-    auto* it = findValue(m_links, connection);
-    if (!it) return;
-    it->stream->close();
+    auto* found = findValue(m_links, connection);
+    if (!found) return;
+    found->stream->close();
     reportClosed(connection, Phrase::ClosedByCommand);
 }
 
@@ -173,7 +173,7 @@ void ClientConnectionManager::setFault(const control::SetClientFault& command) {
 }
 
 void ClientConnectionManager::admit(ConnectionId connection) {
-    if (auto* it = findValue(m_links, connection)) it->awaitsAdmission = false;
+    if (auto* found = findValue(m_links, connection)) it->awaitsAdmission = false;
     resumeLater(connection);
 }
 
@@ -244,9 +244,9 @@ void ClientConnectionManager::passToReplica(ConnectionId connection, const repli
     m_onInput(input);
     const auto taken = std::chrono::steady_clock::now() - begin;
     m_worked += taken;
-    auto* it = findValue(m_links, connection);
-    if (!it) return;
-    Link& link = *it;
+    auto* found = findValue(m_links, connection);
+    if (!found) return;
+    Link& link = *found;
     constexpr int MaxSamples = 16;
     link.sampleCount = std::min(link.sampleCount + 1, MaxSamples);
     link.averageCost += (std::min<std::chrono::nanoseconds>(taken, MaxSliceCost) - link.averageCost) / link.sampleCount;
@@ -266,10 +266,10 @@ std::chrono::nanoseconds ClientConnectionManager::expectedCost(ConnectionId conn
 
 void ClientConnectionManager::scheduleClientSlices(const std::vector<ConnectionId>& clients) {
     for (const ConnectionId connection : clients) {
-        auto* it = findValue(m_links, connection);
-        if (!it) continue;
-        it->needsSlice = true;
-        it->awaitsDeferredWork = m_replica.awaitsDeferredWork(connection);
+        auto* found = findValue(m_links, connection);
+        if (!found) continue;
+        found->needsSlice = true;
+        found->awaitsDeferredWork = m_replica.awaitsDeferredWork(connection);
         resumeLater(connection);
     }
 }
@@ -277,9 +277,9 @@ void ClientConnectionManager::scheduleClientSlices(const std::vector<ConnectionI
 /// Schedules a ready connection instead of serving it now, because the caller may be iterating over the connections and
 /// serving can remove some.
 void ClientConnectionManager::resumeLater(ConnectionId connection) {
-    auto* it = findValue(m_links, connection);
-    if (!it || !it->isDue() || std::exchange(it->queued, true)) return;
-    m_resumed.push(connection, workOf(expectedCost(connection, *it)));
+    auto* found = findValue(m_links, connection);
+    if (!found || !found->isDue() || std::exchange(found->queued, true)) return;
+    m_resumed.push(connection, workOf(expectedCost(connection, *found)));
     resumeSoon();
 }
 
@@ -296,11 +296,11 @@ void ClientConnectionManager::resumeSoon() {
 void ClientConnectionManager::serveReadyConnections() {
     for (std::size_t left = m_resumed.size(); left > 0 && m_worked <= TimeBudget; --left) {
         const ConnectionId connection = m_resumed.pop();
-        auto* it = findValue(m_links, connection);
-        if (!it) continue;
-        it->queued = false;
+        auto* found = findValue(m_links, connection);
+        if (!found) continue;
+        found->queued = false;
         const auto before = m_worked;
-        if (it->isDue()) serveConnection(connection, *it);
+        if (found->isDue()) serveConnection(connection, *found);
         m_resumed.charge(workOf(m_worked - before));
         resumeLater(connection);
     }
@@ -330,9 +330,9 @@ void ClientConnectionManager::removeConnection(ConnectionId connection) {
 }
 
 void ClientConnectionManager::send(replica::ClientSend&& what) {
-    auto* it = findValue(m_links, what.connection);
-    if (!it || it->ended) return;
-    Link& link = *it;
+    auto* found = findValue(m_links, what.connection);
+    if (!found || found->ended) return;
+    Link& link = *found;
     if (!std::exchange(link.handshakeDone, true)) {
         link.lastActivity = std::chrono::steady_clock::now();
         link.stream->setReadPaused(false);
@@ -373,18 +373,18 @@ void ClientConnectionManager::enforceBacklogLimit() {
 }
 
 void ClientConnectionManager::onDrained(ConnectionId connection) {
-    auto* it = findValue(m_links, connection);
-    if (!it) return;
-    setBacklog(*it, 0);
-    it->events = 0;
-    if (std::exchange(it->slow, false)) resumeLater(connection);
+    auto* found = findValue(m_links, connection);
+    if (!found) return;
+    setBacklog(*found, 0);
+    found->events = 0;
+    if (std::exchange(found->slow, false)) resumeLater(connection);
 }
 
 void ClientConnectionManager::close(ConnectionId connection) {
-    auto* it = findValue(m_links, connection);
-    if (!it) return;
-    it->stream->closeGracefully();
-    m_closing.add(it->stream, it->backlog);
+    auto* found = findValue(m_links, connection);
+    if (!found) return;
+    found->stream->closeGracefully();
+    m_closing.add(found->stream, found->backlog);
     removeConnection(connection);
     if (m_closing.mayExceedBytesLimit()) m_closing.enforceBytesLimit();
 }
@@ -434,14 +434,14 @@ void ClientConnectionManager::closeIdleConnections() {
     for (const ConnectionId id : readPaused)
         m_onInput(replica::ClientReceived{id, {}});
     for (const ConnectionId id : silent) {
-        auto* it = findValue(m_links, id);
-        if (!it) continue;
-        if (!it->handshakeDone) ++m_counts.sessionlessTimeouts;
-        if (it->isCut) {
+        auto* found = findValue(m_links, id);
+        if (!found) continue;
+        if (!found->handshakeDone) ++m_counts.sessionlessTimeouts;
+        if (found->isCut) {
             // A client whose link is cut does not see the close until the link is healed.
-            it->stream->closeGracefully();
+            found->stream->closeGracefully();
         } else {
-            it->stream->close();
+            found->stream->close();
         }
         reportClosed(id, Phrase::ClientIdle);
     }

@@ -37,9 +37,9 @@ std::vector<StreamPtr> ClientLinkFaults::set(const control::SetClientFault& comm
 }
 
 const control::SetClientFault* ClientLinkFaults::attach(SessionId session, const StreamPtr& stream) {
-    auto* it = findValue(m_faults, session);
-    if (!it) return nullptr;
-    Fault& fault = *it;
+    auto* found = findValue(m_faults, session);
+    if (!found) return nullptr;
+    Fault& fault = *found;
 
     const bool isAttached = std::ranges::any_of(fault.streams, [&](const auto& each) { return each.lock() == stream; });
     if (!isAttached) {

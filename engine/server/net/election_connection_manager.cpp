@@ -58,9 +58,9 @@ Result<void> ElectionConnectionManager::listen() {
 }
 
 void ElectionConnectionManager::send(NodeId to, const zab::Notification& vote) {
-    auto* it = findValue(m_peers, to);
-    if (!it) return;
-    Peer& peer = *it;
+    auto* found = findValue(m_peers, to);
+    if (!found) return;
+    Peer& peer = *found;
     if (!peer.stream) {
         queueVote(to, vote);
         return dial(to);
@@ -114,9 +114,9 @@ void ElectionConnectionManager::dial(NodeId to) {
 /// Applies the simulated link faults. If the link has been healed, also dials the peer so that a queued vote can be
 /// sent.
 void ElectionConnectionManager::applyFaults(NodeId peer) {
-    auto* it = findValue(m_peers, peer);
-    if (!it) return;
-    Peer& p = *it;
+    auto* found = findValue(m_peers, peer);
+    if (!found) return;
+    Peer& p = *found;
     if (p.stream) {
         p.stream->setReadPaused(m_faults.isInboundCut(peer));
         p.stream->setReadDelay(m_faults.delayFrom(peer));

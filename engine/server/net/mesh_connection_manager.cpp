@@ -243,9 +243,9 @@ void MeshConnectionManager::sendSnapshot(std::uint32_t connection, const request
 
 /// Runs whenever the kernel has accepted all data, so the transfer uses little memory and does not delay heartbeats.
 void MeshConnectionManager::continueSnapshot(std::uint32_t connection) {
-    auto* it = findValue(m_links, connection);
-    if (!it || !it->snapshot) return;
-    Link& link = *it;
+    auto* found = findValue(m_links, connection);
+    if (!found || !found->snapshot) return;
+    Link& link = *found;
     write(link, link.snapshot->nextFrame());
     if (!link.snapshot->isDone()) return;
     m_callbacks.onSnapshotSent(link.peer, connection, link.snapshot->snapshot());

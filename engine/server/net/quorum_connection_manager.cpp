@@ -144,9 +144,9 @@ void QuorumConnectionManager::onBytes(std::uint32_t connection, std::string_view
 void QuorumConnectionManager::processPackets(std::uint32_t connection) {
     for (;;) {
         // Look the connection up again, because handling the last input may have closed it.
-        auto* it = findValue(m_links, connection);
-        if (!it || it->firstPacket) return;
-        Link& link = *it;
+        auto* found = findValue(m_links, connection);
+        if (!found || found->firstPacket) return;
+        Link& link = *found;
         if (link.peer && !m_timeSlicer.canProcessInput()) {
             if (!std::exchange(link.isPaused, true)) m_paused.push_back(connection);
             return applyFaults(link);
@@ -181,15 +181,15 @@ bool QuorumConnectionManager::resumePausedConnections() {
     for (std::size_t left = m_paused.size(); left > 0 && m_timeSlicer.canProcessInput(); --left) {
         const std::uint32_t connection = m_paused.front();
         m_paused.pop_front();
-        auto* it = findValue(m_links, connection);
-        if (!it) continue;
-        if (m_faults.isInboundCut(it->peer)) {
+        auto* found = findValue(m_links, connection);
+        if (!found) continue;
+        if (m_faults.isInboundCut(found->peer)) {
             m_paused.push_back(connection);
             continue;
         }
-        it->isPaused = false;
-        it->lastReceived = std::chrono::steady_clock::now();
-        applyFaults(*it);
+        found->isPaused = false;
+        found->lastReceived = std::chrono::steady_clock::now();
+        applyFaults(*found);
         processPackets(connection);
     }
     return !m_paused.empty() && !m_timeSlicer.canProcessInput();
@@ -213,13 +213,13 @@ void QuorumConnectionManager::admitWaitingLearners() {
         if (link.firstPacket) waiting.push_back(connection);
     bool wait = false;
     for (const std::uint32_t connection : waiting) {
-        auto* it = findValue(m_links, connection);
-        if (!it) continue;
-        if (hasLiveConnection(it->packets.learnerId())) {
+        auto* found = findValue(m_links, connection);
+        if (!found) continue;
+        if (hasLiveConnection(found->packets.learnerId())) {
             wait = true;
             continue;
         }
-        admit(connection, *std::exchange(it->firstPacket, std::nullopt));
+        admit(connection, *std::exchange(found->firstPacket, std::nullopt));
         processPackets(connection);
     }
     if (!wait) return;
@@ -234,14 +234,14 @@ void QuorumConnectionManager::admit(std::uint32_t connection, zab::QuorumPacket 
     link.peer = link.packets.learnerId();
     applyFaults(link);
     m_onInput(zab::ConnectionUp{link.peer, connection});
-    if (auto* it = findValue(m_links, connection))
+    if (auto* found = findValue(m_links, connection))
         m_onInput(zab::Received{it->peer, connection, std::move(firstPacket)});
 }
 
 void QuorumConnectionManager::onEnd(std::uint32_t connection) {
-    auto* it = findValue(m_links, connection);
-    if (!it) return;
-    const NodeId peer = it->peer;
+    auto* found = findValue(m_links, connection);
+    if (!found) return;
+    const NodeId peer = found->peer;
     close(connection);
     if (!peer) return;
     m_onInput(zab::ConnectionDown{peer, connection});
@@ -256,9 +256,9 @@ void QuorumConnectionManager::close(std::uint32_t connection) {
 }
 
 void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPacket& packet) {
-    auto* it = findValue(m_links, connection);
-    if (!it) return;
-    Link& link = *it;
+    auto* found = findValue(m_links, connection);
+    if (!found) return;
+    Link& link = *found;
     if (std::holds_alternative<zab::UpToDate>(packet)) link.maxUnsent = link.stream->unsentBytes() + MaxLagBytes;
     if (link.snapshot) {
         if (link.afterSnapshot.empty() || link.afterSnapshot.back().size() > Stream::ChunkBytes)
@@ -279,9 +279,9 @@ void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPa
 /// function runs whenever the kernel has accepted the previous chunk, so the transfer uses little memory and does not
 /// block the event loop.
 void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
-    auto* it = findValue(m_links, connection);
-    if (!it || !it->snapshot) return;
-    Link& link = *it;
+    auto* found = findValue(m_links, connection);
+    if (!found || !found->snapshot) return;
+    Link& link = *found;
     if (const auto piece = link.snapshot->nextChunk()) {
         link.stream->write(*piece);
         return link.stream->flush();

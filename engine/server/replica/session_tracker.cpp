@@ -12,11 +12,11 @@ void SessionTracker::add(SessionId session, std::int32_t timeoutMs, NodeId owner
 }
 
 bool SessionTracker::touch(SessionId session, std::int32_t timeoutMs, VirtualTime now) {
-    auto* it = findValue(m_sessions, session);
-    if (!it) return false;
+    auto* found = findValue(m_sessions, session);
+    if (!found) return false;
 
     // An expiry is final, because its closeSession may already be proposed (zookeeper-protocol.md 7.2).
-    Entry& entry = *it;
+    Entry& entry = *found;
     if (entry.isClosing) return false;
 
     // A touch never brings the expiry forward. That would undo an extension by extendAll().
@@ -26,23 +26,23 @@ bool SessionTracker::touch(SessionId session, std::int32_t timeoutMs, VirtualTim
 }
 
 bool SessionTracker::isActive(SessionId session) const {
-    auto* it = findValue(m_sessions, session);
-    return it && !it->isClosing;
+    auto* found = findValue(m_sessions, session);
+    return found && !found->isClosing;
 }
 
 NodeId SessionTracker::owner(SessionId session) const {
-    auto* it = findValue(m_sessions, session);
-    return it ? it->owner : NodeId{};
+    auto* found = findValue(m_sessions, session);
+    return found ? found->owner : NodeId{};
 }
 
 void SessionTracker::setOwner(SessionId session, NodeId owner) {
-    auto* it = findValue(m_sessions, session);
-    if (it) it->owner = owner;
+    auto* found = findValue(m_sessions, session);
+    if (found) found->owner = owner;
 }
 
 void SessionTracker::setClosing(SessionId session) {
-    auto* it = findValue(m_sessions, session);
-    if (it) it->isClosing = true;
+    auto* found = findValue(m_sessions, session);
+    if (found) found->isClosing = true;
 }
 
 /// Extends all session timeouts after a server stall of duration `late`. Adds one to two more ticks, so that the

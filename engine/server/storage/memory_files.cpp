@@ -32,9 +32,9 @@ void MemoryFiles::apply(const Entry& entry, Directory& directory) {
 }
 
 MemoryFiles::Inode& MemoryFiles::inodeOf(const std::string& name) {
-    auto* it = findValue(m_written, name);
-    QS_CHECK(it);
-    return m_inodes.at(*it);
+    auto* found = findValue(m_written, name);
+    QS_CHECK(found);
+    return m_inodes.at(*found);
 }
 
 void MemoryFiles::change(const Entry& entry) {

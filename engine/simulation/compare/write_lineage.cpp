@@ -28,8 +28,8 @@ WriteLineage::WriteId WriteLineage::add(trace::TxnRef txn, NodeId node, const tr
 }
 
 std::optional<WriteLineage::WriteId> WriteLineage::idOf(const std::string& path, Zxid zxid) const {
-    auto* it = findValue(m_byZxid, {path, zxid});
-    return !it ? std::nullopt : std::optional(*it);
+    auto* found = findValue(m_byZxid, {path, zxid});
+    return found ? std::optional(*found) : std::nullopt;
 }
 
 void WriteLineage::addParent(WriteId child, std::optional<WriteId> parent) {
@@ -118,8 +118,8 @@ void WriteLineage::recordStored(const trace::VersionStored& kept, const trace::R
 }
 
 const WriteLineage::Write* WriteLineage::find(const std::string& path, const std::string& value) const {
-    auto* it = findValue(m_byValue, {path, value});
-    return it ? &m_writes[*it] : nullptr;
+    auto* found = findValue(m_byValue, {path, value});
+    return found ? &m_writes[*found] : nullptr;
 }
 
 const WriteLineage::Write* WriteLineage::newestWriteOn(const NodeSet& nodes, const std::string& path) const {

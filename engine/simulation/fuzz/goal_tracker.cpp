@@ -120,8 +120,8 @@ void GoalTracker::observe(const trace::Record& r, const trace::Tables& tables) {
     } else if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
         onExpired(expired->session);
     } else if (const auto* set = trace::as<trace::WatchSet>(r)) {
-        auto* it = findValue(m_sessions, set->session);
-        if (it) it->resumed = false;
+        auto* found = findValue(m_sessions, set->session);
+        if (found) found->resumed = false;
     } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
         onFired(*fired);
     } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
@@ -357,15 +357,15 @@ void GoalTracker::onSession(NodeId id, const trace::SessionOpened& e) {
 }
 
 void GoalTracker::onExpired(SessionId session) {
-    auto* it = findValue(m_sessions, session);
-    if (it && it->established < m_established) hit(31);
+    auto* found = findValue(m_sessions, session);
+    if (found && found->established < m_established) hit(31);
 }
 
 void GoalTracker::onFired(const trace::WatchFired& e) {
-    auto* it = findValue(m_sessions, e.session);
-    if (!it || !it->resumed || it->connection != e.connection) return;
+    auto* found = findValue(m_sessions, e.session);
+    if (!found || !found->resumed || found->connection != e.connection) return;
     hit(33);
-    if (++it->replayed == 2) hit(34);
+    if (++found->replayed == 2) hit(34);
 }
 
 /// Marks the connection's pending writes as lost.

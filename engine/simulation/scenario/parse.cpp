@@ -341,7 +341,7 @@ private:
         if (m_out.parameters.size() == MaxParameters)
             return in.fail(t, fmt::format("a scenario can have at most {} parameters", MaxParameters));
         auto* set = findValue(m_settings, name);
-        const std::string value = !set ? t.text.substr(equals + 1) : *set;
+        const std::string value = set ? *set : t.text.substr(equals + 1);
         if (value.find('$') != std::string::npos) return in.fail(t, "a parameter value cannot contain $");
         m_out.parameters.push_back({name, value});
     }

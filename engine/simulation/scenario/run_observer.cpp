@@ -120,8 +120,8 @@ bool RunObserver::hasCommittedPath(std::string_view pattern) const {
 }
 
 std::optional<trace::SyncMode> RunObserver::lastSyncMode(NodeId node) const {
-    auto* it = findValue(m_sync, node);
-    return !it ? std::nullopt : std::optional(*it);
+    auto* found = findValue(m_sync, node);
+    return found ? std::optional(*found) : std::nullopt;
 }
 
 void RunObserver::forgetPastEvents() {

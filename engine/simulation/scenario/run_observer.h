@@ -75,8 +75,8 @@ public:
     bool isAnyValueChosen() const { return !m_chosen.empty(); }
     /// Returns true if the node has learned the value since it last started.
     bool hasLearned(NodeId node, const std::string& value) const {
-        auto* it = findValue(m_learned, node);
-        return it && *it == value;
+        auto* found = findValue(m_learned, node);
+        return found && *found == value;
     }
     /// Returns the number of distinct Paxos ballots started. A ballot can start twice if its proposer crashed before
     /// persisting the round.

@@ -211,7 +211,7 @@ std::vector<command::Command> TaskTracker::remainingCommands(const std::vector<c
 bool TaskTracker::wasExecuted(const command::Command& wanted, const ServersByClient& servers) const {
     const auto at = [&](const ServersByClient& of, const std::string& client) {
         auto* found = findValue(of, client);
-        return !found ? std::vector<command::NodeSelector>() : found->set;
+        return found ? found->set : std::vector<command::NodeSelector>();
     };
     return std::ranges::any_of(m_executed, [&](const command::Command& executed) {
         if (executed.index() != wanted.index()) return false;

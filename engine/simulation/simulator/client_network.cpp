@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/simulation/simulator/node_manager.h"
 #include "engine/simulation/simulator/sim_clients.h"
 
@@ -64,8 +65,7 @@ void ClientNetwork::attach(Journal& journal, Scheduler& scheduler, NodeManager& 
 }
 
 const ClientLink* ClientNetwork::find(ConnectionId connection) const {
-    const auto it = m_links.find(connection);
-    return it == m_links.end() ? nullptr : &it->second;
+    return findValue(m_links, connection);
 }
 
 // --- Sending -------------------------------------------------------------------------------------------------------
@@ -161,9 +161,9 @@ bool ClientNetwork::deferIfPartitioned(const ScheduledEvent& event) {
 }
 
 void ClientNetwork::handle(const ClientToNodeDelivery& event) {
-    const auto it = m_links.find(event.connection);
-    if (it == m_links.end()) return;
-    ClientLink& link = it->second;
+    auto* found = findValue(m_links, event.connection);
+    if (!found) return;
+    ClientLink& link = *found;
     m_journal->setCause(event.causeSeq);
     const SimNode& node = (*m_nodes)[link.node];
     const bool isOpen = link.isOpenAtNode && node.process && node.incarnation == link.nodeIncarnation;
@@ -186,12 +186,12 @@ void ClientNetwork::handle(const ClientToNodeDelivery& event) {
 }
 
 void ClientNetwork::handle(const NodeToClientDelivery& event) {
-    const auto it = m_links.find(event.connection);
-    if (it == m_links.end()) return;
-    if (!it->second.isExternal) return m_clients->receive(it->second.clientName, event);
+    auto* found = findValue(m_links, event.connection);
+    if (!found) return;
+    if (!found->isExternal) return m_clients->receive(found->clientName, event);
     const bool isClosed = event.kind != ToClientEventKind::Bytes;
     m_output.push_back({event.connection, event.bytes, isClosed});
-    if (isClosed) it->second.endedAt = m_journal->now();
+    if (isClosed) found->endedAt = m_journal->now();
 }
 
 void ClientNetwork::markReadByClient(const NodeToClientDelivery& event, bool done) {
@@ -286,8 +286,8 @@ void ClientNetwork::trackSessions(const trace::EmittedEvent& emitted) {
     link.sessionTimeout = VirtualTime::ofMs(opened->timeoutMs);
     if (!link.isExternal) return;
     link.session = opened->session;
-    if (const auto known = m_names.find(link.session); known != m_names.end()) {
-        link.clientName = known->second;
+    if (auto* known = findValue(m_names, link.session)) {
+        link.clientName = *known;
     } else if (!link.clientName.empty() && link.isOpenExternally()) {
         retire(sessionOf(link.clientName));
         m_formerNames.erase(link.session);
@@ -350,8 +350,8 @@ std::string ClientNetwork::nameOf(SessionId session) const {
 
 const ClientFault& ClientNetwork::faultOf(const std::string& client) const {
     static const ClientFault none;
-    const auto it = m_faults.find(client);
-    return it == m_faults.end() ? none : it->second;
+    auto* found = findValue(m_faults, client);
+    return found ? *found : none;
 }
 
 bool ClientNetwork::isCutOff(ConnectionId connection) const {

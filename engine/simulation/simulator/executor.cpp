@@ -293,9 +293,9 @@ public:
 private:
     Response swapDisks(const command::DiskFault& c) {
         const auto one = select(c.nodes);
-        if (!one) return one.error();
+        QS_TRY(one);
         const auto other = select(c.swapTarget);
-        if (!other) return other.error();
+        QS_TRY(other);
         if (one->size() != 1 || other->size() != 1 || *one == *other)
             return reject(makeText<Phrase::SwapNeedsTwoNodes>());
         for (const NodeId n : {one->front(), other->front()})
@@ -313,7 +313,7 @@ private:
                             const std::function<bool(const MessagePattern&)>& applies, Phrase rejection,
                             int (Network::*action)(const MessagePattern&), Phrase done, Phrase doneMany) {
         const auto selected = links(s);
-        if (!selected) return selected.error();
+        QS_TRY(selected);
         std::vector<MessagePattern> patterns;
         for (const auto& [from, to] : *selected)
             patterns.push_back({from, to, s.kind, s.zxid, s.path, s.sentSeq});

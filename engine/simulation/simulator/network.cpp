@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/simulation/simulator/latency_tables.h"
 
@@ -142,9 +143,9 @@ void Network::supersedeHeldVote(NodeId from, NodeId to) {
 }
 
 NodeId Network::receiver(const MessageArrival& due) const {
-    const auto it = m_flights.find(due.messageId);
-    if (it == m_flights.end() || it->second.isHeld || it->second.arrivalGeneration != due.arrivalGeneration) return {};
-    return it->second.to;
+    auto* found = findValue(m_flights, due.messageId);
+    if (!found || found->isHeld || found->arrivalGeneration != due.arrivalGeneration) return {};
+    return found->to;
 }
 
 bool Network::isDeliverableBackgroundTraffic(const MessageArrival& due, VirtualTime now) const {

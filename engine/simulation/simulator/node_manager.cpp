@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "engine/analysis/leadership.h"
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -312,11 +313,11 @@ void NodeManager::armTimer(NodeId id, const protocols::SetTimer& timer) {
 
 void NodeManager::handle(const TimerDue& due) {
     SimNode& node = mutableNode(due.node);
-    const auto it = node.timers.find(due.timer);
-    if (!node.process || it == node.timers.end() || it->second.generation != due.generation) return;
-    it->second.overdue = node.timersHeld;
+    auto* found = findValue(node.timers, due.timer);
+    if (!node.process || !found || found->generation != due.generation) return;
+    found->overdue = node.timersHeld;
     if (node.timersHeld) return;
-    m_journal->setCause(it->second.timerSetSeq);
+    m_journal->setCause(found->timerSetSeq);
     m_network->setRetransmitting(typeOf(due.timer).retransmits);
     fireTimer(due.node, due.timer);
     m_network->setRetransmitting(false);

@@ -1,5 +1,6 @@
 #include "engine/simulation/simulator/peer_connections.h"
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/simulation/simulator/node_manager.h"
 
@@ -12,8 +13,7 @@ void PeerConnections::attach(Journal& journal, Scheduler& scheduler, Network& ne
 }
 
 PeerConnections::Connection* PeerConnections::find(std::uint32_t connection) {
-    const auto it = m_connections.find(connection);
-    return it == m_connections.end() ? nullptr : &it->second;
+    return findValue(m_connections, connection);
 }
 
 bool PeerConnections::isOpen(std::uint32_t connection, NodeId end) {
@@ -59,8 +59,8 @@ void PeerConnections::resumeDials(NodeId a, NodeId b) {
 }
 
 NodeId PeerConnections::receiver(const DialArrival& due) const {
-    const auto it = m_dials.find(due.dialId);
-    return it == m_dials.end() ? NodeId{} : it->second.to;
+    auto* found = findValue(m_dials, due.dialId);
+    return found ? found->to : NodeId{};
 }
 
 void PeerConnections::handle(const DialArrival& due) {

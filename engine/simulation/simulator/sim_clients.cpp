@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/protocols/common/redirect.h"
 #include "engine/simulation/simulator/client_network.h"
@@ -31,8 +32,7 @@ void SimClients::attach(Journal& journal, Scheduler& scheduler, const Network& n
 }
 
 const SimClient* SimClients::find(const std::string& name) const {
-    const auto it = m_clients.find(name);
-    return it == m_clients.end() ? nullptr : &it->second;
+    return findValue(m_clients, name);
 }
 
 bool SimClients::isBasic() const {
@@ -149,7 +149,7 @@ void SimClients::handle(const ClientTimerDue& due) {
 /// thus starts at one of those servers again.
 void SimClients::leaveForeignServer(const std::string& name) {
     const SimClient& c = m_clients.at(name);
-    const bool isAway = c.redirectedTo && std::ranges::count(c.servers, c.redirectedTo) == 0;
+    const bool isAway = c.redirectedTo && !hasElement(c.servers, c.redirectedTo);
     if (!isAway || !c.stateMachine.isEstablished() || c.stateMachine.pendingCount() > 0) return;
 
     apply(name, {client::Close{}});

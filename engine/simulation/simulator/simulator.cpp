@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/simulation/simulator/executor.h"
 #include "engine/simulation/simulator/simulation.h"
 
@@ -154,7 +155,7 @@ const Sites& Simulator::sites() const {
 std::vector<Fault> Simulator::faults() const {
     std::vector<Fault> out;
     for (const trace::ActiveFaults* each : {&m_simulation->nodes.faults(), &m_simulation->network.faults()})
-        out.insert(out.end(), each->all().begin(), each->all().end());
+        appendAll(out, each->all());
     return out;
 }
 bool Simulator::hasInjected() const {

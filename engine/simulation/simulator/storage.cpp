@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 #include "engine/base/phrases.h"
 #include "engine/protocols/common/record_log.h"
@@ -35,7 +36,7 @@ storage::FileSteps stepsToReopen(const std::string& name, std::size_t validBytes
 
 Result<storage::FileSteps> ReplicaStorage::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
     auto recovered = storage::recover(files, fresh);
-    if (!recovered) return recovered.error();
+    QS_TRY(recovered);
     m_recovered.emplace(std::move(recovered).value());
     return std::exchange(m_recovered->repairSteps, {});
 }
@@ -117,19 +118,19 @@ std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const SimulatedProcess&
 /// bring back the old file. Sync the directory before the node acts on what it has read.
 Result<storage::FileSteps> PaxosStorage::read(const storage::FileContentMap& files, const tree::Tree&) {
     m_state = {};
-    const auto file = files.find(paxos::StateFileName);
-    if (file == files.end()) return storage::FileSteps();
-    auto recovered = paxos::decodeState(file->second);
-    if (!recovered) return recovered.error();
+    auto* file = findValue(files, paxos::StateFileName);
+    if (!file) return storage::FileSteps();
+    auto recovered = paxos::decodeState(*file);
+    QS_TRY(recovered);
     m_state = std::move(recovered).value();
     if (QS_MUTANT(VoteFileNotSynced)) return storage::FileSteps();
     return storage::FileSteps{{storage::SyncDirectory{}}};
 }
 
 std::string PaxosStorage::validate(const storage::FileContentMap& files) const {
-    const auto file = files.find(paxos::StateFileName);
-    if (file == files.end()) return {};
-    const auto recovered = paxos::decodeState(file->second);
+    auto* file = findValue(files, paxos::StateFileName);
+    if (!file) return {};
+    const auto recovered = paxos::decodeState(*file);
     return recovered ? std::string() : recovered.error().message();
 }
 
@@ -195,7 +196,7 @@ template <class Consensus>
 Result<storage::FileSteps> RequestLogStorage<Consensus>::read(const storage::FileContentMap& files,
                                                               const tree::Tree& fresh) {
     auto recovered = m_store.recover(storage::InMemoryReader(files), fresh);
-    if (!recovered) return recovered.error();
+    QS_TRY(recovered);
     m_recovered.emplace(std::move(recovered).value());
     return std::exchange(m_recovered->repairSteps, {});
 }
@@ -259,7 +260,7 @@ std::uint64_t RequestLogStorage<Consensus>::snapshotIfDue(NodeId node, const Sim
         if (Consensus::replacementIn(waiting.persist.op)) return 0;
     m_known.compact(state);
     const storage::FileSteps steps = m_store.snapshotAndRollLog(peer.checkpoint());
-    out.insert(out.end(), steps.begin(), steps.end());
+    appendAll(out, steps);
     return journal.write(node, trace::SnapshotStarted{state.tree.lastZxid()});
 }
 
@@ -275,15 +276,15 @@ Result<storage::FileSteps> EventualStorage::read(const storage::FileContentMap& 
     m_recordsSinceCompaction = 0;
     if (file == files.end()) return stepsToReplace(eventual::StoreFileName, eventual::encodeState({}));
     auto recovered = eventual::decodeLog(file->second);
-    if (!recovered) return recovered.error();
+    QS_TRY(recovered);
     m_recovered = recovered->state;
     return stepsToReopen(file->first, recovered->validBytes, file->second.size());
 }
 
 std::string EventualStorage::validate(const storage::FileContentMap& files) const {
-    const auto file = files.find(eventual::StoreFileName);
-    if (file == files.end()) return {};
-    const auto recovered = eventual::decodeLog(file->second);
+    auto* file = findValue(files, eventual::StoreFileName);
+    if (!file) return {};
+    const auto recovered = eventual::decodeLog(*file);
     return recovered ? std::string() : recovered.error().message();
 }
 
@@ -367,7 +368,7 @@ std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const SimulatedProcess
     if (m_recordsSinceCompaction < std::max(snapCount, m_known.versions.size()) || m_inFlight > 0) return 0;
     m_recordsSinceCompaction = 0;
     const storage::FileSteps steps = stepsToReplace(eventual::StoreFileName, eventual::encodeState(m_known));
-    out.insert(out.end(), steps.begin(), steps.end());
+    appendAll(out, steps);
     return journal.write(node, trace::SnapshotStarted{eventual::zxidOf(m_known.newestTimestamp)});
 }
 

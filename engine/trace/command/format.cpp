@@ -1,4 +1,5 @@
 #include "engine/base/format.h"
+#include "engine/base/containers.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
@@ -181,9 +182,8 @@ std::string actionText(const ClientAction& a) {
 }  // namespace
 
 std::string_view toString(DiskFault::Kind kind) {
-    static constexpr std::string_view Names[] = {"sync",        "crash",  "poweroff", "rot",  "garbage",
-                                                 "misdirected", "vanish", "tail",     "wipe", "swap"};
-    return enumName(kind, Names);
+    return enumName(kind,
+                    {"sync", "crash", "poweroff", "rot", "garbage", "misdirected", "vanish", "tail", "wipe", "swap"});
 }
 
 std::string format(const Command& command) {
@@ -308,7 +308,7 @@ std::string toString(const NodeSelector& s) {
 
 bool NodeSelection::isGroup() const {
     if (firstEligibleOnly || !excluded.empty()) return true;
-    if (std::ranges::count(set, NodeSelector::Kind::Site, &NodeSelector::kind) > 0) return true;
+    if (hasElement(set, NodeSelector::Kind::Site, &NodeSelector::kind)) return true;
     if (set.size() != 1) return false;
 
     using enum NodeSelector::Kind;

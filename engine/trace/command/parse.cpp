@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/parse_integer.h"
 #include "engine/trace/command/keywords.h"
@@ -18,7 +19,7 @@ std::string faultWords(std::string_view keyword) {
         for (const std::string_view each : {type.syntax.keyword, type.syntax.clearKeyword}) {
             if (each.empty() || (!keyword.empty() && each != keyword)) continue;
             const std::string_view word = keyword.empty() ? each.substr(0, each.find(' ')) : type.syntax.word;
-            if (std::ranges::count(words, word) == 0) words.push_back(word);
+            if (!hasElement(words, word)) words.push_back(word);
         }
     }
     return fmt::format("{}", fmt::join(words, ", "));
@@ -112,8 +113,8 @@ NodeSelector Parser::selector(std::string_view word, const Token& token) {
     for (const auto& [text, kind] : RoleKeywords) {
         if (word == text) return {kind, {}};
     }
-    const auto bound = m_bindings.find(word);
-    if (bound != m_bindings.end()) return NodeSelector::of(bound->second);
+    auto* bound = findValue(m_bindings, word);
+    if (bound) return NodeSelector::of(*bound);
     const auto role = std::ranges::find(PaxosRolePrefixes, word.empty() ? '?' : word.front(),
                                         &std::pair<char, NodeSelector::Kind>::first);
     const bool hasRole = role != PaxosRolePrefixes.end();
@@ -212,7 +213,7 @@ std::string Parser::hexBytes(const Token& token) {
 
 Result<Command> parse(std::string_view text, const NodeBindings& bindings) {
     auto tokens = tokenize(text);
-    if (!tokens) return tokens.error();
+    QS_TRY(tokens);
     return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseCommand();
 }
 
@@ -222,7 +223,7 @@ bool isRoleKeyword(std::string_view word) {
 
 Result<NodeSelection> parseNodeSelection(std::string_view text, const NodeBindings& bindings) {
     auto tokens = tokenize(text);
-    if (!tokens) return tokens.error();
+    QS_TRY(tokens);
     return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseNodes();
 }
 

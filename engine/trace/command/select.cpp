@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::command {
@@ -116,8 +117,8 @@ bool isInnerLink(const Sites& sites, const NodeSelection& from, const NodeSelect
     if (sites.empty() || sites.siteOf(first) != sites.siteOf(second)) return false;
 
     const NodeSelector site = NodeSelector::ofSite(sites.list[sites.siteOf(first)].name);
-    const bool isNamedByFrom = std::ranges::count(from.set, site) > 0;
-    const bool isNamedByTo = std::ranges::count(to.set, site) > 0;
+    const bool isNamedByFrom = hasElement(from.set, site);
+    const bool isNamedByTo = hasElement(to.set, site);
     return isNamedByFrom != isNamedByTo && from.isGroup() && to.isGroup();
 }
 
@@ -136,7 +137,7 @@ Result<std::vector<NodeId>> select(const NodeRoles& roles, const NodeSelection& 
 Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const NodeSelection& selection,
                                            const std::function<bool(NodeId)>& isEligible, Phrase reason) {
     const auto nodes = select(roles, selection);
-    if (!nodes) return nodes.error();
+    QS_TRY(nodes);
     std::vector<NodeId> chosen;
     for (const NodeId n : *nodes) {
         if (isEligible(n)) {
@@ -153,9 +154,9 @@ Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const NodeSel
 Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& roles, const NodeSelection& from,
                                                            const NodeSelection& to, bool bidirectional) {
     const auto senders = select(roles, from);
-    if (!senders) return senders.error();
+    QS_TRY(senders);
     const auto receivers = select(roles, to);
-    if (!receivers) return receivers.error();
+    QS_TRY(receivers);
     std::vector<std::pair<NodeId, NodeId>> out;
     for (const NodeId a : *senders) {
         for (const NodeId b : *receivers) {

@@ -90,7 +90,7 @@ Result<std::vector<Token>> tokenize(std::string_view line, bool allowComments) {
             break;
         } else if (c == '"') {
             auto token = readQuoted(line, i);
-            if (!token) return token.error();
+            QS_TRY(token);
             out.push_back(*token);
         } else {
             const std::size_t start = i;

@@ -1,5 +1,8 @@
 #include "engine/trace/record/membership_tracker.h"
 
+#include "engine/base/containers.h"
+#include "engine/base/overload.h"
+
 namespace qs::trace {
 
 MembershipTracker::MembershipTracker(const Membership& initial)
@@ -38,12 +41,12 @@ void MembershipTracker::setConfiguration(NodeId node, const ConfigurationChanged
 }
 
 const ServerConfiguration& MembershipTracker::configurationOf(NodeId node) const {
-    const auto found = m_configurations.find(node);
-    return found == m_configurations.end() ? m_initial : found->second;
+    auto* found = findValue(m_configurations, node);
+    return found ? *found : m_initial;
 }
 
 bool MembershipTracker::isRelevant(const Record& r) {
-    return as<ConfigurationChanged>(r) || as<ServerAdded>(r) || as<ServerRemoved>(r);
+    return isOneOf<ConfigurationChanged, ServerAdded, ServerRemoved>(r.event);
 }
 
 }  // namespace qs::trace

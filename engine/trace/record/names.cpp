@@ -6,18 +6,15 @@
 namespace qs::trace {
 
 std::string_view toString(Channel v) {
-    static constexpr std::string_view Names[] = {"quorum", "election", "datagram"};
-    return enumName(v, Names);
+    return enumName(v, {"quorum", "election", "datagram"});
 }
 
 std::string_view toString(ExitKind v) {
-    static constexpr std::string_view Names[] = {"crash", "power failure", "shutdown"};
-    return enumName(v, Names);
+    return enumName(v, {"crash", "power failure", "shutdown"});
 }
 
 std::string_view toString(Role v) {
-    static constexpr std::string_view Names[] = {"DOWN", "LOOKING", "FOLLOWING", "LEADING", "OBSERVING"};
-    return enumName(v, Names);
+    return enumName(v, {"DOWN", "LOOKING", "FOLLOWING", "LEADING", "OBSERVING"});
 }
 
 std::string formatNodeStatus(Protocol protocol, NodeId node, const NodeProgress& progress, bool serving, bool frozen) {
@@ -33,29 +30,23 @@ std::string formatNodeStatus(Protocol protocol, NodeId node, const NodeProgress&
 }
 
 std::string_view toString(EntryKind v) {
-    static constexpr std::string_view Names[] = {"gap", "leadership", "request", "expiry", "cleanup"};
-    return enumName(v, Names);
+    return enumName(v, {"gap", "leadership", "request", "expiry", "cleanup"});
 }
 
 std::string_view toString(PersistedKind v) {
-    static constexpr std::string_view Names[] = {"txn", "truncation", "snapshot", "acceptedEpoch", "currentEpoch"};
-    return enumName(v, Names);
+    return enumName(v, {"txn", "truncation", "snapshot", "acceptedEpoch", "currentEpoch"});
 }
 
 std::string_view toString(SyncMode v) {
-    static constexpr std::string_view Names[] = {"DIFF", "TRUNC", "SNAP"};
-    return enumName(v, Names);
+    return enumName(v, {"DIFF", "TRUNC", "SNAP"});
 }
 
 std::string_view toString(CommandSource v) {
-    static constexpr std::string_view Names[] = {"user", "scenario", "external client", "campaign"};
-    return enumName(v, Names);
+    return enumName(v, {"user", "scenario", "external client", "campaign"});
 }
 
 std::string_view toString(DropReason v) {
-    static constexpr std::string_view Names[] = {"connection broken", "receiver down", "superseded",
-                                                 "dropped by a command", "unrecorded"};
-    return enumName(v, Names);
+    return enumName(v, {"connection broken", "receiver down", "superseded", "dropped by a command", "unrecorded"});
 }
 
 std::string_view toString(RejectReason v) {
@@ -82,14 +73,12 @@ Phrase phraseOf(RejectReason v) {
 }
 
 std::string_view toString(AbandonReason v) {
-    static constexpr std::string_view Names[] = {"the outcome is unknown", "the node is not responding",
-                                                 "the node has no quorum", "the node has no leader yet"};
-    return enumName(v, Names);
+    return enumName(v, {"the outcome is unknown", "the node is not responding", "the node has no quorum",
+                        "the node has no leader yet"});
 }
 
 std::string_view toString(ClientProcessState v) {
-    static constexpr std::string_view Names[] = {"running", "frozen", "dead"};
-    return enumName(v, Names);
+    return enumName(v, {"running", "frozen", "dead"});
 }
 
 bool isHeartbeat(MessageKind kind) {

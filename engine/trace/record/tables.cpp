@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/batch.h"
 #include "engine/zookeeper/tree/content_hash.h"
@@ -33,7 +34,7 @@ const TextEntry& Tables::emptyText() {
 void Tables::append(const Batch& batch) {
     for (const Text& each : batch.texts)
         m_texts.push_back({each});
-    m_txns.insert(m_txns.end(), batch.txns.begin(), batch.txns.end());
+    appendAll(m_txns, batch.txns);
     parseCommands(batch.records);
 }
 
@@ -53,8 +54,8 @@ Sites Tables::sites(const SitesChanged& changed) const {
 }
 
 const TxnEntry& Tables::evictedEntry(TxnRef ref) const {
-    const auto restored = m_restored.find(ref.index);
-    return restored == m_restored.end() ? m_txns.front() : restored->second;
+    auto* restored = findValue(m_restored, ref.index);
+    return restored ? *restored : m_txns.front();
 }
 
 TextRef commandTextOf(const Record& record) {

@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 
@@ -81,13 +82,12 @@ private:
     Records& retainAs(const Key& key) { return m_latest[key] = {m_record}; }
     const std::string& textOf(TextRef ref) const { return m_segment.tables.text(ref); }
     ConnectionRecords* openConnection(ConnectionId id) {
-        const auto found = m_open.find(id);
-        return found == m_open.end() ? nullptr : &m_connections[found->second];
+        auto* found = findValue(m_open, id);
+        return found ? &m_connections[*found] : nullptr;
     }
     void close(ConnectionRecords& connection);
     void addToProposal(Zxid zxid) {
-        if (const auto found = m_proposals.find(zxid); found != m_proposals.end())
-            found->second.records.push_back(m_record);
+        if (auto* found = findValue(m_proposals, zxid)) found->records.push_back(m_record);
     }
     void endLeadership();
     void addToSlot(std::uint64_t slot, const Record* record);
@@ -160,8 +160,8 @@ void Compactor::on([[maybe_unused]] const E& e) {
     } else if constexpr (OneOf<E, MessageSent>) {
         m_messages[m_record->seq].sent = m_record;
     } else if constexpr (OneOf<E, MessageHeld, MessageReleased>) {
-        if (const auto found = m_messages.find(e.sent); found != m_messages.end())
-            (OneOf<E, MessageHeld> ? found->second.held : found->second.released) = m_record;
+        if (auto* found = findValue(m_messages, e.sent))
+            (OneOf<E, MessageHeld> ? found->held : found->released) = m_record;
     } else if constexpr (OneOf<E, MessageReceived>) {
         onReceived(e);
     } else if constexpr (OneOf<E, MessageDropped>) {
@@ -243,7 +243,7 @@ void Compactor::onReceived(const MessageReceived& e) {
         const bool coversAll = sent.zxid().counter() == 0;
         auto proposal = coversAll ? m_proposals.begin() : m_proposals.find(sent.zxid());
         for (; proposal != m_proposals.end() && (coversAll || proposal->first == sent.zxid()); ++proposal)
-            if (std::ranges::count(m_committed, proposal->first) == 0)
+            if (!hasElement(m_committed, proposal->first))
                 proposal->second.records.insert(proposal->second.records.end(), {message.mapped().sent, m_record});
     }
     if (sent.vote() || sent.ballot() || sent.kind == MessageKind::Ack || sent.kind == MessageKind::Voted)
@@ -314,8 +314,8 @@ void Compactor::onConnectionEvent(ConnectionRecords& connection, const E& e) {
         m_open.erase(e.connection);
     } else if constexpr (OneOf<E, ClientCall>) {
         connection.calls[e.xid] = m_record;
-        const auto requester = m_requesters.find(m_record->cause);
-        const auto client = requester == m_requesters.end() ? m_clients.end() : m_clients.find(requester->second);
+        auto* requester = findValue(m_requesters, m_record->cause);
+        const auto client = requester ? m_clients.find(*requester) : m_clients.end();
         if (client != m_clients.end()) client->second.session = e.session;
     } else if constexpr (OneOf<E, ClientReturn>) {
         connection.calls.erase(e.xid);
@@ -340,7 +340,7 @@ void Compactor::onConnectionEvent(ConnectionRecords& connection, const E& e) {
 
 std::vector<Record> Compactor::retained(const tree::Tree& committed, bool hasCommitted) const {
     Records all;
-    const auto addAll = [&all](const Records& records) { all.insert(all.end(), records.begin(), records.end()); };
+    const auto addAll = [&all](const Records& records) { appendAll(all, records); };
     const auto exists = [&committed](SessionId session) { return committed.sessions().find(session) != nullptr; };
     std::map<NodeId, std::uint64_t> lostDisks;
     for (const auto& [key, records] : m_latest) {

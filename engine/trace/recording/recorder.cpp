@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "engine/base/overload.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/recording/compaction.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
@@ -37,7 +38,7 @@ std::size_t encodedSize(const tree::Tree& tree) {
 void addToSummary(const Record& record, SegmentSummary& summary) {
     summary.lastSeq = record.seq;
     summary.endTime = record.at;
-    if (as<Committed>(record) || as<ValueChosen>(record) || as<VersionStored>(record)) ++summary.commitCount;
+    if (isOneOf<Committed, ValueChosen, VersionStored>(record.event)) ++summary.commitCount;
     const auto add = [&record](std::uint32_t& count, std::vector<VirtualTime>& times) {
         if (++count <= SegmentSummary::MaxTimes) times.push_back(record.at);
     };
@@ -293,7 +294,7 @@ Result<std::string> encodeRecording(const EnsembleSettings& settings, const Batc
         {settings}, [] { return makeMemoryFile(); }, UINT64_MAX);
     Recorder(recording).append(trace);
     const auto contents = recording.problem() ? *recording.problem() : recording.contents();
-    if (!contents) return contents.error();
+    QS_TRY(contents);
     std::string out;
     for (const FileRange& range : *contents)
         out += *range.file->read(range.offset, range.size);

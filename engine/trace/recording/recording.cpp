@@ -44,7 +44,7 @@ RecordingFilePtr makeMemoryFile(std::string bytes) {
 
 Result<RecordingHeader> readRecordingHeader(const RecordingFile& file) {
     const auto start = file.read(0, MaxRecordingHeaderBytes);
-    if (!start) return start.error();
+    QS_TRY(start);
 
     std::size_t headerBytes = 0;
     return decodeRecordingHeader(*start, headerBytes);
@@ -79,14 +79,14 @@ Result<Recording> Recording::open(const std::vector<RecordingFilePtr>& files, st
 
 Result<void> Recording::indexFile(const RecordingFilePtr& file) {
     const auto start = file->read(0, MaxRecordingHeaderBytes);
-    if (!start) return start.error();
+    QS_TRY(start);
     std::size_t headerBytes = 0;
     const auto header = decodeRecordingHeader(*start, headerBytes);
-    if (!header) return header.error();
+    QS_TRY(header);
     m_header = *header;
     for (std::uint64_t offset = headerBytes;;) {
         const auto size = indexBlock(file, offset);
-        if (!size) return size.error();
+        QS_TRY(size);
         if (*size == 0) return {};
         offset += *size;
     }
@@ -96,7 +96,7 @@ Result<void> Recording::indexFile(const RecordingFilePtr& file) {
 Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::uint64_t offset) {
     const auto errorHere = [offset](const Text& problem) { return Error{fmt::format("byte {}", offset), problem}; };
     const auto prefix = file->read(offset, BlockPrefixBytes);
-    if (!prefix) return prefix.error();
+    QS_TRY(prefix);
     if (*prefix == RecordingEndMarker) return std::uint64_t{0};
     if (prefix->empty()) return errorHere(makeText<Phrase::RecordingIsUnfinished>());
     if (prefix->size() < BlockPrefixBytes) return errorHere("the file is truncated");
@@ -109,12 +109,12 @@ Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::u
         return std::uint64_t{size};
     }
     const auto layout = decodeBlockLayout(*prefix, offset);
-    if (!layout) return layout.error();
+    QS_TRY(layout);
     if (offset + layout->totalBytes > file->size()) return errorHere("the file ends inside this block");
     const auto bytes = file->read(offset, layout->indexBytes);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
     const auto index = decodeBlockIndex(*bytes, offset);
-    if (!index) return index.error();
+    QS_TRY(index);
     const SegmentSummary& summary = index->summary;
     const bool isFirstInFile = m_entries.empty() || m_entries.back().blocks.file != file;
     const bool follows = !m_entries.empty() && summary.follows(m_entries.back().summary);
@@ -179,12 +179,12 @@ Result<SegmentPtr> Recording::segment(std::size_t number) {
     if (m_lastRead && isWanted(m_lastRead->summary)) return m_lastRead;
     const FileRange& blocks = entry.blocks;
     const auto bytes = blocks.file->read(blocks.offset, blocks.size);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
     auto out = std::make_shared<Segment>();
     for (std::size_t at = 0; at < bytes->size();) {
         const std::string_view rest = std::string_view(*bytes).substr(at);
         const auto layout = decodeBlockLayout(rest, blocks.offset + at);
-        if (!layout) return layout.error();
+        QS_TRY(layout);
         const std::string_view block = rest.substr(0, layout->totalBytes);
         QS_TRY(decodeBlock(block, blocks.offset + at, m_header.settings, m_checkers, *out));
         at += block.size();
@@ -219,7 +219,7 @@ void Recording::startSegment(std::shared_ptr<Segment> next) {
 
 Result<Batch> Recording::appendBlock(std::string_view block) {
     const auto layout = decodeBlockLayout(block, 0);
-    if (!layout) return layout.error();
+    QS_TRY(layout);
     const auto segment = layout->isContinuation && !m_recent.empty() ? m_recent.back() : std::make_shared<Segment>();
     const std::size_t knownViolations = segment->violations.size();
     QS_TRY(decodeBlock(block, 0, m_header.settings, m_checkers, *segment));
@@ -262,7 +262,7 @@ Result<void> Recording::store() {
     FileRange& blocks = m_entries.back().blocks;
     const bool continues = blocks.file != nullptr;
     const auto bytes = encodeBlock(currentSegment(), continues ? std::optional(m_stored) : std::nullopt);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
     if (!continues && m_openFile && m_openFile->size() >= m_maxDiskBytes / FilesPerQuota) QS_TRY(closeFile());
     const std::string header = encodeRecordingHeader(m_header);
     const std::uint64_t neededBytes = header.size() + bytes->size() + RecordingEndMarker.size();
@@ -278,7 +278,7 @@ Result<void> Recording::store() {
     if (continues && !blocks.file) return store();  // The beginning of the segment has been dropped with its file.
     if (!m_openFile) {
         const auto created = m_createFile();
-        if (!created) return created.error();
+        QS_TRY(created);
         m_files.push_back(m_openFile = *created);
         QS_TRY(m_openFile->append(header));
     }
@@ -338,7 +338,7 @@ Result<std::vector<FileRange>> Recording::contents() const {
             continue;
         }
         auto bytes = encodeBlock(*recentSegment(number));
-        if (!bytes) return bytes.error();
+        QS_TRY(bytes);
         out.push_back(rangeInMemory(std::move(bytes).value()));
     }
     out.push_back(rangeInMemory(trailer()));
@@ -358,7 +358,7 @@ Result<std::string> BlockReader::next() {
     }
     for (;; ++m_number, m_position.reset()) {
         const auto segment = m_recording.segment(m_number);
-        if (!segment) return segment.error();
+        QS_TRY(segment);
         if (const SegmentPosition end = (*segment)->end(); m_position != end)
             return encodeBlock(**segment, std::exchange(m_position, end), m_compression);
         if (m_number == m_recording.lastSegment()) return std::string();

@@ -6,6 +6,7 @@
 #include <memory>
 #include <span>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
@@ -219,7 +220,7 @@ public:
         if (!m_in.atEnd()) m_in.fail("unexpected data after the last list", m_in.at());
         if (!m_in.ok()) return m_in.error();
         m_out.summary = summary;
-        m_out.records.insert(m_out.records.end(), records.begin(), records.end());
+        appendAll(m_out.records, records);
         m_out.checkerStatuses = statuses;
         m_out.servers = m_limits.members;
         return {};
@@ -481,7 +482,7 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
 Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
                          const std::vector<CheckerStatus>& checkers, Segment& segment) {
     const auto index = decodeBlockIndex(bytes, offset);
-    if (!index) return index.error();
+    QS_TRY(index);
     Decoder in(bytes, 0, offset);
     const BlockPrefix prefix = decodePrefix(in);
     const bool isEmpty = segment.servers.empty();
@@ -503,7 +504,7 @@ Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const Ens
                                .failure())
         return errorAt(payloadOffset, fmt::format("{} (at {} of the uncompressed block)", error->text.english,
                                                   error->location.english));
-    segment.violations.insert(segment.violations.end(), index->violations.begin(), index->violations.end());
+    appendAll(segment.violations, index->violations);
     appendSymptoms(segment.symptoms, index->symptoms);
     return {};
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::trace {
 
 void SegmentTables::add(TextDefinition text) {
@@ -21,16 +23,16 @@ void SegmentTables::parseCommand(const Record& record) {
 }
 
 const TextDefinition* SegmentTables::find(TextRef ref) const {
-    const auto found = m_textPositions.find(ref.index);
-    return found == m_textPositions.end() ? nullptr : &m_texts[found->second];
+    auto* found = findValue(m_textPositions, ref.index);
+    return found ? &m_texts[*found] : nullptr;
 }
 
 const TxnDefinition* SegmentTables::find(TxnRef ref) const {
     // The newest definitions usually have consecutive indices.
     const std::size_t age = m_txns.empty() ? 0 : m_txns.back().ref.index - ref.index;
     if (age < m_txns.size() && m_txns[m_txns.size() - 1 - age].ref == ref) return &m_txns[m_txns.size() - 1 - age];
-    const auto found = m_txnPositions.find(ref.index);
-    return found == m_txnPositions.end() ? nullptr : &m_txns[found->second];
+    auto* found = findValue(m_txnPositions, ref.index);
+    return found ? &m_txns[*found] : nullptr;
 }
 
 const Text& SegmentTables::translatableText(TextRef ref) const {

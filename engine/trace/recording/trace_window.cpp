@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "engine/base/containers.h"
 #include "engine/trace/record/fields.h"
 
 namespace qs::trace {
@@ -83,10 +84,9 @@ void TraceWindow::readTables(Batch& out) {
         if (txn.entry.treeAfterTxn) m_znodeCount = txn.entry.treeAfterTxn->size();
         const TxnRef next{static_cast<std::uint32_t>(m_txns.size() + 1)};
         if (!m_txns.try_emplace(txn.ref.index, next).second) continue;
-        const auto previous = m_txns.find(txn.entry.previous.index);
-        out.txns.push_back(previous == m_txns.end()
-                               ? TxnEntry{txn.entry.txn, {}, txn.entry.treeAfterTxn, txn.position - 1}
-                               : TxnEntry{txn.entry.txn, previous->second});
+        auto* previous = findValue(m_txns, txn.entry.previous.index);
+        out.txns.push_back(!previous ? TxnEntry{txn.entry.txn, {}, txn.entry.treeAfterTxn, txn.position - 1}
+                                     : TxnEntry{txn.entry.txn, *previous});
         m_estimatedBytes +=
             BytesPerTxn + contentSize(*txn.entry.txn) + BytesPerTreeLevel * std::bit_width(m_znodeCount);
     }
@@ -122,8 +122,8 @@ Checkpoint TraceWindow::renumbered(const Checkpoint& checkpoint) {
 
 bool TraceWindow::isMessage(std::uint64_t seq) const {
     if (seq >= m_firstSeq) return seq - m_firstSeq < m_isMessage.size() && m_isMessage[seq - m_firstSeq];
-    const auto retained = m_retained.find(seq);
-    return retained != m_retained.end() && retained->second;
+    auto* retained = findValue(m_retained, seq);
+    return retained && *retained;
 }
 
 /// Also removes references to records that are not in the window. Only a corrupt trace refers to an unknown message.

@@ -34,8 +34,9 @@ bool emplaceByNumber(std::uint8_t number, Event& event) {
     case number:               \
         event.emplace<Type>(); \
         return true;
-#include "engine/trace/stream/event_numbers.def"
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
+#include "engine/trace/stream/event_numbers.def"
 #undef EVENT
         default:
             return false;
@@ -257,7 +258,7 @@ void readVariant(Decoder& c, EnsembleSettings& settings) {
     const std::vector<Rule> known = optionalRules(settings.protocol);
     for (unsigned i = 0; i < head % FastBacktrackingFlag; ++i) {
         const auto rule = static_cast<Rule>(c.integer<std::uint8_t>());
-        if (std::ranges::count(known, rule) == 0) return c.fail("unknown protocol variant");
+        if (!hasElement(known, rule)) return c.fail("unknown protocol variant");
         settings.variant.setOff(rule);
     }
 }

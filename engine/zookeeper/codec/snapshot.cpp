@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/zookeeper/codec/jute.h"
 #include "engine/zookeeper/codec/txn_record.h"
 #include "engine/zookeeper/tree/acl.h"
@@ -223,12 +224,12 @@ void TreeReader::readZnode(JuteReader& r) {
     const std::int64_t aclKey = r.readInt64();
     readPersistedStat(r, node);
     if (!r.ok()) return;
-    const auto acl = m_acls.find(aclKey);
+    auto* acl = findValue(m_acls, aclKey);
     if (path.empty()) path = "/";
     // Characters are not validated, because ZooKeeper 3.4 allowed some that later releases forbid.
     if (tree::validatePathStructure(path)) m_error = "invalid path: " + path;
     if (!m_error.empty()) return;
-    node.acl = acl == m_acls.end() ? tree::unknownAcl() : acl->second;
+    node.acl = acl ? *acl : tree::unknownAcl();
     node.kind = tree::kindOf(node.owner, m_extendedTypes);
     m_builder.add(path, std::move(node));
 }

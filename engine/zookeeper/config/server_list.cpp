@@ -49,7 +49,7 @@ Result<HostPort> parseClient(std::string_view text) {
     if (parts.size() == 2) return parseHostPort(text);
     if (parts.size() > 2) return expected("[HOST:]PORT", text);
     const auto port = parsePort(text);
-    if (!port) return port.error();
+    QS_TRY(port);
     return HostPort{"0.0.0.0", *port};
 }
 
@@ -57,7 +57,7 @@ Result<NodeSet> parseGroup(std::string_view text) {
     NodeSet out;
     for (const std::string_view id : split(text, ':')) {
         const auto n = parseServerId(id);
-        if (!n) return n.error();
+        QS_TRY(n);
         out.insert(*n);
     }
     return out;
@@ -96,7 +96,7 @@ Result<HostPort> parseHostPort(std::string_view text) {
     const auto parts = split(text, ':');
     if (parts.size() != 2 || !isHost(withoutIpv6Brackets(parts[0]))) return expected("HOST:PORT", text);
     const auto port = parsePort(parts[1]);
-    if (!port) return port.error();
+    QS_TRY(port);
     return HostPort{std::string(withoutIpv6Brackets(parts[0])), *port};
 }
 
@@ -128,16 +128,16 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     const std::string host(withoutIpv6Brackets(parts[0]));
     if (!isHost(host)) return expected("a host name or IP address", host);
     const auto quorum = parsePort(parts[1]);
-    if (!quorum) return quorum.error();
+    QS_TRY(quorum);
     const auto election = parsePort(parts[2]);
-    if (!election) return election.error();
+    QS_TRY(election);
     if (*quorum == *election) return Error{{}, "the quorum port and the election port must differ"};
     const std::string role = toLowerAscii(parts.size() == 4 ? parts[3] : "participant");
     if (role != "participant" && role != "observer") return expected("participant or observer", parts[3]);
     ServerLine out{id, {host, *quorum}, {host, *election}, role == "observer", {}};
     if (halves.size() < 2) return out;
     auto client = parseClient(halves[1]);
-    if (!client) return client.error();
+    QS_TRY(client);
     out.clientAddress = std::move(client).value();
     return out;
 }

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
 #include "engine/base/protocol.h"
@@ -154,9 +155,9 @@ private:
     }
     /// Reports an error at the line that sets `key`, or for the whole file if there is no such line.
     void failAt(const std::string& key, std::string text) {
-        const auto line = m_lines.find(key);
-        if (line == m_lines.end()) return failForFile(std::move(text));
-        m_line = line->second;
+        auto* line = findValue(m_lines, key);
+        if (!line) return failForFile(std::move(text));
+        m_line = *line;
         fail(std::move(text));
     }
     void warn(std::string text) { m_out.warnings.push_back({m_file, m_line, std::move(text)}); }
@@ -195,8 +196,8 @@ private:
             parseHttpSetting(key, p) || parseBoolSetting(key, p))
             return;
 
-        const bool securesPeers = std::ranges::count(PeerSecurityKeys, key) > 0;
-        const bool isSecurityKey = securesPeers || std::ranges::count(ClientSecurityKeys, key) > 0;
+        const bool securesPeers = hasElement(PeerSecurityKeys, key);
+        const bool isSecurityKey = securesPeers || hasElement(ClientSecurityKeys, key);
         const bool isEnabled = toLowerAscii(p.value) == "true";
         if (m_out.isApache && securesPeers && isEnabled)
             return fail(p.key + ": an Apache cluster does not support SASL or TLS between its servers");

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/mutant.h"
 
 namespace qs::tree {
@@ -58,10 +59,9 @@ bool consumes(WatchEventType event, WatchKind kind) {
 }
 
 WatchTable::TypeSet WatchTable::typesOn(ConnectionId connection, std::string_view path) const {
-    const auto watcher = m_watchers.find(connection);
-    if (watcher == m_watchers.end()) return 0;
-    const auto it = watcher->second.paths.find(path);
-    return it == watcher->second.paths.end() ? 0 : it->second;
+    auto* watcher = findValue(m_watchers, connection);
+    if (!watcher) return 0;
+    return valueOr(watcher->paths, path);
 }
 
 /// Replaces the connection's watches on `path`, and updates all counts.
@@ -136,8 +136,8 @@ bool WatchTable::contains(ConnectionId connection, const std::string& path, Watc
 
 bool WatchTable::hasRecursive(const ConnectionFilter& filter) const {
     if (!filter.onlyConnection) return m_recursive > 0;
-    const auto it = m_watchers.find(filter.onlyConnection);
-    return it != m_watchers.end() && it->second.recursive > 0;
+    auto* found = findValue(m_watchers, filter.onlyConnection);
+    return found && found->recursive > 0;
 }
 
 /// Appends the connections that have a watch of these types on exactly `path`. Removes the one-time watches among them,
@@ -145,15 +145,15 @@ bool WatchTable::hasRecursive(const ConnectionFilter& filter) const {
 void WatchTable::collect(std::string_view path, TypeSet types, const ConnectionFilter& filter,
                          std::vector<ConnectionId>& recipients) {
     ++m_visits;
-    const auto it = m_table.find(path);
-    if (it == m_table.end()) return;
+    auto* found = findValue(m_table, path);
+    if (!found) return;
     const ConnectionId last = filter.onlyConnection ? filter.onlyConnection : ConnectionId{UINT32_MAX};
     std::vector<Watches::value_type> ended;
     for (const WatcherType type : StoredWatcherTypes) {
         if ((types & bitsOf(type)) == 0) continue;
         const bool isConsumed = (bitsOf(type) & OneTimeTypes) != 0 && !QS_MUTANT(WatchStays);
-        const auto end = it->second.upper_bound({type, last});
-        for (auto watch = it->second.lower_bound({type, filter.onlyConnection}); watch != end; ++watch) {
+        const auto end = found->upper_bound({type, last});
+        for (auto watch = found->lower_bound({type, filter.onlyConnection}); watch != end; ++watch) {
             ++m_visits;
             if (filter.isExcluded && filter.isExcluded(watch->second)) continue;
             const bool isStale = m_closed.contains(watch->second);
@@ -195,8 +195,8 @@ std::vector<TriggeredEvent> WatchTable::fire(const TreeChange& change, const Con
 }
 
 std::size_t WatchTable::memoryUsageOf(ConnectionId connection) const {
-    const auto it = m_watchers.find(connection);
-    return it == m_watchers.end() ? 0 : it->second.bytes;
+    auto* found = findValue(m_watchers, connection);
+    return found ? found->bytes : 0;
 }
 
 WatchTable::WatchCounts WatchTable::dataWatchCounts() const {

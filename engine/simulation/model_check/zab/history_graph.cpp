@@ -19,13 +19,13 @@ tree::TxnPtr HistoryGraph::createTxn(std::uint32_t number, Zxid zxid, const tree
 }
 
 TxnHash HistoryGraph::predecessorOf(TxnHash txn) const {
-    auto* it = findValue(m_entries, txn);
-    return it ? it->previous : 0;
+    auto* found = findValue(m_entries, txn);
+    return found ? found->previous : 0;
 }
 
 Zxid HistoryGraph::zxidOf(TxnHash txn) const {
-    auto* it = findValue(m_entries, txn);
-    return it ? it->txn->zxid : Zxid{};
+    auto* found = findValue(m_entries, txn);
+    return found ? found->txn->zxid : Zxid{};
 }
 
 std::vector<TxnHash> HistoryGraph::historyUpTo(TxnHash end) const {

@@ -172,8 +172,8 @@ const ZabModel::Result& ZabModel::cachedStep(std::uint32_t node, const NodeInput
     QS_CHECK(argument < MaxArguments && node < (1U << 28U));
     const std::uint64_t key = std::uint64_t{node} << 36U | from << 32U | input.index() << 24U | argument;
     if (m_caching == CachingMode::Off) return m_last = computeStep(node, input);
-    auto* it = findValue(m_results, key);
-    if (it) return *it;
+    auto* found = findValue(m_results, key);
+    if (found) return *found;
     return m_results.emplace(key, computeStep(node, input)).first->second;
 }
 
