@@ -44,8 +44,6 @@ public:
     /// client is assumed to have exited if it closed a later session, or if it disconnected and did not reconnect even
     /// though no fault prevented it.
     VirtualTime exitTime(SessionId session) const;
-    /// Returns the number of clients for which an ExpiryNotice has been recorded.
-    std::size_t noticeCount() const { return m_notices.size(); }
 
 private:
     /// A session expiry, a rejected reconnect, or a new session.

@@ -87,8 +87,6 @@ public:
     std::string currentName(std::string client, std::uint64_t seq) const;
     /// The inverse of currentName(): returns the name that the client had at record `seq`.
     std::string nameAt(std::string client, std::uint64_t seq) const;
-    /// Returns the number of times that a client has been renamed.
-    std::size_t renameCount() const { return m_renamings.size(); }
 
 private:
     static constexpr const char* DefaultNamePrefix = "client ";  ///< A given name cannot begin like this.

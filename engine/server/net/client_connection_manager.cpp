@@ -173,7 +173,7 @@ void ClientConnectionManager::setFault(const control::SetClientFault& command) {
 }
 
 void ClientConnectionManager::admit(ConnectionId connection) {
-    if (auto* found = findValue(m_links, connection)) it->awaitsAdmission = false;
+    if (auto* found = findValue(m_links, connection)) found->awaitsAdmission = false;
     resumeLater(connection);
 }
 

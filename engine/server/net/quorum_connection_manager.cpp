@@ -235,7 +235,7 @@ void QuorumConnectionManager::admit(std::uint32_t connection, zab::QuorumPacket 
     applyFaults(link);
     m_onInput(zab::ConnectionUp{link.peer, connection});
     if (auto* found = findValue(m_links, connection))
-        m_onInput(zab::Received{it->peer, connection, std::move(firstPacket)});
+        m_onInput(zab::Received{found->peer, connection, std::move(firstPacket)});
 }
 
 void QuorumConnectionManager::onEnd(std::uint32_t connection) {

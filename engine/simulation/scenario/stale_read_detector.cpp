@@ -26,7 +26,7 @@ void StaleReadDetector::onCall(const trace::ClientCall& call, const trace::Table
 
     const std::string& path = tables.text(call.path);
     auto* write = findValue(m_lastWrites, path);
-    m_calls[{call.session, call.xid}] = {path, isWrite, write ? *write } : Zxid{};
+    m_calls[{call.session, call.xid}] = {path, isWrite, write ? *write : Zxid{}};
 }
 
 void StaleReadDetector::onReturn(const trace::ClientReturn& response) {

@@ -5,7 +5,9 @@
 #include <array>
 #include <cstring>
 
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
+#include "engine/base/phrases.h"
 #include "engine/base/overload.h"
 #include "engine/trace/record/fields.h"
 #include "engine/zookeeper/codec/snapshot.h"
@@ -34,8 +36,6 @@ bool emplaceByNumber(std::uint8_t number, Event& event) {
     case number:               \
         event.emplace<Type>(); \
         return true;
-#include "engine/base/containers.h"
-#include "engine/base/phrases.h"
 #include "engine/trace/stream/event_numbers.def"
 #undef EVENT
         default:
