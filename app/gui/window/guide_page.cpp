@@ -6,9 +6,9 @@
 #include <QTextBlock>
 #include <QTextTable>
 
+#include "app/common/strings/search_index.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
-#include "app/common/strings/search_index.h"
 #include "app/gui/ui/style/tone.h"
 
 namespace qs::window {
@@ -91,7 +91,7 @@ QString anchorOf(const QString& heading) {
     return heading.toLower().remove(punctuation).replace(u' ', u'-');
 }
 
-GuidePage::GuidePage(QWidget* parent) : QTextBrowser(parent) {
+GuidePage::GuidePage() {
     setObjectName(u"guidePage"_s);
     setFrameShape(QFrame::NoFrame);
     setOpenLinks(false);
@@ -128,7 +128,8 @@ void GuidePage::markWords(const QString& question) {
     marked.setBackground(ui::colorsOf(ui::Tone::Warning, ui::themeOf(palette())).fill);
 
     QList<QTextEdit::ExtraSelection> marks;
-    for (const QRegularExpressionMatch& match : word.globalMatch(wanted.isEmpty() ? QString() : document()->toRawText())) {
+    for (const QRegularExpressionMatch& match :
+         word.globalMatch(wanted.isEmpty() ? QString() : document()->toRawText())) {
         const int group = match.lastCapturedIndex();
         if (!wanted.contains(searchTermsOf(match.captured(group)).value(0))) continue;
 

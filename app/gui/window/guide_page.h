@@ -16,7 +16,7 @@ public:
     /// Reads a file of the guide's folder of pictures. It may call back later, or never if it fails.
     using PictureLoader = std::function<void(const QString& fileName, QObject* context, const PictureCallback&)>;
 
-    explicit GuidePage(QWidget* parent = nullptr);
+    GuidePage();
     /// By default, the pictures are resources of the program. The browser version downloads them.
     static void setPictureLoader(PictureLoader loader);
 

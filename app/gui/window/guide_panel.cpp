@@ -35,9 +35,8 @@ QString cutAtWord(const QString& text, qsizetype maxLength, const QString& ellip
 
 }  // namespace
 
-GuidePanel::GuidePanel(QWidget* parent)
-    : QWidget(parent),
-      m_search(new ui::SearchField(tr("Search the guide"))),
+GuidePanel::GuidePanel()
+    : m_search(new ui::SearchField(tr("Search the guide"))),
       m_contents(ui::makeIconButton(u"guideContents"_s, ui::Icon::Book, tr("Contents"), this)),
       m_list(ui::named(new ui::MasterList(tr("Contents")), u"guideList"_s)),
       m_page(new GuidePage) {

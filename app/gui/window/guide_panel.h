@@ -24,7 +24,7 @@ public:
     /// In pixels at a font scale of 1.
     static constexpr int PreferredWidth = 900;
 
-    explicit GuidePanel(QWidget* parent = nullptr);
+    GuidePanel();
     /// Returns the resource directory of the pages in the UI language.
     static QString directory();
     static QList<tabs::LessonEntry> sections();

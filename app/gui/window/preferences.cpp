@@ -19,7 +19,7 @@ constexpr QLatin1StringView DiskKey("history/diskMiB");
 
 }  // namespace
 
-Preferences::Preferences(QObject* parent) : QObject(parent) {
+Preferences::Preferences() {
     const QSettings settings;
     m_reducedMotion = settings.value(MotionKey, false).toBool();
     m_askBeforeStopping = settings.value(AskKey, true).toBool();

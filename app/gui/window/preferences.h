@@ -11,7 +11,7 @@ namespace qs::window {
 class Preferences : public QObject {
     Q_OBJECT
 public:
-    explicit Preferences(QObject* parent = nullptr);
+    Preferences();
 
     /// Returns whether the topology view shows message counts instead of moving messages, and skips layout animations.
     bool reducedMotion() const { return m_reducedMotion; }

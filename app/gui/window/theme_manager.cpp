@@ -6,8 +6,7 @@ namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
-ThemeManager::ThemeManager(QObject* parent)
-    : QObject(parent), m_system(ui::systemScheme()), m_theme(themeFor(m_system)) {}
+ThemeManager::ThemeManager() : m_system(ui::systemScheme()), m_theme(themeFor(m_system)) {}
 
 void ThemeManager::setTheme(const QString& name) {
     m_name = name == u"light" || name == u"dark" ? name : u"system"_s;

@@ -11,7 +11,7 @@ class ThemeManager : public QObject {
     Q_OBJECT
 public:
     /// Requires: no theme has been applied yet, because the constructor reads the system palette.
-    explicit ThemeManager(QObject* parent = nullptr);
+    ThemeManager();
 
     /// Applies the theme to the application and emits themeChanged(). `name` is "system", "light" or "dark". Any other
     /// value is treated as "system".

@@ -14,9 +14,8 @@ constexpr std::size_t MaxViolations = 10'000;
 
 }  // namespace
 
-TraceIndex::TraceIndex(const trace::EnsembleSettings& settings, QObject* parent)
-    : QObject(parent),
-      m_settings(settings),
+TraceIndex::TraceIndex(const trace::EnsembleSettings& settings)
+    : m_settings(settings),
       m_records(settings.paxosRules),
       m_treeCache(settings.firstSequenceNumber),
       m_live(settings, tables(), m_treeCache),

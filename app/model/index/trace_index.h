@@ -24,7 +24,7 @@ class CauseIndex;
 class TraceIndex : public QObject {
     Q_OBJECT
 public:
-    explicit TraceIndex(const trace::EnsembleSettings& settings, QObject* parent = nullptr);
+    explicit TraceIndex(const trace::EnsembleSettings& settings);
     ~TraceIndex() override;
 
     /// Applies all further records to `projection`, after the built-in projections. Requires: `projection` exists

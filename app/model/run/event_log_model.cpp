@@ -37,8 +37,7 @@ QString txnIdOf(const trace::Record& record, TxnNotation notation) {
 
 }  // namespace
 
-EventLogModel::EventLogModel(const RecordStore& records, QObject* parent)
-    : QAbstractTableModel(parent), m_records(records) {
+EventLogModel::EventLogModel(const RecordStore& records) : m_records(records) {
     m_readTimer.setSingleShot(true);
     connect(&m_readTimer, &QTimer::timeout, this, &EventLogModel::readNewRecords);
 }

@@ -24,7 +24,7 @@ public:
     enum Column { Time, Node, Type, TxnId, Description, ColumnCount };
     enum Role { SeqRole = Qt::UserRole };
 
-    explicit EventLogModel(const RecordStore& records, QObject* parent = nullptr);
+    explicit EventLogModel(const RecordStore& records);
 
     /// Sets the source of the client names used in the rows. Requires: `clients` outlives the model.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }

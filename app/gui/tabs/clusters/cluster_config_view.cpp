@@ -11,9 +11,8 @@ namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
-ClusterConfigView::ClusterConfigView(QWidget* parent)
-    : QWidget(parent),
-      m_table(ui::named(new QTreeWidget, u"clusterConfig"_s)),
+ClusterConfigView::ClusterConfigView()
+    : m_table(ui::named(new QTreeWidget, u"clusterConfig"_s)),
       m_setting(ui::named(new QLineEdit, u"clusterSetting"_s)),
       m_set(ui::named(new QPushButton(tr("Set")), u"setSetting"_s)),
       m_unset(ui::named(new QPushButton(tr("Remove setting")), u"unsetSetting"_s)) {

@@ -14,7 +14,7 @@ namespace qs::tabs {
 class ClusterConfigView : public QWidget {
     Q_OBJECT
 public:
-    explicit ClusterConfigView(QWidget* parent = nullptr);
+    ClusterConfigView();
 
     void setSettings(const QList<cluster::ConfigEntry>& settings);
 

@@ -13,9 +13,8 @@ namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
-ClusterLogView::ClusterLogView(QWidget* parent)
-    : QWidget(parent),
-      m_source(ui::named(new QComboBox, u"logSource"_s)),
+ClusterLogView::ClusterLogView()
+    : m_source(ui::named(new QComboBox, u"logSource"_s)),
       m_level(ui::named(new QComboBox, u"logLevel"_s)),
       m_search(ui::named(new QLineEdit, u"logSearch"_s)),
       m_text(ui::named(new QPlainTextEdit, u"clusterLog"_s)) {

@@ -17,7 +17,7 @@ class ClusterLogView : public QWidget, public ui::Searchable {
 public:
     static constexpr int MaxEntries = 5'000;
 
-    explicit ClusterLogView(QWidget* parent = nullptr);
+    ClusterLogView();
 
     /// Empties the view. The caller supplies the entries with append().
     void reset();

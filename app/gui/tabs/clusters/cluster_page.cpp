@@ -25,9 +25,8 @@ namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
-ClusterPage::ClusterPage(QWidget* parent)
-    : QWidget(parent),
-      m_header(new ui::PageHeader(u"cluster"_s)),
+ClusterPage::ClusterPage()
+    : m_header(new ui::PageHeader(u"cluster"_s)),
       m_explore(m_header->addButton(u"openCluster"_s, ui::Icon::Topology, tr("Explore"))),
       m_debug(m_header->addButton(u"debugCluster"_s, ui::Icon::Search, tr("Debug"))),
       m_startStop(m_header->addButton(u"startStopCluster"_s, ui::Icon::Stop)),

@@ -26,7 +26,7 @@ class ClusterServerTable;
 class ClusterPage : public QWidget {
     Q_OBJECT
 public:
-    explicit ClusterPage(QWidget* parent = nullptr);
+    ClusterPage();
 
     /// Empties the page until the details of this cluster arrive.
     void reset(const QString& name);

@@ -57,7 +57,7 @@ QColor serverRoleColor(const ServerStatus& server, const Theme& theme) {
 
 }  // namespace
 
-ClusterServerTable::ClusterServerTable(QWidget* parent) : QTableWidget(0, Actions + 1, parent) {
+ClusterServerTable::ClusterServerTable() : QTableWidget(0, Actions + 1) {
     setObjectName(u"clusterServers"_s);
     setAccessibleName(tr("Servers"));
 

@@ -12,7 +12,7 @@ class ClusterServerTable : public QTableWidget {
 public:
     enum Column { Id, Role, Address, Pid, LastZxid, Connections, Memory, Uptime, Actions };
 
-    explicit ClusterServerTable(QWidget* parent = nullptr);
+    ClusterServerTable();
 
     /// While `isBusy` is set, another command is changing the cluster, and only faults can be injected.
     /// `fixedReason` says why no server can be removed, and is empty if one can.

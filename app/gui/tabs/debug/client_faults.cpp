@@ -24,9 +24,8 @@ std::optional<model::PlacedClient> findClientByName(const std::string& name, con
     return found == clients.end() ? std::nullopt : std::optional(*found);
 }
 
-ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context, QWidget* parent)
-    : QWidget(parent),
-      m_context(context),
+ClientFaultPanel::ClientFaultPanel(const model::ViewContext& context)
+    : m_context(context),
       m_title(ui::named(new ui::ElidedLabel(this), u"testedClient"_s)),
       m_location(ui::muted(new ui::Label(this))),
       m_column(new QVBoxLayout(this)),

@@ -23,7 +23,7 @@ namespace qs::tabs {
 class ClientFaultPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit ClientFaultPanel(const model::ViewContext& context, QWidget* parent = nullptr);
+    explicit ClientFaultPanel(const model::ViewContext& context);
 
     void refresh();
     /// Sets the font and height of the buttons. `compact` makes them shorter for small windows.

@@ -37,9 +37,8 @@ QList<ClientSnippet> clientSnippets(const QString& connect) {
 
 }  // namespace
 
-ConnectStringBar::ConnectStringBar(const model::ViewContext& context, const QString& host, QWidget* parent)
-    : QWidget(parent),
-      m_context(context),
+ConnectStringBar::ConnectStringBar(const model::ViewContext& context, const QString& host)
+    : m_context(context),
       m_code(ui::makeToolButton(u"copyClientCode"_s, tr("Copy code"),
                                 tr("Copy a command or code that connects to this ensemble"), this)) {
     auto* owner = ui::muted(ui::named(new ui::Label(tr("Simulator"), this), u"debugAddressOwner"_s));

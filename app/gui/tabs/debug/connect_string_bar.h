@@ -15,7 +15,7 @@ public:
     static constexpr int Height = 44;  ///< Unscaled pixels.
 
     /// `host` is the ensemble's listen address.
-    ConnectStringBar(const model::ViewContext& context, const QString& host, QWidget* parent = nullptr);
+    ConnectStringBar(const model::ViewContext& context, const QString& host);
 
     /// Shows or hides the button that copies code.
     void setOffersCode(bool offersCode);

@@ -108,9 +108,8 @@ private:
 
 }  // namespace
 
-RequestView::RequestView(const model::ViewContext& context, QWidget* parent)
-    : QWidget(parent),
-      m_context(context),
+RequestView::RequestView(const model::ViewContext& context)
+    : m_context(context),
       m_model(new RequestModel(context.run, this)),
       m_table(ui::named(new QTableView(this), u"requestTable"_s)),
       m_placeholder(ui::muted(ui::named(ui::wrappingLabel(m_table), u"noRequests"_s))),

@@ -19,7 +19,7 @@ class RequestModel;
 class RequestView : public QWidget {
     Q_OBJECT
 public:
-    explicit RequestView(const model::ViewContext& context, QWidget* parent = nullptr);
+    explicit RequestView(const model::ViewContext& context);
 
     void refresh();
     void setFilter(const QString& text);

@@ -7,8 +7,8 @@ namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
-SimulatorNotice::SimulatorNotice(ClusterHooks hooks, QWidget* parent)
-    : Notice(u"simulatorNotice"_s, parent), m_hooks(std::move(hooks)), m_open(addButton(u"debugRealCluster"_s)) {
+SimulatorNotice::SimulatorNotice(ClusterHooks hooks)
+    : Notice(u"simulatorNotice"_s), m_hooks(std::move(hooks)), m_open(addButton(u"debugRealCluster"_s)) {
     setContentsMargins(12, 6, 12, 6);
     connect(m_open, &QPushButton::clicked, this, [this] {
         if (m_cluster.isEmpty()) return m_hooks.startCluster();

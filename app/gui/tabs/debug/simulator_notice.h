@@ -20,7 +20,7 @@ struct ClusterHooks {
 class SimulatorNotice : public ui::Notice {
     Q_DECLARE_TR_FUNCTIONS(SimulatorNotice)
 public:
-    explicit SimulatorNotice(ClusterHooks hooks, QWidget* parent = nullptr);
+    explicit SimulatorNotice(ClusterHooks hooks);
 
     /// Looks for clusters again.
     void refresh();

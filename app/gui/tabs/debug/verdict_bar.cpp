@@ -11,7 +11,7 @@ namespace qs::tabs {
 
 using namespace Qt::StringLiterals;
 
-VerdictBar::VerdictBar(model::Run& run, QWidget* parent) : Notice(u"verdictMessage"_s, parent), m_run(run) {
+VerdictBar::VerdictBar(model::Run& run) : Notice(u"verdictMessage"_s), m_run(run) {
     setContentsMargins(12, 6, 12, 6);
     connect(addButton(u"goToFailure"_s, tr("Go to failure")), &QPushButton::clicked, this, [this] {
         m_run.viewState.setCursor(Cursor{m_run.index.extent().verdict->time});

@@ -9,7 +9,7 @@ namespace qs::tabs {
 class VerdictBar : public ui::Notice {
     Q_OBJECT
 public:
-    explicit VerdictBar(model::Run& run, QWidget* parent = nullptr);
+    explicit VerdictBar(model::Run& run);
 
     /// Requires: the run has a verdict.
     void refresh();

@@ -22,7 +22,7 @@ constexpr int ChoiceTextFlags = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignVCen
 
 }  // namespace
 
-ChoiceButton::ChoiceButton(const QString& label, QWidget* parent) : QAbstractButton(parent) {
+ChoiceButton::ChoiceButton(const QString& label) {
     setText(label);
     setShortcut({});  // An ampersand in a lesson's text is not a mnemonic.
     setCheckable(true);

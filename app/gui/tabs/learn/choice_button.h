@@ -11,7 +11,7 @@ class ChoiceButton : public QAbstractButton {
 public:
     enum class Verdict { Ungraded, Correct, Incorrect };
 
-    explicit ChoiceButton(const QString& label, QWidget* parent = nullptr);
+    explicit ChoiceButton(const QString& label);
 
     void setVerdict(Verdict verdict);
     Verdict verdict() const { return m_verdict; }

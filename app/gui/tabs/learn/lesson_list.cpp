@@ -81,9 +81,8 @@ QString actionTextFor(const LessonEntry& next, qsizetype number) {
 
 }  // namespace
 
-LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* current, QWidget* parent)
-    : QWidget(parent),
-      m_lessons(lessons),
+LessonList::LessonList(const QList<LessonEntry>& lessons, const LessonState* current)
+    : m_lessons(lessons),
       m_canReturn(current && current->position().stage != LessonPosition::Stage::Finished),
       m_lastFile(current ? current->lesson().file : lastOpenedLesson()),
       m_search(new ui::SearchField(tr("Ask a question"), this)),

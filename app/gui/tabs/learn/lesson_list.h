@@ -24,8 +24,7 @@ class LessonList : public QWidget, public ui::Searchable {
     Q_OBJECT
 public:
     /// `current` is the lesson being played, or null.
-    explicit LessonList(const QList<LessonEntry>& lessons, const LessonState* current = nullptr,
-                        QWidget* parent = nullptr);
+    explicit LessonList(const QList<LessonEntry>& lessons, const LessonState* current = nullptr);
 
     /// Opens the lesson that has focus, or else the next one of the chapter or the best result of the search.
     void openHighlightedLesson();

@@ -62,8 +62,7 @@ TaskCard::State taskStateAt(Stage stage) {
 
 }  // namespace
 
-LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index, QWidget* parent)
-    : QWidget(parent), m_lesson(lesson), m_index(index) {
+LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index) : m_lesson(lesson), m_index(index) {
     setObjectName(u"lessonColumn"_s);
     setFixedWidth(ui::scaled(PanelWidth));
 

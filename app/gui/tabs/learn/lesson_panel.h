@@ -33,7 +33,7 @@ public:
     static constexpr int PanelWidth = 424;  ///< Width of the panel, in pixels at font scale 1.
 
     /// `lesson` and `index`, the trace of its run, must outlive the panel.
-    LessonPanel(LessonState& lesson, const model::TraceIndex& index, QWidget* parent = nullptr);
+    LessonPanel(LessonState& lesson, const model::TraceIndex& index);
 
     const QList<ChoiceButton*>& choiceButtons() const { return m_choices; }
     /// The playback state. When paused or viewing history, the panel explains how to continue.

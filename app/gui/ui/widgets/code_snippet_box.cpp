@@ -64,7 +64,7 @@ void showAsCode(QPlainTextEdit& editor) {
     new CodeHighlighter(editor);
 }
 
-CodeSnippetBox::CodeSnippetBox(QWidget* parent) : QPlainTextEdit(parent) {
+CodeSnippetBox::CodeSnippetBox() {
     setReadOnly(true);
     setTabChangesFocus(true);
     setFont(monospaceFont(font()));

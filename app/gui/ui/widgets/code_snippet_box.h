@@ -13,7 +13,7 @@ void showAsCode(QPlainTextEdit& editor);
 class CodeSnippetBox : public QPlainTextEdit {
     Q_OBJECT
 public:
-    explicit CodeSnippetBox(QWidget* parent = nullptr);
+    CodeSnippetBox();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -31,7 +31,7 @@ void paintMarker(QPainter& painter, const Theme& theme, QPointF center, const QS
              text);
 }
 
-Lanes::Lanes(QWidget* parent) : QWidget(parent) {
+Lanes::Lanes() {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 }
 

@@ -36,7 +36,7 @@ void paintMarker(QPainter& painter, const Theme& theme, QPointF center, const QS
 
 class Lanes : public QWidget {
 public:
-    explicit Lanes(QWidget* parent = nullptr);
+    Lanes();
 
     void setContent(const LaneContent& content);
     QSize sizeHint() const override;

@@ -33,9 +33,8 @@ private:
     Tag m_tag;
 };
 
-PageHeader::PageHeader(const QString& name, QWidget* parent)
-    : QWidget(parent),
-      m_title(withFont(named(new WrappedLabel, name + u"Title"_s), FontSize::Heading, QFont::Bold)),
+PageHeader::PageHeader(const QString& name)
+    : m_title(withFont(named(new WrappedLabel, name + u"Title"_s), FontSize::Heading, QFont::Bold)),
       m_state(named(new TagLabel, name + u"State"_s)),
       m_summary(withFont(muted(named(new WrappedLabel, name + u"Summary"_s)), FontSize::Body)),
       m_buttons(hbox({})) {

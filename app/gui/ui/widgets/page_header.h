@@ -19,7 +19,7 @@ class WrappedLabel;
 class PageHeader : public QWidget {
 public:
     /// The object names of the parts are `name` followed by "Title", "Summary", "State" and "Menu".
-    explicit PageHeader(const QString& name, QWidget* parent = nullptr);
+    explicit PageHeader(const QString& name);
 
     void setTexts(const QString& title, const QString& summary = {}, const Tag& state = {});
     /// The first button is the page's primary action.

@@ -29,10 +29,8 @@ const QString WholeRunKey = u"charts/wholeRun"_s;
 
 }  // namespace
 
-ChartsPanel::ChartsPanel(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live,
-                         QWidget* parent)
-    : QWidget(parent),
-      m_index(index),
+ChartsPanel::ChartsPanel(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live)
+    : m_index(index),
       m_state(state),
       m_live(live),
       m_range(ui::named(new QComboBox, u"chartsMode"_s)),

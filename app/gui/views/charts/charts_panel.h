@@ -22,8 +22,7 @@ class ChartsPanel : public QWidget {
 public:
     static constexpr int MaxVisibleCharts = 3;
 
-    ChartsPanel(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live,
-                QWidget* parent = nullptr);
+    ChartsPanel(const model::TraceIndex& index, model::ViewState& state, model::LiveStatus& live);
 
     void refreshNow();
     /// Saves the charts as an image, and reports the result in a notice.

@@ -59,9 +59,8 @@ void clearAllFaults(const model::ViewContext& context) {
     recover();
 }
 
-ActiveFaultList::ActiveFaultList(model::CommandSink& sink, QWidget* parent)
-    : QWidget(parent),
-      m_sink(sink),
+ActiveFaultList::ActiveFaultList(model::CommandSink& sink)
+    : m_sink(sink),
       m_rows(new QVBoxLayout),
       m_triggerRow(ui::named(new QWidget(this), u"trap"_s)),
       m_triggerLabel(ui::wrappingLabel(m_triggerRow)),

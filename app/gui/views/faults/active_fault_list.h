@@ -30,7 +30,7 @@ void clearAllFaults(const model::ViewContext& context);
 class ActiveFaultList : public QWidget {
     Q_OBJECT
 public:
-    explicit ActiveFaultList(model::CommandSink& sink, QWidget* parent = nullptr);
+    explicit ActiveFaultList(model::CommandSink& sink);
 
     void setFaults(const QList<ActiveFault>& faults);
     /// Shows `text` as the description of the armed fault trigger. An empty string hides the row.

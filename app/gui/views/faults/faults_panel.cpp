@@ -10,9 +10,8 @@
 
 namespace qs::views {
 
-FaultsPanel::FaultsPanel(const model::ViewContext& context, QWidget* parent)
-    : ui::StableScrollArea(parent),
-      m_index(context.run.index),
+FaultsPanel::FaultsPanel(const model::ViewContext& context)
+    : m_index(context.run.index),
       m_live(context.live),
       m_sink(context.sink),
       m_palette(new FaultPalette(context.run.index, context.run.viewState, context.sink)),

@@ -14,7 +14,7 @@ class ActiveFaultList;
 class FaultsPanel : public ui::StableScrollArea {
     Q_OBJECT
 public:
-    explicit FaultsPanel(const model::ViewContext& context, QWidget* parent = nullptr);
+    explicit FaultsPanel(const model::ViewContext& context);
 
 private:
     void refreshNow();

@@ -12,9 +12,8 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-InvariantList::InvariantList(std::vector<std::string_view> mainIds, QWidget* parent)
-    : QWidget(parent),
-      m_mainIds(std::move(mainIds)),
+InvariantList::InvariantList(std::vector<std::string_view> mainIds)
+    : m_mainIds(std::move(mainIds)),
       m_summary(ui::muted(ui::named(ui::wrappingLabel(this), u"invariantSummary"_s))),
       m_more(ui::makeToolButton(u"moreInvariants"_s, {}, {}, this)),
       m_column(ui::vbox(this, ui::NoMargins, {m_summary, m_more})) {

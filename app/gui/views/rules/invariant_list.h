@@ -26,7 +26,7 @@ public:
     };
 
     /// `mainIds` are the IDs of the main invariants, in order. If there are none, no invariant is collapsed.
-    explicit InvariantList(std::vector<std::string_view> mainIds, QWidget* parent = nullptr);
+    explicit InvariantList(std::vector<std::string_view> mainIds);
 
     /// These two take effect in the next showResults().
     void setScope(Scope scope) { m_scope = scope; }

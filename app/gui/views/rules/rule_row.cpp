@@ -16,9 +16,8 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-RuleRow::RuleRow(Rule rule, const ProtocolVariant& variant, QWidget* parent)
-    : QWidget(parent),
-      m_rule(rule),
+RuleRow::RuleRow(Rule rule, const ProtocolVariant& variant)
+    : m_rule(rule),
       m_isOff(variant.isOff(rule)),
       m_title(new ui::Label(model::ruleTitle(rule), this)),
       m_text(ui::named(new ui::WrappedLabel(this), u"ruleText"_s)),

@@ -21,7 +21,7 @@ public:
     /// Whether the last step that has applied any rule has applied this one. See RuleStep::isLatest.
     enum class Highlight { None, EarlierStep, LatestStep };
 
-    RuleRow(Rule rule, const ProtocolVariant& variant, QWidget* parent = nullptr);
+    RuleRow(Rule rule, const ProtocolVariant& variant);
 
     Rule rule() const { return m_rule; }
     Highlight highlight() const { return m_highlight; }

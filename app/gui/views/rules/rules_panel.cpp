@@ -43,9 +43,8 @@ std::vector<Rule> listedRulesOf(const model::TraceIndex& index) {
 
 }  // namespace
 
-RulesPanel::RulesPanel(const model::ViewContext& context, QWidget* parent)
-    : QWidget(parent),
-      m_context(context),
+RulesPanel::RulesPanel(const model::ViewContext& context)
+    : m_context(context),
       m_index(context.run.index),
       m_scroll(ui::named(new ui::StableScrollArea(this), u"ruleList"_s)),
       m_invariants(new InvariantList(mainInvariantsOf(listedRulesOf(m_index)))),

@@ -25,7 +25,7 @@ class RuleRow;
 class RulesPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit RulesPanel(const model::ViewContext& context, QWidget* parent = nullptr);
+    explicit RulesPanel(const model::ViewContext& context);
 
 signals:
     void ruleSwitchRequested(qs::Rule rule, bool isOn);

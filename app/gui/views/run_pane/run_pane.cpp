@@ -68,9 +68,8 @@ TopologyCanvas* createTopologyView(const model::ViewContext& context) {
 
 }  // namespace
 
-RunPane::RunPane(const model::ViewContext& context, QWidget* parent)
-    : QWidget(parent),
-      m_state(context.run.viewState),
+RunPane::RunPane(const model::ViewContext& context)
+    : m_state(context.run.viewState),
       m_topology(createTopologyView(context)),
       m_sequence(new SequenceDiagram(context.run.index, context.run.clients, context.run.viewState)) {
     QVBoxLayout* column = ui::vbox(this, ui::NoMargins, {{m_topology, 1}, {m_sequence, 1}});

@@ -14,7 +14,7 @@ class TopologyCanvas;
 class RunPane : public QWidget {
     Q_OBJECT
 public:
-    explicit RunPane(const model::ViewContext& context, QWidget* parent = nullptr);
+    explicit RunPane(const model::ViewContext& context);
 
     TopologyCanvas& topology() const { return *m_topology; }
     /// Returns true while a view is still reading a long trace.

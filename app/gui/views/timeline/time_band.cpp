@@ -29,9 +29,8 @@ constexpr std::size_t MaxMarksInToolTip = 10;
 
 }  // namespace
 
-TimeBand::TimeBand(const model::TraceIndex& index, model::ViewState& state, QWidget* parent)
-    : ui::TimeStrip(parent),
-      m_index(index),
+TimeBand::TimeBand(const model::TraceIndex& index, model::ViewState& state)
+    : m_index(index),
       m_state(state),
       m_band(index.records(), index.intervals(), index.settings().membership),
       m_resetZoom(ui::makeToolButton(QStringLiteral("resetTimelineZoom"), tr("Reset zoom"),

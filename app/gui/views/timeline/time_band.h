@@ -31,7 +31,7 @@ public:
         Recording,  ///< Never grows, so the axis ends with it.
     };
 
-    TimeBand(const model::TraceIndex& index, model::ViewState& state, QWidget* parent = nullptr);
+    TimeBand(const model::TraceIndex& index, model::ViewState& state);
 
     const TimeBandIndex& bandIndex() const { return m_band; }
     void setRunKind(RunKind kind);

@@ -21,8 +21,7 @@ constexpr int CooldownFactor = 20;   ///< The cooldown as a multiple of the late
 
 }  // namespace
 
-ClientZnodeSource::ClientZnodeSource(client::RemoteClient& client, QObject* parent)
-    : ZnodeSource(parent), m_client(client) {
+ClientZnodeSource::ClientZnodeSource(client::RemoteClient& client) : m_client(client) {
     connect(&client, &client::RemoteClient::watchFired, this,
             [this](const std::string& path, tree::WatchEventType type) {
                 if (type == tree::WatchEventType::NodeChildrenChanged) refetch(path);

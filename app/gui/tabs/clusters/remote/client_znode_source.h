@@ -15,7 +15,7 @@ class ClientZnodeSource : public views::ZnodeSource {
 public:
     enum Column { Name, Children };
 
-    explicit ClientZnodeSource(client::RemoteClient& client, QObject* parent = nullptr);
+    explicit ClientZnodeSource(client::RemoteClient& client);
 
     /// Fetches the children of `path` again. Does nothing if they have never been fetched.
     void refetch(const std::string& path);

@@ -66,7 +66,7 @@ void showLines(QWidget* parent, const QString& title, const QStringList& lines, 
 
 }  // namespace
 
-EvidenceList::EvidenceList(QWidget* parent) : QWidget(parent), m_grid(new QGridLayout(this)) {
+EvidenceList::EvidenceList() : m_grid(new QGridLayout(this)) {
     setObjectName(u"evidence"_s);
     m_grid->setContentsMargins(ui::NoMargins);
     m_grid->setColumnStretch(1, 1);

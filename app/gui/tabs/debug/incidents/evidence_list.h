@@ -12,7 +12,7 @@ namespace qs::tabs {
 class EvidenceList : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(EvidenceList)
 public:
-    explicit EvidenceList(QWidget* parent = nullptr);
+    EvidenceList();
 
     void setCitations(const std::vector<analysis::Citation>& citations, const model::RunContext& run);
 

@@ -25,9 +25,8 @@ constexpr int MaxChartHeight = 440;
 
 }  // namespace
 
-ReportView::ReportView(const model::ViewContext& context, QWidget* parent)
-    : QScrollArea(parent),
-      m_context(context),
+ReportView::ReportView(const model::ViewContext& context)
+    : m_context(context),
       m_header(new ui::PageHeader(u"report"_s)),
       m_replay(m_header->addButton(u"reportReplay"_s, ui::Icon::Resume, tr("Replay"))),
       m_export(m_header->addButton(u"reportExport"_s, ui::Icon::File, tr("Export"))),

@@ -28,7 +28,7 @@ class WaterfallView;
 class ReportView : public QScrollArea {
     Q_OBJECT
 public:
-    explicit ReportView(const model::ViewContext& context, QWidget* parent = nullptr);
+    explicit ReportView(const model::ViewContext& context);
 
     /// Keeps the scroll position if the report is about the same thing as the previous one.
     void setReport(const Report& report, const HistorySummaryPtr& history);

@@ -51,7 +51,7 @@ WaterfallGeometry layoutWaterfall(const std::vector<WaterfallRow>& rows, const Q
     return out;
 }
 
-WaterfallView::WaterfallView(QWidget* parent) : QWidget(parent) {
+WaterfallView::WaterfallView() {
     setObjectName(u"waterfall"_s);
     setAccessibleName(tr("Steps of the request"));
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);

@@ -24,7 +24,7 @@ WaterfallGeometry layoutWaterfall(const std::vector<model::WaterfallRow>& rows, 
 class WaterfallView : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(WaterfallView)
 public:
-    explicit WaterfallView(QWidget* parent = nullptr);
+    WaterfallView();
 
     void setRows(const std::vector<model::WaterfallRow>& rows);
     QSize sizeHint() const override;

@@ -83,7 +83,7 @@ private:
 
 }  // namespace
 
-TraceZnodeSource::TraceZnodeSource(QObject* parent) : ZnodeSource(parent) {
+TraceZnodeSource::TraceZnodeSource() {
     connect(&m_comparison, &TreeComparison::changed, this, &ZnodeSource::appearanceChanged);
 }
 

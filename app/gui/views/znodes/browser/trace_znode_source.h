@@ -13,7 +13,7 @@ class ZnodeAnnotations;
 class TraceZnodeSource : public ZnodeSource {
     Q_OBJECT
 public:
-    explicit TraceZnodeSource(QObject* parent = nullptr);
+    TraceZnodeSource();
 
     /// Shows `tree`, compared with `other` if it is given. Large trees are compared in the background. If each tree is
     /// a later copy of the previous one, the cost is proportional to the number of changes.

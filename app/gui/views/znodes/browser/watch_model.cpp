@@ -33,8 +33,8 @@ bool affectsWatches(const trace::Record& record, const trace::Tables& tables) {
 
 }  // namespace
 
-WatchModel::WatchModel(const model::TraceIndex& index, const model::ClientInfo& clients, QObject* parent)
-    : RowModel({tr("Znode"), tr("Client"), tr("State")}, parent), m_index(index), m_clients(clients) {
+WatchModel::WatchModel(const model::TraceIndex& index, const model::ClientInfo& clients)
+    : RowModel({tr("Znode"), tr("Client"), tr("State")}), m_index(index), m_clients(clients) {
     connect(&index, &model::TraceIndex::aboutToRestart, this, [this] {
         m_changes.clear();
         m_indexedSeq = 0;

@@ -45,7 +45,7 @@ public:
     /// Only this many of the watches that have ended are kept, so that they do not bury the others.
     static constexpr std::size_t MaxEndedRows = 50;
 
-    WatchModel(const model::TraceIndex& index, const model::ClientInfo& clients, QObject* parent = nullptr);
+    WatchModel(const model::TraceIndex& index, const model::ClientInfo& clients);
 
     /// Lists the watches at the cursor. Returns true if they have changed.
     bool refresh();
