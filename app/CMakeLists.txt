@@ -61,7 +61,7 @@ qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/co
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/command engine/trace/record engine/analysis
           engine/zookeeper/codec engine/protocols/paxos model/store)
 qs_module(model/index USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis engine/analysis/incidents
-          common model/store model/state)
+          common/strings common model/store model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes
           common/strings model/store model/state model/index)
 qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/analysis

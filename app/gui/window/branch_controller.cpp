@@ -164,7 +164,7 @@ private:
             if (const command::Command* command = index.tables().command(*issued)) {
                 m_handle.call(&backend::SimulatorBackend::repeat, *command, issued->source, m_pattern);
             } else {
-                m_comparison.noteRefusal(reached, toQString(index.tables().text(issued->text)));
+                m_comparison.noteRefusal(reached, index.textOf(issued->text));
             }
             m_commandTime = reached;
             hasExecuted = true;

@@ -108,7 +108,7 @@ void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& laun
                      [&frame] { openDebugTab(frame).showPage(Page::Programs); });
 
     // A lesson keeps its student on the Learn tab.
-    if (traitsOf(run.index.settings().protocol).hasLeader && !window.lesson())
+    if (run.index.traits().hasLeader && !window.lesson())
         window.captionController().setExplainer(
             [&frame](const model::CaptionSubject& subject) { openDebugTab(frame).explain(subject); });
 }

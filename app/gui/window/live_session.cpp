@@ -103,8 +103,7 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, HostW
 
     // The Recipes view and the Debug tab stay open when a new ensemble with a leader replaces the run.
     const QString& previous = hostWindow.previousPage();
-    const bool keepsPage =
-        traitsOf(m_run.index.settings().protocol).hasLeader && m_info.title.text.empty() && !m_info.lesson;
+    const bool keepsPage = m_run.index.traits().hasLeader && m_info.title.text.empty() && !m_info.lesson;
     if (keepsPage && (previous == u"recipes" || previous == u"debug")) m_window->openPage(previous);
     if (m_info.logs) m_window->openPage(u"debug"_s);
     restorePresenterMode();

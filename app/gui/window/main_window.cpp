@@ -146,7 +146,7 @@ MainWindow::MainWindow(const WindowInfo& info, const model::ViewContext& context
     const WindowMenus::Targets targets{*m_frame,         *m_panels,    *m_actions,
                                        *m_branchActions, *m_files,     *m_captions,
                                        m_run.viewState,  *m_presenter, m_live};
-    const auto* menus = new WindowMenus(*this, targets, m_info, traitsOf(m_run.index.settings().protocol));
+    const auto* menus = new WindowMenus(*this, targets, m_info, m_run.index.traits());
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(menus, &WindowMenus::exportRequested, this, &MainWindow::showExportDialog);
 
@@ -296,7 +296,7 @@ void MainWindow::addTabs() {
 void MainWindow::openPage(const QString& name) {
     if (name != u"explore" && name != u"recipes") return m_frame->open(name);
 
-    m_run.viewState.setRecipesShown(name == u"recipes" && traitsOf(m_run.index.settings().protocol).hasLeader);
+    m_run.viewState.setRecipesShown(name == u"recipes" && m_run.index.traits().hasLeader);
     m_frame->open(u"explore"_s);
 }
 
@@ -366,7 +366,7 @@ void MainWindow::showExportDialog() {
 }
 
 void MainWindow::writeNext() {
-    if (!traitsOf(m_run.index.settings().protocol).hasZnodes) return m_proposing->proposeNextValue();
+    if (!m_run.index.traits().hasZnodes) return m_proposing->proposeNextValue();
     m_writer->writeNextValue();
 }
 

@@ -362,7 +362,7 @@ void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
 }
 
 QString RunFiles::defaultFileName() const {
-    QString ensemble = toQString(traitsOf(m_run.index.settings().protocol).keyword);
+    QString ensemble = toQString(m_run.index.traits().keyword);
     if (!hasRoles()) ensemble += u"-%1-nodes"_s.arg(m_run.index.nodes().size());
     return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }

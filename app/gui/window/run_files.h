@@ -126,7 +126,7 @@ private:
     void openRecording(const QString& file);
     void openServerLogs(const QStringList& files);
     void fillRecentMenu();
-    bool hasRoles() const { return traitsOf(m_run.index.settings().protocol).hasRoles; }
+    bool hasRoles() const { return m_run.index.traits().hasRoles; }
     QString defaultFileName() const;
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);

@@ -126,7 +126,7 @@ QList<ui::Panel> WindowPanels::describePanels() {
          [this] { return new views::ChartsPanel(m_index, m_state, m_live); }}};
 
     const auto findPanel = [&panels](const QString& name) { return std::ranges::find(panels, name, &ui::Panel::name); };
-    const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
+    const bool hasRoles = m_index.traits().hasRoles;
     if (hasRoles || m_index.liveState().isLeaderless()) findPanel(u"znodes"_s)->isAvailable = false;
     if (hasRoles) {
         panels.insert(findPanel(u"rules"_s),

@@ -149,7 +149,7 @@ TraceIndex::~TraceIndex() = default;
 
 bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica) {
     const bool isReadable = replica.isServing || replica.isReadOnly;
-    if (isReadable || !replica.lastCommittedTxn || traitsOf(index.settings().protocol).hasRequestLog) return false;
+    if (isReadable || !replica.lastCommittedTxn || index.traits().hasRequestLog) return false;
     return replica.lastAppliedZxid > index.tables().zxid(replica.lastCommittedTxn);
 }
 

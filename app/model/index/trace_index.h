@@ -9,6 +9,7 @@
 #include <memory>
 #include <vector>
 
+#include "app/common/strings/to_qstring.h"
 #include "app/model/index/caption_log.h"
 #include "app/model/index/state_seeker.h"
 #include "app/model/state/cluster_state.h"
@@ -53,10 +54,14 @@ public:
     bool isLive() const { return m_seeker.isLive(); }
 
     const trace::EnsembleSettings& settings() const { return m_settings; }
+    const ProtocolTraits& traits() const { return traitsOf(m_settings.protocol); }
     /// Returns the nodes that exist at the cursor. It is valid until the next batch or seek.
     const Membership& membership() const { return shownState().membership(); }
     const RecordStore& records() const { return m_records; }
     const trace::Tables& tables() const { return m_records.tables(); }
+    /// Returns the node's display name, such as "A2", or its ID.
+    QString nameOf(NodeId id) const { return toQString(tables().nameOf(id)); }
+    QString textOf(trace::TextRef text) const { return toQString(tables().text(text)); }
     /// Returns the state at the cursor. It is valid until the next batch or seek.
     const ClusterState& shownState() const { return m_seeker.shownState(); }
     /// Returns the state after the last record in memory.

@@ -87,7 +87,7 @@ std::map<std::string, Values> valuesOf(const std::set<std::string>& paths, const
     }
     std::erase_if(out, [](const auto& each) { return each.second == Values{std::nullopt}; });
 
-    if (!traitsOf(index.settings().protocol).hasLeader) return out;
+    if (!index.traits().hasLeader) return out;
     const tree::Tree data = index.leader() ? index.node(index.leader()).tree : index.treeAfter(newest);
     for (const std::string& path : paths)
         if (const tree::Znode* znode = data.find(path)) out[path].emplace(*znode->data);

@@ -60,8 +60,7 @@ bool Run::isUnsavedChange(const trace::Record& record) const {
         return !m_isReplay && index.tables().translatableText(notice->text).phrase == Phrase::StartsFromGivenState;
 
     const auto* proposed = trace::as<trace::Proposed>(record);
-    const auto* chosen =
-        traitsOf(index.settings().protocol).hasRequestLog ? trace::as<trace::Committed>(record) : nullptr;
+    const auto* chosen = index.traits().hasRequestLog ? trace::as<trace::Committed>(record) : nullptr;
     if (!proposed && !chosen) return false;
 
     const tree::Txn& txn = *index.tables().txn(proposed ? proposed->txn : chosen->txn);

@@ -283,8 +283,7 @@ private:
     QString orderingNote() const {
         if (needsOrder()) return tr("A connection guarantees message order, but not delivery time.");
         if (m_variant.isUnsafe()) return tr("A network can delay any message.");
-        return tr("%1 is safe however late a message arrives.")
-            .arg(toQString(traitsOf(m_index.settings().protocol).name));
+        return tr("%1 is safe however late a message arrives.").arg(toQString(m_index.traits().name));
     }
 
     /// Says whether the protocol tolerates the loss or duplication of a message.

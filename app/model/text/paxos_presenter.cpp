@@ -17,15 +17,14 @@ public:
     QStringList describeNode(const NodeState& node, const TraceIndex& index) const override {
         const PaxosRules& rules = index.settings().paxosRules;
         const PaxosNodeState& state = index.shownState().paxos().node(node.id);
-        const auto text = [&index](trace::TextRef value) { return toQString(index.tables().text(value)); };
 
         QStringList out;
         if (rules.proposers.contains(node.id) && node.isAlive) {
             out << (state.requestedValue.index != 0
-                        ? tr("A client requested the value %1.").arg(text(state.requestedValue))
+                        ? tr("A client requested the value %1.").arg(index.textOf(state.requestedValue))
                         : tr("No client has requested a value."));
             if (state.proposedValue.index != 0) {
-                out << tr("Proposing %1 in ballot %2.").arg(text(state.proposedValue), toQString(state.ballot));
+                out << tr("Proposing %1 in ballot %2.").arg(index.textOf(state.proposedValue), toQString(state.ballot));
             } else if (state.ballot) {
                 out << tr("Collecting promises for ballot %1.").arg(toQString(state.ballot));
             }
@@ -37,14 +36,15 @@ public:
             if (state.isAcceptedValueUnreadable) {
                 out << tr("The accepted value is unreadable.");
             } else if (state.acceptedValue.index != 0) {
-                out << tr("Accepted %1 in ballot %2.").arg(text(state.acceptedValue), toQString(state.acceptedBallot));
+                out << tr("Accepted %1 in ballot %2.")
+                           .arg(index.textOf(state.acceptedValue), toQString(state.acceptedBallot));
             } else {
                 out << tr("No value accepted.");
             }
         }
 
         if (state.learnedValue.index != 0)
-            return out << tr("Learned that %1 was chosen.").arg(text(state.learnedValue));
+            return out << tr("Learned that %1 was chosen.").arg(index.textOf(state.learnedValue));
         if (node.isAlive && rules.learners.contains(node.id)) out << tr("Has not learned the chosen value yet.");
         return out;
     }
@@ -54,7 +54,6 @@ public:
         const PaxosRules& rules = index.settings().paxosRules;
         const PaxosState& paxos = index.shownState().paxos();
         const PaxosNodeState& state = paxos.node(node.id);
-        const auto textOf = [&index](trace::TextRef value) { return toQString(index.tables().text(value)); };
 
         NodeCardData out;
         const auto show = [&](const QString& subject, trace::TextRef value, const QString& placeholder) {
@@ -62,7 +61,7 @@ public:
             out.placeholder = placeholder;
             if (value.index == 0) return;
 
-            out.value = textOf(value);
+            out.value = index.textOf(value);
             out.paxosValueIndex = paxos.indexOf(value);
         };
 
@@ -84,8 +83,8 @@ public:
         }
         out.position =
             promiseField(effectivePromise(index.shownState(), node.id), node.isAlive, bool(state.pendingPromise));
-        out.term = state.proposedValue.index == 0 ? ballot : tr("proposes %1").arg(textOf(state.proposedValue));
-        if (state.learnedValue.index != 0) out.term = tr("learned %1").arg(textOf(state.learnedValue));
+        out.term = state.proposedValue.index == 0 ? ballot : tr("proposes %1").arg(index.textOf(state.proposedValue));
+        if (state.learnedValue.index != 0) out.term = tr("learned %1").arg(index.textOf(state.learnedValue));
         return out;
     }
 

@@ -86,8 +86,7 @@ std::set<std::string> recentlyWrittenPaths(const TraceIndex& index, std::size_t 
     add(index.shownState().lastWrittenPath());
     for (const auto& [id, node] : index.nodes()) {
         node.versions.forEachFrom(std::string(), [&add](const auto& path, const auto&) { return add(path); });
-        const trace::TxnRef last =
-            traitsOf(index.settings().protocol).hasRequestLog ? node.lastAppliedTxn : node.lastLoggedTxn;
+        const trace::TxnRef last = index.traits().hasRequestLog ? node.lastAppliedTxn : node.lastLoggedTxn;
         walkHistoryBackward(last, index.tables(), [&add](const tree::Txn&, const tree::TxnBody& change) {
             return add(tree::pathOf(change));
         });

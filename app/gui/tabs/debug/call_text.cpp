@@ -316,7 +316,7 @@ CallText CallFormatter::format(const model::ClientCallEntry& call) {
         formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
-        out.target = toQString(m_run->index.tables().text(fired->path));
+        out.target = m_run->index.textOf(fired->path);
         out.result = watchEventText(fired->type);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");

@@ -30,7 +30,7 @@ ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteControlle
     ExploreBarParts bar = extras.bar;
     bar.createRecipeButtons = extras.recipes.createButtonRow;
 
-    if (traitsOf(context.run.index.settings().protocol).hasRoles) {
+    if (context.run.index.traits().hasRoles) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
         };

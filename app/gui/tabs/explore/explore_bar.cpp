@@ -54,7 +54,7 @@ void ExploreBar::createViewSwitch() {
 
     if (!m_parts.createRecipeButtons) return;
 
-    const bool hasLeader = traitsOf(m_index.settings().protocol).hasLeader;
+    const bool hasLeader = m_index.traits().hasLeader;
     const QString tip = hasLeader ? tr("Show locks, service discovery and other uses of ZooKeeper (Ctrl+Shift+D)")
                                   : tr("Recipes need sessions and ordered writes. Select a protocol with a leader.");
     m_modes->addSegment(u"showRecipes"_s, tr("Recipes"), tip)->setEnabled(hasLeader);
@@ -67,7 +67,7 @@ QWidget* ExploreBar::createOptionsButton() {
     button->setMenu(menu);
     ui::openMenuOnPress(*button);
 
-    if (traitsOf(m_index.settings().protocol).hasZnodes) addDiagramOptionsTo(*menu);
+    if (m_index.traits().hasZnodes) addDiagramOptionsTo(*menu);
     if (m_parts.addOptions) m_parts.addOptions(*menu);
     if (menu->isEmpty()) button->hide();
     return button;

@@ -105,8 +105,7 @@ void PaxosButtonRow::populateCrashMenu() {
 
     for (const auto& [id, node] : index.shownState().nodes()) {
         const command::Kill command{command::selectNode(id)};
-        QAction* action = menu.addAction(model::nodeDisplayName(id, index.tables()), this,
-                                         [this, command] { m_context.sink.submit(command); });
+        QAction* action = menu.addAction(index.nameOf(id), this, [this, command] { m_context.sink.submit(command); });
         action->setEnabled(node.isAlive && m_context.sink.disabledReason(command).isEmpty());
     }
 }

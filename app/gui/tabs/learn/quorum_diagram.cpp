@@ -55,9 +55,8 @@ QList<QuorumRow> QuorumDiagram::paxosQuorums(const model::TraceIndex& index) {
             const auto* chosen = trace::as<trace::ValueChosen>(caption.record);
             if (chosen && chosen->ballot == ballot.first) nodes = nodes.unite(NodeSet(chosen->acceptors));
         }
-        return QuorumRow{
-            tr("Accepted %1 in %2").arg(toQString(index.tables().text(ballot.second.value)), toQString(ballot.first)),
-            nodes};
+        return QuorumRow{tr("Accepted %1 in %2").arg(index.textOf(ballot.second.value), toQString(ballot.first)),
+                         nodes};
     };
 
     const auto newest = ballots.rbegin();
@@ -72,7 +71,7 @@ QList<QuorumRow> QuorumDiagram::paxosQuorums(const model::TraceIndex& index) {
 
 void QuorumDiagram::showLatestQuorums(const model::TraceIndex& index) {
     NodeSet voters;
-    if (traitsOf(index.settings().protocol).hasRoles) {
+    if (index.traits().hasRoles) {
         m_rows = paxosQuorums(index);
         voters = index.settings().paxosRules.acceptors;
     } else {
@@ -82,7 +81,7 @@ void QuorumDiagram::showLatestQuorums(const model::TraceIndex& index) {
 
     m_voters.clear();
     for (const NodeId node : voters.nodes())
-        m_voters[node] = model::nodeDisplayName(node, index.tables());
+        m_voters[node] = index.nameOf(node);
 
     QStringList lines;
     for (const QuorumRow& row : m_rows)

@@ -35,9 +35,7 @@ BandStyle bandStyleOf(ServiceState service) {
 void addNodeCurves(ChartContent& chart, const model::TraceIndex& index,
                    model::TimeSeries model::NodeActivity::*series) {
     for (const auto& [id, node] : index.activity().nodes())
-        chart.addCurve(
-            {model::nodePhrase(id, index.tables()), model::nodeDisplayName(id, index.tables()), id.value - 1},
-            node.*series);
+        chart.addCurve({model::nodePhrase(id, index.tables()), index.nameOf(id), id.value - 1}, node.*series);
 }
 
 void addAvailabilityLanes(ChartContent& chart, const model::TraceIndex& index, const TimeSpan& known) {
@@ -60,7 +58,7 @@ void addAvailabilityLanes(ChartContent& chart, const model::TraceIndex& index, c
             extend(outage.end, outage.key.kind);
         }
         extend(known.to, ServiceState::Serving);
-        chart.lanes << model::nodeDisplayName(id, index.tables());
+        chart.lanes << index.nameOf(id);
     }
 }
 
@@ -73,7 +71,6 @@ bool coincide(const TimeSpan& a, const TimeSpan& b) {
 /// Faults of one kind that begin and end together, such as the cuts of a partition, become one band.
 void addFaultBands(ChartContent& chart, const model::TraceIndex& index, const TimeSpan& known) {
     const BandStyle style{ActivityCharts::tr("fault"), &Theme::errorTint};
-    const auto nameOf = [&index](NodeId node) { return model::nodeDisplayName(node, index.tables()); };
 
     std::optional<FaultKind> previousKind;
     NodeSet nodes;
@@ -83,8 +80,8 @@ void addFaultBands(ChartContent& chart, const model::TraceIndex& index, const Ti
         const bool isSameKind = std::exchange(previousKind, key.kind) == key.kind;
         const bool continuesBand = isSameKind && coincide(chart.bands.last().span, span);
         if (!continuesBand) {
-            const QString receiver = key.to ? nameOf(key.to) : QString();
-            chart.bands.append({style, span, model::faultTableText(texts.band, nameOf(key.from), receiver)});
+            const QString receiver = key.to ? index.nameOf(key.to) : QString();
+            chart.bands.append({style, span, model::faultTableText(texts.band, index.nameOf(key.from), receiver)});
             nodes = NodeSet::of(key.from);
             continue;
         }
@@ -178,7 +175,7 @@ ChartContent ActivityCharts::contentOf(ChartKind kind, const model::TraceIndex& 
             break;
         case ChartKind::Queues:
             addNodeCurves(chart, index, &model::NodeActivity::inFlightMessages);
-            if (traitsOf(index.settings().protocol).hasLeader)
+            if (index.traits().hasLeader)
                 chart.addCurve({tr("pending proposals"), tr("proposals"), PendingProposalsStyle},
                                activity.pendingProposals());
             break;

@@ -164,8 +164,8 @@ void ChartsPanel::scheduleRefresh() {
 }
 
 bool ChartsPanel::shouldOfferWriting() const {
-    const bool canWrite = traitsOf(m_index.settings().protocol).hasZnodes && !m_live.capabilities().isReadOnly &&
-                          m_live.failureReason().isEmpty();
+    const bool canWrite =
+        m_index.traits().hasZnodes && !m_live.capabilities().isReadOnly && m_live.failureReason().isEmpty();
     const bool followsRun = !m_window.isZoomed() && !m_frozenAt;
 
     // A few writes, such as those that create the example znodes, do not fill a chart.

@@ -155,7 +155,7 @@ void ExportDialog::addSpans(const TimeBandIndex& timeline) {
                                                                             : tr("Whole run"));
 
     const std::vector<LeaderSpan>& bars = timeline.leaderSpans();
-    const std::size_t maxBars = traitsOf(index.settings().protocol).hasLeader ? 2 * MaxElections : 0;
+    const std::size_t maxBars = index.traits().hasLeader ? 2 * MaxElections : 0;
     std::size_t previous = 0;  // The last bar with a leader.
     for (std::size_t i = bars.size() - std::min(bars.size(), maxBars); i < bars.size(); ++i) {
         const NodeId leader = bars[i].leader;

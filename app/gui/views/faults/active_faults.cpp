@@ -168,8 +168,8 @@ QList<ActiveFault> activeFaults(const model::TraceIndex& index) {
         QString text = ActiveFaultList::tr("Node %1 crashed");
         if (node.exitKind == trace::ExitKind::Shutdown) text = ActiveFaultList::tr("Node %1 is stopped");
         if (node.exitKind == trace::ExitKind::PowerFailure) text = ActiveFaultList::tr("Node %1 lost power");
-        faults.append({text.arg(model::nodeDisplayName(id, index.tables())), ActiveFaultList::tr("Restart"),
-                       command::Restart{command::selectNode(id)}});
+        faults.append(
+            {text.arg(index.nameOf(id)), ActiveFaultList::tr("Restart"), command::Restart{command::selectNode(id)}});
     }
 
     // Manual delivery holds all timers and messages. One entry stands for those faults.

@@ -17,7 +17,6 @@
 #include "app/gui/ui/widgets/disconnect_children.h"
 #include "app/gui/views/common/fault_icon.h"
 #include "app/model/text/fault_text.h"
-#include "app/model/text/paxos_text.h"
 #include "engine/base/result.h"
 
 namespace qs::views {
@@ -127,7 +126,7 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     box->setToolTip(tr("Enter node IDs separated by commas, or select from the list"));
 
-    const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
+    const bool hasRoles = m_index.traits().hasRoles;
     if (hasRoles) {
         box->addItem(tr("proposers"), u"proposers"_s);
         box->addItem(tr("acceptors"), u"acceptors"_s);
@@ -146,13 +145,13 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
         const QString text = box->currentText();
         box->model()->removeRows(roleCount, box->count() - roleCount);
         for (const auto& [id, node] : m_index.nodes())
-            box->addItem(model::nodeDisplayName(id, m_index.tables()), model::nodeDisplayName(id, m_index.tables()));
+            box->addItem(m_index.nameOf(id), m_index.nameOf(id));
         box->setCurrentText(text);
     };
     listNodes();
     connect(&m_index, &model::TraceIndex::membershipChanged, box, listNodes);
 
-    const QString firstNode = model::nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
+    const QString firstNode = m_index.nameOf(m_index.nodes().begin()->first);
     const QString withoutLeader = initial == u"leader" ? firstNode : u"all"_s;
     setNodes(box, hasRoles ? withoutLeader : initial);
 
@@ -274,7 +273,7 @@ void FaultPalette::syncSelection() {
     const NodeId node = m_view.selectedNode();
     if (!node) return;
 
-    const QString number = model::nodeDisplayName(node, m_index.tables());
+    const QString number = m_index.nameOf(node);
     if (nodeSelectorOf(m_nodes) == number) return;
 
     if (!m_nodes->lineEdit()->hasFocus()) setNodes(m_nodes, number);

@@ -49,7 +49,7 @@ void FaultsPanel::refreshNow() {
     m_palette->refreshNow();
 
     const QString reason = m_sink.disabledReason(command::SetSites{});
-    m_sites->setHidden(m_palette->isHidden() || traitsOf(m_index.settings().protocol).hasRoles);
+    m_sites->setHidden(m_palette->isHidden() || m_index.traits().hasRoles);
     m_sites->setEnabled(reason.isEmpty());
     m_sites->setToolTip(reason.isEmpty() ? tr("Place the nodes in data centers") : reason);
 }

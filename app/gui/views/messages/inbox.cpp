@@ -20,7 +20,7 @@ bool wasCancelled(TimerKind kind, const model::TimerState& timer, NodeId node, c
     const TimerPurpose purpose = typeOf(kind).purpose;
     if (purpose != TimerPurpose::Retransmission && purpose != TimerPurpose::Retry) return false;
     if (timer.dueAt < index.now()) return true;
-    if (purpose != TimerPurpose::Retransmission || !traitsOf(index.settings().protocol).hasRoles) return false;
+    if (purpose != TimerPurpose::Retransmission || !index.traits().hasRoles) return false;
 
     const model::PaxosState& paxos = index.shownState().paxos();
     const model::PaxosNodeState& state = paxos.node(node);

@@ -41,8 +41,8 @@ QString inboxItemText(const InboxItem& item, const model::TraceIndex& index) {
 
 /// Returns the sender and receiver of a message, such as "P2→A2", or the node of a timer.
 QString inboxRouteText(const InboxItem& item, const model::TraceIndex& index) {
-    const QString node = model::nodeDisplayName(item.node, index.tables());
-    return item.isTimer() ? node : model::nodeDisplayName(item.sender, index.tables()) + u'→' + node;
+    const QString node = index.nameOf(item.node);
+    return item.isTimer() ? node : index.nameOf(item.sender) + u'→' + node;
 }
 
 /// Describes the item's state, such as "0.006 s left".

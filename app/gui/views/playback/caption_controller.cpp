@@ -216,7 +216,7 @@ quint64 CaptionController::liveCaptionSeq() const {
 }
 
 bool CaptionController::isEnsembleReady() const {
-    const bool hasLeader = traitsOf(m_index.settings().protocol).hasLeader;
+    const bool hasLeader = m_index.traits().hasLeader;
     return std::ranges::all_of(m_index.liveState().nodes(), [hasLeader](const auto& each) {
         return hasLeader ? each.second.isServing : each.second.isAlive;
     });
@@ -241,8 +241,7 @@ bool CaptionController::awaitsClicker() const {
     if (!m_suggestsFirstAction || !m_state.isPresenting() || !m_index.isLive()) return false;
 
     // A silent fault has no effect until a timeout.
-    const bool expectsTimeout =
-        !m_index.cutLinks().empty() || (traitsOf(m_index.settings().protocol).hasLeader && !m_index.leader());
+    const bool expectsTimeout = !m_index.cutLinks().empty() || (m_index.traits().hasLeader && !m_index.leader());
     return !expectsTimeout && (!m_live.capabilities().hasTimeControl || awaitsFirstAction() || awaitsNextEvent());
 }
 
@@ -250,7 +249,7 @@ CaptionController::CaptionParts CaptionController::firstActionText() const {
     if (m_state.isPresenting())
         return {tr("Press Page Down to begin."), tr("Each press shows the next step."),
                 tr("Press ? for the keys that write and inject faults.")};
-    if (!traitsOf(m_index.settings().protocol).hasZnodes)
+    if (!m_index.traits().hasZnodes)
         return {tr("Click Propose to suggest a value."), tr("Watch how the nodes agree on it."),
                 tr("Then suggest another value, and see which one they keep.")};
 
@@ -307,8 +306,8 @@ CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const 
         return step;
     }
     // Omit the explanation if the Paxos view already shows the same text as its headline.
-    const bool isHeadline = traitsOf(m_index.settings().protocol).hasRoles &&
-                            text.explanation == model::presenterOf(m_index).statusText(m_index);
+    const bool isHeadline =
+        m_index.traits().hasRoles && text.explanation == model::presenterOf(m_index).statusText(m_index);
     const QString why = isHeadline || m_state.isAwaitingPrediction() ? QString() : text.explanation;
     return {title, text.summary, violationText.isEmpty() ? why : violationText};
 }
@@ -318,7 +317,7 @@ CaptionController::CaptionParts CaptionController::stepText(const model::Caption
     const quint64 last = m_index.shownState().seq();
     const bool showsHeadline = m_index.isLive() && m_state.pinnedCaption();
     if (showsHeadline || !isStopped() || records.at(last).at != m_index.now() || m_state.shownRecipe() ||
-        traitsOf(m_index.settings().protocol).hasRoles)
+        m_index.traits().hasRoles)
         return {};
     const trace::Record& input = records.at(records.startOfStep(last));
     if (input.seq <= latest.lastSeq || slow_motion::isHeartbeatOrTimerRecord(input)) return {};
@@ -417,7 +416,7 @@ QString CaptionController::latestViolationText(quint64 seq) const {
         std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.recordSeq <= seq; });
     if (newest == all.rend()) return {};
     // Paxos lessons refer to the invariants as safety rules.
-    const bool hasRoles = traitsOf(m_index.settings().protocol).hasRoles;
+    const bool hasRoles = m_index.traits().hasRoles;
     return asSentence(
         (hasRoles ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
 }
@@ -437,7 +436,7 @@ CaptionController::CaptionParts CaptionController::describeCommand(const trace::
         }
         return tr("Fuzzer command.");
     };
-    const QString brief = model::elidedCommandText(toQString(m_index.tables().text(command.text)));
+    const QString brief = model::elidedCommandText(m_index.textOf(command.text));
     const bool isInjection = std::get_if<command::Inject>(m_index.tables().command(command)) != nullptr;
     if (isInjection && command.source == trace::CommandSource::ExternalClient)
         return {tr("Fault injected."), brief, {}};

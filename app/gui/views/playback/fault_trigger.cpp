@@ -64,7 +64,7 @@ void FaultTrigger::killLeaderAtNextAck() {
 }
 
 void FaultTrigger::holdBestCandidateVotes() {
-    if (!traitsOf(m_index.settings().protocol).hasLeader) return emit m_live.noticePosted(tr("There is no leader."));
+    if (!m_index.traits().hasLeader) return emit m_live.noticePosted(tr("There is no leader."));
     if (rejectIfRealTime()) return;
     if (!m_index.isLive()) return m_sink.whenLive([this] { holdBestCandidateVotes(); });
     const NodeId best = bestCandidate();
@@ -73,7 +73,7 @@ void FaultTrigger::holdBestCandidateVotes() {
     command::MessageSelector votes;
     votes.from = {NodeSelector::of(best)};
     votes.to = {NodeSelector::all()};
-    const bool isMesh = traitsOf(m_index.settings().protocol).hasRequestLog;
+    const bool isMesh = m_index.traits().hasRequestLog;
     votes.kind = model::leaderPresenterOf(m_index.settings().protocol).vocabulary().vote;
     const NodeId leader = m_index.liveState().leader();
     std::vector<command::Command> now{command::hold(votes)};

@@ -318,7 +318,7 @@ void PlaybackController::step() {
     }
     if (!canControlTime()) return;
     if (!speedSetting().paused) return setPaused(true);
-    if (speedSetting().manualDelivery && traitsOf(m_index.settings().protocol).hasRoles) return stepManually();
+    if (speedSetting().manualDelivery && m_index.traits().hasRoles) return stepManually();
     // The backend's step skips heartbeats, so it would never reach those that the user has asked to see.
     if (m_state.arePingsShown() && exchangesHeartbeats(m_index.liveState()))
         return runUntil(stopAtNextEvent<trace::MessageReceived>());

@@ -5,7 +5,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
-#include "app/model/text/paxos_text.h"
+#include "app/model/index/trace_index.h"
 
 namespace qs::views {
 
@@ -38,7 +38,7 @@ QString ProposalController::disabledReason() const {
 }
 
 QString ProposalController::labelFor(NodeId node, const std::string& value) const {
-    return tr("Propose %1 at %2").arg(toQString(value), model::nodeDisplayName(node, m_context.run.index.tables()));
+    return tr("Propose %1 at %2").arg(toQString(value), m_context.run.index.nameOf(node));
 }
 
 void ProposalController::proposeNextValue() {

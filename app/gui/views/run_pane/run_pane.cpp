@@ -77,7 +77,7 @@ RunPane::RunPane(const model::ViewContext& context)
     // The topology gets the height that the log leaves.
     m_topology->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
 
-    if (traitsOf(context.run.index.settings().protocol).hasZnodes) {
+    if (context.run.index.traits().hasZnodes) {
         m_log = new LogPane(context.run.index, context.run.viewState, this);
         column->addWidget(m_log);
         ui::onEvent(this, QEvent::Resize, [this] { m_log->setSharedHeight(height()); });

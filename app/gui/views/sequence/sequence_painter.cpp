@@ -6,7 +6,7 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"
-#include "app/model/text/paxos_text.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/text/role_text.h"
 
 namespace qs::views {
@@ -286,14 +286,14 @@ void SequencePainter::paintHeader() {
 
     const bool isCursorInView = m_reachedRowCount > m_geometry.firstRow &&
                                 m_reachedRowCount <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
-    const bool hasRoles = traitsOf(m_index.settings().protocol).hasLeader;
+    const bool hasRoles = m_index.traits().hasLeader;
 
     for (const auto& [id, x] : m_geometry.lifelines) {
         QStringList titles{m_text.lifelineName(id)};
         QColor color = m_theme.request;
         if (id) {
             const model::NodeState& node = m_index.node(id);
-            titles << model::nodeDisplayName(id, m_index.tables());
+            titles << m_index.nameOf(id);
             const bool hasRoleText = hasRoles || !node.isAlive || node.isFrozen;
             if (isCursorInView && hasRoleText) titles.prepend(tr("%1: %2").arg(titles.first(), model::roleText(node)));
 

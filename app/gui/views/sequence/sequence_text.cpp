@@ -5,7 +5,6 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/store/txn_text.h"
-#include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
 #include "app/model/text/slot_text.h"
 #include "engine/trace/record/multi_operations.h"
@@ -26,7 +25,7 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Network:
             if (const auto* command =
                     record.cause ? trace::as<trace::CommandIssued>(records.at(record.cause)) : nullptr)
-                return {.detail = abbreviated(toQString(m_index.tables().text(command->text)), MaxNoteLength)};
+                return {.detail = abbreviated(m_index.textOf(command->text), MaxNoteLength)};
             break;
         case SequenceRow::Kind::Note:
             break;
@@ -39,7 +38,7 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
 
 QString SequenceText::lifelineName(NodeId node) const {
     if (!node) return tr("Clients");
-    const QString name = model::nodeDisplayName(node, m_index.tables());
+    const QString name = m_index.nameOf(node);
     return name.front().isDigit() ? tr("Node %1").arg(name) : name;
 }
 
@@ -68,7 +67,7 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     if (out.delivery == Blocked) pattern = tr("%1 (to %2, blocked)");
     if (out.delivery == Superseded) pattern = tr("%1 (to %2, superseded)");
     if (out.delivery == Unrecorded) pattern = tr("%1 (to %2, arrival not recorded)");
-    out.detail = pattern.arg(out.detail, model::nodeDisplayName(message.to, m_index.tables())).trimmed();
+    out.detail = pattern.arg(out.detail, m_index.nameOf(message.to)).trimmed();
     return out;
 }
 

@@ -52,7 +52,7 @@ RunSession SessionModel::makeSession(SessionId id, std::int32_t timeoutMs, const
     if (!span || !span->isOpenAt(now)) return out;
 
     for (const analysis::WatchSpan& watch : span->watches) {
-        if (watch.isSetAt(now)) out.watches << toQString(m_index.tables().text(watch.path));
+        if (watch.isSetAt(now)) out.watches << m_index.textOf(watch.path);
     }
     return out;
 }
@@ -149,8 +149,10 @@ QString SessionModel::processText(const RunSession& session, int role) {
     if (session.owner.processId == 0) return {};
 
     // The name of the session has its own column, and usually is that of the program.
-    const bool repeatsName = role == Qt::DisplayRole && session.name.startsWith(model::HistoryText::program(session.owner.process()));
-    const QString process = repeatsName ? tr("PID %1").arg(QString::number(session.owner.processId)) : model::HistoryText::process(session.owner.process());
+    const bool repeatsName =
+        role == Qt::DisplayRole && session.name.startsWith(model::HistoryText::program(session.owner.process()));
+    const QString process = repeatsName ? tr("PID %1").arg(QString::number(session.owner.processId))
+                                        : model::HistoryText::process(session.owner.process());
     if (session.sessionCountOfProcess > 1)
         return tr("%1 ×%2").arg(process, QString::number(session.sessionCountOfProcess));
     return session.sessionCountOfProcess == 1 || role == Qt::ToolTipRole ? process : QString();

@@ -160,7 +160,7 @@ private:
         Tally out{.kind = Tally::Kind::Ballot,
                   .title = tr("Ballot %1").arg(toQString(ballot)),
                   .verdict = hasValue ? acceptanceVerdict(ballot, votes) : promiseVerdict(ballot, votes)};
-        if (hasValue) out.value = {toQString(m_index.tables().text(votes.value)), paxos.indexOf(votes.value)};
+        if (hasValue) out.value = {m_index.textOf(votes.value), paxos.indexOf(votes.value)};
         for (const NodeId acceptor : paxos.rules().acceptors.nodes())
             out.voters.push_back({.id = acceptor,
                                   .isLogged = votes.promisedBy.contains(acceptor),
@@ -215,7 +215,7 @@ int maxTallyCount(Protocol protocol) {
 
 std::vector<Tally> talliesOf(const model::TraceIndex& index, const model::ViewState& state) {
     const TallyCounter counter(index, state);
-    const bool hasBallots = traitsOf(index.settings().protocol).hasRoles;
+    const bool hasBallots = index.traits().hasRoles;
     std::vector<Tally> out = hasBallots ? counter.ballotTallies() : counter.leaderTallies();
 
     // The marks of the voters stay, but the text would say how many votes are required.

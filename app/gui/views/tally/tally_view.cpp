@@ -206,7 +206,7 @@ void TallyView::paintMarks(QPainter& p, const Tally& tally, const QRectF& area, 
                         mark.adjusted(0.5, 0.5, -0.5, -0.5));
         if (size >= ui::scaled(MinNamedMarkSize))
             ui::drawText(p, font, voter.isAcknowledged ? theme.surface : outline.color(), mark,
-                         Qt::AlignCenter | Qt::TextDontClip, model::nodeDisplayName(voter.id, m_index.tables()));
+                         Qt::AlignCenter | Qt::TextDontClip, m_index.nameOf(voter.id));
         mark.translate(pitch, 0);
     }
 }

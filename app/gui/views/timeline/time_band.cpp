@@ -143,8 +143,7 @@ TimeAxis TimeBand::axis() const {
 
 TimeBand::Period TimeBand::fittingPeriod() const {
     VirtualTime firstSpan = DefaultAxisSpan;
-    if (m_runKind == RunKind::Scenario)
-        firstSpan = traitsOf(m_index.settings().protocol).hasRoles ? PaxosScenarioSpan : ScenarioSpan;
+    if (m_runKind == RunKind::Scenario) firstSpan = m_index.traits().hasRoles ? PaxosScenarioSpan : ScenarioSpan;
 
     const VirtualTime from = m_index.records().checkpoint().time;
     const VirtualTime span = axisSpanFor(end() - from, firstSpan);

@@ -11,7 +11,7 @@ namespace qs::views {
 
 QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
     if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.lastSeq)))
-        return tr("chosen: %1").arg(toQString(m_index.tables().text(chosen->value)));
+        return tr("chosen: %1").arg(m_index.textOf(chosen->value));
     if (event.occurrenceCount > 1) return tr("%n write(s)", nullptr, event.occurrenceCount);
     return model::TxnText::describeBriefly(m_index.tables().txn(event.txn)->body);
 }
@@ -36,8 +36,7 @@ QString TimeBandLabels::linkFaultLabel(const TimeBandEvent& event, bool isBrief)
     for (const auto& [from, to] : event.links) {
         const bool isBothWays = event.links.contains({to, from});
         if (isBothWays && to < from) continue;
-        names << model::nodeDisplayName(from, m_index.tables()) + QChar(isBothWays ? u'↔' : u'→') +
-                     model::nodeDisplayName(to, m_index.tables());
+        names << m_index.nameOf(from) + QChar(isBothWays ? u'↔' : u'→') + m_index.nameOf(to);
     }
     QString links = names.size() == 1 ? names.first() : tr("%n link(s)", nullptr, static_cast<int>(names.size()));
     if (isBrief) return links;

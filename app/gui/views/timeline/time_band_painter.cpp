@@ -87,7 +87,7 @@ BandBar TimeBandPainter::leaderBar(const LeaderSpan& span) const {
         labels.prepend(tr("%1, %2").arg(labels.first(), toQString(span.endTime - span.startTime)));
     }
 
-    const bool isElecting = !span.leader && traitsOf(m_index.settings().protocol).hasLeader;
+    const bool isElecting = !span.leader && m_index.traits().hasLeader;
     QColor color = span.leader ? m_theme.leaderNode : m_theme.followerNode;
     if (isElecting) color = m_theme.lookingNode;
     const ui::BarStyle style{color, fillOf(color, m_theme), isElecting};

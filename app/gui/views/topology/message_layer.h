@@ -86,7 +86,7 @@ private:
         bool wantsPill = true;
     };
 
-    bool hasRoles() const { return traitsOf(m_index.settings().protocol).hasRoles; }
+    bool hasRoles() const { return m_index.traits().hasRoles; }
     void updateCaptionMessages();
     /// Returns the message if it is in flight or still has a label after arriving. Otherwise returns null.
     const model::InFlightMessage* findMessage(std::uint64_t sent) const;

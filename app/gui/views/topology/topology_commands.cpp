@@ -12,7 +12,6 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/model/state/role_timers.h"
 #include "app/model/text/partition_sides.h"
-#include "app/model/text/paxos_text.h"
 #include "app/model/text/site_text.h"
 
 namespace qs::views {
@@ -84,16 +83,12 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
     const QString reason = m_sink.disabledReason(command);
     // The tooltip shows the command, which identifies nodes by number. Omit the command for Paxos, where the view shows
     // node names instead.
-    const bool hasNumbers = !traitsOf(m_index.settings().protocol).hasRoles;
+    const bool hasNumbers = !m_index.traits().hasRoles;
     const bool showsCommand = reason.isEmpty() && hasNumbers;
     action->setToolTip(showsCommand ? model::commandText(command) : reason);
     action->setEnabled(enabled && reason.isEmpty());
     QObject::connect(action, &QAction::triggered, action, [this, command] { m_sink.submit(command); });
     return action;
-}
-
-QString TopologyCommands::nameOf(NodeId node) const {
-    return model::nodeDisplayName(node, m_index.tables());
 }
 
 std::optional<Site> TopologyCommands::siteOf(const StageItem& item) const {
@@ -104,9 +99,9 @@ std::optional<Site> TopologyCommands::siteOf(const StageItem& item) const {
 }
 
 QString TopologyCommands::titleOf(const StageItem& item) const {
-    if (const auto* node = std::get_if<NodeId>(&item)) return tr("Node %1").arg(nameOf(*node));
+    if (const auto* node = std::get_if<NodeId>(&item)) return tr("Node %1").arg(m_index.nameOf(*node));
     if (const auto* link = std::get_if<DirectedLink>(&item))
-        return tr("Link %1 ↔ %2").arg(nameOf(link->first), nameOf(link->second));
+        return tr("Link %1 ↔ %2").arg(m_index.nameOf(link->first), m_index.nameOf(link->second));
     if (const std::optional<Site> site = siteOf(item)) return tr("Site %1").arg(model::siteName(*site));
     return std::holds_alternative<PartitionGap>(item) ? tr("Partition") : QString();
 }
@@ -180,7 +175,7 @@ void TopologyCommands::fillNodeMenu(QMenu& menu, const model::NodeState& node) c
     for (const FaultMenuItem& fault : faultMenuItems(node, m_index.shownState()))
         addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(ui::lineIcon(fault.icon));
     menu.addSeparator();
-    if (traitsOf(m_index.settings().protocol).hasLeader && m_state.isLogCollapsed()) {
+    if (m_index.traits().hasLeader && m_state.isLogCollapsed()) {
         menu.addAction(ui::lineIcon(ui::Icon::TransactionLog), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
             m_state.setLogCollapsed(false);
@@ -188,14 +183,14 @@ void TopologyCommands::fillNodeMenu(QMenu& menu, const model::NodeState& node) c
     }
     addSiteItems(menu, node.id);
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
-    if (!traitsOf(m_index.settings().protocol).hasReconfiguration) return;
+    if (!m_index.traits().hasReconfiguration) return;
     addCommand(menu, tr("Remove from ensemble"), command::RemoveServer{command::selectNode(node.id)}, true);
 }
 
 void TopologyCommands::addEnsembleItems(QMenu& menu) const {
-    if (traitsOf(m_index.settings().protocol).hasRoles) return;
+    if (m_index.traits().hasRoles) return;
 
-    if (traitsOf(m_index.settings().protocol).hasReconfiguration) {
+    if (m_index.traits().hasReconfiguration) {
         addCommand(menu, tr("Add voter"), command::AddServer{false}, true);
         addCommand(menu, tr("Add observer"), command::AddServer{true}, true);
     }
@@ -249,8 +244,8 @@ void TopologyCommands::moveNode(NodeId node, std::size_t site) const {
 }
 
 void TopologyCommands::fillMessageMenu(QMenu& menu, const model::InFlightMessage& message) const {
-    addMenuTitle(menu,
-                 u"%1, %2 → %3"_s.arg(messageLabel(message.message), nameOf(message.from), nameOf(message.message.to)));
+    addMenuTitle(menu, u"%1, %2 → %3"_s.arg(messageLabel(message.message), m_index.nameOf(message.from),
+                                            m_index.nameOf(message.message.to)));
     const command::Deliver arrival = model::deliverCommand(message.from, message.message, message.sentSeq);
     addCommand(menu, tr("Deliver"), arrival, true);
     addCommand(menu, tr("Drop"), command::Drop{arrival.messages}, true);
@@ -273,7 +268,7 @@ void TopologyCommands::fillMoreFaults(QMenu& menu, const model::NodeState& node)
 void TopologyCommands::addCutsAndDelays(QMenu& menu, DirectedLink link) const {
     const DirectedLink directions[] = {link, {link.second, link.first}};
     const auto add = [&](const QString& text, DirectedLink ends, const command::Command& command) {
-        addCommand(menu, text.arg(nameOf(ends.first), nameOf(ends.second)), command, true);
+        addCommand(menu, text.arg(m_index.nameOf(ends.first), m_index.nameOf(ends.second)), command, true);
     };
     const auto isCut = [this](DirectedLink each) { return m_index.isLinkCut(each.first, each.second); };
 
@@ -305,7 +300,8 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
 
     menu.addSeparator();
     for (const auto& [from, to] : {link, DirectedLink{link.second, link.first}})
-        fillMessagesMenu(*menu.addMenu(tr("Messages from %1 to %2").arg(nameOf(from), nameOf(to))), {from, to});
+        fillMessagesMenu(*menu.addMenu(tr("Messages from %1 to %2").arg(m_index.nameOf(from), m_index.nameOf(to))),
+                         {from, to});
     addCommand(menu, tr("Break connection"),
                command::Reset{command::selectNode(link.first), command::selectNode(link.second), true}, true);
 }
@@ -326,7 +322,7 @@ void TopologyCommands::fillMessagesMenu(QMenu& menu, DirectedLink link) const {
     const bool waits = first != m_index.inFlightMessages().end();
     command::Deliver deliver{messages};
     // A lesson recognizes a delivery by its message type.
-    if (waits && traitsOf(m_index.settings().protocol).hasRoles) deliver.messages.kind = first->second.message.kind;
+    if (waits && m_index.traits().hasRoles) deliver.messages.kind = first->second.message.kind;
     addCommand(menu, tr("Hold messages"), command::hold(messages), !held);
     addCommand(menu, tr("Release messages"), command::release(messages), held);
     addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));

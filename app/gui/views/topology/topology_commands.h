@@ -63,7 +63,6 @@ public:
 private:
     /// Returns nullopt unless the item is a site that exists.
     std::optional<Site> siteOf(const StageItem& item) const;
-    QString nameOf(NodeId node) const;
     void fillNodeMenu(QMenu& menu, const model::NodeState& node) const;
     void fillSiteMenu(QMenu& menu, const Site& site) const;
     void addEnsembleItems(QMenu& menu) const;

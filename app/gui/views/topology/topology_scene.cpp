@@ -29,7 +29,7 @@ std::string displayedZnodePath(const model::TraceIndex& index, const model::View
 NodeItem nodeItem(const model::NodeState& node, const std::string& path, const model::TraceIndex& index) {
     NodeItem out;
     out.id = node.id;
-    out.name = model::nodeDisplayName(node.id, index.tables());
+    out.name = index.nameOf(node.id);
     out.role = node.role;
     out.roleText = roleText(node, index.shownState().storeRules());
     out.alive = node.isAlive;
@@ -61,7 +61,6 @@ QString paxosRoleText(NodeId node, const PaxosRules& rules) {
 void addPaxos(TopologyScene& scene, const model::TraceIndex& index, bool withholdsVerdict) {
     const PaxosRules& rules = index.settings().paxosRules;
     const model::PaxosState& paxos = index.shownState().paxos();
-    const auto textOf = [&index](trace::TextRef value) { return toQString(index.tables().text(value)); };
 
     scene.roles = {rules.proposers};
     if (rules.acceptors != rules.proposers) scene.roles = {rules.proposers, rules.acceptors, rules.learners};
@@ -73,14 +72,14 @@ void addPaxos(TopologyScene& scene, const model::TraceIndex& index, bool withhol
         const trace::TextRef wanted = paxos.node(node.id).requestedValue;
         if (wanted.index == 0) continue;
 
-        const QString wish = TopologyText::tr("wants %1").arg(textOf(wanted));
+        const QString wish = TopologyText::tr("wants %1").arg(index.textOf(wanted));
         node.clients.chips = {{.client = {}, .externalConnection = {}, .name = wish, .details = wish}};
     }
 
     if (withholdsVerdict) return;
     const model::PaxosStatus status = model::paxosStatus(index.shownState(), index.tables());
     scene.headline = {.text = status.text, .reportsViolation = status.isUnsafe};
-    if (status.value.index != 0) scene.headline.value = {textOf(status.value), paxos.indexOf(status.value)};
+    if (status.value.index != 0) scene.headline.value = {index.textOf(status.value), paxos.indexOf(status.value)};
 }
 
 ClientFlight flightOfRecord(const trace::Record& record) {
@@ -183,7 +182,7 @@ bool affectsBothDirections(Fault fault, const trace::ActiveFaults& faults) {
 }
 
 std::vector<LinkFault> faultsOf(DirectedLink ends, const model::TraceIndex& index) {
-    const bool isPaxos = traitsOf(index.settings().protocol).hasRoles;
+    const bool isPaxos = index.traits().hasRoles;
     std::vector<LinkFault> out;
     bool isHeldByScenario = false;
     for (const trace::ActiveFault& fault : index.shownState().faults().all()) {
@@ -390,7 +389,7 @@ TopologyScene buildScene(const model::TraceIndex& index, const model::ViewState&
         item.isSelected = id == state.selectedNode() || options.focusedItem == StageItem(id);
     }
 
-    if (traitsOf(index.settings().protocol).hasRoles) {
+    if (index.traits().hasRoles) {
         addPaxos(scene, index, state.isAwaitingPrediction());
     } else {
         if (options.showsSites) addSites(scene, index, options);

@@ -7,7 +7,6 @@
 #include "app/model/clients/gui_client.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/fault_text.h"
-#include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/text/record_text.h"
 #include "engine/trace/command/command.h"
@@ -28,12 +27,12 @@ QStringList TopologyText::describeState(const model::NodeState& n, const model::
     if (index.settings().coverage.isFromLogs()) return {tr("This role is inferred from the servers' logs.")};
 
     QStringList lines;
-    const QString name = model::nodeDisplayName(n.id, index.tables());
+    const QString name = index.nameOf(n.id);
     if (!n.isAlive) lines << tr("Node %1 is not running. Data synced to its disk is preserved.").arg(name);
     if (n.isFrozen)
         lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
     lines << model::presenterOf(index).describeNode(n, index);
-    if (n.isAlive && traitsOf(index.settings().protocol).hasZnodes) {
+    if (n.isAlive && index.traits().hasZnodes) {
         const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
         lines << tr("Data tree digest: %1").arg(folded, 8, 16, QLatin1Char('0'));
     }
@@ -54,9 +53,9 @@ QString TopologyText::toolTip(const model::NodeState& n, const model::TraceIndex
 
 QString TopologyText::toolTip(const model::InFlightMessage& f, const model::TraceIndex& index, VirtualTime now,
                               bool isManual) {
-    const QString receiver = model::nodeDisplayName(f.message.to, index.tables());
+    const QString receiver = index.nameOf(f.message.to);
     const QString content = model::RecordText::describe(f.message, index.tables());
-    QStringList lines{tr("%1 → %2: %3").arg(model::nodeDisplayName(f.from, index.tables()), receiver, content)};
+    QStringList lines{tr("%1 → %2: %3").arg(index.nameOf(f.from), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sentSeq) ? index.records().at(f.sentSeq).at : f.startAt;
     lines << tr("Sent %1 ago.").arg(durationText(now - sent));
     if (f.isBlocked) {
@@ -139,9 +138,7 @@ QString TopologyText::toolTip(DirectedLink link, const model::TraceIndex& index)
     const QString cut = isUnordered
                             ? tr("Link %1 → %2 is cut. Messages are queued.")
                             : tr("Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.");
-    const QString text =
-        (index.isLinkCut(from, to) ? cut : open)
-            .arg(model::nodeDisplayName(from, index.tables()), model::nodeDisplayName(to, index.tables()));
+    const QString text = (index.isLinkCut(from, to) ? cut : open).arg(index.nameOf(from), index.nameOf(to));
     return (QStringList{text} + model::faultBadgeTexts(from, to, index)).join(u'\n');
 }
 

@@ -66,8 +66,7 @@ int BallotTable::columnCount(const QModelIndex& parent) const {
 
 ui::IndexedPaxosValue BallotTable::valueOf(const Column& column) const {
     if (column.votes.value.index == 0) return {};
-    return {toQString(m_index.tables().text(column.votes.value)),
-            m_index.shownState().paxos().indexOf(column.votes.value)};
+    return {m_index.textOf(column.votes.value), m_index.shownState().paxos().indexOf(column.votes.value)};
 }
 
 QVariant BallotTable::valueIcon(const Column& column) const {
@@ -120,8 +119,7 @@ QVariant BallotTable::data(const QModelIndex& cell, int role) const {
 QVariant BallotTable::headerData(int section, Qt::Orientation orientation, int role) const {
     const int count = orientation == Qt::Vertical ? rowCount() : columnCount();
     if (section < 0 || section >= count) return {};
-    if (orientation == Qt::Vertical)
-        return role == Qt::DisplayRole ? model::nodeDisplayName(acceptorOf(section), m_index.tables()) : QVariant();
+    if (orientation == Qt::Vertical) return role == Qt::DisplayRole ? m_index.nameOf(acceptorOf(section)) : QVariant();
     const Column& column = at(section);
     if (role == Qt::DisplayRole)
         return column.isChosen ? tr("%1 chosen", "a ballot").arg(toQString(column.ballot)) : toQString(column.ballot);

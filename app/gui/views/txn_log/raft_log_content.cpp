@@ -135,7 +135,7 @@ LogCellDetails RaftLogContent::details(GridCell cell) const {
     if (const model::SlotProposal* entry = entryOf(node, index)) {
         out.title = tr("Index %1, term %2: %3")
                         .arg(index)
-                        .arg(toQString(entry->ballot), abbreviated(toQString(m_index.tables().text(entry->label)), 80));
+                        .arg(toQString(entry->ballot), abbreviated(m_index.textOf(entry->label), 80));
         out.recordSeq = entry->progressOn(node).acceptedSeq;
         const std::pair<std::uint64_t, QString> steps[] = {
             {entry->proposedSeq, tr("appended by the leader")},

@@ -159,9 +159,7 @@ LogCellDetails SlotLogContent::details(GridCell cell) const {
     const NodeId node = m_replicas[cell.row];
     const std::uint64_t slot = keyOf(cell.column);
     const model::SlotInfo& info = shownLog().slot(slot);
-    const auto labelOf = [this](const model::SlotProposal& p) {
-        return abbreviated(toQString(m_index.tables().text(p.label)), 80);
-    };
+    const auto labelOf = [this](const model::SlotProposal& p) { return abbreviated(m_index.textOf(p.label), 80); };
     const Entry entry = entryAt(node, slot);
     LogCellDetails out;
     out.title = entry.proposal ? tr("Slot %1: %2").arg(slot).arg(labelOf(*entry.proposal)) : tr("Slot %1").arg(slot);

@@ -228,8 +228,7 @@ QString WatchModel::describe(const WatchRow& row) const {
     const trace::Record& fired = m_index.records().at(row.firedSeq);
     if (const auto* event = trace::as<trace::WatchFired>(fired)) {
         lines << tr("Last event: %1 on %2, at %3.")
-                     .arg(toQString(tree::toString(event->type)),
-                          abbreviated(toQString(m_index.tables().text(event->path))),
+                     .arg(toQString(tree::toString(event->type)), abbreviated(m_index.textOf(event->path)),
                           timeText(fired.at, m_index.extent().startUnixMs));
     }
 

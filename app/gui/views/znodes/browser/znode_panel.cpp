@@ -693,8 +693,7 @@ void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     for (std::size_t i = firstNew; i < fired.size(); ++i) {
         if (!model::isGuiClient(m_clients.requests.builtInClientNameOf(fired[i].session))) continue;
         emit statusMessage(
-            tr("Watch fired: %1 on %2.")
-                .arg(toQString(tree::toString(fired[i].type)), toQString(m_index.tables().text(fired[i].path))));
+            tr("Watch fired: %1 on %2.").arg(toQString(tree::toString(fired[i].type)), m_index.textOf(fired[i].path)));
     }
 }
 
