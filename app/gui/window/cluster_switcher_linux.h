@@ -7,10 +7,6 @@
 #include "app/gui/window/cluster_launcher_linux.h"
 #include "app/gui/window/main_window.h"
 
-namespace qs::cluster {
-class Cluster;
-}
-
 namespace qs::window {
 
 class ClusterSwitcher : public QObject {

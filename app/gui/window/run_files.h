@@ -18,7 +18,6 @@
 #include "app/model/run/run.h"
 
 class QAction;
-class QDialog;
 class QWidget;
 
 namespace qs::tabs {

@@ -7,11 +7,6 @@
 
 #include "app/gui/window/window_info.h"
 
-namespace qs::model {
-class LiveStatus;
-class ViewState;
-}  // namespace qs::model
-
 namespace qs::ui {
 class WindowFrame;
 struct Tab;

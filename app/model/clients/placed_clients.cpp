@@ -96,10 +96,8 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::R
         }
 
         const auto builtIn = requests.clients().find(client.name);
-        if (builtIn != requests.clients().end()) {
-            client.isPinned = bool(builtIn->second.pinnedNode);
+        if (builtIn != requests.clients().end())
             client.sessionLostAt = lostAt(builtIn->second, client.lastRequest, state.now());
-        }
     }
 
     std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });

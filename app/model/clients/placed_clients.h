@@ -28,7 +28,6 @@ struct PlacedClient {
     std::string name;                 ///< The name used in RequestHistory, or empty if unknown.
     ConnectionId connection;          ///< Null if the client has no connection with a session.
     VirtualTime connectedSince = {};  ///< When the session was established on this connection.
-    bool isPinned = false;            ///< Whether the client connects only to this node.
     bool isExternal = false;
     bool isFrozen = false;                                     ///< Whether the client process is frozen.
     ClientLinkState linkState = ClientLinkState::Good;         ///< The state of the link to `node`.

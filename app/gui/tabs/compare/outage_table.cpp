@@ -48,8 +48,6 @@ OutageTable::OutageTable(QWidget* parent) : QTableWidget(LostWritesRow + 1, 1, p
     ui::setUpPlainTable(*this, NoSelection);
     setEditTriggers(NoEditTriggers);
     setFocusPolicy(Qt::TabFocus);
-    setFrameShape(NoFrame);
-    setWordWrap(false);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setMouseTracking(true);
@@ -58,7 +56,6 @@ OutageTable::OutageTable(QWidget* parent) : QTableWidget(LostWritesRow + 1, 1, p
     verticalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     horizontalHeader()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
-    horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     horizontalHeader()->setSectionsClickable(false);
 
     connect(this, &QTableWidget::cellClicked, this, &OutageTable::requestRun);

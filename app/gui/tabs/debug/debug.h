@@ -22,7 +22,6 @@ namespace qs::tabs {
 class ConnectStringBar;
 class FaultTestSession;
 class IncidentFeed;
-class IncidentsPage;
 class VerdictBar;
 struct DebugTabState;
 

@@ -110,8 +110,8 @@ QBoxLayout* ExerciseCard::createButtons() {
     m_hint = add(u"exerciseHint"_s, tr("Hint"), tr("Show the next hint"), [this] { m_lesson.showNextHint(); });
     m_undo = add(u"exerciseUndo"_s, tr("Undo move"), tr("Return to the moment before your last move (Ctrl+Z)"),
                  [this] { m_lesson.undoMove(); });
-    m_startOver = add(u"exerciseStartOver"_s, tr("Start over"), tr("Discard your moves and start again"),
-                      [this] { m_lesson.startOver(); });
+    add(u"exerciseStartOver"_s, tr("Start over"), tr("Discard your moves and start again"),
+        [this] { m_lesson.startOver(); });
     m_solution = add(u"exerciseSolution"_s, tr("Show solution"), tr("Discard your moves and watch one solution"),
                      [this] { m_lesson.showSolution(); });
     m_replay = add(u"exerciseReplay"_s, {}, tr("Watch the same moves against the correct protocol"),

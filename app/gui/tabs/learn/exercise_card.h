@@ -69,7 +69,6 @@ private:
     ui::WrappedLabel* m_terms;
     QToolButton* m_hint = nullptr;
     QToolButton* m_undo = nullptr;
-    QToolButton* m_startOver = nullptr;
     QToolButton* m_solution = nullptr;
     QToolButton* m_replay = nullptr;
     QToolButton* m_next = nullptr;

@@ -1,6 +1,5 @@
 #include "app/gui/tabs/learn/lesson_row.h"
 
-#include <QKeyEvent>
 #include <QPainter>
 
 #include "app/gui/tabs/learn/lesson_progress.h"
@@ -128,11 +127,6 @@ void LessonRow::paintEvent(QPaintEvent*) {
     p.setFont(ui::boldFont(ui::FontSize::Body));
     p.setPen(theme.text);
     p.drawText(area.adjusted(0, 0, -padding, 0), Qt::AlignVCenter | Qt::TextWordWrap, m_lesson.question);
-}
-
-void LessonRow::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return click();
-    QAbstractButton::keyPressEvent(event);
 }
 
 }  // namespace qs::tabs

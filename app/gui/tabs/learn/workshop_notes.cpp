@@ -30,9 +30,9 @@ WorkshopNotes::WorkshopNotes(const QList<Workshop>& workshops, std::shared_ptr<W
       m_parts(new ui::SegmentedControl),
       m_text(ui::named(new QTextBrowser, u"workshopText"_s)) {
     setAttribute(Qt::WA_DeleteOnClose);
-    m_parts->addSegment(u"workshopQuestions"_s, tr("Questions"))->setAutoDefault(false);
-    m_parts->addSegment(u"workshopAnswers"_s, tr("Answers"))->setAutoDefault(false);
-    m_parts->addSegment(u"workshopSpeakerNotes"_s, tr("Speaker notes"))->setAutoDefault(false);
+    m_parts->addSegment(u"workshopQuestions"_s, tr("Questions"));
+    m_parts->addSegment(u"workshopAnswers"_s, tr("Answers"));
+    m_parts->addSegment(u"workshopSpeakerNotes"_s, tr("Speaker notes"));
     m_text->setOpenLinks(false);
     m_text->document()->setDocumentMargin(ui::scaled(12));
 

@@ -21,13 +21,12 @@ constexpr qreal MinStrokePixels = 1.35;  ///< Keeps a small icon from looking fa
 constexpr int MaxCachedRenderers = 512;
 
 /// The files in resources/icons, in the order of the Icon enumerators.
-constexpr std::array IconFiles{"menu",         "client",     "fault",      "inbox",   "logs",    "events",  "panels",
-                               "promises",     "lock",       "write",      "split",   "heal",    "pause",   "continue",
-                               "step_message", "step_event", "back",       "forward", "skip",    "cause",   "open",
-                               "close",        "tick",       "own_window", "freeze",  "slow",    "disk",    "clock",
-                               "search",       "watch",      "question",   "book",    "plug",    "compare", "more",
-                               "lab",          "servers",    "folder",     "file",    "warning", "key",     "topology",
-                               "add",          "branch",     "copy",       "stop"};
+constexpr std::array IconFiles{
+    "menu",   "client", "fault",    "logs",     "events",       "panels",     "promises", "lock",    "write",
+    "split",  "heal",   "pause",    "continue", "step_message", "step_event", "back",     "forward", "skip",
+    "cause",  "open",   "close",    "tick",     "own_window",   "freeze",     "slow",     "disk",    "clock",
+    "search", "watch",  "question", "book",     "plug",         "compare",    "more",     "lab",     "servers",
+    "folder", "file",   "warning",  "key",      "topology",     "add",        "branch",   "copy",    "stop"};
 static_assert(IconFiles.size() == static_cast<std::size_t>(Icon::Stop) + 1);
 
 /// Returns a renderer that is valid until the next call. Qt SVG cannot restyle a loaded document, so the stroke is

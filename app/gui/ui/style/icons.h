@@ -11,7 +11,6 @@ enum class Icon {
     Menu,
     Client,
     Fault,
-    Messages,
     TransactionLog,
     Events,
     Panels,

@@ -5,8 +5,6 @@
 
 namespace qs::views {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 constexpr int LegendSymbolWidth = 22;

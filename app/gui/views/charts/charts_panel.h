@@ -11,7 +11,6 @@
 
 class QBoxLayout;
 class QComboBox;
-class QMenu;
 
 namespace qs::views {
 

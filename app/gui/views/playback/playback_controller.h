@@ -28,8 +28,6 @@ public:
     const SpeedSettings& speedSetting() const { return m_live.speedSetting(); }
     bool canControlTime() const { return m_live.capabilities().hasTimeControl; }
     QAction* pauseAction() const { return m_pause; }
-    /// Returns the action that pauses the run, or advances to the next message if the run is already paused.
-    QAction* stepAction() const { return m_stepMessage; }
     /// Returns the actions for the Ensemble menu: those that have a shortcut. The others are in speedMenu().
     QList<QAction*> actions() const;
     SpeedMenu* speedMenu() const { return m_speedMenu; }

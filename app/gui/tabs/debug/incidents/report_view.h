@@ -10,7 +10,6 @@ class QBoxLayout;
 class QGridLayout;
 
 namespace qs::ui {
-class Lanes;
 class PageButton;
 class PageHeader;
 class WrappedLabel;

@@ -41,7 +41,7 @@ struct ShownControls : test::HandwrittenRun {
     QSignalSpy speeds{&playback, &PlaybackController::speedRequested};
     QSignalSpy goals{&playback, &PlaybackController::runUntilRequested};
     QToolButton& pause = test::child<QToolButton>(row, "timePause");
-    QAction& step = *playback.stepAction();
+    QAction& step = test::child<QAction>(playback, "transportStepMessage");
     QLabel& shown = test::child<QLabel>(row, "timeShown");
     QToolButton& speed = test::child<QToolButton>(row, "timePace");
     SpeedMenu& speedMenu = test::child<SpeedMenu>(window);

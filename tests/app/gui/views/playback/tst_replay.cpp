@@ -264,7 +264,7 @@ private slots:
         cluster.watch(10s);
         QCOMPARE(cluster.viewState.cursor(), paused);
 
-        cluster.playback.stepAction()->trigger();
+        cluster.playback.findChild<QAction*>(QStringLiteral("transportStepMessage"))->trigger();
         QVERIFY(cluster.viewState.replay());
         QVERIFY(cluster.viewState.cursor()->recordSeq > paused.recordSeq);
         cluster.playback.skipAction()->trigger();
