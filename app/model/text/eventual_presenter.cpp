@@ -40,12 +40,8 @@ public:
         return out;
     }
 
-    std::optional<ProposalItem> tallyOf(NodeSet, bool, Zxid, const TraceIndex&) const override { return std::nullopt; }
-    std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
-    bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
     bool hasOrderedLinks() const override { return true; }
     TxnNotation txnNotation() const override { return TxnNotation::Version; }
-    std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const override { return std::nullopt; }
     QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
     QString termLabel(NodeId, std::uint32_t) const override { return tr("leaderless"); }
     SequencePhases sequencePhases() const override {

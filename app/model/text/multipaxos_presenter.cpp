@@ -66,10 +66,6 @@ public:
         return item;
     }
 
-    std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
-    /// A slot number does not identify the write.
-    bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
-    bool hasOrderedLinks() const override { return false; }
     TxnNotation txnNotation() const override { return TxnNotation::Slot; }
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
         return slotCaptionText(caption, index);
@@ -92,9 +88,6 @@ public:
     }
     QString uncommittedProposalsText(int count) const override {
         return tr("Its %n open proposal(s) may still be chosen, or be overruled.", nullptr, count);
-    }
-    VirtualTime leaderTimeout(const TimeLimits& limits) const override {
-        return VirtualTime{limits.syncTimeout().us / 2};
     }
 
 private:

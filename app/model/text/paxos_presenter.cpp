@@ -88,10 +88,6 @@ public:
         return out;
     }
 
-    std::optional<ProposalItem> tallyOf(NodeSet, bool, Zxid, const TraceIndex&) const override { return std::nullopt; }
-    std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
-    bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
-    bool hasOrderedLinks() const override { return false; }
     TxnNotation txnNotation() const override { return TxnNotation::Slot; }
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
         return paxosCaptionText(caption, index);

@@ -83,20 +83,22 @@ public:
     /// Returns the fields of a node's card, and the node's value of the znode at `path`, which may be empty.
     virtual NodeCardData cardOf(const NodeState& node, const std::string& path, const TraceIndex& index) const = 0;
     /// Returns nullopt unless the node takes part in an election that compares candidates.
-    virtual std::optional<Candidacy> candidacyOf(const NodeState& node, const TraceIndex& index) const = 0;
+    virtual std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const { return std::nullopt; }
     /// Returns the tally to show for the partition side that consists of `nodes`, if any. Unless `subject` is 0,
     /// the tally is that of this transaction or slot, and there is none until it has been proposed.
-    virtual std::optional<ProposalItem> tallyOf(NodeSet nodes, bool canCommit, Zxid subject,
-                                                const TraceIndex& index) const = 0;
+    virtual std::optional<ProposalItem> tallyOf(NodeSet /*nodes*/, bool /*canCommit*/, Zxid /*subject*/,
+                                                const TraceIndex&) const {
+        return std::nullopt;
+    }
     /// Whether an acknowledged write is missing from the history of the current leader. That can happen only after a
-    /// fault outside the fault model.
-    virtual bool hasLostWrite(Zxid zxid, const TraceIndex& index) const = 0;
+    /// fault outside the fault model. It is never reported for a slot or an index, which does not identify the write.
+    virtual bool hasLostWrite(Zxid, const TraceIndex&) const { return false; }
     /// Whether the protocol relies on links that keep the order of messages.
-    virtual bool hasOrderedLinks() const = 0;
+    virtual bool hasOrderedLinks() const { return false; }
     virtual TxnNotation txnNotation() const = 0;
 
     /// Returns the text of a caption, or nullopt if the text that all protocols share applies.
-    virtual std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const = 0;
+    virtual std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const { return std::nullopt; }
     /// Returns a one-sentence status of the ensemble, such as which nodes accept writes.
     virtual QString statusText(const TraceIndex& index) const = 0;
     /// Labels the span of the timeline in which `leader` has led the term with this number. `leader` may be null.
@@ -122,7 +124,9 @@ public:
     /// Says what may happen to the open proposals of a leader that has stopped leading.
     virtual QString uncommittedProposalsText(int count) const = 0;
     /// Returns how long a follower waits for a silent leader.
-    virtual VirtualTime leaderTimeout(const TimeLimits& limits) const = 0;
+    virtual VirtualTime leaderTimeout(const TimeLimits& limits) const {
+        return VirtualTime{limits.syncTimeout().us / 2};
+    }
 };
 
 const ProtocolPresenter& presenterOf(Protocol protocol);

@@ -367,11 +367,6 @@ public:
         return electionTally(candidates, newestTerm, index);
     }
 
-    /// A Raft voter compares a candidate with itself, and never with another candidate.
-    std::optional<Candidacy> candidacyOf(const NodeState&, const TraceIndex&) const override { return std::nullopt; }
-    /// An index does not identify the write.
-    bool hasLostWrite(Zxid, const TraceIndex&) const override { return false; }
-    bool hasOrderedLinks() const override { return false; }
     TxnNotation txnNotation() const override { return TxnNotation::Entry; }
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
         return RaftCaption(caption, index).format();
@@ -394,9 +389,6 @@ public:
     }
     QString uncommittedProposalsText(int count) const override {
         return tr("Its %n uncommitted entry(s) may still be committed, or be overwritten.", nullptr, count);
-    }
-    VirtualTime leaderTimeout(const TimeLimits& limits) const override {
-        return VirtualTime{limits.syncTimeout().us / 2};
     }
 
 private:

@@ -88,8 +88,6 @@ public:
 
     bool hasOrderedLinks() const override { return true; }
     TxnNotation txnNotation() const override { return TxnNotation::Zxid; }
-    /// The captions that only ZAB's events cause are in caption_election_text.cpp and caption_request_text.cpp.
-    std::optional<CaptionText> captionOf(const Caption&, const TraceIndex&) const override { return std::nullopt; }
     QString statusText(const TraceIndex& index) const override {
         return index.settings().coverage.isFromLogs() ? QString() : writeAvailabilityText(index.shownState());
     }
