@@ -2,13 +2,12 @@
 
 #include <QContextMenuEvent>
 #include <QFocusEvent>
-#include <QHelpEvent>
 #include <QMenu>
-#include <QToolTip>
 #include <algorithm>
 #include <chrono>
 
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/value_mark.h"
@@ -47,6 +46,7 @@ CompareTopologyView::CompareTopologyView(QWidget* parent) : TopologyView(parent)
         m_sample.advance(std::chrono::milliseconds(m_frameClock.restart()));
         updateSample();
     });
+    ui::onToolTip(this, [this](QPoint position) { return toolTipAt(position); });
 }
 
 void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
@@ -118,23 +118,17 @@ QRectF CompareTopologyView::valueArea(std::size_t side) const {
     return {share * static_cast<qreal>(side), strip.top(), share, strip.height()};
 }
 
-bool CompareTopologyView::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    QString tip;
-    for (std::size_t side = 0; side < m_values.size(); ++side)
-        if (m_values[side] && valueArea(side).contains(help->pos()))
-            tip = valueText(side) + u"\n\n"_s +
-                  tr("The value of this key as last read by a client on this side. Writes are numbered, so a higher "
-                     "number means a later write.");
-
-    const QPointF point = camera().toScene(help->pos());
+QString CompareTopologyView::toolTipAt(QPoint position) const {
+    const QPointF point = camera().toScene(position);
     if (views::nodeAt(currentLayout(), point) || views::linkAt(m_scene, currentLayout(), point))
-        tip = tr("Right-click to inject a fault into both systems.");
+        return tr("Right-click to inject a fault into both systems.");
 
-    QToolTip::showText(help->globalPos(), tip, this);
-    return true;
+    for (std::size_t side = 0; side < m_values.size(); ++side)
+        if (m_values[side] && valueArea(side).contains(position))
+            return valueText(side) + u"\n\n"_s +
+                   tr("The value of this key as last read by a client on this side. Writes are numbered, so a higher "
+                      "number means a later write.");
+    return {};
 }
 
 QString CompareTopologyView::valueText(std::size_t side) const {

@@ -31,12 +31,12 @@ signals:
     void faultRequested(const QString& command);
 
 protected:
-    bool event(QEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
 
 private:
+    QString toolTipAt(QPoint position) const;
     void showScene(const SystemState& system);
     /// Moves the labels of the sample, and repaints only where they were and are. Runs the timer while it plays.
     void updateSample();

@@ -1,11 +1,10 @@
 #include "app/gui/tabs/compare/metric_table.h"
 
 #include <QFontMetrics>
-#include <QHelpEvent>
-#include <QToolTip>
 #include <algorithm>
 #include <utility>
 
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
@@ -50,6 +49,11 @@ void paintGauge(QPainter& p, const MetricRow::Gauge& gauge, QPoint left, const T
 MetricTable::MetricTable(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("metrics"));
     setAccessibleName(tr("Metrics"));
+    ui::onToolTip(this, [this](QPoint position) {
+        for (std::size_t i = 0; i < m_rows.size(); ++i)
+            if (rowRect(i).contains(position)) return m_rows[i].toolTip;
+        return QString();
+    });
 }
 
 void MetricTable::setMetrics(std::vector<MetricRow> rows) {
@@ -132,15 +136,6 @@ void MetricTable::paintEvent(QPaintEvent*) {
             draw(row.adjusted(at.detailsOffset, 0, 0, 0), ui::uiFont(ui::FontSize::Table), theme.mutedText,
                  metric.details);
     }
-}
-
-bool MetricTable::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip || m_rows.empty()) return QWidget::event(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    for (std::size_t i = 0; i < m_rows.size(); ++i)
-        if (rowRect(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_rows[i].toolTip, this);
-    return true;
 }
 
 }  // namespace qs::tabs

@@ -2,8 +2,6 @@
 
 #include <QAbstractButton>
 #include <QAction>
-#include <QHelpEvent>
-#include <QToolTip>
 #include <algorithm>
 
 #include "app/gui/ui/style/event_watcher.h"
@@ -114,6 +112,10 @@ CaptionBar::CaptionBar(QAction* explain, QWidget* parent)
     updateAppearance();
     onFontChange(this, [this] { updateAppearance(); });
     onEvent(m_textArea, QEvent::Resize, [this] { updateText(); });
+    onToolTip(this, [this](QPoint position) {
+        if (!textRect().contains(position)) return QString();
+        return u"%1 %2\n\n%3"_s.arg(m_caption.title, m_caption.description, m_caption.explanation).trimmed();
+    });
 }
 
 void CaptionBar::updateAppearance() {
@@ -225,18 +227,6 @@ void CaptionBar::paintEvent(QPaintEvent*) {
 
     for (const TextRun& run : layOutText())
         drawText(p, run.font, palette().color(run.color), run.box.translated(textRect().x(), 0), TextFlags, run.text);
-}
-
-bool CaptionBar::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    if (!textRect().contains(help->pos())) return QWidget::event(event);
-
-    const QString fullText =
-        u"%1 %2\n\n%3"_s.arg(m_caption.title, m_caption.description, m_caption.explanation).trimmed();
-    QToolTip::showText(help->globalPos(), fullText, this);
-    return true;
 }
 
 }  // namespace qs::ui

@@ -47,7 +47,6 @@ public:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    bool event(QEvent* event) override;
 
 private:
     /// A piece of text. The box is relative to textRect(), and only as wide as the text.

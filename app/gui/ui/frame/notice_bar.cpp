@@ -2,9 +2,7 @@
 
 #include <QAccessible>
 #include <QEvent>
-#include <QHelpEvent>
 #include <QToolButton>
-#include <QToolTip>
 #include <algorithm>
 
 #include "app/gui/ui/style/event_watcher.h"
@@ -68,6 +66,7 @@ NoticeBar::NoticeBar(QWidget* parent)
         updateLayout();
     });
     onEvent(this, QEvent::Resize, [this] { updateLayout(); });
+    onToolTip(this, [this](QPoint position) { return noticeRect().contains(position) ? m_message : QString(); });
 }
 
 void NoticeBar::setNotice(const QString& message) {
@@ -134,14 +133,6 @@ void NoticeBar::paintEvent(QPaintEvent*) {
     drawText(p, noticeFont(), theme.text, textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
              hasTwoLines() ? elideToTwoLines(m_message, textRect.width())
                            : elideWords(m_message, noticeFont(), textRect.width()));
-}
-
-bool NoticeBar::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    if (noticeRect().contains(help->pos())) QToolTip::showText(help->globalPos(), m_message, this);
-    return true;
 }
 
 }  // namespace qs::ui

@@ -31,7 +31,6 @@ signals:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    bool event(QEvent* event) override;
 
 private:
     bool hasTwoLines() const;

@@ -3,10 +3,9 @@
 #include <QApplication>
 #include <QCategoryAxis>
 #include <QGraphicsLayout>
-#include <QHelpEvent>
 #include <QLineSeries>
-#include <QToolTip>
 
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
@@ -63,6 +62,7 @@ TimeChart::TimeChart(QWidget* parent)
         axis->setLineVisible(false);
     }
     m_timeAxis->setGridLineVisible(false);
+    ui::onToolTip(viewport(), [this](QPoint position) { return toolTipAt(position); });
 }
 
 void TimeChart::setContent(const ChartContent& content, const analysis::WallClock& clock) {
@@ -416,14 +416,6 @@ QString TimeChart::toolTipAt(const QPoint& position) const {
     for (const ChartBand& band : m_content.bands)
         if (time >= band.span.from && time < band.span.to && !band.label.isEmpty()) lines << band.label;
     return lines.join(u'\n');
-}
-
-bool TimeChart::viewportEvent(QEvent* event) {
-    if (event->type() != QEvent::ToolTip) return QChartView::viewportEvent(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), this);
-    return true;
 }
 
 }  // namespace qs::views

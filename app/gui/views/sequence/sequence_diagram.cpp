@@ -1,10 +1,8 @@
 #include "app/gui/views/sequence/sequence_diagram.h"
 
-#include <QHelpEvent>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollBar>
-#include <QToolTip>
 #include <algorithm>
 
 #include "app/gui/ui/style/event_watcher.h"
@@ -31,6 +29,10 @@ SequenceDiagram::SequenceDiagram(const model::TraceIndex& index, const model::Cl
     ui::onEvent(this, QEvent::Show, [this] {
         readNewRecords();
         revealCursor();
+    });
+    ui::onToolTip(viewport(), [this](QPoint position) {
+        const auto row = rowAt(position);
+        return row ? SequenceText(m_index, m_clients).toolTip(m_sequence->rows()[*row]) : QString();
     });
 }
 
@@ -142,17 +144,6 @@ void SequenceDiagram::keyPressEvent(QKeyEvent* event) {
         default:
             QAbstractScrollArea::keyPressEvent(event);
     }
-}
-
-bool SequenceDiagram::viewportEvent(QEvent* event) {
-    if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const auto row = rowAt(help->pos());
-    QToolTip::showText(help->globalPos(),
-                       row ? SequenceText(m_index, m_clients).toolTip(m_sequence->rows()[*row]) : QString(),
-                       viewport());
-    return true;
 }
 
 }  // namespace qs::views

@@ -1,13 +1,12 @@
 #include "app/gui/views/tally/tally_view.h"
 
-#include <QHelpEvent>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 #include <algorithm>
 
 #include "app/common/strings/plain_text.h"
 #include "app/gui/ui/frame/caption_bar.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
@@ -66,6 +65,8 @@ TallyView::TallyView(const model::TraceIndex& index, model::ViewState& state, QW
     connect(&state, &model::ViewState::cursorChanged, this, &TallyView::refresh);
     connect(&state, &model::ViewState::pinnedCaptionChanged, this, &TallyView::refresh);
     connect(&state, &model::ViewState::selectionChanged, this, &TallyView::refresh);
+    ui::onEvent(this, QEvent::Show, [this] { refresh(); });
+    ui::onToolTip(this, [this](QPoint) { return toolTipText(); });
 }
 
 int TallyView::preferredMarksWidth() const {
@@ -121,14 +122,6 @@ QString TallyView::toolTipText() const {
     for (const model::ProposalState& proposal : m_index.shownState().zab().proposals())
         if (proposal.txn == m_tallies.front().txn) return TopologyText::toolTip(proposal, m_index);
     return accessibleDescription();
-}
-
-bool TallyView::event(QEvent* event) {
-    if (event->type() == QEvent::Show) refresh();
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-
-    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), toolTipText(), this);
-    return true;
 }
 
 void TallyView::mousePressEvent(QMouseEvent*) {

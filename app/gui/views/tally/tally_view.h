@@ -25,7 +25,6 @@ protected:
     void paintEvent(QPaintEvent* event) override;
     /// Selects the record of a proposal.
     void mousePressEvent(QMouseEvent* event) override;
-    bool event(QEvent* event) override;
 
 private:
     void refresh();

@@ -1,8 +1,6 @@
 #include "app/gui/tabs/debug/fault_test/lane_view.h"
 
-#include <QHelpEvent>
-#include <QToolTip>
-
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/theme.h"
@@ -137,6 +135,9 @@ LaneView::LaneView() {
     setAccessibleName(tr("Timeline of the instances"));
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
+    ui::onToolTip(this, [this](QPoint position) { return m_geometry.descriptionAt(position); });
+    for (const auto type : {QEvent::Resize, QEvent::FontChange})
+        ui::onEvent(this, type, [this] { layOut(); });
 }
 
 void LaneView::setLanes(testing::Lanes lanes) {
@@ -149,15 +150,6 @@ void LaneView::layOut() {
     m_geometry = layOutLanes(m_lanes, width());
     setFixedHeight(qCeil(m_geometry.height));
     update();
-}
-
-bool LaneView::event(QEvent* event) {
-    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) layOut();
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    QToolTip::showText(help->globalPos(), m_geometry.descriptionAt(help->pos()), this);
-    return true;
 }
 
 void LaneView::paintEvent(QPaintEvent*) {

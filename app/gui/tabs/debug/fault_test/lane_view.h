@@ -15,7 +15,6 @@ public:
     void setLanes(testing::Lanes lanes);
 
 protected:
-    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:

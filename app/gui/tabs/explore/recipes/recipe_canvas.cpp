@@ -2,14 +2,13 @@
 
 #include <QCheckBox>
 #include <QFocusEvent>
-#include <QHelpEvent>
 #include <QPushButton>
 #include <QStringList>
-#include <QToolTip>
 #include <algorithm>
 #include <utility>
 
 #include "app/gui/tabs/explore/recipes/scene_painter.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 
@@ -32,6 +31,13 @@ RecipeCanvas::RecipeCanvas(QWidget* parent)
     connect(m_resume, &QPushButton::clicked, this, &RecipeCanvas::resumeRequested);
     m_start->hide();
     connect(m_start, &QPushButton::clicked, this, &RecipeCanvas::startRequested);
+
+    ui::onEvent(this, QEvent::FontChange, [this] { refresh(); });
+    ui::onToolTip(this, [this](QPoint position) {
+        for (const RecipeCard& card : m_scene.cards)
+            if (sceneTransform().mapRect(card.box).contains(position)) return card.toolTip;
+        return QString();
+    });
 }
 
 void RecipeCanvas::showScene(SceneFactory factory, const QString& fencingDisabledReason) {
@@ -113,18 +119,6 @@ QString RecipeCanvas::accessibleText() const {
     for (const RecipeCard& card : m_scene.cards)
         out << tr("%1: %2", "client name, state").arg(card.title, card.stateText);
     return out.join(u'\n');
-}
-
-bool RecipeCanvas::event(QEvent* event) {
-    if (event->type() == QEvent::FontChange) refresh();
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const auto card = std::ranges::find_if(m_scene.cards, [&](const RecipeCard& each) {
-        return sceneTransform().mapRect(each.box).contains(help->pos());
-    });
-    QToolTip::showText(help->globalPos(), card == m_scene.cards.end() ? QString() : card->toolTip, this);
-    return true;
 }
 
 void RecipeCanvas::paintEvent(QPaintEvent*) {
