@@ -32,13 +32,6 @@ bool isApache(const trace::EnsembleSettings& settings) {
     return !settings.coverage.isComplete();
 }
 
-/// Disables a button or an action if there is a reason, which then replaces its tooltip.
-template <class Control>
-void setAvailability(Control& control, const QString& disabledReason, const QString& tip = {}) {
-    control.setEnabled(disabledReason.isEmpty());
-    control.setToolTip(disabledReason.isEmpty() ? tip : disabledReason);
-}
-
 /// Posts a notice that is not replaced by one from the starting backend, for example about its ports. Both are shown.
 void postStartupNotice(model::LiveStatus& live, const QString& notice) {
     constexpr int StartupMs = 2000;
@@ -90,7 +83,7 @@ QWidget* EnsembleControls::createCountBox() {
             const QString text = warning.isEmpty() ? QString::number(count) : tr("%1 (another cluster)").arg(count);
 
             QAction* action = ui::addCheckableAction(*menu, text, other == m_choice, [this, other] { choose(other); });
-            setAvailability(*action, other.unavailableReason(), warning);
+            ui::setAvailability(*action, other.unavailableReason(), warning);
             action->setObjectName(u"nodes-%1"_s.arg(count));
         }
     });
@@ -129,7 +122,7 @@ void EnsembleControls::fillProtocolMenu() {
         QAction* action = ui::addCheckableAction(menu, text, other == m_choice, [this, other] { choose(other); });
         action->setObjectName(u"protocol-"_s +
                               (protocol.variant.isBasic() ? u"basic"_s : toQString(protocol.protocol)));
-        setAvailability(*action, reason, summary);
+        ui::setAvailability(*action, reason, summary);
     };
 
     menu.clear();
@@ -163,7 +156,7 @@ void EnsembleControls::addApacheTo(QMenu& menu) {
     }
 
     QAction* action = ui::addCheckableAction(menu, text, m_choice.usesApache(), [this, apache] { choose(apache); });
-    setAvailability(*ui::named(action, u"protocol-apache"_s), reason);
+    ui::setAvailability(*ui::named(action, u"protocol-apache"_s), reason);
 }
 
 EnsembleChoice EnsembleControls::runningChoice() const {
@@ -318,13 +311,13 @@ void EnsembleControls::refresh() {
     m_protocol->setText(protocolText());
     m_protocol->setEnabled(!isRecording);
     m_count->setText(nodeCountText());
-    setAvailability(*m_count, recordingReason, tr("Select the number of voters"));
+    ui::setAvailability(*m_count, recordingReason, tr("Select the number of voters"));
 
     const NodeSegment segment = m_choice.isSimulated() ? SimulatedSegment : ProcessesSegment;
     const bool staysRecording = isRecording && !hasPendingChoice();
     m_nodeSwitch->setCurrentIndex(staysRecording ? RecordingSegment : segment);
-    setAvailability(*m_processes, m_choice.withNodes(EnsembleChoice::Nodes::Processes).unavailableReason(),
-                    tr("The nodes are server processes on this computer and run in real time."));
+    ui::setAvailability(*m_processes, m_choice.withNodes(EnsembleChoice::Nodes::Processes).unavailableReason(),
+                        tr("The nodes are server processes on this computer and run in real time."));
 }
 
 QString EnsembleControls::protocolText() const {

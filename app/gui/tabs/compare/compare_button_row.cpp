@@ -51,12 +51,12 @@ void CompareButtonRow::refresh(const ComparisonState* state) {
                                                     : m_workloadText);
 
     // Once the systems have started, the user can always start over.
-    setButtonState(*m_start, state ? QString() : disabledReason,
-                   tr("Start both systems from scratch with the same workload"));
-    setButtonState(*m_partition, disabledReason,
-                   tr("Partition both systems in the same way. Click the arrow for other faults."));
-    setButtonState(*m_heal, hasNothingToHeal ? tr("There are no active faults.") : disabledReason,
-                   tr("Clear all faults in both systems"));
+    ui::setAvailability(*m_start, state ? QString() : disabledReason,
+                        tr("Start both systems from scratch with the same workload"));
+    ui::setAvailability(*m_partition, disabledReason,
+                        tr("Partition both systems in the same way. Click the arrow for other faults."));
+    ui::setAvailability(*m_heal, hasNothingToHeal ? tr("There are no active faults.") : disabledReason,
+                        tr("Clear all faults in both systems"));
 
     m_suggested = hasFaults ? m_heal : m_partition;
     if (isFinished) m_suggested = m_start;

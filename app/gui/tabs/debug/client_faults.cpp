@@ -87,8 +87,7 @@ void ClientFaultPanel::configureButton(ButtonId id, const views::ClientMenuItem&
 
     QString disabledReason = m_context.sink.disabledReason(action.command);
     if (disabledReason.isEmpty()) disabledReason = obstacle;
-    button.setEnabled(disabledReason.isEmpty());
-    button.setToolTip(disabledReason.isEmpty() ? model::commandText(action.command) : disabledReason);
+    ui::setAvailability(button, disabledReason, model::commandText(action.command));
     m_commands[id] = disabledReason.isEmpty() ? std::optional(action.command) : std::nullopt;
 }
 

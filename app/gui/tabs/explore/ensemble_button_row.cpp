@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/store/replay.h"
 
@@ -58,7 +59,7 @@ void EnsembleButtonRow::refreshPartitionButton() {
         const QString details = plan.commands.empty() ? plan.disabledReason : formatCommands(plan.commands);
         action->setEnabled(!plan.commands.empty());
         action->setToolTip(views::networkShapeText(shape).description + u'\n' + details);
-        if (shape == views::NetworkShape::Partition) setButtonState(*m_partition, plan.disabledReason, details);
+        if (shape == views::NetworkShape::Partition) ui::setAvailability(*m_partition, plan.disabledReason, details);
     }
 }
 
@@ -104,7 +105,7 @@ void EnsembleButtonRow::refresh() {
     const bool isHealthy = !hasFaults && trigger.isEmpty();
     QString healDisabledReason = historyReason;
     if (healDisabledReason.isEmpty() && isHealthy) healDisabledReason = tr("There are no active faults.");
-    setButtonState(*m_heal, healDisabledReason, formatCommands(views::recoveryCommandsFor(faults)));
+    ui::setAvailability(*m_heal, healDisabledReason, formatCommands(views::recoveryCommandsFor(faults)));
 
     setStatusText(historyReason.isEmpty() ? activityStatusText(faults) : historyStatusText());
 }

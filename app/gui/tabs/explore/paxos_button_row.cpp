@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
@@ -115,19 +116,19 @@ void PaxosButtonRow::refreshButtons(const QString& historyReason) {
     m_deliver->setVisible(isManual);
     m_propose->setPrimary(!isManual);
     const QString noMessageReason = nextStep() ? QString() : tr("No messages are in flight. Propose a value.");
-    setButtonState(*m_deliver, historyReason.isEmpty() ? noMessageReason : historyReason, nextStepText());
+    ui::setAvailability(*m_deliver, historyReason.isEmpty() ? noMessageReason : historyReason, nextStepText());
 
     const QString disabledReason = m_proposing.disabledReason();
     const trace::Tables& tables = m_context.run.index.tables();
-    setButtonState(*m_propose, historyReason.isEmpty() ? disabledReason : historyReason,
-                   disabledReason.isEmpty() ? m_proposing.nextProposalLabel() : QString());
+    ui::setAvailability(*m_propose, historyReason.isEmpty() ? disabledReason : historyReason,
+                        disabledReason.isEmpty() ? m_proposing.nextProposalLabel() : QString());
 
     const NodeId node = crashTarget();
     const QString noNodeReason = node ? QString() : tr("No node is running.");
     const QString tip =
         node ? tr("Crash %1. Click the arrow to select a different node.").arg(model::nodePhrase(node, tables))
              : QString();
-    setButtonState(*m_crash, historyReason.isEmpty() ? noNodeReason : historyReason, tip);
+    ui::setAvailability(*m_crash, historyReason.isEmpty() ? noNodeReason : historyReason, tip);
 }
 
 }  // namespace qs::tabs

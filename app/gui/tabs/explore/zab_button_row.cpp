@@ -4,6 +4,7 @@
 #include <QMenu>
 
 #include "app/gui/tabs/explore/keep_writing_action.h"
+#include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/text/protocol_presenter.h"
 
@@ -81,16 +82,17 @@ void ZabButtonRow::refreshWriteButton() {
     const QString writeText = selected ? tr("Write via %1").arg(selected.value) : tr("Write");
     m_write->setText(keepsWriting ? tr("Writing") : writeText);
     m_write->setLineIcon(keepsWriting ? ui::Icon::Pause : ui::Icon::Write);
-    if (keepsWriting) return setButtonState(*m_write, {}, tr("Keep writing is on. Click to stop."));
+    if (keepsWriting) return ui::setAvailability(*m_write, {}, tr("Keep writing is on. Click to stop."));
 
-    setButtonState(*m_write, m_writer.disabledReason(), writeTip());
+    ui::setAvailability(*m_write, m_writer.disabledReason(), writeTip());
 }
 
 void ZabButtonRow::refreshButtons(const QString& historyReason) {
     const bool isLeaderless = m_context.run.index.liveState().isLeaderless();
     const QString noLeaderReason = targetState().leader() || isLeaderless ? QString() : tr("There is no leader.");
     refreshWriteButton();
-    setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, model::commandText(CrashLeader));
+    ui::setAvailability(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason,
+                        model::commandText(CrashLeader));
 }
 
 }  // namespace qs::tabs

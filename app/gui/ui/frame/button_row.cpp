@@ -92,11 +92,6 @@ bool ButtonRow::event(QEvent* event) {
     return QWidget::event(event);
 }
 
-void ButtonRow::setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip) {
-    button.setEnabled(disabledReason.isEmpty());
-    button.setToolTip(disabledReason.isEmpty() ? tip : disabledReason);
-}
-
 void ButtonRow::setStatusText(const QString& text) {
     if (m_statusLabel->text() != text) m_statusLabel->setText(text);
 }

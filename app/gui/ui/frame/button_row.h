@@ -29,9 +29,6 @@ public:
 
 protected:
     bool event(QEvent* event) override;
-    /// If `disabledReason` is empty, enables the button and uses `tip` as its tooltip. Otherwise, disables the button
-    /// and uses the reason as its tooltip.
-    static void setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip);
 
 private:
     QList<LargeButton*> shownButtons() const;

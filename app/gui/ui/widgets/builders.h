@@ -52,6 +52,13 @@ T* onSurface(T* widget) {
     return widget;
 }
 
+/// Disables a widget or an action if there is a reason, which then replaces its tooltip.
+template <class Control>
+void setAvailability(Control& control, const QString& disabledReason, const QString& tip = {}) {
+    control.setEnabled(disabledReason.isEmpty());
+    control.setToolTip(disabledReason.isEmpty() ? tip : disabledReason);
+}
+
 /// Creates a label with word wrap enabled.
 Label* wrappingLabel(const QString& text, QWidget* parent);
 Label* wrappingLabel(QWidget* parent);

@@ -308,8 +308,7 @@ void FaultPalette::refresh() {
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
 
     const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : translated(parsed.error());
-    m_apply->setEnabled(disabledReason.isEmpty());
-    m_apply->setToolTip(disabledReason.isEmpty() ? m_preview->text() : disabledReason);
+    ui::setAvailability(*m_apply, disabledReason, m_preview->text());
 }
 
 void FaultPalette::apply() {

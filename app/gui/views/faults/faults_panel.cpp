@@ -50,8 +50,7 @@ void FaultsPanel::refreshNow() {
 
     const QString reason = m_sink.disabledReason(command::SetSites{});
     m_sites->setHidden(m_palette->isHidden() || m_index.traits().hasRoles);
-    m_sites->setEnabled(reason.isEmpty());
-    m_sites->setToolTip(reason.isEmpty() ? tr("Place the nodes in data centers") : reason);
+    ui::setAvailability(*m_sites, reason, tr("Place the nodes in data centers"));
 }
 
 }  // namespace qs::views

@@ -5,6 +5,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
+#include "app/gui/ui/widgets/builders.h"
 #include "app/model/index/trace_index.h"
 
 namespace qs::views {
@@ -55,8 +56,7 @@ void ProposalController::fillMenu(QMenu& menu, NodeId node) {
             view.isAlive && !view.isFrozen ? m_context.sink.disabledReason(command) : tr("The node is not running.");
         QAction* action = menu.addAction(ui::lineIcon(ui::Icon::Write), labelFor(node, SampleValues[i]), this,
                                          [this, command] { m_context.sink.submit(command); });
-        action->setEnabled(reason.isEmpty());
-        action->setToolTip(reason);
+        ui::setAvailability(*action, reason);
     }
 }
 

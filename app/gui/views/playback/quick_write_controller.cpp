@@ -201,8 +201,7 @@ void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
     const QString reason = disabledReason();
     const auto add = [&](ui::Icon icon, const QString& text, const auto& handler) {
         QAction* action = menu.addAction(ui::lineIcon(icon), text, this, handler);
-        action->setEnabled(reason.isEmpty());
-        action->setToolTip(reason);
+        ui::setAvailability(*action, reason);
         return action;
     };
     const QString path = QString::fromLatin1(DefaultPath);
@@ -240,8 +239,7 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const model::SelectedClie
         QString reason = m_context.sink.disabledReason(needed);
         if (reason.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) reason = noRequest;
         QAction* action = menu.addAction(ui::lineIcon(icon), text, this, handler);
-        action->setEnabled(reason.isEmpty());
-        action->setToolTip(reason.isEmpty() ? tip : reason);
+        ui::setAvailability(*action, reason, tip);
     };
     const auto addCommand = [&](ui::Icon icon, const QString& text, const command::Command& command) {
         add(icon, text, model::commandText(command), command, [this, command] { m_context.sink.submit(command); });

@@ -61,8 +61,7 @@ void RuleRow::setDisabledReason(const QString& reason) {
     if (!m_switch) return;
 
     const QString action = m_isOff ? tr("Turn this rule on again") : tr("Turn this rule off, and see what goes wrong");
-    m_switch->setEnabled(reason.isEmpty());
-    m_switch->setToolTip(reason.isEmpty() ? action : reason);
+    ui::setAvailability(*m_switch, reason, action);
 }
 
 void RuleRow::setInvariant(const QString& name, const QString& description) {

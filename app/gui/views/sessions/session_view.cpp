@@ -217,8 +217,7 @@ void SessionView::fillMenu(QMenu* menu) {
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
 
         QAction* action = menu->addAction(item.text, this, [this, item] { m_client.submit(item.command); });
-        action->setEnabled(m_readOnlyReason.isEmpty());
-        action->setToolTip(m_readOnlyReason.isEmpty() ? model::commandText(item.command) : m_readOnlyReason);
+        ui::setAvailability(*action, m_readOnlyReason, model::commandText(item.command));
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
+#include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/common/message_style.h"
 #include "app/gui/views/topology/fault_actions.h"
 #include "app/gui/views/topology/sites_dialog.h"
@@ -198,8 +199,7 @@ void TopologyCommands::addEnsembleItems(QMenu& menu) const {
     QAction* sites =
         menu.addAction(tr("Sites..."), &menu, [this] { editSites(m_index.shownState(), m_sink, &m_canvas); });
     const QString reason = m_sink.disabledReason(command::SetSites{});
-    sites->setEnabled(reason.isEmpty());
-    sites->setToolTip(reason);
+    ui::setAvailability(*sites, reason);
     menu.addSeparator();
 }
 

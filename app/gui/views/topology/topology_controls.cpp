@@ -67,8 +67,7 @@ void TopologyControls::showFor(const StageItem& item) {
         m_action->setObjectName(action->objectName);
         m_action->setText(action->text);
         m_action->setAccessibleName(tr("%1 (%2)").arg(action->text, m_commands.titleOf(item)));
-        m_action->setEnabled(reason.isEmpty());
-        m_action->setToolTip(reason);
+        ui::setAvailability(*m_action, reason);
     }
 
     const bool hasMenu = !std::holds_alternative<PartitionGap>(item);

@@ -153,10 +153,8 @@ void HerdPanel::showLock(const model::LockState& lock, command::Recipe recipe) {
     m_note->setWrappedText(isHerd ? herdNote : tr("Each waiter watches its predecessor."));
     recordNotifications(lock, isHerd);
 
-    for (QWidget* each : std::initializer_list<QWidget*>{m_modes, m_clientCountButton}) {
-        each->setEnabled(disabledReason.isEmpty());
-        each->setToolTip(disabledReason);
-    }
+    for (QWidget* each : std::initializer_list<QWidget*>{m_modes, m_clientCountButton})
+        ui::setAvailability(*each, disabledReason);
 
     const bool isMany = isBuiltIn && group()->clients >= LargeClientCount;
     const QString fewer = isElection ? tr("Back to %1 candidates") : tr("Back to %1 clients");

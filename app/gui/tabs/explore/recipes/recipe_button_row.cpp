@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
@@ -74,7 +75,8 @@ void RecipeButtonRow::refresh() {
         const QString text = buttonState.text.isEmpty() ? action.text : buttonState.text;
         if (action.button->text() != text) action.button->setText(text);
         const QStringList commands = toStringList(buttonState.commands, model::commandText);
-        setButtonState(*action.button, reason.isEmpty() ? buttonState.disabledReason : reason, commands.join(u'\n'));
+        ui::setAvailability(*action.button, reason.isEmpty() ? buttonState.disabledReason : reason,
+                            commands.join(u'\n'));
     }
 
     setStatusText(index.isLive() ? QString() : reason);

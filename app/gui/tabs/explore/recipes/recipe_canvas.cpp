@@ -42,8 +42,7 @@ RecipeCanvas::RecipeCanvas(QWidget* parent)
 
 void RecipeCanvas::showScene(SceneFactory factory, const QString& fencingDisabledReason) {
     m_factory = std::move(factory);
-    m_fencing->setEnabled(fencingDisabledReason.isEmpty());
-    m_fencing->setToolTip(fencingDisabledReason);
+    ui::setAvailability(*m_fencing, fencingDisabledReason);
     refresh();
 }
 
