@@ -52,11 +52,8 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewCont
       m_context(context),
       m_files(files),
       m_protocol(ui::makeToolButton(u"protocolChooser"_s, {}, {}, this)) {
-    ui::openMenuOnPress(*m_protocol);
-    m_protocol->setMenu(new QMenu(m_protocol));
-    m_protocol->menu()->setToolTipsVisible(true);
     m_protocol->setMinimumWidth(ui::scaled(MinProtocolWidth));  // The last resort in a narrow window.
-    connect(m_protocol->menu(), &QMenu::aboutToShow, this, &EnsembleControls::fillProtocolMenu);
+    connect(ui::addMenuTo(*m_protocol), &QMenu::aboutToShow, this, &EnsembleControls::fillProtocolMenu);
     ui::onEvent(m_protocol, QEvent::ToolTip, [this] { m_protocol->setToolTip(summaryText()); });
     ui::hbox(this, ui::NoMargins, {m_protocol, createCountBox(), createNodeSwitch()})->setSpacing(8);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
@@ -70,10 +67,7 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewCont
 
 QWidget* EnsembleControls::createCountBox() {
     m_count = ui::makeToolButton(u"nodeCount"_s, {}, {}, this);
-    auto* menu = new QMenu(m_count);
-    menu->setToolTipsVisible(true);
-    m_count->setMenu(menu);
-    ui::openMenuOnPress(*m_count);
+    QMenu* menu = ui::addMenuTo(*m_count);
 
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
         menu->clear();

@@ -4,6 +4,7 @@
 #include <QStackedWidget>
 
 #include "app/client/saved_connection.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/tabs/clusters/cluster_list.h"
 #include "app/gui/tabs/clusters/cluster_page.h"
 #include "app/gui/tabs/clusters/cluster_process.h"
@@ -15,7 +16,6 @@
 #include "app/gui/ui/widgets/large_button.h"
 #include "app/gui/ui/widgets/notice.h"
 #include "app/gui/ui/widgets/page_header.h"
-#include "app/common/strings/plain_text.h"
 
 namespace qs::tabs {
 
@@ -91,10 +91,9 @@ void ClustersTab::showConnectionPage() {
 QWidget* ClustersTab::createSidebar() {
     auto* create = ui::named(new ui::LargeButton(ui::Icon::Add, tr("New cluster")), u"newCluster"_s);
     connect(create, &QAbstractButton::clicked, this, m_hooks.promptForNewCluster);
-    create->setMenu(new QMenu);
-    create->menu()->addAction(tr("&New local cluster..."), this, m_hooks.promptForNewCluster);
-    create->menu()->addAction(tr("&Connect to an ensemble..."), this,
-                              [this] { m_remotes->showConnectDialog(window()); });
+    QMenu* menu = create->addMenu();
+    menu->addAction(tr("&New local cluster..."), this, m_hooks.promptForNewCluster);
+    menu->addAction(tr("&Connect to an ensemble..."), this, [this] { m_remotes->showConnectDialog(window()); });
 
     auto* out = new QWidget;
     const auto fitWidth = [out] { out->setFixedWidth(ui::scaled(240)); };
@@ -121,10 +120,13 @@ QWidget* ClustersTab::createConnectionPage() {
     });
 
     const ui::EmptyState invitation{ui::Icon::Plug, tr("Not connected"),
-        tr("Connect to see the servers, znodes, sessions and watches of this ensemble. The connection is read-only until you allow changes."),
-        tr("Connect"), u"openConnection"_s};
+                                    tr("Connect to see the servers, znodes, sessions and watches of this ensemble. The "
+                                       "connection is read-only until you allow changes."),
+                                    tr("Connect"), u"openConnection"_s};
     auto* out = new QWidget;
-    ui::vbox(out, ui::PageMargins, {m_connectionHeader, {ui::makeEmptyState(invitation, [this] { m_remotes->connectTo(m_address, window()); }), 1}});
+    ui::vbox(out, ui::PageMargins,
+             {m_connectionHeader,
+              {ui::makeEmptyState(invitation, [this] { m_remotes->connectTo(m_address, window()); }), 1}});
     return out;
 }
 

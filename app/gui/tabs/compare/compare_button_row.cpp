@@ -18,12 +18,11 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
       m_heal(addLargeButton(ui::Icon::Heal, u"compareHeal"_s, tr("Heal"))) {
     m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as the Heal action of the main ensemble
 
-    auto* menu = ui::named(new QMenu(this), u"compareFaults"_s);
+    auto* menu = ui::named(m_partition->addMenu(), u"compareFaults"_s);
     for (const auto& [preset, text] : presetMenuItems()) {
         if (preset == FaultPreset::FlappingLink) menu->addSeparator();
         menu->addAction(text, this, [this, chosen = preset] { emit presetRequested(chosen); });
     }
-    m_partition->setMenu(menu);
 
     connect(m_start, &ui::LargeButton::clicked, this, &CompareButtonRow::startRequested);
     connect(m_partition, &ui::LargeButton::clicked, this,

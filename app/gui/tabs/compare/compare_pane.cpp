@@ -30,9 +30,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
       m_sampleNote(ui::named(ui::muted(new ui::Label(this)), u"sampleNote"_s)),
       m_topologyView(new CompareTopologyView(this)),
       m_metrics(new MetricTable(this)) {
-    m_name->setMenu(new QMenu(m_name));
-    m_name->menu()->setToolTipsVisible(true);
-    ui::openMenuOnPress(*m_name);
+    ui::addMenuTo(*m_name);
     m_name->setAutoRaise(true);
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);

@@ -52,9 +52,8 @@ DeploymentEditor::DeploymentEditor(const QString& letter, QWidget* parent)
     updateFont();
 
     for (QToolButton* button : {m_protocol, m_preset}) {
-        button->setMenu(new QMenu(button));
+        ui::addMenuTo(*button);
         button->setAutoRaise(false);
-        ui::openMenuOnPress(*button);
     }
     for (QWidget* button : std::initializer_list<QWidget*>{m_protocol, m_preset, m_addVoter, m_addObserver})
         button->setFocusPolicy(Qt::TabFocus);

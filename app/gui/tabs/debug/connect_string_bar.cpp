@@ -45,9 +45,7 @@ ConnectStringBar::ConnectStringBar(const model::ViewContext& context, const QStr
     owner->setVisible(context.live.capabilities().isInMemory);
     auto* address = new views::ConnectStringField(context.live, host, u"debugAddress"_s);
 
-    m_code->setMenu(new QMenu(m_code));
-    m_code->menu()->setToolTipsVisible(true);
-    ui::openMenuOnPress(*m_code);
+    ui::addMenuTo(*m_code);
     connect(&context.live, &model::LiveStatus::connectionsChanged, this,
             [this, address] { fillCodeMenu(address->text()); });
     fillCodeMenu(address->text());

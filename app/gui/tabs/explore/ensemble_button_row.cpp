@@ -31,14 +31,12 @@ EnsembleButtonRow::EnsembleButtonRow(const model::ViewContext& context, QWidget*
     : ui::ButtonRow(parent), m_context(context) {}
 
 QMenu& EnsembleButtonRow::addPartitionButton() {
-    auto* menu = new QMenu(this);
-    menu->setToolTipsVisible(true);
+    m_partition = addLargeButton(ui::Icon::Partition, u"largeSplit"_s, tr("Partition"));
+    QMenu* menu = m_partition->addMenu();
     for (const views::NetworkShape shape : views::NetworkShapes)
         m_shapes[shape] =
             menu->addAction(views::networkShapeText(shape).name, this, [this, shape] { partition(shape); });
 
-    m_partition = addLargeButton(ui::Icon::Partition, u"largeSplit"_s, tr("Partition"));
-    m_partition->setMenu(menu);
     connect(m_partition, &ui::LargeButton::clicked, this, [this] { partition(views::NetworkShape::Partition); });
     return *menu;
 }

@@ -62,10 +62,7 @@ void ExploreBar::createViewSwitch() {
 
 QWidget* ExploreBar::createOptionsButton() {
     QToolButton* button = ui::makeIconButton(u"showOptions"_s, ui::Icon::More, tr("More options"), this);
-    auto* menu = new QMenu(button);
-    menu->setToolTipsVisible(true);
-    button->setMenu(menu);
-    ui::openMenuOnPress(*button);
+    QMenu* menu = ui::addMenuTo(*button);
 
     if (m_index.traits().hasZnodes) addDiagramOptionsTo(*menu);
     if (m_parts.addOptions) m_parts.addOptions(*menu);

@@ -20,15 +20,11 @@ PaxosButtonRow::PaxosButtonRow(const model::ViewContext& context, views::Proposa
       m_propose(addLargeButton(ui::Icon::Write, u"largePropose"_s, tr("Propose"))),
       m_crash(addLargeButton(ui::Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
     m_deliver->setPrimary(true);
-    for (ui::LargeButton* button : {m_propose, m_crash}) {
-        button->setMenu(new QMenu(this));
-        button->menu()->setToolTipsVisible(true);
-    }
 
+    connect(m_propose->addMenu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateProposeMenu);
+    connect(m_crash->addMenu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateCrashMenu);
     populateProposeMenu();
     populateCrashMenu();
-    connect(m_propose->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateProposeMenu);
-    connect(m_crash->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateCrashMenu);
 
     connect(m_propose, &ui::LargeButton::clicked, &m_proposing, &views::ProposalController::proposeNextValue);
     connect(m_crash, &ui::LargeButton::clicked, this, [this] {
@@ -43,20 +39,18 @@ PaxosButtonRow::PaxosButtonRow(const model::ViewContext& context, views::Proposa
 
     ui::LargeButton* exercises = addLargeButton(ui::Icon::Book, u"largeExercises"_s, tr("Exercises"));
     exercises->setToolTip(tr("Play the role of the network and deliver each message yourself"));
-    exercises->setMenu(makeExerciseMenu());
+    populateExerciseMenu(exercises->addMenu());
     connect(exercises, &ui::LargeButton::clicked, exercises, &ui::LargeButton::openMenu);
     finishSetup();
 }
 
-QMenu* PaxosButtonRow::makeExerciseMenu() {
-    auto* menu = new QMenu(this);
+void PaxosButtonRow::populateExerciseMenu(QMenu* menu) {
     const auto add = [&](const QString& name, const QString& title) {
         menu->addAction(title, this, [this, name] { emit m_context.live.exerciseRequested(name); })
             ->setObjectName(name);
     };
     add(u"exercise_paxos_adopt_value"_s, tr("&Break it: get two values chosen"));
     add(u"exercise_paxos_stall"_s, tr("&Stall it: prevent any value from being chosen"));
-    return menu;
 }
 
 std::optional<command::Command> PaxosButtonRow::nextStep() const {

@@ -18,7 +18,7 @@ private:
     void refreshButtons(const QString& historyReason) override;
     void populateProposeMenu();
     void populateCrashMenu();
-    QMenu* makeExerciseMenu();
+    void populateExerciseMenu(QMenu* menu);
     std::optional<command::Command> nextStep() const;
     QString nextStepText() const;
     /// Returns the node that the Crash button targets: the selected node, otherwise the proposer of the latest ballot,

@@ -28,7 +28,7 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
                              context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
     m_write->reserveWidthFor(tr("Write via %1").arg(0));
     m_write->setPrimary(true);
-    m_write->setMenu(makeWriteMenu());
+    populateWriteMenu(m_write->addMenu());
     addDivergingWriteTo(addPartitionButton());
 
     connect(m_write, &ui::LargeButton::clicked, this, [this] {
@@ -41,9 +41,7 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
     finishSetup();
 }
 
-QMenu* ZabButtonRow::makeWriteMenu() {
-    auto* menu = new QMenu(this);
-    menu->setToolTipsVisible(true);
+void ZabButtonRow::populateWriteMenu(QMenu* menu) {
     menu->addAction(m_keepWriting);
     menu->addSeparator();
 
@@ -52,7 +50,6 @@ QMenu* ZabButtonRow::makeWriteMenu() {
                         [this, node = id] { m_writer.writeNextValueToNode(node); });
     menu->addSeparator();
     menu->addAction(tr("&Choose path and value..."), this, [this] { m_writer.showWriteDialog(); });
-    return menu;
 }
 
 void ZabButtonRow::addDivergingWriteTo(QMenu& menu) {

@@ -16,7 +16,7 @@ public:
 
 private:
     void refreshButtons(const QString& historyReason) override;
-    QMenu* makeWriteMenu();
+    void populateWriteMenu(QMenu* menu);
     void addDivergingWriteTo(QMenu& menu);
     void refreshWriteButton();
     QString writeTip() const;

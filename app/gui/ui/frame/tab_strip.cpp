@@ -39,8 +39,7 @@ TabStrip::TabStrip(QWidget* parent)
     m_exitButton->hide();
     connect(m_exitButton, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
 
-    m_menuButton->setMenu(new QMenu(m_menuButton));
-    openMenuOnPress(*m_menuButton);
+    addMenuTo(*m_menuButton);
 }
 
 void TabStrip::addTab(const QString& title, const QString& tip) {

@@ -78,6 +78,14 @@ void openMenuOnPress(QToolButton& button) {
     });
 }
 
+QMenu* addMenuTo(QToolButton& button) {
+    auto* menu = new QMenu(&button);
+    menu->setToolTipsVisible(true);
+    button.setMenu(menu);
+    openMenuOnPress(button);
+    return menu;
+}
+
 QAction* addCheckableAction(QMenu& menu, const QString& text, bool isChecked,
                             const std::function<void()>& onTriggered) {
     QAction* action = menu.addAction(text, &menu, onTriggered);

@@ -65,6 +65,8 @@ Label* wrappingLabel(QWidget* parent);
 QToolButton* makeToolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
 /// Makes the button open its menu when it is pressed, without the nested event loop that QToolButton would run.
 void openMenuOnPress(QToolButton& button);
+/// Gives the button a menu that shows the tooltips of its actions. Returns the menu.
+QMenu* addMenuTo(QToolButton& button);
 QAction* addCheckableAction(QMenu& menu, const QString& text, bool isChecked, const std::function<void()>& onTriggered);
 /// Shows the widget's actions as its context menu, without the nested event loop of Qt::ActionsContextMenu.
 void showActionsInContextMenu(QAbstractScrollArea& view);

@@ -43,9 +43,7 @@ QToolButton* makeIconButton(const QString& name, QAction* action, QWidget* paren
 
 QToolButton* makeMenuButton(const QString& name) {
     QToolButton* button = makeIconButton(name, Icon::More, QMenu::tr("More actions"), nullptr);
-    button->setMenu(new QMenu(button));
-    button->menu()->setToolTipsVisible(true);
-    openMenuOnPress(*button);
+    addMenuTo(*button);
     return button;
 }
 

@@ -44,10 +44,11 @@ void LargeButton::setPrimary(bool primary) {
     update();
 }
 
-void LargeButton::setMenu(QMenu* menu) {
-    m_menu = menu;
-    menu->setParent(this, menu->windowFlags());
+QMenu* LargeButton::addMenu() {
+    m_menu = new QMenu(this);
+    m_menu->setToolTipsVisible(true);
     updateGeometry();
+    return m_menu;
 }
 
 void LargeButton::reserveWidthFor(const QString& text) {

@@ -25,8 +25,8 @@ public:
     int labelWidth() const;
     /// A primary button is filled with the accent color.
     void setPrimary(bool primary);
-    /// Takes ownership of the menu.
-    void setMenu(QMenu* menu);
+    /// Creates the menu, which shows the tooltips of its actions.
+    QMenu* addMenu();
     QMenu* menu() const { return m_menu; }
     /// Opens the menu below the button. Does nothing if the button is disabled, or has no menu.
     void openMenu();

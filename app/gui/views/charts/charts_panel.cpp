@@ -94,8 +94,8 @@ void ChartsPanel::toggleChart(ChartKind kind) {
 }
 
 QWidget* ChartsPanel::makeMenuButton() {
-    auto* menu = new QMenu(this);
-    menu->setToolTipsVisible(true);
+    QToolButton* button = ui::makeToolButton(u"chartsChooser"_s, tr("Charts"), {}, this);
+    QMenu* menu = ui::addMenuTo(*button);
     for (const ChartKind kind : m_available) {
         const ChartContent chart = ActivityCharts::describe(kind);
         QAction* action = ui::addCheckableAction(*menu, chart.title, false, [this, kind] { toggleChart(kind); });
@@ -111,9 +111,6 @@ QWidget* ChartsPanel::makeMenuButton() {
         ui::chooseFile(this, request, std::bind_front(&ChartsPanel::savePng, this));
     });
 
-    QToolButton* button = ui::makeToolButton(u"chartsChooser"_s, tr("Charts"), {}, this);
-    button->setMenu(menu);
-    ui::openMenuOnPress(*button);
     return button;
 }
 

@@ -227,11 +227,7 @@ void ZnodePanel::makeTools() {
 void ZnodePanel::makeSelectionBar() {
     auto* more = ui::makeToolButton(u"znodeMore"_s, u"\u22ef"_s, tr("Znode actions"), this);
     more->setAccessibleName(more->toolTip());
-    ui::openMenuOnPress(*more);
-    auto* menu = new QMenu(more);
-    menu->setToolTipsVisible(true);
-    menu->addActions(m_actions->allActions());
-    more->setMenu(menu);
+    ui::addMenuTo(*more)->addActions(m_actions->allActions());
 
     m_editButton->setCheckable(true);
     ui::hbox(m_selectionBar, {12, 4, 12, 4}, {{m_path, 1}, m_editButton, more})->setSpacing(4);
