@@ -91,21 +91,18 @@ compare::Deployment withProtocol(compare::Deployment deployment, Protocol protoc
 }
 
 std::vector<DeploymentPreset> deploymentPresets() {
+    constexpr bool NeedsOwnProtocol = true;
     const auto parsed = [](std::string_view text) { return compare::parseDeployment(text).value(); };
-    return {{.title = DeploymentPresetText::tr("One site: 3"), .deployment = parsed("3")},
-            {.title = DeploymentPresetText::tr("Two sites: %1").arg(u"2 + 1"), .deployment = parsed("2+1")},
-            {.title = DeploymentPresetText::tr("Two sites: %1").arg(u"2 + 2"), .deployment = parsed("2+2")},
-            {.title = DeploymentPresetText::tr("Two sites: %1").arg(u"3 + 2"), .deployment = parsed("3+2")},
-            {.title = DeploymentPresetText::tr("Three sites: %1").arg(u"1 + 1 + 1"), .deployment = parsed("1+1+1")},
-            {.title = DeploymentPresetText::tr("Three sites: %1").arg(u"2 + 2 + 1"), .deployment = parsed("2+2+1")},
-            {.title = DeploymentPresetText::tr("3 voters, with observers elsewhere"),
-             .deployment = parsed("3 observers=0+1+1")},
-            {.title = DeploymentPresetText::tr("3 voters, with observers and read-only mode"),
-             .deployment = parsed("zab 3 observers=0+1+1 readonly=on"),
-             .needsOwnProtocol = true},
-            {.title = DeploymentPresetText::tr("AP store: 2 + 2 + 1"),
-             .deployment = parsed("eventual 2+2+1"),
-             .needsOwnProtocol = true}};
+    return {{DeploymentPresetText::tr("One site: 3"), parsed("3")},
+            {DeploymentPresetText::tr("Two sites: %1").arg(u"2 + 1"), parsed("2+1")},
+            {DeploymentPresetText::tr("Two sites: %1").arg(u"2 + 2"), parsed("2+2")},
+            {DeploymentPresetText::tr("Two sites: %1").arg(u"3 + 2"), parsed("3+2")},
+            {DeploymentPresetText::tr("Three sites: %1").arg(u"1 + 1 + 1"), parsed("1+1+1")},
+            {DeploymentPresetText::tr("Three sites: %1").arg(u"2 + 2 + 1"), parsed("2+2+1")},
+            {DeploymentPresetText::tr("3 voters, with observers elsewhere"), parsed("3 observers=0+1+1")},
+            {DeploymentPresetText::tr("3 voters, with observers and read-only mode"),
+             parsed("zab 3 observers=0+1+1 readonly=on"), NeedsOwnProtocol},
+            {DeploymentPresetText::tr("AP store: 2 + 2 + 1"), parsed("eventual 2+2+1"), NeedsOwnProtocol}};
 }
 
 compare::Deployment withPreset(const compare::Deployment& deployment, const DeploymentPreset& preset) {
