@@ -96,9 +96,7 @@ QWidget* ClustersTab::createSidebar() {
     menu->addAction(tr("&Connect to an ensemble..."), this, [this] { m_remotes->showConnectDialog(window()); });
 
     auto* out = new QWidget;
-    const auto fitWidth = [out] { out->setFixedWidth(ui::scaled(240)); };
-    fitWidth();
-    ui::onFontChange(out, fitWidth);
+    ui::followFont(out, [out] { out->setFixedWidth(ui::scaled(240)); });
     ui::vbox(out, {0, 12, 0, 0}, {ui::hbox(nullptr, {12, 0, 12, 0}, {create, ui::Stretch{}}), {m_list, 1}});
     return out;
 }

@@ -35,9 +35,7 @@ CompareTopologyView::CompareTopologyView(QWidget* parent) : TopologyView(parent)
     setAccessibleName(tr("Nodes"));
 
     // A strip at the bottom has the values and the status.
-    const auto reserveStrip = [this] { setContentsMargins(0, 0, 0, ui::scaled(ValueHeight + ValueMargin / 2)); };
-    ui::onFontChange(this, reserveStrip);
-    reserveStrip();
+    ui::followFont(this, [this] { setContentsMargins(0, 0, 0, ui::scaled(ValueHeight + ValueMargin / 2)); });
     reserve({.hasChips = false, .hasFootnote = false});
 
     m_frameTimer.setObjectName(u"sampleTimer"_s);

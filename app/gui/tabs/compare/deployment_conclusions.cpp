@@ -12,16 +12,11 @@ using namespace Qt::StringLiterals;
 
 DeploymentConclusions::DeploymentConclusions(QWidget* parent)
     : QWidget(parent),
-      m_headline(ui::named(ui::wrappingLabel(this), u"deploymentsHeadline"_s)),
-      m_details(ui::named(ui::muted(ui::wrappingLabel(this)), u"deploymentsDetails"_s)) {
+      m_headline(ui::withFont(ui::named(ui::wrappingLabel(this), u"deploymentsHeadline"_s), ui::FontSize::Caption,
+                              QFont::Bold)),
+      m_details(
+          ui::withFont(ui::named(ui::muted(ui::wrappingLabel(this)), u"deploymentsDetails"_s), ui::FontSize::Body)) {
     ui::vbox(this, ui::NoMargins, {m_headline, m_details})->setSpacing(2);
-
-    const auto updateFonts = [this] {
-        m_headline->setFont(ui::boldFont(ui::FontSize::Caption));
-        m_details->setFont(ui::uiFont(ui::FontSize::Body));
-    };
-    ui::onFontChange(this, updateFonts);
-    updateFonts();
 }
 
 void DeploymentConclusions::showResults(std::span<const compare::DeploymentResult> results) {

@@ -46,10 +46,7 @@ DeploymentEditor::DeploymentEditor(const QString& letter, QWidget* parent)
     // Both editors get the same width, whatever their buttons say.
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 
-    auto* title = new ui::Label(letter, this);
-    const auto updateFont = [title] { title->setFont(ui::boldFont(ui::FontSize::Caption)); };
-    ui::onFontChange(this, updateFont);
-    updateFont();
+    auto* title = ui::withFont(new ui::Label(letter, this), ui::FontSize::Caption, QFont::Bold);
 
     for (QToolButton* button : {m_protocol, m_preset}) {
         ui::addMenuTo(*button);

@@ -44,8 +44,6 @@ DeploymentsPage::DeploymentsPage(DeploymentComparison& comparison, model::LiveSt
     fillExportMenu();
 
     connect(&comparison, &DeploymentComparison::changed, this, &DeploymentsPage::refresh);
-    ui::onFontChange(this, [this] { updateFonts(); });
-    updateFonts();
     refresh();
 }
 
@@ -63,7 +61,7 @@ QLayout* DeploymentsPage::createEditors() {
 }
 
 QLayout* DeploymentsPage::createResults() {
-    m_tableTitle = new ui::Label(this);
+    m_tableTitle = ui::withFont(new ui::Label(this), ui::FontSize::Button, QFont::Bold);
     auto* hint = ui::muted(new ui::ElidedLabel(this));
     hint->setText(tr("Click a cell to watch that run."));
 
@@ -75,7 +73,7 @@ QLayout* DeploymentsPage::createResults() {
     m_table = new OutageTable(this);
     connect(m_table, &OutageTable::runRequested, this, &DeploymentsPage::openRun);
 
-    m_chartTitle = new ui::ElidedLabel(this);
+    m_chartTitle = ui::withFont(new ui::ElidedLabel(this), ui::FontSize::Button, QFont::Bold);
     m_chart = new SiteLatencyChart(this);
 
     QHBoxLayout* tableHeading = ui::hbox({m_tableTitle, {hint, 1}, m_service});
@@ -120,11 +118,6 @@ void DeploymentsPage::fillExportMenu() {
             ->addAction(tr("Save as %1...").arg(extension.toUpper()), this, [this, format] { saveSlide(format); })
             ->setObjectName(u"saveSlide_"_s + extension);
     }
-}
-
-void DeploymentsPage::updateFonts() {
-    for (QLabel* title : {m_tableTitle, m_chartTitle})
-        title->setFont(ui::boldFont(ui::FontSize::Button));
 }
 
 void DeploymentsPage::changeDeployment(std::size_t index, const compare::Deployment& deployment) {

@@ -49,7 +49,6 @@ private:
     QLayout* createResults();
     QLayout* createFooter();
     void fillExportMenu();
-    void updateFonts();
     /// Applies an edit, or reports why it is invalid.
     void changeDeployment(std::size_t index, const compare::Deployment& deployment);
     void openRun(std::size_t deployment, const compare::OutageResult& result);

@@ -63,6 +63,7 @@ OutageTable::OutageTable(QWidget* parent) : QTableWidget(LostWritesRow + 1, 1, p
     connect(this, &QTableWidget::cellEntered, this, [this](int row, int column) {
         viewport()->setCursor(runOf(row, column) ? Qt::PointingHandCursor : Qt::ArrowCursor);
     });
+    ui::onStyleChange(this, [this] { fill(); });
 }
 
 QSize OutageTable::minimumSizeHint() const {
@@ -189,11 +190,6 @@ void OutageTable::paintEvent(QPaintEvent* event) {
     if (hasFocus())
         ui::drawRoundedRect(p, QPen(theme.accent, 2), Qt::NoBrush, visualRect(currentIndex()).adjusted(1, 1, -1, -1),
                             0);
-}
-
-void OutageTable::changeEvent(QEvent* event) {
-    QTableWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) fill();
 }
 
 }  // namespace qs::tabs

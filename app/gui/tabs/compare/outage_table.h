@@ -27,7 +27,6 @@ signals:
 protected:
     void keyPressEvent(QKeyEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
-    void changeEvent(QEvent* event) override;
 
 private:
     enum class Tone { Plain, Muted, Good, Degraded, Bad };

@@ -53,6 +53,7 @@ SiteLatencyChart::SiteLatencyChart(QWidget* parent)
     m_series->setBarWidth(BarGroupWidth);
     m_series->attachAxis(m_siteAxis);
     m_series->attachAxis(m_timeAxis);
+    ui::onStyleChange(this, [this] { applyStyle(); });
 }
 
 QString SiteLatencyChart::titleOf(compare::Service service) {
@@ -130,11 +131,6 @@ void SiteLatencyChart::drawForeground(QPainter* p, const QRectF&) {
         const QRectF box(top - QPointF(size.width() / 2, size.height() + 2), size);
         ui::drawText(*p, font, ui::themeOf(palette()).text, box, Qt::AlignCenter | Qt::TextDontClip, text);
     }
-}
-
-void SiteLatencyChart::changeEvent(QEvent* event) {
-    QChartView::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) applyStyle();
 }
 
 }  // namespace qs::tabs

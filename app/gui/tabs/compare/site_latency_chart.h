@@ -28,7 +28,6 @@ public:
 
 protected:
     void drawForeground(QPainter* p, const QRectF& rect) override;
-    void changeEvent(QEvent* event) override;
 
 private:
     struct BarLabel {

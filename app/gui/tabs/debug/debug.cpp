@@ -99,15 +99,12 @@ QWidget* DebugTab::createToolbar() {
     auto* toolbar = new QWidget;
     ui::hbox(toolbar, {16, 0, 16, 0}, {m_switch, {m_search, 3}, m_range, ui::Stretch{}, {m_address, 5}})->setSpacing(8);
 
-    const auto fit = [this, toolbar] {
+    ui::followFont(toolbar, [this, toolbar] {
         toolbar->setFixedHeight(ui::scaled(ConnectStringBar::Height));
         fitSearchHint();
         m_search->setMinimumWidth(ui::scaled(MinSearchWidth));
         m_search->setMaximumWidth(ui::scaled(MaxSearchWidth));
-    };
-
-    fit();
-    ui::onFontChange(toolbar, fit);
+    });
     return toolbar;
 }
 

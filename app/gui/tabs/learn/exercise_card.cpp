@@ -11,7 +11,6 @@
 #include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/move_text.h"
 #include "app/gui/tabs/learn/task_card.h"
-#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
@@ -82,8 +81,7 @@ ExerciseCard::ExerciseCard(LessonState& lesson, const model::TraceIndex& index, 
     }
     ui::vbox(this, ExerciseCardPadding, {title, progress, m_details, m_summary, m_terms})->setSpacing(4);
 
-    ui::onFontChange(this, [this] { applyStyle(); });
-    ui::onEvent(this, QEvent::PaletteChange, [this] { applyStyle(); });
+    ui::onStyleChange(this, [this] { applyStyle(); });
     connect(&lesson, &LessonState::changed, this, &ExerciseCard::refresh);
     // The names of the nodes, their sites and the verdicts of the checkers can arrive after the lesson's position.
     connect(&index, &model::TraceIndex::updated, this, [this] {

@@ -47,13 +47,11 @@ WorkshopBar::WorkshopBar(const QList<Workshop>& workshops, std::shared_ptr<Works
         makeWorkshopButton(u"workshopClose"_s, ui::Icon::Close, tr("Close"), tr("Hide the workshop bar"));
     ui::hbox(this, {8, 1, 8, 0}, {m_previous, m_next, m_open, m_time, {m_title, 1}, notes, close})->setSpacing(8);
 
-    const auto applyStyle = [this] {
+    ui::followFont(this, [this] {
         setFixedHeight(ui::scaled(WorkshopBarHeight));
         for (QWidget* each : findChildren<QWidget*>())
             each->setFont(ui::uiFont(ui::FontSize::Body, each == m_title));
-    };
-    ui::onFontChange(this, applyStyle);
-    applyStyle();
+    });
 
     connect(m_previous, &QToolButton::clicked, this, [this] { m_position->goToStep(m_position->step() - 1); });
     connect(m_next, &QToolButton::clicked, this, [this] { m_position->goToStep(m_position->step() + 1); });

@@ -47,8 +47,7 @@ WorkshopNotes::WorkshopNotes(const QList<Workshop>& workshops, std::shared_ptr<W
     connect(m_parts, &ui::SegmentedControl::activated, this, &WorkshopNotes::refresh);
     connect(m_position.get(), &WorkshopPosition::changed, this, &WorkshopNotes::followPosition);
     ui::onEvent(this, QEvent::LanguageChange, [this] { reject(); });  // The workshops are in the previous language.
-    ui::onFontChange(this, [this] { refresh(); });
-    refresh();
+    ui::followFont(this, [this] { refresh(); });
 }
 
 void WorkshopNotes::followPosition() {

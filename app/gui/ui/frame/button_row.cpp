@@ -38,16 +38,13 @@ protected:
 ButtonRow::ButtonRow(QWidget* parent)
     : QWidget(parent),
       m_row(new QHBoxLayout(this)),
-      m_statusLabel(named(new StatusLabel(this), QStringLiteral("rowWords"))) {
+      m_statusLabel(withFont(named(new StatusLabel(this), QStringLiteral("rowWords")), FontSize::Small)) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     onSurface(this);
 
     m_row->setContentsMargins(RowMargin, 0, 0, 0);
     m_row->setSpacing(RowSpacing);
     m_row->addWidget(m_statusLabel, 1);
-
-    m_statusLabel->setFont(uiFont(FontSize::Small));
-    onFontChange(this, [this] { m_statusLabel->setFont(uiFont(FontSize::Small)); });
 }
 
 LargeButton* ButtonRow::addLargeButton(Icon icon, const QString& name, const QString& text) {

@@ -109,8 +109,7 @@ CaptionBar::CaptionBar(QAction* explain, QWidget* parent)
         followAction();
     }
 
-    updateAppearance();
-    onFontChange(this, [this] { updateAppearance(); });
+    followFont(this, [this] { updateAppearance(); });
     onEvent(m_textArea, QEvent::Resize, [this] { updateText(); });
     onToolTip(this, [this](QPoint position) {
         if (!textRect().contains(position)) return QString();

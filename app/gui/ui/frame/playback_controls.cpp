@@ -116,13 +116,11 @@ PlaybackControls::PlaybackControls(const QString& name, const Actions& actions, 
 
     m_clock->setAlignment(Qt::AlignCenter);
     m_clock->setAccessibleName(tr("Virtual time"));
-    const auto fitWidths = [this] {
+    followFont(this, [this] {
         m_clock->setFont(boldFont(FontSize::Table));
         m_clock->setFixedWidth(scaled(ClockWidth));
         m_speed->setFixedWidth(scaled(SpeedWidth));
-    };
-    fitWidths();
-    onFontChange(this, fitWidths);
+    });
 }
 
 void PlaybackControls::showTime(std::int64_t timeUs) {

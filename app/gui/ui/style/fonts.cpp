@@ -137,8 +137,18 @@ QFont scaledFont(const QFont& font, qreal factor) {
     return out;
 }
 
-void onFontChange(QWidget* widget, std::function<void()> handler) {
-    onEvent(widget, QEvent::FontChange, std::move(handler));
+void onFontChange(QWidget* widget, const std::function<void()>& handler) {
+    onEvent(widget, QEvent::FontChange, handler);
+}
+
+void followFont(QWidget* widget, const std::function<void()>& handler) {
+    handler();
+    onFontChange(widget, handler);
+}
+
+void onStyleChange(QWidget* widget, const std::function<void()>& handler) {
+    onFontChange(widget, handler);
+    onEvent(widget, QEvent::PaletteChange, handler);
 }
 
 ScopedFontScale::ScopedFontScale(qreal factor) : m_originalFont(QApplication::font()) {

@@ -38,7 +38,11 @@ inline QFont boldFont(FontSize size) {
 /// Returns `font` scaled by `factor`, but no smaller than FontSize::Small.
 QFont scaledFont(const QFont& font, qreal factor);
 /// Calls `handler` whenever the font of `widget` changes, which is when sizes from scaled() become stale.
-void onFontChange(QWidget* widget, std::function<void()> handler);
+void onFontChange(QWidget* widget, const std::function<void()>& handler);
+/// Like onFontChange(), but also calls `handler` now.
+void followFont(QWidget* widget, const std::function<void()>& handler);
+/// Calls `handler` whenever the font or the palette of `widget` changes.
+void onStyleChange(QWidget* widget, const std::function<void()>& handler);
 
 /// Replaces the words that do not fit in `width` pixels with an ellipsis. The leading zeros of a sequence number go
 /// first. Only a very long name is cut inside a word. Returns an empty string if a mere fragment would remain.

@@ -38,9 +38,7 @@ T* muted(T* label) {
 /// Gives `widget` a font that follows the application's font size. Returns `widget`.
 template <class T>
 T* withFont(T* widget, FontSize size, QFont::Weight weight = QFont::Normal) {
-    const auto apply = [=] { widget->setFont(uiFont(size, weight == QFont::Bold)); };
-    apply();
-    onFontChange(widget, apply);
+    followFont(widget, [=] { widget->setFont(uiFont(size, weight == QFont::Bold)); });
     return widget;
 }
 

@@ -16,12 +16,10 @@ QToolButton* makeSquareButton(const QString& name, QWidget* parent) {
     QToolButton* button = makeToolButton(name, {}, {}, parent);
     button->setAutoRaise(true);
 
-    const auto fit = [button] {
+    followFont(button, [button] {
         button->setFixedSize(scaled(IconButtonSize), scaled(IconButtonSize));
         button->setIconSize({scaled(IconButtonIconSize), scaled(IconButtonIconSize)});
-    };
-    fit();
-    onFontChange(button, fit);
+    });
     return button;
 }
 

@@ -63,6 +63,7 @@ TimeChart::TimeChart(QWidget* parent)
     }
     m_timeAxis->setGridLineVisible(false);
     ui::onToolTip(viewport(), [this](QPoint position) { return toolTipAt(position); });
+    ui::onStyleChange(this, [this] { redraw(); });
 }
 
 void TimeChart::setContent(const ChartContent& content, const analysis::WallClock& clock) {
@@ -77,11 +78,6 @@ void TimeChart::setContent(const ChartContent& content, const analysis::WallCloc
 void TimeChart::control(TimeWindow& window) {
     m_window = &window;
     setFocusPolicy(Qt::StrongFocus);
-}
-
-void TimeChart::changeEvent(QEvent* event) {
-    QChartView::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) redraw();
 }
 
 void TimeChart::resizeEvent(QResizeEvent* event) {

@@ -65,13 +65,11 @@ void InboxPanel::setUpList() {
     QHeaderView* header = m_list->header();
     header->setStretchLastSection(false);
     header->setSectionResizeMode(InboxModel::ItemColumn, QHeaderView::Stretch);
-    const auto fitColumns = [this, header] {
+    ui::followFont(this, [this, header] {
         const int charWidth = fontMetrics().averageCharWidth();
         header->resizeSection(InboxModel::RouteColumn, 9 * charWidth);
         header->resizeSection(InboxModel::StateColumn, 13 * charWidth);
-    };
-    fitColumns();
-    ui::onFontChange(this, fitColumns);
+    });
 
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &InboxPanel::onCurrentChanged);
     connect(m_list, &QTreeView::doubleClicked, this, [this] { submit(Deliver); });

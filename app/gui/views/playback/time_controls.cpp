@@ -34,9 +34,7 @@ TimeControls::TimeControls(const model::ViewContext& context, const PlaybackCont
                            timeline, parent),
       m_index(context.run.index),
       m_live(context.live) {
-    const auto fitTimeline = [timeline] { timeline->setFixedHeight(ui::scaled(TimelineHeight)); };
-    fitTimeline();
-    ui::onFontChange(this, fitTimeline);
+    ui::followFont(this, [timeline] { timeline->setFixedHeight(ui::scaled(TimelineHeight)); });
 
     connect(&m_live, &model::LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
     m_throttleTimer.setObjectName(u"clockTimer"_s);

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "app/common/strings/to_qstring.h"
-#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -49,8 +48,7 @@ RuleRow::RuleRow(Rule rule, const ProtocolVariant& variant)
     }
 
     updateAppearance();
-    ui::onFontChange(this, [this] { updateAppearance(); });
-    ui::onEvent(this, QEvent::PaletteChange, [this] { updateAppearance(); });
+    ui::onStyleChange(this, [this] { updateAppearance(); });
 }
 
 void RuleRow::setHighlight(Highlight highlight) {

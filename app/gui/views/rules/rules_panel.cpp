@@ -85,9 +85,7 @@ RulesPanel::RulesPanel(const model::ViewContext& context)
         refresh();
     });
     ui::onEvent(this, QEvent::PaletteChange, [this] { refresh(); });
-    ui::onFontChange(this, [this] { updateFonts(); });
-
-    updateFonts();
+    ui::followFont(this, [this] { updateFonts(); });
     updateSwitches();
 }
 

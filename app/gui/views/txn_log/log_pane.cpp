@@ -51,8 +51,7 @@ LogPane::LogPane(const model::TraceIndex& index, model::ViewState& state, QWidge
     connect(&state, &model::ViewState::mainViewChanged, this, &LogPane::refresh);
     connect(&index, &model::TraceIndex::membershipChanged, this, &LogPane::refresh);
     connect(m_grid, &LogGrid::headerChanged, this, [this] { update(0, 0, width(), m_grid->y()); });
-    ui::onFontChange(this, [this] { refresh(); });
-    refresh();
+    ui::followFont(this, [this] { refresh(); });
 }
 
 void LogPane::setSharedHeight(int height) {

@@ -81,8 +81,7 @@ FaultTestPage::FaultTestPage(std::shared_ptr<FaultTestSession> session)
     connect(m_grid, &ResultGrid::doubleClicked, m_details, &RunDetails::openRecording);
     connect(m_details, &RunDetails::openRequested, this, &FaultTestPage::openRequested);
 
-    ui::onFontChange(this, [this] { refresh(); });
-    refresh();
+    ui::followFont(this, [this] { refresh(); });
 }
 
 QWidget* FaultTestPage::createIntroduction() {

@@ -107,11 +107,7 @@ RunDetails::RunDetails(FaultTestSession& session)
     });
     connect(&session, &FaultTestSession::changed, this, &RunDetails::refresh);
     refresh();
-}
-
-void RunDetails::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) refresh();
+    ui::onStyleChange(this, [this] { refresh(); });
 }
 
 void RunDetails::refresh() {

@@ -23,9 +23,6 @@ public:
 signals:
     void openRequested(const QString& file);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     QJsonObject selected() const { return m_session.runs().value(m_session.selectedRun()); }
     void refresh();

@@ -65,9 +65,8 @@ CodePanel::CodePanel(const model::LiveStatus& live, QWidget* parent)
     connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::loadCode);
     connect(&live, &model::LiveStatus::connectionsChanged, this, &CodePanel::loadCode);
 
-    applyStyle();
+    ui::followFont(this, [this] { m_code->setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small))); });
     loadCode();
-    ui::onFontChange(this, [this] { applyStyle(); });
 }
 
 void CodePanel::showRecipe(command::Recipe recipe) {
@@ -83,10 +82,6 @@ void CodePanel::loadCode() {
     m_noPorts->setVisible(servers.isEmpty());
 
     if (code != m_code->toPlainText()) m_code->setPlainText(code);
-}
-
-void CodePanel::applyStyle() {
-    m_code->setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small)));
 }
 
 void CodePanel::paintEvent(QPaintEvent*) {

@@ -28,7 +28,6 @@ protected:
 
 private:
     void loadCode();
-    void applyStyle();
 
     const model::LiveStatus& m_live;
     command::Recipe m_recipe = command::Recipe::Lock;

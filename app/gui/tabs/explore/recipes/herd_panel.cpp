@@ -93,8 +93,11 @@ HerdPanel::HerdPanel(const model::ViewContext& context, QWidget* parent)
     connect(m_clientCountButton, &QToolButton::clicked, this, &HerdPanel::toggleClientCount);
 
     updateTexts();
-    applyStyle();
-    ui::onFontChange(this, [this] { applyStyle(); });
+    ui::followFont(this, [this] {
+        m_question->setFont(ui::boldFont(ui::FontSize::Caption));
+        m_chartTitle->setFont(ui::boldFont(ui::FontSize::Body));
+        setFixedWidth(ui::scaled(PanelWidth));
+    });
 }
 
 /// Sets the text that differs between locks and elections.
@@ -167,12 +170,6 @@ void HerdPanel::recordNotifications(const model::LockState& lock, bool isHerd) {
     if (std::exchange(m_isHerd, isHerd) != isHerd) m_staleCount = lock.notifiedClientCount;
     if (lock.notifiedClientCount != m_staleCount) m_staleCount = 0;
     if (lock.notifiedClientCount > 0 && m_staleCount == 0) m_bars->setCount(isHerd ? 1 : 0, lock.notifiedClientCount);
-}
-
-void HerdPanel::applyStyle() {
-    m_question->setFont(ui::boldFont(ui::FontSize::Caption));
-    m_chartTitle->setFont(ui::boldFont(ui::FontSize::Body));
-    setFixedWidth(ui::scaled(PanelWidth));
 }
 
 void HerdPanel::paintEvent(QPaintEvent*) {

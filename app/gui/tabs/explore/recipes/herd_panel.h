@@ -43,7 +43,6 @@ private:
     command::RunRecipe baseCommand() const;
     void recordNotifications(const model::LockState& lock, bool isHerd);
     void updateTexts();
-    void applyStyle();
 
     const model::ViewContext m_context;
     command::Recipe m_recipe = command::Recipe::Lock;
