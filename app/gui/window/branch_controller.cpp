@@ -1,6 +1,5 @@
 #include "app/gui/window/branch_controller.h"
 
-#include <QMessageBox>
 #include <QPushButton>
 
 #include "app/backend/simulator/simulator_backend.h"
@@ -270,17 +269,15 @@ void BranchController::request(const Change& change) {
     const auto clientCount = static_cast<int>(m_live.externalClients().size());
     if (clientCount == 0) return start(change);
 
-    auto* box = new QMessageBox(QMessageBox::Question, tr("Disconnect external clients?"),
-                                tr("Changing the branch closes %n external connection(s). Clients will try to "
-                                   "reconnect, but their sessions and writes may not exist in the other branch. A "
-                                   "client that has seen a later write is refused until you restart it.\n\nThe "
-                                   "current branch is kept, with everything that the clients have done.",
-                                   nullptr, clientCount),
-                                QMessageBox::Cancel, &m_window);
-    box->setObjectName(u"disconnectClients"_s);
-    connect(box->addButton(tr("&Disconnect and continue"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
-            [this, change] { start(change); });
-    ui::openConfirmation(box);
+    QPushButton* button =
+        ui::askToConfirm(&m_window, u"disconnectClients"_s, tr("Disconnect external clients?"),
+                         tr("Changing the branch closes %n external connection(s). Clients will try to "
+                            "reconnect, but their sessions and writes may not exist in the other branch. A "
+                            "client that has seen a later write is refused until you restart it.\n\nThe "
+                            "current branch is kept, with everything that the clients have done.",
+                            nullptr, clientCount),
+                         tr("&Disconnect and continue"));
+    connect(button, &QPushButton::clicked, this, [this, change] { start(change); });
 }
 
 void BranchController::start(const Change& change) {

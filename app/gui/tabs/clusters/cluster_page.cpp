@@ -5,7 +5,6 @@
 #include <QDir>
 #include <QListWidget>
 #include <QMenu>
-#include <QMessageBox>
 #include <QTabWidget>
 
 #include "app/common/strings/translation.h"
@@ -169,11 +168,8 @@ void ClusterPage::confirmRemove() {
 }
 
 void ClusterPage::confirm(const QString& title, const QString& text, const QStringList& command) {
-    auto* box = new QMessageBox(QMessageBox::Warning, title, text, QMessageBox::Cancel, this);
-    box->setObjectName(u"confirmRemoveCluster"_s);
-    connect(box->addButton(tr("&Remove"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
-            [this, command] { emit commandRequested(command); });
-    ui::openConfirmation(box);
+    QPushButton* button = ui::askToConfirm(this, u"confirmRemoveCluster"_s, title, text, tr("&Remove"));
+    connect(button, &QPushButton::clicked, this, [this, command] { emit commandRequested(command); });
 }
 
 void ClusterPage::reset(const QString& name) {

@@ -132,6 +132,15 @@ void openConfirmation(QMessageBox* box) {
     openDialog(box);
 }
 
+QPushButton* askToConfirm(QWidget* parent, const QString& name, const QString& title, const QString& text,
+                          const QString& buttonText) {
+    auto* box = named(new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Cancel, parent), name);
+    box->setTextFormat(Qt::PlainText);
+    QPushButton* button = box->addButton(buttonText, QMessageBox::DestructiveRole);
+    openConfirmation(box);
+    return button;
+}
+
 void setUpFilterField(QLineEdit& field, const QString& placeholder, const QString& accessibleName) {
     field.setPlaceholderText(placeholder);
     field.setAccessibleName(accessibleName.isEmpty() ? placeholder : accessibleName);

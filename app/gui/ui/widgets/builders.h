@@ -15,6 +15,7 @@ class QDialogButtonBox;
 class QLineEdit;
 class QMenu;
 class QMessageBox;
+class QPushButton;
 class QSplitter;
 class QTableView;
 class QToolButton;
@@ -79,6 +80,9 @@ void showWarning(QWidget* parent, const QString& title, const QString& text);
 void showInformation(QWidget* parent, const QString& title, const QString& text);
 /// Opens `box` with Cancel as the default button. The box deletes itself when it closes.
 void openConfirmation(QMessageBox* box);
+/// Asks whether to go on with a destructive action. `text` is plain. Returns the button that confirms the action.
+QPushButton* askToConfirm(QWidget* parent, const QString& name, const QString& title, const QString& text,
+                          const QString& buttonText);
 /// Adds a clear button and a placeholder. The accessible name defaults to the placeholder.
 void setUpFilterField(QLineEdit& field, const QString& placeholder, const QString& accessibleName = {});
 /// Applies the style of all tables. The Tab key leaves the table instead of moving to the next cell.

@@ -2,7 +2,6 @@
 
 #include <QInputDialog>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QToolButton>
 
@@ -189,16 +188,12 @@ void BranchActions::promptForName(std::size_t branch) {
 }
 
 void BranchActions::confirmRemove(std::size_t branch) {
-    auto* box = new QMessageBox(QMessageBox::Question, tr("Delete branch"),
-                                tr("Delete the branch \"%1\"? This cannot be undone. All other branches are kept.")
-                                    .arg(abbreviated(m_branches.labelOf(branch))),
-                                QMessageBox::Cancel, &m_window);
-    box->setObjectName(u"deleteBranch"_s);
-    box->setTextFormat(Qt::PlainText);
-
-    connect(box->addButton(tr("&Delete"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
-            [this, branch] { emit m_branches.removeRequested(branch); });
-    ui::openConfirmation(box);
+    QPushButton* button =
+        ui::askToConfirm(&m_window, u"deleteBranch"_s, tr("Delete branch"),
+                         tr("Delete the branch \"%1\"? This cannot be undone. All other branches are kept.")
+                             .arg(abbreviated(m_branches.labelOf(branch))),
+                         tr("&Delete"));
+    connect(button, &QPushButton::clicked, this, [this, branch] { emit m_branches.removeRequested(branch); });
 }
 
 }  // namespace qs::views

@@ -1,9 +1,9 @@
 #include "app/gui/tabs/clusters/remote/remote_ensemble_page.h"
 
 #include <QAction>
+#include <QDialog>
 #include <QHeaderView>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPainter>
 #include <QTabWidget>
 #include <QTableView>
@@ -223,12 +223,11 @@ void RemoteEnsemblePage::confirmClose(const std::function<void()>& onClosed) {
     const QString unsaved = m_znodes->unsavedChangesSummary();
     if (unsaved.isEmpty()) return finish();
 
-    auto* box = new QMessageBox(
-        QMessageBox::Question, tr("Unsaved changes"),
+    QPushButton* button = ui::askToConfirm(
+        this, {}, tr("Unsaved changes"),
         tr("Disconnect from %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),
-        QMessageBox::Cancel, this);
-    connect(box->addButton(tr("Discard"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, finish);
-    ui::openConfirmation(box);
+        tr("Discard"));
+    connect(button, &QPushButton::clicked, this, finish);
 }
 
 }  // namespace qs::tabs
