@@ -93,8 +93,8 @@ void OutageTable::fill() {
     horizontalHeader()->setMinimumHeight(ui::scaled(OutageHeaderHeight));
 
     for (int row = 0; row < LostWritesRow; ++row)
-        setCell(row, 0, translated(compare::outageTitle(outageOfRow(row))), Tone::Plain);
-    setCell(LostWritesRow, 0, tr("Acknowledged writes lost"), Tone::Plain);
+        setCell(row, 0, translated(compare::outageTitle(outageOfRow(row))));
+    setCell(LostWritesRow, 0, tr("Acknowledged writes lost"));
 
     for (int column = 1; column < columnCount(); ++column)
         fillColumn(column);
@@ -108,50 +108,41 @@ void OutageTable::fillColumn(int column) {
         const compare::OutageResult* run = runOf(row, column);
         const QString text = translated(compare::servedSitesText(result.deployment, run, service));
         if (!compare::appliesTo(result.deployment, outageOfRow(row))) {
-            setCell(row, column, text, Tone::Muted);
+            setCell(row, column, text, ui::Tone::Neutral);
         } else if (!run) {
-            setCell(row, column, tr("Not measured yet"), Tone::Muted);
+            setCell(row, column, tr("Not measured yet"), ui::Tone::Neutral);
         } else if (compare::servedSites(*run, service).empty()) {
-            setCell(row, column, u"✗ "_s + text, Tone::Bad);
+            setCell(row, column, u"✗ "_s + text, ui::Tone::Error);
         } else if (leavesConnectedSiteUnserved(result.deployment, *run, service)) {
-            setCell(row, column, text, Tone::Degraded);
+            setCell(row, column, text, ui::Tone::Warning);
         } else {
-            setCell(row, column, u"✓ "_s + text, Tone::Good);
+            setCell(row, column, u"✓ "_s + text, ui::Tone::Ok);
         }
     }
 
     const std::size_t lostCount = result.lostWriteCount();
     if (service != m_services.front()) {
-        setCell(LostWritesRow, column, {}, Tone::Plain);
+        setCell(LostWritesRow, column, {});
     } else if (missingRunCount(result) > 0) {
-        setCell(LostWritesRow, column, tr("Not measured yet"), Tone::Muted);
+        setCell(LostWritesRow, column, tr("Not measured yet"), ui::Tone::Neutral);
     } else {
-        setCell(LostWritesRow, column, QString::number(lostCount), lostCount > 0 ? Tone::Bad : Tone::Plain);
+        setCell(LostWritesRow, column, QString::number(lostCount),
+                lostCount > 0 ? std::optional(ui::Tone::Error) : std::nullopt);
     }
 }
 
-void OutageTable::setCell(int row, int column, const QString& text, Tone tone) {
+void OutageTable::setCell(int row, int column, const QString& text, std::optional<ui::Tone> tone) {
     if (!item(row, column)) setItem(row, column, new QTableWidgetItem);
 
     const Theme theme = ui::themeOf(palette());
-    QColor foreground = tone == Tone::Muted ? theme.mutedText : theme.text;
-    QColor background = theme.surface;
-    if (tone == Tone::Good) {
-        foreground = theme.statusOk;
-        background = theme.okTint;
-    } else if (tone == Tone::Degraded) {
-        foreground = theme.statusWarning;
-        background = theme.warningTint;
-    } else if (tone == Tone::Bad) {
-        foreground = theme.statusError;
-        background = theme.errorTint;
-    }
+    ui::ToneColors colors = tone ? ui::colorsOf(*tone, theme) : ui::ToneColors{theme.text, theme.surface};
+    if (tone == ui::Tone::Neutral) colors.fill = theme.surface;
 
     QTableWidgetItem& cell = *item(row, column);
     cell.setText(text);
-    cell.setForeground(foreground);
-    cell.setBackground(background);
-    cell.setFont(ui::uiFont(ui::FontSize::Table, tone == Tone::Bad));
+    cell.setForeground(colors.ink);
+    cell.setBackground(colors.fill);
+    cell.setFont(ui::uiFont(ui::FontSize::Table, tone == ui::Tone::Error));
 }
 
 std::size_t OutageTable::deploymentOf(int column) const {

@@ -5,6 +5,7 @@
 #include <QTableWidget>
 #include <span>
 
+#include "app/gui/ui/style/tone.h"
 #include "engine/simulation/compare/deployment_text.h"
 
 namespace qs::tabs {
@@ -29,11 +30,9 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    enum class Tone { Plain, Muted, Good, Degraded, Bad };
-
     void fill();
     void fillColumn(int column);
-    void setCell(int row, int column, const QString& text, Tone tone);
+    void setCell(int row, int column, const QString& text, std::optional<ui::Tone> tone = {});
     /// Returns an index into m_results. Requires: `column` is not the first one, which has the titles.
     std::size_t deploymentOf(int column) const;
     /// Returns the run behind a cell, or null if there is none.
