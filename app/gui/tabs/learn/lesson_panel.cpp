@@ -2,7 +2,6 @@
 
 #include <QApplication>
 #include <QKeyEvent>
-#include <QPainter>
 #include <QRegularExpression>
 #include <QShortcut>
 #include <QToolButton>
@@ -77,6 +76,7 @@ LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index) : 
     // The lesson's position can arrive before the last records of the step.
     connect(&index, &model::TraceIndex::updated, this, &LessonPanel::refreshQuorums);
     refresh();
+    ui::addEdgeLine(this, Qt::LeftEdge);
 }
 
 void LessonPanel::createHeader(QVBoxLayout& column) {
@@ -477,10 +477,6 @@ void LessonPanel::collapseToFit() {
         for (QWidget* part : group)
             part->hide();
     }
-}
-
-void LessonPanel::paintEvent(QPaintEvent*) {
-    QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
 }
 
 }  // namespace qs::tabs

@@ -1,12 +1,10 @@
 #include "app/gui/tabs/learn/workshop_bar.h"
 
-#include <QPainter>
 #include <QToolButton>
 
 #include "app/gui/tabs/learn/workshop_notes.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
-#include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/elided_label.h"
 
@@ -60,6 +58,7 @@ WorkshopBar::WorkshopBar(const QList<Workshop>& workshops, std::shared_ptr<Works
     connect(close, &QToolButton::clicked, m_position.get(), &WorkshopPosition::stop);
     connect(m_position.get(), &WorkshopPosition::changed, this, &WorkshopBar::refresh);
     refresh();
+    ui::addEdgeLine(this, Qt::TopEdge, QPalette::Window);
 }
 
 void WorkshopBar::refresh() {
@@ -81,13 +80,6 @@ void WorkshopBar::showNotes() {
     if (!notes) notes = new WorkshopNotes(m_workshops, m_position, window());
     notes->show();
     notes->activateWindow();
-}
-
-void WorkshopBar::paintEvent(QPaintEvent*) {
-    QPainter painter(this);
-    const Theme theme = ui::themeOf(palette());
-    painter.fillRect(rect(), theme.background);
-    painter.fillRect(0, 0, width(), 1, theme.border);
 }
 
 }  // namespace qs::tabs

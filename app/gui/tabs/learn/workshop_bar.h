@@ -23,9 +23,6 @@ signals:
     /// Emitted with a WorkshopStep::target that is not empty.
     void openRequested(const QString& target);
 
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
 private:
     const Workshop& workshop() const { return m_workshops.at(m_position->workshop()); }
     const WorkshopStep& step() const { return workshop().steps.at(m_position->step()); }

@@ -2,7 +2,6 @@
 
 #include <QHBoxLayout>
 #include <QMenu>
-#include <QPainter>
 #include <QPushButton>
 #include <QToolButton>
 #include <utility>
@@ -121,14 +120,11 @@ PlaybackControls::PlaybackControls(const QString& name, const Actions& actions, 
         m_clock->setFixedWidth(scaled(ClockWidth));
         m_speed->setFixedWidth(scaled(SpeedWidth));
     });
+    addEdgeLine(this, Qt::TopEdge);
 }
 
 void PlaybackControls::showTime(std::int64_t timeUs) {
     m_clock->setText(tr("%1 s").arg(static_cast<double>(timeUs) / 1e6, 0, 'f', 3));
-}
-
-void PlaybackControls::paintEvent(QPaintEvent*) {
-    QPainter(this).fillRect(0, 0, width(), 1, palette().color(QPalette::Mid));
 }
 
 }  // namespace qs::ui

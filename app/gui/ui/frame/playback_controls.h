@@ -55,9 +55,6 @@ public:
     /// Shows the time in seconds, with milliseconds.
     void showTime(std::int64_t timeUs);
 
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
 private:
     QLabel* m_clock;
     QToolButton* m_speed;

@@ -4,7 +4,6 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QMenu>
-#include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
 
@@ -40,6 +39,7 @@ TabStrip::TabStrip(QWidget* parent)
     connect(m_exitButton, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
 
     addMenuTo(*m_menuButton);
+    addEdgeLine(this, Qt::BottomEdge);
 }
 
 void TabStrip::addTab(const QString& title, const QString& tip) {
@@ -74,10 +74,6 @@ void TabStrip::openMainMenu() {
 
 void TabStrip::setPresenterMode(bool on) {
     m_exitButton->setVisible(on);
-}
-
-void TabStrip::paintEvent(QPaintEvent*) {
-    QPainter(this).fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
 }
 
 }  // namespace qs::ui

@@ -32,9 +32,6 @@ signals:
     void currentChanged(int index);
     void exitPresenterModeRequested();
 
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
 private:
     QTabBar* m_tabs;
     QWidget* m_gap;

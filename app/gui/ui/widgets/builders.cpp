@@ -6,11 +6,13 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QMessageBox>
+#include <QPainter>
 #include <QScreen>
 #include <QSplitter>
 #include <QTableView>
 #include <QToolButton>
 
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/flat_style.h"
 #include "engine/base/check.h"
 
@@ -210,6 +212,19 @@ void addPanes(QSplitter& splitter, std::initializer_list<BoxItem> panes) {
         splitter.addWidget(pane.widget);
         if (pane.stretch != 0) splitter.setStretchFactor(splitter.indexOf(pane.widget), pane.stretch);
     }
+}
+
+void addEdgeLine(QWidget* widget, Qt::Edge edge, QPalette::ColorRole background) {
+    onEvent(widget, QEvent::Paint, [=] {
+        QPainter p(widget);
+        QRect area = widget->rect();
+        if (background != QPalette::NoRole) p.fillRect(area, widget->palette().color(background));
+
+        if (edge == Qt::LeftEdge) area.setWidth(1);
+        if (edge == Qt::TopEdge) area.setHeight(1);
+        if (edge == Qt::BottomEdge) area.setTop(area.bottom());
+        p.fillRect(area, widget->palette().color(QPalette::Mid));
+    });
 }
 
 void keepSpaceWhenHidden(QWidget& widget) {

@@ -91,6 +91,8 @@ void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selecti
 /// Requires: `table` has its model.
 void setUpSummaryTable(QTableView& table);
 
+/// Draws a separator line along the left, top or bottom edge of `widget`, over an optional background.
+void addEdgeLine(QWidget* widget, Qt::Edge edge, QPalette::ColorRole background = QPalette::NoRole);
 /// Keeps the other widgets of the layout in place while `widget` is hidden.
 void keepSpaceWhenHidden(QWidget& widget);
 

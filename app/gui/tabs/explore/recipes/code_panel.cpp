@@ -4,13 +4,11 @@
 #include <QComboBox>
 #include <QFile>
 #include <QGuiApplication>
-#include <QPainter>
 #include <QPlainTextEdit>
 #include <QPushButton>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
-#include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
@@ -67,6 +65,7 @@ CodePanel::CodePanel(const model::LiveStatus& live, QWidget* parent)
 
     ui::followFont(this, [this] { m_code->setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small))); });
     loadCode();
+    ui::addEdgeLine(this, Qt::LeftEdge, QPalette::Window);
 }
 
 void CodePanel::showRecipe(command::Recipe recipe) {
@@ -82,13 +81,6 @@ void CodePanel::loadCode() {
     m_noPorts->setVisible(servers.isEmpty());
 
     if (code != m_code->toPlainText()) m_code->setPlainText(code);
-}
-
-void CodePanel::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    const Theme theme = ui::themeOf(palette());
-    p.fillRect(rect(), theme.background);
-    p.fillRect(0, 0, 1, height(), theme.border);
 }
 
 }  // namespace qs::tabs

@@ -23,9 +23,6 @@ public:
 
     void showRecipe(command::Recipe recipe);
 
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
 private:
     void loadCode();
 

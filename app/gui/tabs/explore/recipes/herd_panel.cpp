@@ -98,6 +98,7 @@ HerdPanel::HerdPanel(const model::ViewContext& context, QWidget* parent)
         m_chartTitle->setFont(ui::boldFont(ui::FontSize::Body));
         setFixedWidth(ui::scaled(PanelWidth));
     });
+    ui::addEdgeLine(this, Qt::LeftEdge, QPalette::Window);
 }
 
 /// Sets the text that differs between locks and elections.
@@ -170,13 +171,6 @@ void HerdPanel::recordNotifications(const model::LockState& lock, bool isHerd) {
     if (std::exchange(m_isHerd, isHerd) != isHerd) m_staleCount = lock.notifiedClientCount;
     if (lock.notifiedClientCount != m_staleCount) m_staleCount = 0;
     if (lock.notifiedClientCount > 0 && m_staleCount == 0) m_bars->setCount(isHerd ? 1 : 0, lock.notifiedClientCount);
-}
-
-void HerdPanel::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    const Theme theme = ui::themeOf(palette());
-    p.fillRect(rect(), theme.background);
-    p.fillRect(0, 0, 1, height(), theme.border);
 }
 
 }  // namespace qs::tabs

@@ -30,9 +30,6 @@ public:
     /// Shows the notification counts for `lock`. `recipe` must be Lock or Election.
     void showLock(const model::LockState& lock, command::Recipe recipe);
 
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
 private:
     void setWatchMode(bool wakesAll);
     void toggleClientCount();
