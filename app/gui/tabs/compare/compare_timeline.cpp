@@ -1,7 +1,6 @@
 #include "app/gui/tabs/compare/compare_timeline.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
@@ -9,7 +8,6 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/widgets/tooltip_refresh.h"
-#include "app/gui/views/timeline/time_axis.h"
 
 namespace qs::tabs {
 
@@ -45,10 +43,11 @@ int CompareTimeline::nameColumnWidth() const {
     return out;
 }
 
-double CompareTimeline::timeToX(VirtualTime time) const {
-    const double axisWidth = width() - nameColumnWidth() - ui::scaled(RightMargin);
-    const VirtualTime span = views::axisSpanFor(m_state->liveTime);
-    return nameColumnWidth() + axisWidth * static_cast<double>(time.us) / static_cast<double>(span.us);
+views::TimeAxis CompareTimeline::axis() const {
+    return {.from = {},
+            .to = views::axisSpanFor(m_state->liveTime),
+            .left = qreal(nameColumnWidth()),
+            .right = qreal(width() - ui::scaled(RightMargin))};
 }
 
 std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const Theme& theme) const {
@@ -100,14 +99,15 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
 
         p.setFont(ui::uiFont(ui::FontSize::Small));
         for (const Bar& bar : barsForRow(row, theme)) {
-            const double left = timeToX(bar.startTime);
+            const double left = axis().pixelOf(bar.startTime);
             const QRectF box = ui::paintBar(
-                p, {left, top + LineGap / 2.0, timeToX(bar.endTime) - left, qreal(rowHeight() - LineGap)}, bar.style);
+                p, {left, top + LineGap / 2.0, axis().pixelOf(bar.endTime) - left, qreal(rowHeight() - LineGap)},
+                bar.style);
             ui::paintBarLabel(p, {bar.text, bar.shortText}, {box.adjusted(ui::scaled(7), 0, -3, 0)});
         }
     }
 
-    const double now = timeToX(m_state->now);
+    const double now = axis().pixelOf(m_state->now);
     p.setPen(QPen(theme.accent, 2));
     p.drawLine(QPointF(now, 0), QPointF(now, height()));
 }
@@ -115,9 +115,7 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
 void CompareTimeline::seek(double x) {
     if (!m_state) return;
 
-    const double left = timeToX({});
-    const double pixelsPerSecond = timeToX(VirtualTime::ofMs(1000)) - left;
-    emit seekRequested(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / pixelsPerSecond * 1e6))});
+    emit seekRequested(std::max(VirtualTime{}, axis().timeAt(x)));
 }
 
 QString CompareTimeline::toolTipAt(QPointF point) const {
@@ -126,7 +124,7 @@ QString CompareTimeline::toolTipAt(QPointF point) const {
     const int row = std::min(point.toPoint().y() / rowHeight(), static_cast<int>(m_state->systems.size()));
     QString tip;
     for (const Bar& bar : barsForRow(row, ui::themeOf(palette())))
-        if (timeToX(bar.startTime) <= point.x() && point.x() <= timeToX(bar.endTime))
+        if (axis().pixelOf(bar.startTime) <= point.x() && point.x() <= axis().pixelOf(bar.endTime))
             tip = tr("%1, from %2 to %3").arg(bar.text, toQString(bar.startTime), toQString(bar.endTime));
     return tip;
 }

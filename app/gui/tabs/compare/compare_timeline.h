@@ -5,6 +5,7 @@
 #include "app/gui/tabs/compare/comparison_state.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/time_strip.h"
+#include "app/gui/views/timeline/time_axis.h"
 
 namespace qs::tabs {
 
@@ -34,7 +35,7 @@ private:
     };
     int rowHeight() const;
     int nameColumnWidth() const;
-    double timeToX(VirtualTime time) const;
+    views::TimeAxis axis() const;
     /// Returns the bars of a row. Row 0 shows the faults, and each following row shows one system.
     std::vector<Bar> barsForRow(int row, const Theme& theme) const;
 
