@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
@@ -29,6 +30,9 @@ ChoiceButton::ChoiceButton(const QString& label) {
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+
+    // The text wraps differently at a new width.
+    ui::onEvent(this, QEvent::Resize, [this] { setFixedHeight(sizeHint().height()); });
 }
 
 void ChoiceButton::setVerdict(Verdict verdict) {
@@ -53,12 +57,6 @@ QSize ChoiceButton::sizeHint() const {
     const int textHeight =
         QFontMetrics(ui::uiFont(ui::FontSize::Body)).boundingRect(bounds, ChoiceTextFlags, text()).height();
     return {ui::scaled(200), std::max(ui::scaled(MinChoiceHeight), textHeight + 2 * ui::scaled(ChoicePadding))};
-}
-
-/// Updates the button's height, because the text wraps differently at a new width.
-void ChoiceButton::resizeEvent(QResizeEvent* event) {
-    QAbstractButton::resizeEvent(event);
-    setFixedHeight(sizeHint().height());
 }
 
 void ChoiceButton::paintEvent(QPaintEvent*) {

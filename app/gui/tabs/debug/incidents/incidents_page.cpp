@@ -4,6 +4,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/debug/incidents/report_view.h"
 #include "app/gui/tabs/debug/incidents/request_search.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/empty_state.h"
@@ -92,6 +93,7 @@ IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& fe
     };
     connect(m_list, &QListWidget::currentRowChanged, this, showSelection);
     connect(m_list, &QListWidget::itemClicked, this, showSelection);
+    ui::onEvent(this, QEvent::Show, [this] { refresh(); });
 }
 
 void IncidentsPage::setList(const std::vector<const ListedIncident*>& incidents, const QString& overview) {
@@ -140,11 +142,6 @@ void IncidentsPage::explain(const model::CaptionSubject& subject) {
         select({});
         m_details->showMessage(tr("Searching..."));
     }
-    refresh();
-}
-
-void IncidentsPage::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
     refresh();
 }
 

@@ -31,9 +31,6 @@ public:
 signals:
     void replayRequested(qs::VirtualTime time);
 
-protected:
-    void showEvent(QShowEvent* event) override;
-
 private:
     void refresh();
     bool isUneventful() const;

@@ -32,7 +32,8 @@ RecipeCanvas::RecipeCanvas(QWidget* parent)
     m_start->hide();
     connect(m_start, &QPushButton::clicked, this, &RecipeCanvas::startRequested);
 
-    ui::onEvent(this, QEvent::FontChange, [this] { refresh(); });
+    for (const auto type : {QEvent::Resize, QEvent::FontChange})
+        ui::onEvent(this, type, [this] { refresh(); });
     ui::onToolTip(this, [this](QPoint position) {
         for (const RecipeCard& card : m_scene.cards)
             if (sceneTransform().mapRect(card.box).contains(position)) return card.toolTip;
@@ -138,10 +139,6 @@ void RecipeCanvas::paintEvent(QPaintEvent*) {
 void RecipeCanvas::focusInEvent(QFocusEvent* event) {
     m_showsFocusRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
     QWidget::focusInEvent(event);
-}
-
-void RecipeCanvas::resizeEvent(QResizeEvent*) {
-    refresh();
 }
 
 }  // namespace qs::tabs
