@@ -2,9 +2,9 @@
 
 #include <QCheckBox>
 #include <QFormLayout>
-#include <QLineEdit>
 #include <QPushButton>
-#include <QSpinBox>
+#include <QRandomGenerator>
+#include <QToolButton>
 
 #include "app/common/clients.h"
 #include "app/common/strings/to_qstring.h"
@@ -20,22 +20,6 @@ using namespace Qt::StringLiterals;
 namespace bounds = simulator::bounds;
 
 namespace {
-
-template <class T>
-void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to, EnsembleFormResult& out) {
-    const QString text = field.text().simplified().remove(u' ');
-    if (text.isEmpty()) return;
-
-    const auto value = parse(text.toStdString());
-    to = value.value_or(T{});
-    if (!value)
-        out.setError(
-            EnsembleForm::tr("%1: enter a value such as %2.").arg(field.accessibleName(), field.placeholderText()));
-}
-
-bool hasOptionalPreVote(const ProtocolTraits& traits) {
-    return hasBasicVariant(parseProtocol(traits.keyword).value());
-}
 
 /// Returns true if a setting other than the protocol, the size and the port number differs from its default.
 bool hasCustomSettings(const EnsembleOptions& options) {
@@ -56,13 +40,6 @@ QString ensembleSizeLabel(const ProtocolTraits& traits) {
     return traits.hasLeader ? EnsembleForm::tr("&Voters") : EnsembleForm::tr("&Nodes");
 }
 
-ProtocolVariant variantWith(bool hasPreVote, bool hasCheckQuorum) {
-    ProtocolVariant out;
-    out.setOff(Rule::RaftPreVote, !hasPreVote);
-    out.setOff(Rule::RaftCheckQuorum, !hasCheckQuorum);
-    return out;
-}
-
 }  // namespace
 
 EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
@@ -71,96 +48,12 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
       m_sizeLabel(new ui::Label(this)),
       m_size(ui::named(new QSpinBox(this), u"newVoters"_s)),
       m_more(ui::named(new QCheckBox(tr("Show &more settings")), u"newMore"_s)),
-      m_page(new FormPage(this)),
-      m_simulator(*m_page),
-      m_observers(
-          m_page->addNumberField(NodeGroup,
-                                 {tr("&Observers"), u"newObservers"_s,
-                                  tr("Nodes that replicate the data but do not vote. Scenario option: observers="),
-                                  &ProtocolTraits::hasLeader},
-                                 bounds::ObserverCountRange)),
-      m_port(m_page->addOptionalNumberField(
-          RunGroup,
-          {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port"),
-           [](const ProtocolTraits& traits) { return traits.hasZnodes && platform::HasLocalClusters; }},
-          {tr("First client port"), u"newPort"_s,
-           tr("The client port of node 1. The other nodes use consecutive ports. You can also change this port in "
-              "Settings.")},
-          {1, MaxPort})),
-      m_readOnly(m_page->addCheckBox(ProtocolGroup, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
-                                            tr("A node without a leader serves reads to clients that allow "
-                                               "read-only mode. Scenario option: readonly="),
-                                            &ProtocolTraits::hasReadOnlyMode})),
-      m_preVote(m_page->addCheckBox(
-          ProtocolGroup, {tr("Pr&eVote"), u"newPreVote"_s,
-                  tr("A node starts a term only if a majority would vote for it. Scenario option: without="),
-                  hasOptionalPreVote})),
-      m_checkQuorum(m_page->addCheckBox(ProtocolGroup, {tr("C&heckQuorum"), u"newCheckQuorum"_s,
-                                                tr("A leader steps down without a quorum, and a node that hears its "
-                                                   "leader does not vote. Scenario option: without="),
-                                                hasOptionalPreVote})),
-      m_tick(m_page->addDurationField(
-          TimingGroup,
-          {tr("&tickTime"), u"newTick"_s, tr("The time unit for initLimit and syncLimit. Scenario option: tick="),
-           &ProtocolTraits::hasLeader},
-          bounds::TickTimeRange)),
-      m_initLimit(m_page->addNumberField(TimingGroup,
-                                         {tr("&initLimit"), u"newInitLimit"_s,
-                                          tr("Time allowed for a follower to connect and sync with the leader, and for "
-                                             "the leader to establish a quorum. Scenario option: initLimit="),
-                                          &ProtocolTraits::hasLeader},
-                                         bounds::LimitTicksRange, tr(" ticks"))),
-      m_syncLimit(m_page->addNumberField(
-          TimingGroup,
-          {tr("s&yncLimit"), u"newSyncLimit"_s,
-           tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit="),
-           &ProtocolTraits::hasLeader},
-          bounds::LimitTicksRange, tr(" ticks"))),
-      m_snapCount(m_page->addNumberField(
-          ProtocolGroup,
-          {tr("Snapshot every &n transactions"), u"newSnapCount"_s,
-           tr("Number of transactions between snapshots on each node. Scenario option: snapCount="),
-           &ProtocolTraits::hasLeader},
-          bounds::TxnCountRange)),
-      m_commitLogCount(
-          m_page->addNumberField(ProtocolGroup,
-                                 {tr("Log entries &kept"), u"newWindow"_s,
-                                  tr("Number of committed log entries that the leader keeps in memory. A follower "
-                                     "that is further behind receives a snapshot. Scenario option: commitLogCount="),
-                                  &ProtocolTraits::hasLeader},
-                                 bounds::TxnCountRange)),
-      m_startCounter(m_page->addLineEdit(
-          ProtocolGroup,
-          {tr("Initi&al zxid counter"), u"newStartCounter"_s,
-           tr("Each epoch's counter starts after this value. Use a value near 4294967295 to test rollover, which "
-              "forces a new epoch. Scenario option: startCounter="),
-           &ProtocolTraits::hasZooKeeperFormats})),
-      m_firstSequence(m_page->addNumberField(ProtocolGroup,
-                                             {tr("First se&quence number under /"), u"newFirstSequence"_s,
-                                              tr("Use a value near 2147483647 to make sequence numbers overflow and "
-                                                 "become negative. Scenario option: firstSequence="),
-                                              &ProtocolTraits::hasLeader},
-                                             bounds::InitialSequenceNumberRange)),
-      m_finalizeWait(m_page->addDurationField(
-          TimingGroup,
-          {tr("Finalize &wait"), u"newFinalizeWait"_s,
-           tr("How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait="),
-           &ProtocolTraits::hasZooKeeperFormats},
-          bounds::FinalizeWaitRange)),
-      m_weights(m_page->addLineEdit(NodeGroup,
-                                    {tr("Voter wei&ghts"), u"newWeights"_s,
-                                     tr("For example, 1:2,3:0 gives node 1 two votes and node 3 none. Other "
-                                        "voters have one vote. Scenario option: weights="),
-                                     &ProtocolTraits::hasLeader},
-                                    u"1:2,3:0"_s)),
-      m_groups(m_page->addLineEdit(NodeGroup,
-                                   {tr("Voter gro&ups"), u"newGroups"_s,
-                                    tr("A hierarchical quorum needs more than half of the weight in a majority "
-                                       "of the groups. Scenario option: groups="),
-                                    &ProtocolTraits::hasLeader},
-                                   u"1,2|3,4,5"_s)),
-      m_paxos(*m_page),
-      m_store(*m_page) {
+      m_page(new FormPage(this)) {
+    addNodeFields(m_page->draft().simulatorConfig);
+    addTimingFields(m_page->draft().simulatorConfig);
+    addProtocolFields(m_page->draft().simulatorConfig);
+    addRunFields(m_page->draft());
+
     for (const ProtocolChoice& each : m_choices)
         m_protocol->addSegment(u"newProtocol-"_s + toQString(each.protocol), each.name, each.summary);
 
@@ -187,6 +80,196 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
     setFocusProxy(m_size);
 }
 
+void EnsembleForm::addNodeFields(simulator::SimulatorConfig& config) {
+    m_page->addNumberField(
+        NodeGroup,
+        {tr("&Observers"), u"newObservers"_s,
+         tr("Nodes that replicate the data but do not vote. Scenario option: observers="), &ProtocolTraits::hasLeader},
+        bounds::ObserverCountRange, config.observerCount);
+    m_page->addListField(NodeGroup,
+                         {tr("Voter wei&ghts"), u"newWeights"_s,
+                          tr("For example, 1:2,3:0 gives node 1 two votes and node 3 none. Other voters have one vote. "
+                             "Scenario option: weights="),
+                          &ProtocolTraits::hasLeader},
+                         u"1:2,3:0"_s, scenario::parseWeights, scenario::formatWeights, config.weights);
+    m_page->addListField(NodeGroup,
+                         {tr("Voter gro&ups"), u"newGroups"_s,
+                          tr("A hierarchical quorum needs more than half of the weight in a majority of the groups. "
+                             "Scenario option: groups="),
+                          &ProtocolTraits::hasLeader},
+                         u"1,2|3,4,5"_s, scenario::parseGroups, scenario::formatGroups, config.groups);
+
+    QSpinBox* proposers = m_page->addNumberField(
+        NodeGroup,
+        {tr("Pr&oposers"), u"newProposers"_s,
+         tr("Nodes that propose values on behalf of clients. Scenario option: proposers="), &ProtocolTraits::hasRoles},
+        bounds::PaxosRoleCountRange, m_proposerCount);
+    QSpinBox* learners = m_page->addNumberField(
+        NodeGroup,
+        {tr("Lear&ners"), u"newLearners"_s, tr("Nodes that learn the chosen value. Scenario option: learners="),
+         &ProtocolTraits::hasRoles},
+        bounds::LearnerCountRange, m_learnerCount);
+    const QCheckBox* together =
+        m_page->addCheckBox(NodeGroup,
+                            {tr("Each node plays all &roles"), u"newTogether"_s,
+                             tr("The number of nodes equals the number of acceptors. Scenario option: replicas="),
+                             &ProtocolTraits::hasRoles},
+                            m_combinesRoles);
+    for (QSpinBox* count : {proposers, learners})
+        connect(together, &QCheckBox::toggled, count, &QWidget::setDisabled);
+
+    m_page->addNumberField(
+        NodeGroup,
+        {tr("&Read quorum"), u"newReads"_s,
+         tr("The number of nodes that a read queries. The read returns the newest value found. Scenario option: r="),
+         &ProtocolTraits::isLeaderless},
+        bounds::VoterCountRange, config.eventualSettings.rules.readQuorum);
+    m_page->addNumberField(NodeGroup,
+                           {tr("Wr&ite quorum"), u"newWrites"_s,
+                            tr("A write is acknowledged once this many nodes have it on disk. If both quorums are 1, "
+                               "each node responds independently. Scenario option: w="),
+                            &ProtocolTraits::isLeaderless},
+                           bounds::VoterCountRange, config.eventualSettings.rules.writeQuorum);
+}
+
+void EnsembleForm::addTimingFields(simulator::SimulatorConfig& config) {
+    m_page->addDurationField(
+        TimingGroup,
+        {tr("&Link delay"), u"newLatency"_s,
+         tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
+        bounds::DurationRange, config.latency);
+    m_page->addDurationField(
+        TimingGroup,
+        {tr("&fsync"), u"newFsync"_s,
+         tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
+        bounds::DurationRange, config.fsyncTime);
+
+    m_page->addDurationField(
+        TimingGroup,
+        {tr("&tickTime"), u"newTick"_s, tr("The time unit for initLimit and syncLimit. Scenario option: tick="),
+         &ProtocolTraits::hasLeader},
+        bounds::TickTimeRange, config.tickTime);
+    m_page
+        ->addNumberField(TimingGroup,
+                         {tr("&initLimit"), u"newInitLimit"_s,
+                          tr("Time allowed for a follower to connect and sync with the leader, and for the leader to "
+                             "establish a quorum. Scenario option: initLimit="),
+                          &ProtocolTraits::hasLeader},
+                         bounds::LimitTicksRange, config.initLimit)
+        ->setSuffix(tr(" ticks"));
+    m_page
+        ->addNumberField(TimingGroup,
+                         {tr("s&yncLimit"), u"newSyncLimit"_s,
+                          tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit="),
+                          &ProtocolTraits::hasLeader},
+                         bounds::LimitTicksRange, config.syncLimit)
+        ->setSuffix(tr(" ticks"));
+    m_page->addDurationField(
+        TimingGroup,
+        {tr("Finalize &wait"), u"newFinalizeWait"_s,
+         tr("How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait="),
+         &ProtocolTraits::hasZooKeeperFormats},
+        bounds::FinalizeWaitRange, config.finalizeWait);
+
+    m_page->addComboBox(
+        TimingGroup,
+        {tr("Bac&koff after rejection"), u"newBackoff"_s,
+         tr("Without backoff, two proposers can preempt each other forever (livelock). Scenario option: backoff="),
+         &ProtocolTraits::hasRoles},
+        {{tr("random"), BackoffPolicy::Random}, {tr("fixed"), BackoffPolicy::Fixed}, {tr("none"), BackoffPolicy::None}},
+        config.paxosSettings.backoff);
+    m_page->addDurationField(TimingGroup,
+                             {tr("Retry &timeout"), u"newRetry"_s,
+                              tr("How long to wait for a reply before resending a message. Scenario option: retry="),
+                              &ProtocolTraits::hasRoles},
+                             bounds::IntervalRange, config.paxosSettings.retryInterval);
+
+    m_page->addDurationField(
+        TimingGroup,
+        {tr("&Anti-entropy interval"), u"newEntropy"_s,
+         tr("How often nodes compare their data to repair missed writes. Scenario option: antiEntropy="),
+         &ProtocolTraits::isLeaderless},
+        bounds::IntervalRange, config.eventualSettings.antiEntropyInterval);
+    m_page->addDurationField(
+        TimingGroup,
+        {tr("Tombstone &grace period"), u"newGrace"_s,
+         tr("How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted data. "
+            "If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace="),
+         &ProtocolTraits::isLeaderless},
+        bounds::TombstoneGracePeriodRange, config.eventualSettings.tombstoneGracePeriod);
+}
+
+void EnsembleForm::addProtocolFields(simulator::SimulatorConfig& config) {
+    m_page->addCheckBox(
+        ProtocolGroup,
+        {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
+         tr("A node without a leader serves reads to clients that allow read-only mode. Scenario option: readonly="),
+         &ProtocolTraits::hasReadOnlyMode},
+        config.isReadOnlyModeEnabled);
+    m_page->addNumberField(ProtocolGroup,
+                           {tr("Snapshot every &n transactions"), u"newSnapCount"_s,
+                            tr("Number of transactions between snapshots on each node. Scenario option: snapCount="),
+                            &ProtocolTraits::hasLeader},
+                           bounds::TxnCountRange, config.snapCount);
+    m_page->addNumberField(ProtocolGroup,
+                           {tr("Log entries &kept"), u"newWindow"_s,
+                            tr("Number of committed log entries that the leader keeps in memory. A follower that is "
+                               "further behind receives a snapshot. Scenario option: commitLogCount="),
+                            &ProtocolTraits::hasLeader},
+                           bounds::TxnCountRange, config.commitLogCount);
+    m_page->addLargeNumberField(ProtocolGroup,
+                                {tr("Initi&al zxid counter"), u"newStartCounter"_s,
+                                 tr("Each epoch's counter starts after this value. Use a value near 4294967295 to test "
+                                    "rollover, which forces a new epoch. Scenario option: startCounter="),
+                                 &ProtocolTraits::hasZooKeeperFormats},
+                                bounds::InitialZxidCounterRange, config.zxidCounterAtEpochStart);
+    m_page->addNumberField(ProtocolGroup,
+                           {tr("First se&quence number under /"), u"newFirstSequence"_s,
+                            tr("Use a value near 2147483647 to make sequence numbers overflow and become negative. "
+                               "Scenario option: firstSequence="),
+                            &ProtocolTraits::hasLeader},
+                           bounds::InitialSequenceNumberRange, config.initialSequenceNumber);
+
+    m_page->addCheckBox(
+        ProtocolGroup,
+        {tr("&Hinted handoff"), u"newHandoff"_s,
+         tr("Stores writes for unreachable nodes and replays them when those nodes return. Scenario option: handoff="),
+         &ProtocolTraits::isLeaderless},
+        config.eventualSettings.hintedHandoff);
+    m_page->addComboBox(ProtocolGroup,
+                        {tr("C&oncurrent writes"), u"newConflicts"_s,
+                         tr("How conflicts between concurrent writes are resolved. Scenario option: conflicts="),
+                         &ProtocolTraits::isLeaderless},
+                        {{tr("last writer wins"), false}, {tr("keep siblings"), true}},
+                        config.eventualSettings.rules.keepsSiblings);
+}
+
+void EnsembleForm::addRunFields(EnsembleOptions& options) {
+    auto* dice = ui::makeToolButton(u"newSeedDice"_s, u"\u2684"_s, tr("Generate a random seed"), m_page);
+    dice->setAccessibleName(dice->toolTip());
+    dice->setFocusPolicy(Qt::StrongFocus);
+
+    QLineEdit* seed = m_page->addLargeNumberField(
+        RunGroup,
+        {tr("S&eed"), u"newSeed"_s,
+         tr("Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=")},
+        {0, UINT64_MAX}, options.simulatorConfig.seed, dice);
+    connect(dice, &QToolButton::clicked, seed, [seed] {
+        constexpr quint32 MaxRandomSeed = 1'000'000;  // Keeps random seeds short enough to read aloud.
+        seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, MaxRandomSeed)));
+    });
+
+    m_page->addCheckBox(RunGroup, {tr("Start &paused"), u"newPaused"_s}, options.startsPaused);
+    m_page->addOptionalNumberField(
+        RunGroup,
+        {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port"),
+         [](const ProtocolTraits& traits) { return traits.hasZnodes && platform::HasLocalClusters; }},
+        {tr("First client port"), u"newPort"_s,
+         tr("The client port of node 1. The other nodes use consecutive ports. You can also change this port in "
+            "Settings.")},
+        {1, MaxPort}, m_acceptsClients, m_port);
+}
+
 void EnsembleForm::showProtocol() {
     const ProtocolTraits& traits = traitsOf(protocol());
     m_sizeLabel->setText(ensembleSizeLabel(traits));
@@ -205,83 +288,47 @@ void EnsembleForm::setOptions(const EnsembleOptions& value) {
     m_protocol->setCurrentIndex(static_cast<int>(choice - m_choices.begin()));
     showProtocol();
 
-    m_size->setValue(traitsOf(protocol()).hasRoles ? simulator.paxosSettings.rules.acceptors.size()
-                                                   : simulator.voterCount);
+    const PaxosRules& roles = simulator.paxosSettings.rules;
+    m_size->setValue(traitsOf(protocol()).hasRoles ? roles.acceptors.size() : simulator.voterCount);
     if (hasCustomSettings(value)) m_more->setChecked(true);
 
-    m_paxos.setOptions(value);
-    m_store.setOptions(value);
-
-    m_observers->setValue(simulator.observerCount);
-    m_port.checkBox->setChecked(value.clientPort != 0);
-    if (value.clientPort != 0) m_port.spinBox->setValue(value.clientPort);
-    m_readOnly->setChecked(simulator.isReadOnlyModeEnabled);
-    m_preVote->setChecked(!simulator.variant.isOff(Rule::RaftPreVote));
-    m_checkQuorum->setChecked(!simulator.variant.isOff(Rule::RaftCheckQuorum));
-
-    m_simulator.setOptions(value);
-    m_tick->setValue(simulator.tickTime);
-    m_initLimit->setValue(simulator.initLimit);
-    m_syncLimit->setValue(simulator.syncLimit);
-    m_finalizeWait->setValue(simulator.finalizeWait);
-
-    m_snapCount->setValue(static_cast<int>(simulator.snapCount));
-    m_commitLogCount->setValue(static_cast<int>(simulator.commitLogCount));
-    m_startCounter->setText(QString::number(simulator.zxidCounterAtEpochStart));
-    m_firstSequence->setValue(simulator.initialSequenceNumber);
-
-    m_weights->setText(toQString(scenario::formatWeights(simulator.weights)));
-    m_groups->setText(toQString(scenario::formatGroups(simulator.groups)));
+    m_proposerCount = roles.proposers.size();
+    m_learnerCount = roles.learners.size();
+    m_combinesRoles = roles.proposers == roles.acceptors;
+    m_acceptsClients = value.clientPort != 0;
+    if (m_acceptsClients) m_port = value.clientPort;
+    m_page->load(value);
 }
 
 EnsembleFormResult EnsembleForm::readOptions() const {
-    EnsembleFormResult out;
+    const ProtocolTraits& traits = traitsOf(protocol());
+    EnsembleFormResult out = m_page->read(traits);
     simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.protocol = protocol();
-    const ProtocolTraits& traits = traitsOf(protocol());
 
-    m_simulator.readOptionsInto(out);
+    const int count = m_size->value();
     if (traits.hasRoles) {
-        m_paxos.readOptionsInto(out, m_size->value());
+        simulator.paxosSettings.rules = m_combinesRoles
+                                            ? PaxosRules::withCombinedRoles(count)
+                                            : PaxosRules::withSeparateRoles(m_proposerCount, count, m_learnerCount);
     } else {
-        simulator.voterCount = m_size->value();
+        simulator.voterCount = count;
     }
-    if (traits.hasLeader) readLeaderOptionsInto(out);
-    if (traits.isLeaderless()) m_store.readOptionsInto(out);
-
-    const int replicas = simulator.voterCount + simulator.observerCount;
-    const bool acceptsClients = traits.hasZnodes && m_port.checkBox->isChecked();
-    out.options.clientPort = acceptsClients ? static_cast<quint16>(m_port.spinBox->value()) : 0;
-    if (out.options.clientPort + replicas - 1 > MaxPort)
-        out.setError(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
-                         .arg(m_port.spinBox->accessibleName()));
-    return out;
-}
-
-void EnsembleForm::readLeaderOptionsInto(EnsembleFormResult& out) const {
-    simulator::SimulatorConfig& simulator = out.options.simulatorConfig;
-    const ProtocolTraits& traits = traitsOf(protocol());
-    if (hasOptionalPreVote(traits)) simulator.variant = variantWith(m_preVote->isChecked(), m_checkQuorum->isChecked());
-
-    simulator.observerCount = m_observers->value();
-    out.readDuration(*m_tick, simulator.tickTime);
-    simulator.initLimit = m_initLimit->value();
-    simulator.syncLimit = m_syncLimit->value();
-    simulator.snapCount = static_cast<std::size_t>(m_snapCount->value());
-    simulator.commitLogCount = static_cast<std::size_t>(m_commitLogCount->value());
-
-    simulator.isReadOnlyModeEnabled = traits.hasReadOnlyMode && m_readOnly->isChecked();
-    if (traits.hasZooKeeperFormats) {
-        out.readDuration(*m_finalizeWait, simulator.finalizeWait);
-        out.readNumber(*m_startCounter, bounds::InitialZxidCounterRange, simulator.zxidCounterAtEpochStart);
-    }
-    simulator.initialSequenceNumber = m_firstSequence->value();
-
-    readList(*m_weights, scenario::parseWeights, simulator.weights, out);
-    readList(*m_groups, scenario::parseGroups, simulator.groups, out);
 
     const Text membershipError = simulator.membership().validate();
-    if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(translated(membershipError)));
+    if (traits.hasLeader && !membershipError.empty())
+        out.setError(tr("Weights and groups: %1.").arg(translated(membershipError)));
+
+    const auto& quorums = simulator.eventualSettings.rules;
+    if (traits.isLeaderless() && std::max(quorums.readQuorum, quorums.writeQuorum) > count)
+        out.setError(tr("The read and write quorums cannot exceed the number of nodes."));
+
+    const int replicas = simulator.voterCount + simulator.observerCount;
+    out.options.clientPort = traits.hasZnodes && m_acceptsClients ? static_cast<quint16>(m_port) : 0;
+    if (out.options.clientPort + replicas - 1 > MaxPort)
+        out.setError(
+            tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas).arg(tr("First client port")));
+    return out;
 }
 
 }  // namespace qs::tabs

@@ -1,12 +1,10 @@
-// The form for a new simulated ensemble. It has a field for each setting in EnsembleOptions except
-// SimulatorConfig::clockOriginMs, with the same limits as in scenario files. It starts with the protocol and the size.
-// The other settings are folded, and only those of the selected protocol appear.
+// The form for a new simulated ensemble. It has a field for each setting in EnsembleOptions except the clock's origin
+// and the rules, which the Rules panel switches. The limits are those of scenario files. It starts with the protocol
+// and the size. The other settings are folded, and only those of the selected protocol appear.
 #pragma once
 
-#include "app/gui/tabs/start/ap_store_fields.h"
-#include "app/gui/tabs/start/paxos_fields.h"
+#include "app/gui/tabs/start/form_page.h"
 #include "app/gui/tabs/start/protocol_choices.h"
-#include "app/gui/tabs/start/simulator_fields.h"
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 
@@ -30,7 +28,10 @@ private:
 
     Protocol protocol() const { return m_choices.at(m_protocol->currentIndex()).protocol; }
     void showProtocol();
-    void readLeaderOptionsInto(EnsembleFormResult& out) const;
+    void addNodeFields(simulator::SimulatorConfig& config);
+    void addTimingFields(simulator::SimulatorConfig& config);
+    void addProtocolFields(simulator::SimulatorConfig& config);
+    void addRunFields(EnsembleOptions& options);
 
     const QList<ProtocolChoice> m_choices = protocolChoices();
     ui::SegmentedControl* m_protocol;
@@ -38,24 +39,13 @@ private:
     QSpinBox* m_size;
     QCheckBox* m_more;
     FormPage* m_page;
-    SimulatorFields m_simulator;
-    QSpinBox* m_observers;
-    FormPage::OptionalNumberField m_port;
-    QCheckBox* m_readOnly;
-    QCheckBox* m_preVote;
-    QCheckBox* m_checkQuorum;
-    DurationSpinBox* m_tick;
-    QSpinBox* m_initLimit;
-    QSpinBox* m_syncLimit;
-    QSpinBox* m_snapCount;
-    QSpinBox* m_commitLogCount;
-    QLineEdit* m_startCounter;
-    QSpinBox* m_firstSequence;
-    DurationSpinBox* m_finalizeWait;
-    QLineEdit* m_weights;
-    QLineEdit* m_groups;
-    PaxosFields m_paxos;
-    ApStoreFields m_store;
+
+    // The values of the fields that do not correspond to a single setting.
+    int m_proposerCount = 0;
+    int m_learnerCount = 0;
+    bool m_combinesRoles = false;
+    bool m_acceptsClients = false;
+    int m_port = 0;
 };
 
 }  // namespace qs::tabs

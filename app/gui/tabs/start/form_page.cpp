@@ -1,10 +1,7 @@
 #include "app/gui/tabs/start/form_page.h"
 
 #include <QCheckBox>
-#include <QComboBox>
 #include <QFormLayout>
-#include <QLineEdit>
-#include <QSpinBox>
 
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
@@ -31,10 +28,10 @@ FormPage::FormPage(QWidget* parent) : QTabWidget(parent) {
     }
 }
 
-void FormPage::addRow(Group group, const FieldSpec& spec, QWidget* field) {
+void FormPage::addRow(Group group, const FieldSpec& spec, QWidget* field, const Binding& binding) {
     applySpec(*field, spec);
     m_forms[group]->addRow(spec.label, field);
-    m_specs[group] << spec;
+    m_rows[group] << Row{spec, binding};
 }
 
 QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const simulator::Bounds<int>& range) {
@@ -45,25 +42,17 @@ QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const simulator::Bounds<in
     return box;
 }
 
-QSpinBox* FormPage::addNumberField(Group group, const FieldSpec& spec, const simulator::Bounds<int>& range,
-                                   const QString& suffix) {
-    QSpinBox* box = makeNumber(spec, range);
-    box->setSuffix(suffix);
-    addRow(group, spec, box);
-    return box;
-}
-
-DurationSpinBox* FormPage::addDurationField(Group group, const FieldSpec& spec,
-                                            const simulator::Bounds<VirtualTime>& range) {
+void FormPage::addDurationField(Group group, const FieldSpec& spec, const simulator::Bounds<VirtualTime>& range,
+                                VirtualTime& setting) {
     auto* box = new DurationSpinBox(range, this);
     connect(box, &DurationSpinBox::valueChanged, this, &FormPage::changed);
-    addRow(group, spec, box);
-    return box;
+    addRow(
+        group, spec, box,
+        {[box, &setting] { box->setValue(setting); }, [this, box, &setting] { m_draft.readDuration(*box, setting); }});
 }
 
-QLineEdit* FormPage::addLineEdit(Group group, const FieldSpec& spec, const QString& hint, QWidget* button) {
-    auto* line = new QLineEdit(this);
-    line->setPlaceholderText(hint);
+void FormPage::addLineEdit(Group group, const FieldSpec& spec, QLineEdit* line, QWidget* button,
+                           const Binding& binding) {
     applySpec(*line, spec);
     connect(line, &QLineEdit::textChanged, this, &FormPage::changed);
 
@@ -73,8 +62,7 @@ QLineEdit* FormPage::addLineEdit(Group group, const FieldSpec& spec, const QStri
     label->setBuddy(line);
 
     m_forms[group]->addRow(label, row);
-    m_specs[group] << spec;
-    return line;
+    m_rows[group] << Row{spec, binding};
 }
 
 QCheckBox* FormPage::makeCheck(const FieldSpec& spec) {
@@ -84,43 +72,59 @@ QCheckBox* FormPage::makeCheck(const FieldSpec& spec) {
     return box;
 }
 
-QCheckBox* FormPage::addCheckBox(Group group, const FieldSpec& spec) {
+QCheckBox* FormPage::addCheckBox(Group group, const FieldSpec& spec, bool& setting) {
     QCheckBox* box = makeCheck(spec);
     m_forms[group]->addRow(box);
-    m_specs[group] << spec;
+    m_rows[group] << Row{
+        spec, {[box, &setting] { box->setChecked(setting); }, [box, &setting] { setting = box->isChecked(); }}};
     return box;
 }
 
-QComboBox* FormPage::addComboBox(Group group, const FieldSpec& spec,
-                                 std::initializer_list<std::pair<QString, int>> choices) {
-    auto* box = new QComboBox(this);
-    for (const auto& [text, value] : choices)
-        box->addItem(text, value);
-    connect(box, &QComboBox::currentIndexChanged, this, &FormPage::changed);
-    addRow(group, spec, box);
-    return box;
-}
-
-FormPage::OptionalNumberField FormPage::addOptionalNumberField(Group group, const FieldSpec& isOn,
-                                                               const FieldSpec& number,
-                                                               const simulator::Bounds<int>& range) {
-    QCheckBox* box = makeCheck(isOn);
+void FormPage::addOptionalNumberField(Group group, const FieldSpec& check, const FieldSpec& number,
+                                      const simulator::Bounds<int>& range, bool& isOn, int& setting) {
+    QCheckBox* box = makeCheck(check);
     QSpinBox* field = makeNumber(number, range);
     field->setEnabled(false);
     connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
 
+    const auto display = [box, field, &isOn, &setting] {
+        box->setChecked(isOn);
+        field->setValue(setting);
+    };
+    const auto store = [box, field, &isOn, &setting] {
+        isOn = box->isChecked();
+        setting = field->value();
+    };
+
     box->setMinimumHeight(field->sizeHint().height());
     m_forms[group]->addRow(box, field);
-    m_specs[group] << isOn;
-    return {box, field};
+    m_rows[group] << Row{check, {display, store}};
 }
 
 void FormPage::showFieldsOf(const ProtocolTraits& protocol) {
     for (const Group group : {NodeGroup, TimingGroup, ProtocolGroup, RunGroup}) {
-        int row = 0;
-        for (const FieldSpec& spec : m_specs[group])
-            m_forms[group]->setRowVisible(row++, !spec.isSupported || spec.isSupported(protocol));
+        for (int index = 0; const Row& row : m_rows[group])
+            m_forms[group]->setRowVisible(index++, row.appliesTo(protocol));
     }
+}
+
+void FormPage::load(const EnsembleOptions& options) {
+    QSignalBlocker blocker(this);  // A receiver of changed() would call read(), which resets the draft.
+    m_draft.options = options;
+    for (const QList<Row>& rows : m_rows)
+        for (const Row& row : rows)
+            row.binding.load();
+
+    blocker.unblock();
+    emit changed();
+}
+
+EnsembleFormResult FormPage::read(const ProtocolTraits& protocol) {
+    m_draft = EnsembleFormResult();
+    for (const QList<Row>& rows : m_rows)
+        for (const Row& row : rows)
+            if (row.appliesTo(protocol)) row.binding.store();
+    return m_draft;
 }
 
 }  // namespace qs::tabs
