@@ -1,6 +1,5 @@
 #include "app/gui/window/shortcuts_dialog.h"
 
-#include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QMenu>
 #include <QRegularExpression>
@@ -9,13 +8,11 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/ui/widgets/stable_scroll_area.h"
-#include "app/gui/ui/widgets/window_placement.h"
 #include "app/gui/window/presenter_mode.h"
 
 namespace qs::window {
 
-ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
-    setWindowTitle(tr("Keyboard shortcuts"));
+ShortcutsDialog::ShortcutsDialog(QWidget* parent) : FormDialog(tr("Keyboard shortcuts"), {}, parent) {
     auto* body = new QWidget;
     m_column = new QVBoxLayout(body);
     m_column->setSpacing(4);
@@ -25,12 +22,10 @@ ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
     scroll->setFocusPolicy(Qt::StrongFocus);  // Accept keyboard focus so that the arrow keys scroll the list.
     scroll->setFocus();
 
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    ui::vbox(this, {{scroll, 1}, buttons});
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    m_form->addRow(scroll);
 
     const int em = fontMetrics().height();
-    resize(QSize(em * 34, em * 36).boundedTo(ui::maxSizeOnScreen(*this)));
+    setInitialSize({em * 36, em * 36});
 }
 
 void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys) {

@@ -2,7 +2,7 @@
 // listed here.
 #pragma once
 
-#include <QDialog>
+#include "app/gui/ui/widgets/form_dialog.h"
 
 class QVBoxLayout;
 
@@ -10,7 +10,7 @@ namespace qs::window {
 
 class PresenterMode;
 
-class ShortcutsDialog : public QDialog {
+class ShortcutsDialog : public ui::FormDialog {
     Q_OBJECT
 public:
     using ShortcutList = QList<std::pair<QString, QString>>;  ///< (shortcut, description) pairs.

@@ -37,6 +37,11 @@ QPushButton* FormDialog::addAcceptButton(const QString& name, const QString& tex
     return button;
 }
 
+void FormDialog::setInitialSize(QSize initial) {
+    m_fitsRows = false;
+    resize(initial.boundedTo(maxSizeOnScreen(*this)));
+}
+
 void FormDialog::setError(const QString& text) {
     m_error->setMessage(text, Tone::Error);
 }
@@ -60,7 +65,7 @@ QLayout* FormDialog::addPathRow(QFormLayout& form, const QString& label, QLineEd
 /// The height follows the rows that are shown, and the buttons stay on the screen.
 bool FormDialog::event(QEvent* event) {
     const bool result = QDialog::event(event);
-    if (event->type() == QEvent::Show || event->type() == QEvent::LayoutRequest) {
+    if (m_fitsRows && (event->type() == QEvent::Show || event->type() == QEvent::LayoutRequest)) {
         resize(width(), std::min(layout()->totalHeightForWidth(width()), maxSizeOnScreen(*this).height()));
         if (isVisible()) ensureOnScreen(*this);
     }

@@ -18,7 +18,11 @@ public:
     /// The dialog has only a Close button at first.
     FormDialog(const QString& title, const QString& introduction, QWidget* parent);
 
+    QFormLayout& rows() const { return *m_form; }
+
 protected:
+    /// Makes the dialog open at this size and keep the height that the user gives it. Use it if a row can grow.
+    void setInitialSize(QSize initial);
     /// Adds the default button, which accepts the dialog, and replaces Close with Cancel.
     QPushButton* addAcceptButton(const QString& name, const QString& text);
     /// An empty text hides the error.
@@ -35,6 +39,7 @@ protected:
 
 private:
     Notice* m_error;
+    bool m_fitsRows = true;
 };
 
 }  // namespace qs::ui

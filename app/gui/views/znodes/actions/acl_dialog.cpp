@@ -1,7 +1,6 @@
 #include "app/gui/views/znodes/actions/acl_dialog.h"
 
 #include <QCheckBox>
-#include <QDialogButtonBox>
 #include <QFontDatabase>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -25,7 +24,10 @@ namespace qs::views {
 using namespace Qt::StringLiterals;
 
 AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
-    : RequestDialog(parent),
+    : RequestDialog(tr("ACL of %1").arg(abbreviated(toQString(path))),
+                    tr("An ACL applies only to this znode and is not inherited. Deleting this znode requires the "
+                       "Delete permission on its parent."),
+                    parent),
       m_path(path),
       m_originalAcl(tree::formatAcl(*znode.acl)),
       m_aversion(znode.aversion),
@@ -37,10 +39,8 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_signInStatus(ui::named(new ui::Label(this), u"aclWho"_s)),
       m_signOut(ui::named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
       m_hint(ui::named(ui::wrappingLabel(this), u"aclHint"_s)),
-      m_errorLabel(ui::named(ui::wrappingLabel(this), u"aclRefusal"_s)),
+
       m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
-    setWindowTitle(tr("ACL of %1").arg(abbreviated(toQString(path))));
-    m_errorLabel->hide();
     m_recursive->hide();
 
     m_text->setAccessibleName(tr("ACL entries"));
@@ -54,43 +54,33 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
         tr("Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa "
            "for the users you are signed in as. The letters stand for create, delete, read, write and admin."),
         this);
-    auto* scope = ui::wrappingLabel(tr("An ACL applies only to this znode and is not inherited. Deleting this znode "
-                                       "requires the Delete permission on its parent."),
-                                    this);
-
-    auto* buttons = ui::makeDialogButtons(this);
-    m_save = ui::named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
-    ui::vbox(this, {m_errorLabel,
-                    {m_text, 1},
-                    m_hint,
-                    ui::muted(syntax),
-                    ui::muted(scope),
-                    m_recursive,
-                    makeCredentials(),
-                    makeSignInStatus(),
-                    buttons});
+    m_form->addRow(ui::vbox(nullptr, ui::NoMargins, {{m_text, 1}, m_hint, ui::muted(syntax), m_recursive}));
+    addCredentialRows();
+    m_save = addAcceptButton(u"aclSave"_s, tr("&Save"));
 
     addAction(QString(), QKeySequence::Save, m_save, &QPushButton::click);
     connect(m_text, &QPlainTextEdit::textChanged, this, &AclDialog::refresh);
     connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::refresh);
     refresh();
-    resize(620, 400);
+    setInitialSize({620, 520});
 }
 
-QWidget* AclDialog::makeCredentials() {
-    auto* bar = new QWidget(this);
-    auto* userLabel = new ui::Label(tr("&User"), bar);
-    userLabel->setBuddy(m_user);
-    auto* passwordLabel = new ui::Label(tr("&Password"), bar);
-    passwordLabel->setBuddy(m_password);
+void AclDialog::addCredentialRows() {
     m_password->setEchoMode(QLineEdit::Password);
 
-    auto* add = ui::named(new QPushButton(tr("Add to A&CL"), bar), u"aclAddUser"_s);
+    auto* add = ui::named(new QPushButton(tr("Add to A&CL"), this), u"aclAddUser"_s);
     add->setToolTip(tr("The ACL stores a hash of the password"));
-    auto* signIn = ui::named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
+    auto* signIn = ui::named(new QPushButton(tr("S&ign in"), this), u"aclSignIn"_s);
     signIn->setToolTip(tr("Send your requests as this user: %1")
                            .arg(model::GuiClient::requestPreviewText(model::authRequest("USER:PASSWORD"))));
-    ui::hbox(bar, ui::NoMargins, {userLabel, m_user, passwordLabel, m_password, add, signIn});
+    m_signOut->setAutoDefault(false);
+    m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
+
+    m_form->addRow(tr("&User"), m_user);
+    m_form->addRow(tr("&Password"), m_password);
+    m_form->addRow(ui::hbox({{m_signInStatus, 1}, add, signIn, m_signOut}));
+    setTabOrder(m_password, add);
+    setTabOrder(add, signIn);
 
     for (QPushButton* button : {add, signIn}) {
         button->setAutoDefault(false);
@@ -104,21 +94,11 @@ QWidget* AclDialog::makeCredentials() {
     connect(m_password, &QLineEdit::textChanged, this, &AclDialog::refresh);
     connect(signIn, &QPushButton::clicked, this, &AclDialog::signIn);
     connect(add, &QPushButton::clicked, this, &AclDialog::addUser);
-    return bar;
-}
-
-QWidget* AclDialog::makeSignInStatus() {
-    auto* bar = new QWidget(this);
-    m_signOut->setAutoDefault(false);
-    m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
-    ui::hbox(bar, ui::NoMargins, {{m_signInStatus, 1}, m_signOut});
-
     connect(m_signOut, &QPushButton::clicked, this, [this] {
         m_identities.clear();
         emit signOutRequested();
         refresh();
     });
-    return bar;
 }
 
 TypedAcl AclDialog::typedAcl() const {
@@ -226,8 +206,8 @@ command::ClientRequest AclDialog::request() const {
 }
 
 void AclDialog::showFailure(const RequestFailure& failure) {
-    QString message = (failure.isOutcomeKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1."))
-                          .arg(failure.reason);
+    QString message =
+        (failure.isOutcomeKnown ? tr("Not saved: %1.") : tr("May not have been saved: %1.")).arg(failure.reason);
 
     const tree::Znode* current = failure.current;
     const bool hasAclChanged = current && (current->aversion != m_aversion || current->czxid != m_czxid);
@@ -239,8 +219,7 @@ void AclDialog::showFailure(const RequestFailure& failure) {
                       .arg(message, toQString(m_originalAcl).replace(u',', u", "_s));
     }
 
-    m_errorLabel->setText(message);
-    m_errorLabel->show();
+    setError(message);
     refresh();
 }
 

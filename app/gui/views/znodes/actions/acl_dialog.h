@@ -49,8 +49,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    QWidget* makeCredentials();
-    QWidget* makeSignInStatus();
+    void addCredentialRows();
     TypedAcl typedAcl() const;
     std::string typedCredentials() const;
     bool hasCredentials() const;
@@ -69,7 +68,6 @@ private:
     QLabel* m_signInStatus;
     QPushButton* m_signOut;
     QLabel* m_hint;
-    QLabel* m_errorLabel;
     QCheckBox* m_recursive;
     std::optional<int> m_descendantCount;
     QPushButton* m_save = nullptr;

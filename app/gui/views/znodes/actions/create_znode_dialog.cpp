@@ -2,8 +2,6 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDialogButtonBox>
-#include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
@@ -23,7 +21,7 @@ namespace qs::views {
 using namespace Qt::StringLiterals;
 
 CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* parent)
-    : RequestDialog(parent),
+    : RequestDialog(tr("New znode under %1").arg(abbreviated(toQString(parentPath))), {}, parent),
       m_parentPath(parentPath),
       m_name(ui::named(new QLineEdit(this), u"newZnodeName"_s)),
       m_mode(ui::named(new QComboBox(this), u"newZnodeMode"_s)),
@@ -33,7 +31,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
       m_acl(ui::named(new QLineEdit(this), u"newZnodeAcl"_s)),
       m_hint(ui::named(ui::wrappingLabel(this), u"newZnodeHint"_s)),
       m_later(ui::named(new QPushButton(tr("Late&r"), this), u"newZnodeLater"_s)) {
-    setWindowTitle(tr("New znode under %1").arg(abbreviated(toQString(parentPath))));
+    m_name->setFocus();
     m_name->setPlaceholderText(tr("name, or a/b"));
     m_name->setToolTip(tr("Enter a/b to create b under the existing znode a"));
     fillModes();
@@ -43,23 +41,19 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     m_data->setPlaceholderText(tr("data (optional)"));
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
 
-    auto* buttons = ui::makeDialogButtons(this);
-    m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
-    m_create->setDefault(true);
+    m_create = addAcceptButton(u"newZnodeCreate"_s, tr("&Create"));
     m_later->setToolTip(tr("Close this dialog for now. To reopen it, click its path under the tree."));
-    buttons->addButton(m_later, QDialogButtonBox::ActionRole);
+    m_buttons->addButton(m_later, QDialogButtonBox::ActionRole);
     m_later->hide();
     connect(m_later, &QPushButton::clicked, this, &QWidget::hide);
 
-    auto* form = new QFormLayout(this);
-    form->addRow(tr("&Name"), m_name);
-    form->addRow(tr("&Mode"), m_mode);
-    form->addRow(tr("Expires &after"), m_ttl);
-    form->addRow(tr("&Data"), m_data);
-    form->addRow(QString(), m_hex);
-    form->addRow(tr("AC&L"), m_acl);
-    form->addRow(QString(), m_hint);
-    form->addRow(buttons);
+    m_form->addRow(tr("&Name"), m_name);
+    m_form->addRow(tr("&Mode"), m_mode);
+    m_form->addRow(tr("Expires &after"), m_ttl);
+    m_form->addRow(tr("&Data"), m_data);
+    m_form->addRow(QString(), m_hex);
+    m_form->addRow(tr("AC&L"), m_acl);
+    m_form->addRow(QString(), m_hint);
 
     connect(m_name, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     connect(m_mode, &QComboBox::currentIndexChanged, this, &CreateZnodeDialog::validate);
@@ -68,7 +62,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     connect(m_hex, &QCheckBox::toggled, this, &CreateZnodeDialog::validate);
     connect(m_acl, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
 
-    resize(500, 400);
+    setInitialSize({540, 480});
     validate();
 }
 

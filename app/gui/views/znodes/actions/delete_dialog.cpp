@@ -1,11 +1,9 @@
 #include "app/gui/views/znodes/actions/delete_dialog.h"
 
-#include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
 
 #include "app/gui/ui/widgets/builders.h"
-#include "app/gui/ui/widgets/label.h"
 #include "app/model/clients/gui_client.h"
 
 namespace qs::views {
@@ -29,55 +27,36 @@ QString atomicityText(const model::WritePlan& plan) {
 }  // namespace
 
 DeleteDialog::DeleteDialog(const QStringList& paths, const model::WritePlan& plan, QWidget* parent)
-    : QDialog(parent), m_count(plan.deleteCount) {
-    setWindowTitle(tr("Delete"));
-
+    : FormDialog(tr("Delete"), {}, parent) {
     constexpr int MaxListedNames = 5;
     QString names = paths.mid(0, MaxListedNames).join(u", "_s);
     const auto others = static_cast<int>(paths.size()) - MaxListedNames;
     if (others > 0) names = tr("%1 and %n more znode(s)", nullptr, others).arg(names);
 
-    const int descendants = m_count - static_cast<int>(paths.size());
+    const int descendants = plan.deleteCount - static_cast<int>(paths.size());
     const QString pattern =
         descendants <= 0 ? tr("Delete %1?") : tr("Delete %1 and %n descendant(s)?", nullptr, descendants);
     auto* question = ui::named(ui::wrappingLabel(pattern.arg(names), this), u"deleteQuestion"_s);
-    QFont bold = question->font();
-    bold.setBold(true);
-    question->setFont(bold);
+    m_form->addRow(ui::withFont(question, ui::FontSize::Body, QFont::Bold));
+    m_form->addRow(ui::wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this));
 
-    auto* how = ui::wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this);
-    auto* column = ui::vbox(this, {question, how});
-
-    if (m_count >= TypedConfirmationThreshold) {
-        auto* ask = new ui::Label(tr("&Type the number of znodes (%1) to confirm:").arg(m_count), this);
-        m_typed = ui::named(new QLineEdit(this), u"deleteCount"_s);
-        ask->setBuddy(m_typed);
-        column->addWidget(ask);
-        column->addWidget(m_typed);
-        connect(m_typed, &QLineEdit::textChanged, this, &DeleteDialog::validate);
+    QPushButton* confirm = addAcceptButton(u"deleteConfirm"_s, tr("&Delete"));
+    QPushButton* cancel = m_buttons->button(QDialogButtonBox::Cancel);
+    confirm->setToolTip(model::GuiClient::requestPreviewText(plan.requests.front()));
+    confirm->setAutoDefault(false);
+    if (plan.deleteCount < TypedConfirmationThreshold) {
+        cancel->setDefault(true);
+        return;
     }
 
-    auto* buttons = ui::makeDialogButtons(this);
-    m_delete = ui::named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
-    m_delete->setToolTip(model::GuiClient::requestPreviewText(plan.requests.front()));
-    m_delete->setAutoDefault(false);
-
-    // If the user must type the znode count to confirm, Enter triggers Delete instead of Cancel. Delete is disabled
-    // until the count is correct.
-    QPushButton* cancel = buttons->button(QDialogButtonBox::Cancel);
-    QPushButton* defaultButton = m_typed ? m_delete : cancel;
-    cancel->setAutoDefault(!m_typed);
-    defaultButton->setDefault(true);
-
-    column->addStretch(1);
-    column->addWidget(buttons);
-    constexpr int Width = 440;
-    resize(Width, column->totalHeightForWidth(Width));
-    validate();
-}
-
-void DeleteDialog::validate() {
-    m_delete->setEnabled(!m_typed || m_typed->text().trimmed() == QString::number(m_count));
+    // Enter triggers Delete, which is disabled until the typed count is correct.
+    const QString count = QString::number(plan.deleteCount);
+    auto* typed = ui::named(new QLineEdit(this), u"deleteCount"_s);
+    m_form->addRow(tr("&Type the number of znodes (%1) to confirm:").arg(count), typed);
+    typed->setFocus();
+    cancel->setAutoDefault(false);
+    confirm->setEnabled(false);
+    connect(typed, &QLineEdit::textChanged, confirm, [=] { confirm->setEnabled(typed->text().trimmed() == count); });
 }
 
 }  // namespace qs::views

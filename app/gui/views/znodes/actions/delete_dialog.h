@@ -2,29 +2,18 @@
 // deletion is atomic.
 #pragma once
 
-#include <QDialog>
-
+#include "app/gui/ui/widgets/form_dialog.h"
 #include "app/model/znodes/subtree.h"
-
-class QLineEdit;
-class QPushButton;
 
 namespace qs::views {
 
-class DeleteDialog : public QDialog {
+class DeleteDialog : public ui::FormDialog {
     Q_OBJECT
 public:
     /// To delete this many znodes or more, the user must confirm by typing the count.
     static constexpr int TypedConfirmationThreshold = 20;
 
     DeleteDialog(const QStringList& paths, const model::WritePlan& plan, QWidget* parent = nullptr);
-
-private:
-    void validate();
-
-    int m_count;
-    QLineEdit* m_typed = nullptr;
-    QPushButton* m_delete = nullptr;
 };
 
 }  // namespace qs::views

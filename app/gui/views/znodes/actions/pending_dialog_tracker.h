@@ -2,10 +2,10 @@
 // immediately if the user is still waiting, and otherwise on demand.
 #pragma once
 
-#include <QDialog>
 #include <string>
 #include <vector>
 
+#include "app/gui/ui/widgets/form_dialog.h"
 #include "app/gui/views/znodes/actions/input_monitor.h"
 #include "app/gui/views/znodes/editor/save_state.h"
 #include "engine/trace/command/command.h"
@@ -20,10 +20,10 @@ struct RequestFailure {
     const tree::Znode* current = nullptr;
 };
 
-class RequestDialog : public QDialog {
+class RequestDialog : public ui::FormDialog {
     Q_OBJECT
 public:
-    using QDialog::QDialog;
+    using FormDialog::FormDialog;
 
     /// Call only after the dialog has been accepted.
     virtual command::ClientRequest request() const = 0;

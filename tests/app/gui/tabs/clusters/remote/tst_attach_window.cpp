@@ -443,7 +443,7 @@ private slots:
 
         clickButton("aclSave");
         EVENTUALLY_VERIFY(part<AclDialog>()->isVisible());
-        QVERIFY(labelText("aclRefusal").endsWith(u"world:anyone:cdra"_s));
+        QVERIFY(labelText("dialogError").endsWith(u"world:anyone:cdra"_s));
 
         clickButton("aclSave");
         EVENTUALLY_COMPARE(labelText("attachAcl"), u"world:anyone:r"_s);

@@ -243,7 +243,7 @@ private slots:
         znodes.settle();
         EVENTUALLY_VERIFY(QApplication::activeModalWidget());
         QWidget& again = *QApplication::activeModalWidget();
-        QVERIFY(labelText(again, "aclRefusal").endsWith(u"world:anyone:ra"_s));
+        QVERIFY(labelText(again, "dialogError").endsWith(u"world:anyone:ra"_s));
 
         QTest::keyClick(again.focusWidget(), Qt::Key_Return);  // a keystroke intended for the earlier dialog
         QVERIFY(again.isVisible());
@@ -335,7 +335,7 @@ private slots:
             press(dialog, "aclSave");
         });
         QVERIFY(znodes.submitted.filter(u"setacl"_s).isEmpty());
-        QVERIFY(labelText(znodes.panel, "aclRefusal").contains(u"recreated"_s));
+        QVERIFY(labelText(znodes.panel, "dialogError").contains(u"recreated"_s));
     }
 
     void recreatesZnodeWithLastAcl() {
