@@ -4,11 +4,9 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QMenu>
-#include <QProgressDialog>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QTabWidget>
-#include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
 #include <algorithm>
@@ -26,7 +24,6 @@
 #include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "app/gui/views/znodes/actions/batch_progress_bar.h"
 #include "app/gui/views/znodes/actions/create_znode_dialog.h"
-#include "app/gui/views/znodes/actions/delete_dialog.h"
 #include "app/gui/views/znodes/actions/subtree_actions.h"
 #include "app/gui/views/znodes/browser/stat_view.h"
 #include "app/gui/views/znodes/browser/unsaved_paths_label.h"
@@ -144,7 +141,7 @@ QWidget* RemoteZnodePanel::createToolBar() {
 
     connect(m_search, &QAction::triggered, m_browser, &views::ZnodeBrowser::openSearch);
     connect(m_create, &QAction::triggered, this, &RemoteZnodePanel::showCreateDialog);
-    connect(m_delete, &QAction::triggered, this, &RemoteZnodePanel::prepareDeletion);
+    connect(m_delete, &QAction::triggered, this, [this] { m_actions->deleteSubtree(m_path, serverPath(m_path)); });
     connect(m_pathEdit, &QLineEdit::returnPressed, this, [this] { goTo(m_pathEdit->text().trimmed().toStdString()); });
     return bar;
 }
@@ -470,57 +467,6 @@ void RemoteZnodePanel::finishSave(const std::string& path, const std::string& by
 void RemoteZnodePanel::showCreateDialog() {
     auto* dialog = new views::CreateZnodeDialog(m_path.empty() ? "/" : m_path, this);
     m_dialogs.track(dialog);
-    dialog->open();
-}
-
-/// Counts the znodes to delete before asking for confirmation.
-void RemoteZnodePanel::prepareDeletion() {
-    struct Subtree {
-        tree::Tree::Builder znodes;  ///< The znodes to delete and their ancestors, without data or ACLs.
-        std::size_t count = 0;
-    };
-
-    const auto subtree = std::make_shared<Subtree>();
-    for (std::string ancestor = m_path; ancestor != "/";) {
-        ancestor = tree::parentPath(ancestor);
-        subtree->znodes.add(ancestor, client::znodeOf(tree::Stat{}));
-    }
-
-    auto* walk = new client::SubtreeWalk(m_client, m_path, {}, this);
-    auto* progress = new QProgressDialog(tr("Counting znodes..."), tr("Cancel"), 0, 0, this);
-    // An indeterminate QProgressDialog does not appear automatically.
-    constexpr int ProgressDelayMs = 500;
-    QTimer::singleShot(ProgressDelayMs, progress, &QWidget::show);
-    connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
-    connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
-
-    connect(walk, &model::ZnodeWalk::znodeVisited, progress,
-            [subtree, progress](const std::string& path, const tree::Znode& znode) {
-                subtree->znodes.add(path, znode);
-                progress->setLabelText(tr("Counting znodes: %1").arg(++subtree->count));
-            });
-
-    connect(walk, &model::ZnodeWalk::finished, this, [this, walk, subtree, path = m_path](const QString& problem) {
-        walk->deleteLater();
-        if (!problem.isEmpty()) return emit statusMessageChanged(problem);
-        m_deletion.submit(subtree->count > model::LargeSubtreeZnodeCount, [path, subtree] {
-            return std::pair(path, model::planDeletion(std::move(subtree->znodes).build(Zxid{}).value(), {path}));
-        });
-    });
-}
-
-void RemoteZnodePanel::showDeleteDialog() {
-    auto deletion = m_deletion.takeResult();
-    const std::string& path = deletion.first;
-    model::WritePlan& plan = deletion.second;
-    if (!m_changesAllowed) return;
-    if (plan.deleteCount == 0) return emit statusMessageChanged(tr("%1 cannot be deleted.").arg(serverPath(path)));
-
-    auto* dialog = new views::DeleteDialog({serverPath(path)}, plan, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this, [this, path, requests = std::move(plan.requests)]() mutable {
-        m_batch.start(tr("Deleting %1").arg(serverPath(path)), std::move(requests));
-    });
     dialog->open();
 }
 

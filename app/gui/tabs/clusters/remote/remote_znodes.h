@@ -8,7 +8,6 @@
 #include "app/client/remote_client.h"
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/gui/views/znodes/actions/write_batch.h"
-#include "app/gui/views/znodes/editor/latest_async_result.h"
 #include "app/model/znodes/subtree.h"
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -82,8 +81,6 @@ private:
     void updateUnsavedList();
     QString pendingReason() const;
     void showCreateDialog();
-    void prepareDeletion();
-    void showDeleteDialog();
     /// Opens the dialog that changes the ACL. Requires: m_withAcl is set.
     void showAclDialog();
     /// Sends a dialog's request and reports the result. Before an ACL is changed, the current ACL is read.
@@ -104,8 +101,6 @@ private:
     QTreeView* m_view;
     views::ZnodeBrowser* m_browser;
     views::UnsavedPathsLabel* m_unsaved;  ///< Lists unsaved znodes other than the visible one.
-    /// The root of the subtree to delete and the planned delete requests, computed asynchronously.
-    views::LatestAsyncResult<std::pair<std::string, model::WritePlan>> m_deletion{[this] { showDeleteDialog(); }};
     views::PendingDialogTracker m_dialogs{*this};
     views::InputMonitor m_input{*this};  ///< Detects user input while a navigation or create request is pending.
     QStackedWidget* m_data;  ///< Shows the editor, or a placeholder that explains why there is nothing to edit.

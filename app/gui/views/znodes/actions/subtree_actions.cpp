@@ -131,9 +131,9 @@ QStringList SubtreeActions::selectedPaths() const {
     return toStringList(m_paths);
 }
 
-void SubtreeActions::readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead) {
+void SubtreeActions::readSubtree(const model::TreeQuery& query, const std::function<void(const tree::Tree&)>& onRead) {
     auto* dialog = new WaitDialog(tr("Reading znodes..."), m_window);
-    m_reader({path}, dialog, [this, dialog, onRead](const Result<tree::Tree>& tree) {
+    m_reader(query, dialog, [this, dialog, onRead](const Result<tree::Tree>& tree) {
         if (!dialog->end()) return;
         if (!tree) return emit statusMessage(toQString(tree.error().message()));
         onRead(*tree);
@@ -158,7 +158,7 @@ void SubtreeActions::serialize(const std::string& path, const ExportHandler& onD
         confirmOmissions(*exported, onDone);
     };
 
-    readSubtree(path, [this, path, onExported](const tree::Tree& tree) {
+    readSubtree({path}, [this, path, onExported](const tree::Tree& tree) {
         runWithProgress(m_window, model::isLargeSubtree(tree, path), std::bind_front(exportOf, tree, path, m_access),
                         onExported);
     });
@@ -196,6 +196,30 @@ void SubtreeActions::showDifferences(const model::SubtreeImport& subtreeImport) 
                                    differenceLines(subtreeImport));
     box->addButton(QMessageBox::Ok);
     ui::openDialog(ui::named(box, u"pasteResult"_s));
+}
+
+void SubtreeActions::deleteSubtree(const std::string& path, const QString& shownPath) {
+    readSubtree({.root = path, .detail = model::TreeDetail::Stats},
+                [this, path, shownPath](const tree::Tree& tree) { confirmDeletion(tree, {path}, {shownPath}); });
+}
+
+void SubtreeActions::confirmDeletion(const tree::Tree& tree, const std::vector<std::string>& paths,
+                                     const QStringList& shownPaths) {
+    const auto confirm = [this, shownPaths](model::WritePlan result) {
+        const QString names = shownPaths.join(u", "_s);
+        const QString title = tr("Deleting %1").arg(names);
+        if (result.deleteCount == 0) return emit statusMessage(tr("%1 cannot be deleted.").arg(names));
+        if (!checkCanStart(title)) return;
+
+        const auto plan = std::make_shared<model::WritePlan>(std::move(result));
+        auto* dialog = new DeleteDialog(shownPaths, *plan, m_window);
+        connect(dialog, &QDialog::rejected, this, [plan] { destroyAsync(std::move(*plan)); });
+        ui::openDialog(dialog, [this, title, plan] { m_batch.start(title, std::move(plan->requests)); });
+    };
+
+    const auto isLarge = [&tree](const std::string& path) { return model::isLargeSubtree(tree, path); };
+    runWithProgress(m_window, paths.size() > model::LargeSubtreeZnodeCount || std::ranges::any_of(paths, isLarge),
+                    std::bind_front(model::planDeletion, tree, paths), confirm);
 }
 
 void SubtreeActions::applyAclBelow(const std::string& path, const std::string& acl) {
@@ -299,7 +323,7 @@ void SubtreeActions::pasteAt(const std::string& target, const std::shared_ptr<co
         m_batch.start(title, std::make_shared<model::SubtreeImport>(std::move(subtreeImport)));
     };
 
-    readSubtree(target, [this, target, subtree, start](const tree::Tree& tree) {
+    readSubtree({target}, [this, target, subtree, start](const tree::Tree& tree) {
         const model::ImportOptions options{.target = target, .access = m_access};
         const auto plan = [subtree, tree, options] { return model::SubtreeImport(subtree, tree, options); };
         runWithProgress(m_window, subtree->znodes.size() > model::LargeSubtreeZnodeCount, plan, start);
@@ -335,4 +359,5 @@ void SubtreeActions::exportTo(const QString& file) {
 
 }  // namespace qs::views
 
+#include "app/gui/views/znodes/actions/delete_dialog.h"
 #include "moc_subtree_actions.cpp"

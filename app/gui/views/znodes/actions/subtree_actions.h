@@ -1,5 +1,5 @@
-// The actions that copy, paste and export the selected znode or its subtree, along with their dialogs. They work
-// for any ensemble: they read through a TreeReader and write through a WriteBatch.
+// The actions that copy, paste, export and delete the selected znode or its subtree, along with their dialogs. They
+// work for any ensemble: they read through a TreeReader and write through a WriteBatch.
 #pragma once
 
 #include <QAction>
@@ -33,6 +33,8 @@ public:
 
     /// Exports the selected subtree to `file`.
     void exportTo(const QString& file);
+    /// Reads the subtree at `path`, and deletes it if the user confirms. The user knows it as `shownPath`.
+    void deleteSubtree(const std::string& path, const QString& shownPath);
     /// Sets the ACL of all descendants of `path`.
     void applyAclBelow(const std::string& path, const std::string& acl);
 
@@ -50,6 +52,8 @@ protected:
     /// Enables the actions that apply to the selection.
     virtual void refresh();
     void updateWriteAction(QAction* action, bool possible, const QString& tip);
+    /// Deletes the subtrees of `tree` at `paths` if the user confirms. The user knows them as `shownPaths`.
+    void confirmDeletion(const tree::Tree& tree, const std::vector<std::string>& paths, const QStringList& shownPaths);
     QStringList selectedPaths() const;
     const tree::Znode* znode() const { return m_path.empty() ? nullptr : m_selectedZnode(); }
 
@@ -70,7 +74,7 @@ private:
     using ExportHandler = std::function<void(const Export&)>;
 
     /// Reads the subtree behind a progress dialog. Calls `onRead` unless the user cancels or an error is reported.
-    void readSubtree(const std::string& path, const std::function<void(const tree::Tree&)>& onRead);
+    void readSubtree(const model::TreeQuery& query, const std::function<void(const tree::Tree&)>& onRead);
     /// Returns true if the batch `title` can start now. Otherwise reports why not.
     bool checkCanStart(const QString& title);
     /// Exports the subtree behind a progress dialog. Calls `onDone` unless the user cancels or an error is reported.

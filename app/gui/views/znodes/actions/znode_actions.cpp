@@ -7,8 +7,6 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "app/gui/views/znodes/actions/create_znode_dialog.h"
-#include "app/gui/views/znodes/actions/delete_dialog.h"
-#include "app/gui/views/znodes/editor/run_with_progress.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/znodes/client_text.h"
 
@@ -152,22 +150,7 @@ void ZnodeActions::send(const RequestDialog& dialog) {
 }
 
 void ZnodeActions::deleteSelected() {
-    if (!canDelete()) return;
-
-    const QStringList paths = selectedPaths();
-    const auto isLarge = [this](const std::string& path) { return model::isLargeSubtree(m_tree(), path); };
-    const auto confirm = [this, paths](model::WritePlan result) {
-        const auto plan = std::make_shared<model::WritePlan>(std::move(result));
-        auto* dialog = new DeleteDialog(paths, *plan, m_window);
-        connect(dialog, &QDialog::rejected, this, [plan] { destroyAsync(std::move(*plan)); });
-        ui::openDialog(dialog, [this, paths, plan] {
-            m_batch.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
-        });
-    };
-
-    runWithProgress(
-        m_window, m_paths.size() > model::LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
-        [tree = m_tree(), all = m_paths] { return model::planDeletion(tree, all); }, confirm);
+    if (canDelete()) confirmDeletion(m_tree(), m_paths, selectedPaths());
 }
 
 QStringList ZnodeActions::identities() const {

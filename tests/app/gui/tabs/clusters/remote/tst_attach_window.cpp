@@ -7,6 +7,7 @@
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPlainTextEdit>
+#include <QProgressDialog>
 #include <QTest>
 #include <QToolButton>
 #include <QTreeView>
@@ -352,9 +353,9 @@ private slots:
         allowChanges();
         selectZnode("/app");
         triggerAction("attachDelete");
-        QVERIFY(m_window->findChild<SubtreeWalk*>());
+        QVERIFY(m_window->findChild<QProgressDialog*>());
         allowChanges();  // toggles it off again
-        EVENTUALLY_VERIFY(!m_window->findChild<SubtreeWalk*>());
+        EVENTUALLY_VERIFY(!m_window->findChild<QProgressDialog*>());
         QVERIFY(!m_window->findChild<DeleteDialog*>());
     }
 
