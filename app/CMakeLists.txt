@@ -169,7 +169,7 @@ qs_module(gui/tabs/clusters USES engine/server/control engine/simulation/simulat
           common/process model/text client cluster/directory cluster/daemon gui/ui/* gui/views/common
           gui/tabs/clusters/remote)
 qs_module(gui/tabs/clusters/data_directory USES engine/zookeeper/tree common/strings common model/store model/znodes
-          cluster/backup gui/ui/* gui/views/znodes/editor gui/views/znodes/browser)
+          cluster/backup gui/ui/* gui/views/znodes/editor gui/views/znodes/actions gui/views/znodes/browser)
 
 qs_module(gui/window USES engine/base engine/base/platform engine/trace/command engine/trace/recording
           engine/analysis/logs engine/server/control engine/simulation/simulator engine/simulation/scenario

@@ -17,7 +17,6 @@
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/background_task.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/views/znodes/browser/history_model.h"
 #include "app/gui/views/znodes/browser/path_bar.h"
 #include "app/gui/views/znodes/browser/stat_view.h"
@@ -75,7 +74,10 @@ HistoricalTreeView::HistoricalTreeView(cluster::DirectoryContentsPtr contents, Q
     splitter->setSizes({2000, 4000});
     ui::vbox(this, ui::NoMargins, {ui::hbox({{m_position, 1}, m_export}), {splitter, 1}});
 
-    connect(m_export, &QPushButton::clicked, this, &HistoricalTreeView::promptForExport);
+    connect(m_export, &QPushButton::clicked, this, [this] {
+        views::SubtreeActions::chooseExportFile(this, toQString(m_path),
+                                                std::bind_front(&HistoricalTreeView::exportTo, this));
+    });
     connect(search, &QToolButton::clicked, m_tree, &views::TreePage::openSearch);
     connect(new QShortcut(QKeySequence(u"Ctrl+L"_s), this), &QShortcut::activated, this, [this] {
         m_pathBar->selectAll();
@@ -168,14 +170,6 @@ void HistoricalTreeView::selectPath(const std::string& path) {
     showDetails();
 }
 
-void HistoricalTreeView::promptForExport() {
-    const QString path = toQString(m_path);
-    const QString name = path == u"/" ? u"znodes"_s : path.section(u'/', -1);
-    ui::chooseFile(
-        this, {ui::FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
-        std::bind_front(&HistoricalTreeView::exportTo, this));
-}
-
 void HistoricalTreeView::exportTo(const QString& file) {
     const auto save = [this, file, path = m_path, tree = m_tree->source().tree()](const ui::BackgroundTask::Progress&) {
         const Result<void> saved = saveSubtree(file, tree, path);
@@ -200,4 +194,5 @@ void HistoricalTreeView::showDetails() {
 
 }  // namespace qs::tabs
 
+#include "app/gui/views/znodes/actions/subtree_actions.h"
 #include "moc_historical_tree_view.cpp"

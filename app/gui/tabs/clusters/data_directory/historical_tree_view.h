@@ -44,7 +44,6 @@ private:
     };
 
     QWidget* createHistoryPage();
-    void promptForExport();
     void showResult();
     void showDetails();
 

@@ -75,7 +75,9 @@ SubtreeActions::SubtreeActions(WriteBatch& batch, model::TreeReader reader, mode
     m_pasteTree = add(tr("Pas&te as child"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
     m_readActions << add(tr("Export data to &file..."), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
     m_fromFile = add(tr("&Load data from file..."), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
-    m_readActions << add(tr("&Export subtree..."), u"znodeExport"_s, {}, [this] { promptExport(); });
+    m_readActions << add(tr("&Export subtree..."), u"znodeExport"_s, {}, [this] {
+        chooseExportFile(m_window, toQString(m_path), std::bind_front(&SubtreeActions::exportTo, this));
+    });
 
     connect(&m_batch, &WriteBatch::changed, this, &SubtreeActions::refresh);
     connect(&m_batch, &WriteBatch::importEnded, this, &SubtreeActions::showDifferences);
@@ -330,12 +332,12 @@ void SubtreeActions::pasteAt(const std::string& target, const std::shared_ptr<co
     });
 }
 
-void SubtreeActions::promptExport() {
-    const QString path = toQString(m_path);
+void SubtreeActions::chooseExportFile(QWidget* window, const QString& path,
+                                      const std::function<void(const QString&)>& onChosen) {
     const QString name = path == u"/"_s ? u"znodes"_s : path.section(u'/', -1);
     ui::chooseFile(
-        m_window, {ui::FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
-        std::bind_front(&SubtreeActions::exportTo, this));
+        window, {ui::FileRequest::Save, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s},
+        onChosen);
 }
 
 void SubtreeActions::exportTo(const QString& file) {

@@ -31,6 +31,9 @@ public:
     /// All actions and separators, in the order of the menus.
     const QList<QAction*>& allActions() const { return m_all; }
 
+    /// Asks the user for a file to export the subtree at `path` to.
+    static void chooseExportFile(QWidget* window, const QString& path,
+                                 const std::function<void(const QString&)>& onChosen);
     /// Exports the selected subtree to `file`.
     void exportTo(const QString& file);
     /// Reads the subtree at `path`, and deletes it if the user confirms. The user knows it as `shownPath`.
@@ -91,7 +94,6 @@ private:
     void pasteSubtree();
     /// Creates the znodes that are missing at `target`, and reports those that differ.
     void pasteAt(const std::string& target, const std::shared_ptr<const model::SubtreeFile>& subtree);
-    void promptExport();
 
     const model::TreeReader m_reader;
     const model::EnsembleAccess m_access;
