@@ -252,7 +252,7 @@ int printClusterList(bool asJson) {
 
 int printClusterStatus(const Cluster& cluster, bool asJson) {
     const ClusterStatus status = cluster::readClusterStatus(cluster, cluster::DaemonConnection::DefaultTimeoutMs);
-    if (status.error) return failWith(status.error->message(), process::ExitRefused);
+    if (status.error) return failWith(*status.error, process::ExitRefused);
 
     if (asJson) {
         printJson(QJsonDocument(statusJson(cluster, status)));
@@ -264,7 +264,7 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
     }
 
     if (status.state != Cluster::State::Running)
-        return failWith(cluster::DaemonConnection::checkRunning(cluster).failure().value_or(Error{}).message(),
+        return failWith(cluster::DaemonConnection::checkRunning(cluster).failure().value_or(Error{}),
                         process::ExitRefused);
     if (status.report.violationCount != 0)
         return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
@@ -277,7 +277,7 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
 int printClusterAddress(const Cluster& cluster, bool asJson) {
     const auto daemon = cluster::DaemonConnection::open(cluster);
     const auto report = daemon ? (*daemon)->report() : daemon.error();
-    if (!report) return failWith(report.error().message(), process::ExitRefused);
+    if (!report) return failWith(report.error(), process::ExitRefused);
 
     if (asJson) {
         printJson(QJsonDocument(QJsonObject{{u"address"_s, report->address()}}));
@@ -290,7 +290,7 @@ int printClusterAddress(const Cluster& cluster, bool asJson) {
 int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJson) {
     const auto set = cluster.servers();
     const auto all = set ? cluster::readConfigEntries(*set) : set.error();
-    if (!all) return failWith(all.error().message());
+    if (!all) return failWith(all.error());
 
     for (const QString& key : keys)
         if (std::ranges::count(*all, key, &cluster::ConfigEntry::key) == 0)

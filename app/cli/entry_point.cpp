@@ -130,7 +130,7 @@ struct CommandRunner {
 
         resetSignals();
         const auto cluster = cluster::Cluster::open(options.name);
-        return cluster ? cluster::runDaemon(*cluster, argc, argv) : process::failWith(cluster.error().message());
+        return cluster ? cluster::runDaemon(*cluster, argc, argv) : process::failWith(cluster.error());
     }
 
     int runInGui() {

@@ -179,7 +179,7 @@ public:
     }
 
 private:
-    static int refuse(const Error& error) { return failWith(error.message(), process::ExitRefused); }
+    static int refuse(const Error& error) { return failWith(error, process::ExitRefused); }
 
     Result<void> act(const ZnodeAction& action) {
         if (const auto* options = std::get_if<ListZnodes>(&action)) return list(*options);
@@ -423,7 +423,7 @@ private:
 
         const auto bytes = model::serializeSubtree(*subtree);
         if (!bytes) return refuse(bytes.error());
-        if (const auto error = writeExport(options.file, *bytes).failure()) return failWith(error->message());
+        if (const auto error = writeExport(options.file, *bytes).failure()) return failWith(*error);
 
         std::ranges::for_each(model::uncheckedLines(*subtree), process::printDiagnostic);
         if (isComplete) return 0;
@@ -463,7 +463,10 @@ private:
     static void announceSequenceIncrease(const model::ImportPlan& plan) {
         const std::uint64_t count = plan.sequenceIncrease;
         if (count == 0) return;
-        process::printDiagnostic(u"to raise the sequence counters, the import creates and deletes a temporary child %1 times; recursive watches receive %2 events"_s.arg(count).arg(2 * count));
+        process::printDiagnostic(
+            u"to raise the sequence counters, the import creates and deletes a temporary child %1 times; recursive watches receive %2 events"_s
+                .arg(count)
+                .arg(2 * count));
     }
 
     /// SIGINT and SIGTERM stop the import after the current request, so that the result is still reported.
@@ -510,7 +513,7 @@ int runZnodeCommand(const ZnodeOptions& options) {
 
         const auto daemon = cluster::DaemonConnection::open(*cluster);
         const auto report = daemon ? (*daemon)->report() : daemon.error();
-        if (!report) return failWith(report.error().message(), process::ExitRefused);
+        if (!report) return failWith(report.error(), process::ExitRefused);
 
         // The client waits for a frozen server before it tries the next one.
         ServersReport healthyFirst = *report;
@@ -523,7 +526,7 @@ int runZnodeCommand(const ZnodeOptions& options) {
     if (ensemble->servers.size() > NodeId::MaxTraceableId) return failWith("the connect string has too many servers");
 
     const auto input = readZnodeInput(options);
-    if (!input) return failWith(input.error().message());
+    if (!input) return failWith(input.error());
 
     if (isOneOf<WatchZnode>(options.action)) return watchZnode(*ensemble, options, input->credentials);
     return ZnodeCommand(*ensemble, options, *input).run();

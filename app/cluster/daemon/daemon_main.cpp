@@ -214,12 +214,12 @@ int runDaemon(const Cluster& cluster, int argc, char** argv) {
 
     const QCoreApplication application(argc, argv);
     const auto lock = FileLock::acquire(cluster.daemonLockPath());
-    if (!lock) return process::failWith(lock.error().message());
+    if (!lock) return process::failWith(lock.error());
     if (!*lock)
         return process::failWith(makeText<Phrase::ClusterAlreadyRunning>(cluster.directory().toStdString()).english);
 
     const auto servers = cluster.servers();
-    if (!servers) return process::failWith(servers.error().message());
+    if (!servers) return process::failWith(servers.error());
     (*lock)->setNote(Cluster::daemonLockNote(servers->membership));
     return Daemon(cluster, **lock, {.servers = *servers, .inheritedSessions = sessionsLeftOpen(cluster)}, ready[1])
         .run();

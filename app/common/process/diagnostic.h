@@ -19,9 +19,12 @@ void printDiagnostic(const QString& line);
 void printError(std::string_view message);
 /// Prints the error and returns `exitCode`.
 int failWith(std::string_view message, int exitCode = ExitBadInput);
+inline int failWith(const Error& error, int exitCode = ExitBadInput) {
+    return failWith(error.message(), exitCode);
+}
 /// Returns 0 on success. Otherwise, prints the error and returns `exitCode`.
 inline int exitCodeOf(const Result<void>& result, int exitCode = ExitBadInput) {
-    return result.ok() ? 0 : failWith(result.error().message(), exitCode);
+    return result.ok() ? 0 : failWith(result.error(), exitCode);
 }
 /// Installs a handler that escapes control characters in Qt's warnings, which can quote file names and text from
 /// servers.

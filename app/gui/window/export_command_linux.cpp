@@ -20,8 +20,8 @@ int exportWindow(const cli::ExportOptions& options, const cli::DisplayOptions& d
     const VirtualTime time = parseDuration(options.at.toStdString()).value();
     const auto scene =
         SnapshotWindow::open({options.source, time, display.theme, display.language, options.windowSize});
-    if (!scene) return process::failWith(scene.error().message());
-    if (const auto& failure = (*scene)->failure()) return process::failWith(failure->message(), process::ExitRefused);
+    if (!scene) return process::failWith(scene.error());
+    if (const auto& failure = (*scene)->failure()) return process::failWith(*failure, process::ExitRefused);
 
     const QPixmap image = (*scene)->window().grab();
     return process::exitCodeOf(saveFile(options.outputPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }));
@@ -39,7 +39,7 @@ int runExport(const cli::ExportOptions& options, const cli::DisplayOptions& disp
     if (options.sourceKind != cli::ExportSourceKind::Scenario) return exportRecording(options, theme.theme());
 
     const auto file = backend::readScenario(options.source, io::PipePolicy::Allow);
-    if (!file) return process::failWith(file.error().message());
+    if (!file) return process::failWith(file.error());
     return isWorksheet ? exportWorksheet(*file, options.outputPath) : exportScenario(options, *file, theme.theme());
 }
 

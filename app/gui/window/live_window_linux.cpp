@@ -58,11 +58,11 @@ int runGuiApplication(const cli::Invocation& invocation) {
     std::optional<backend::FileBackendOptions> recording;
     if (backend::isRecordedTrace(options.path)) {
         const auto read = backend::readFileBackendOptions(options.path);
-        if (!read) return process::failWith(read.error().message());
+        if (!read) return process::failWith(read.error());
         recording = *read;
     } else if (!options.path.isEmpty() && !opensLogs) {
         const auto file = backend::readScenario(options.path, io::PipePolicy::Allow);
-        if (!file) return process::failWith(file.error().message());
+        if (!file) return process::failWith(file.error());
         simulator = withScenario(simulator, {.scenario = *file,
                                              .shouldReplay = file->view && !backend::isLesson(*file),
                                              .branch = file->view ? file->view->branch : 0});
@@ -76,9 +76,9 @@ int runGuiApplication(const cli::Invocation& invocation) {
     if (namedCluster) {
         const auto cluster = cluster::Cluster::open(namedCluster->name);
         const auto servers = cluster ? cluster->servers() : cluster.error();
-        if (!servers) return process::failWith(servers.error().message());
+        if (!servers) return process::failWith(servers.error());
         if (const auto error = cluster::DaemonConnection::checkRunning(*cluster).failure())
-            return process::failWith(error->message(), process::ExitRefused);
+            return process::failWith(*error, process::ExitRefused);
         backendOptions = cluster::DaemonBackendOptions{*cluster, *servers};
     }
 

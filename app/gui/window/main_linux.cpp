@@ -40,7 +40,7 @@ int writeSlide(const CompareOptions& options, const DisplayOptions& display) {
     applyTheme(lightTheme());
 
     const Result<bool> hasViolation = measureAndWriteSlide(options.deployments, options.slidePath);
-    if (!hasViolation.ok()) return process::failWith(hasViolation.error().message());
+    if (!hasViolation.ok()) return process::failWith(hasViolation.error());
     if (*hasViolation)
         return process::failWith("an invariant was violated; for details, run the command without --output",
                                  process::ExitViolation);

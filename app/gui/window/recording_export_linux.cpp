@@ -54,7 +54,7 @@ int exportBugReport(const cli::ExportOptions& options, trace::Recording& recordi
 
 int exportRecording(const cli::ExportOptions& options, const Theme& theme) {
     const auto span = cli::findRecordedSpan(options);
-    if (!span) return process::failWith(span.error().message());
+    if (!span) return process::failWith(span.error());
 
     const std::string source = options.source.toStdString();
     trace::Recording& recording = *span->recording;

@@ -40,7 +40,7 @@ Result<scenario::SavedView> viewFor(const cli::ExportOptions& options, const sce
 
 int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& file, const Theme& theme) {
     const auto view = viewFor(options, file);
-    if (!view) return process::failWith(view.error().message());
+    if (!view) return process::failWith(view.error());
 
     const VirtualTime from = parseDuration(options.from.toStdString()).value_or(VirtualTime());
     const VirtualTime until =
@@ -49,8 +49,8 @@ int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& 
 
     const backend::BranchTree tree(file, view->branch);
     const auto played = backend::playScenario(tree.runOf(view->branch), until);
-    if (!played) return process::failWith(played.error().message());
-    if (played->failure) return process::failWith(played->failure->message(), process::ExitRefused);
+    if (!played) return process::failWith(played.error());
+    if (played->failure) return process::failWith(*played->failure, process::ExitRefused);
 
     views::ExportRequest request = exportRequestFor(options, from, played->batch.endTime);
     if (!file.name.text.empty()) request.title = translated(file.name);
@@ -62,8 +62,8 @@ int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& 
     run.showScenario(file, *view, played->batch);
     if (view->besideBranch) {
         const auto other = backend::playScenario(tree.runOf(*view->besideBranch), request.to);
-        if (!other) return process::failWith(other.error().message());
-        if (other->failure) return process::failWith(other->failure->message(), process::ExitRefused);
+        if (!other) return process::failWith(other.error());
+        if (other->failure) return process::failWith(*other->failure, process::ExitRefused);
         run.showBeside(*view->besideBranch, other->batch);
     }
 
@@ -76,7 +76,7 @@ int exportWorksheet(const scenario::Scenario& lesson, const QString& path) {
 
     QTextDocument document;
     const Result<void> built = tabs::buildWorksheet(lesson, document);
-    if (!built) return process::failWith(built.error().message(), process::ExitRefused);
+    if (!built) return process::failWith(built.error(), process::ExitRefused);
     return process::exitCodeOf(tabs::savePdf(document, translated(lesson.name), path));
 }
 

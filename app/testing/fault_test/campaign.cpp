@@ -4,6 +4,7 @@
 
 #include <QThread>
 
+#include <ranges>
 #include "app/common/net/peer_program.h"
 #include "app/common/process/cleanup_process.h"
 #include "app/common/process/diagnostic.h"
@@ -21,7 +22,6 @@
 #include "app/testing/fault_test/trial_steps.h"
 #include "app/testing/test_run/headless.h"
 #include "app/testing/test_run/report_output.h"
-#include <ranges>
 
 namespace qs::testing {
 
@@ -555,7 +555,8 @@ Result<void> Campaign::checkCoverage() const {
 
     const auto hasFailed = [](const FaultRun& run) { return isFailure(run.judgment.outcome); };
     const auto isInOtherShard = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::Shard; };
-    auto takeovers = m_report.runs | std::views::filter([](const FaultRun& run) { return disablesInstance(run.plan.inject.fault); });
+    auto takeovers =
+        m_report.runs | std::views::filter([](const FaultRun& run) { return disablesInstance(run.plan.inject.fault); });
 
     // Every shard with such a run answers for the failure, because none can know that another one reports it.
     const bool isLeftToOtherShards = !takeovers.empty() && std::ranges::all_of(takeovers, isInOtherShard);
@@ -775,7 +776,7 @@ bool Campaign::isInterrupted() const {
 
 int runFaultTest(const FaultTestOptions& options, JunitFile& junit) {
     const auto directory = createTemporaryDirectory(DirectoryPlacement::PreferMemory);
-    if (!directory) return process::failWith(directory.error().message());
+    if (!directory) return process::failWith(directory.error());
 
     const QString path = (*directory)->path();
     const process::CleanupProcess cleanup(path);

@@ -78,7 +78,7 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
     if (startsServers || !options.program.isEmpty()) {
         auto created = createTemporaryDirectory(options.hasProgram() ? DirectoryPlacement::PreferMemory
                                                                      : DirectoryPlacement::Default);
-        if (!created) return failWith(created.error().message());
+        if (!created) return failWith(created.error());
         directory = std::move(created).value();
     }
 
@@ -87,12 +87,12 @@ int runOnce(const RunOptions& options, const std::optional<scenario::Scenario>& 
     if (directory || options.hasProgram()) cleanup.emplace(path);
 
     const auto backend = prepareBackend(options, play, path);
-    if (!backend) return failWith(backend.error().message());
+    if (!backend) return failWith(backend.error());
 
     const auto* named = std::get_if<cluster::DaemonBackendOptions>(&*backend);
     if (named) {
         if (const auto daemon = cluster::DaemonConnection::open(named->cluster); !daemon)
-            return failWith(daemon.error().message());
+            return failWith(daemon.error());
     }
 
     std::unique_ptr<backend::TraceFile> trace;
@@ -142,7 +142,7 @@ int runHeadless(const RunOptions& options, JunitFile& junit) {
     if (options.readsStatements()) return runOnce(options, std::nullopt, result);
 
     const auto branches = backend::readBranches(options.scenarioPath, options.selection);
-    if (!branches) return failWith(branches.error().message());
+    if (!branches) return failWith(branches.error());
     if (const int exitCode = process::exitCodeOf(checkBranches(options, *branches))) return exitCode;
 
     std::vector<scenario::ScenarioResult> played;
