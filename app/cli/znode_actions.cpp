@@ -114,7 +114,7 @@ Result<void> readCredentials(const QString& file, ZnodeInput& out) {
 
     out.credentials.push_back(text->substr(0, text->find_first_of("\r\n")));
     if (out.credentials.back().find(':') != std::string::npos) return {};
-    return backend::fileError(file, u"expected USER:PASSWORD"_s);
+    return fileError(file, u"expected USER:PASSWORD"_s);
 }
 
 Result<void> readData(const DataArgument& data, ZnodeInput& out) {
@@ -132,7 +132,7 @@ Result<void> readSubtree(const ImportZnodes& options, ZnodeInput& out) {
     QS_TRY(bytes);
 
     auto subtree = model::parseSubtree(QByteArray::fromStdString(*bytes));
-    if (!subtree) return backend::fileError(options.file, toQString(subtree.error().message()));
+    if (!subtree) return fileError(options.file, toQString(subtree.error().message()));
     out.subtree = std::make_shared<model::SubtreeFile>(std::move(subtree).value());
 
     const auto isRestricted = [](const model::SubtreeZnode& znode) { return znode.acl != tree::openAcl(); };

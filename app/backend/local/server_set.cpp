@@ -333,10 +333,6 @@ Result<void> checkRelativeDataDirectories(const QString& directory, const QStrin
 
 }  // namespace
 
-Error fileError(const QString& path, const QString& what) {
-    return {path.toStdString(), what.toStdString()};
-}
-
 Result<std::string> readConfigFile(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
 }

@@ -11,6 +11,7 @@
 #include <set>
 
 #include "app/common/server_status.h"
+#include "app/common/strings/plain_error.h"
 #include "engine/base/membership.h"
 #include "engine/base/protocol.h"
 #include "engine/base/result.h"
@@ -89,8 +90,6 @@ struct ServerSet {
     QStringList urls(QUrl ServerEntry::*which) const;
 };
 
-/// Returns an error about `path`.
-Error fileError(const QString& path, const QString& what);
 /// Reads a file of at most io::MaxConfigBytes.
 Result<std::string> readConfigFile(const QString& path);
 /// Returns the server configurations in `directory` or up to three levels below it. They are recognized by their

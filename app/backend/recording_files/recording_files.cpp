@@ -7,6 +7,7 @@
 #include <mutex>
 
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
 #include "engine/base/io/output_file.h"
 #include "engine/invariants/checker.h"
 
@@ -83,7 +84,7 @@ private:
 Result<trace::RecordingFilePtr> createTemporaryFile(const QString& directory) {
     QDir().mkpath(directory);
     auto temporary = std::make_unique<QTemporaryFile>(directory + QStringLiteral("/history-XXXXXX"));
-    if (!temporary->open()) return Error{directory.toStdString(), temporary->errorString().toStdString()};
+    if (!temporary->open()) return fileError(directory, temporary->errorString());
 
     temporary->setAutoRemove(false);
     QFile::remove(temporary->fileName());
@@ -110,8 +111,7 @@ Result<trace::RecordingFilePtr> openRecordingFile(const QString& path, FileOwner
     if (info.exists() && !info.isFile()) return Error{path.toStdString(), "not a regular file"};
 
     auto file = std::make_unique<QFile>(path);
-    if (!file->open(QIODevice::ReadOnly | QIODevice::Unbuffered))
-        return Error{path.toStdString(), file->errorString().toStdString()};
+    if (!file->open(QIODevice::ReadOnly | QIODevice::Unbuffered)) return fileError(path, file->errorString());
     return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(file), path, ownership));
 }
 
@@ -119,7 +119,7 @@ Result<trace::RecordingFilePtr> createRecordingFile(const QString& path) {
     auto file = std::make_unique<QFile>(path);
     if (!file->open(QIODevice::ReadWrite | QIODevice::NewOnly | QIODevice::Unbuffered,
                     QFile::ReadOwner | QFile::WriteOwner))
-        return Error{path.toStdString(), file->errorString().toStdString()};
+        return fileError(path, file->errorString());
     return trace::RecordingFilePtr(std::make_shared<DiskFile>(std::move(file), path, FileOwnership::Owned));
 }
 

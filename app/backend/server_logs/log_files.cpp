@@ -7,6 +7,7 @@
 #include <QProcess>
 
 #include <QStringDecoder>
+#include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/printable.h"
 
@@ -21,10 +22,6 @@ constexpr qint64 ChunkBytes = 256 << 10;
 /// Takes the next bytes of the text, and how far the file has been read. Returns false to stop.
 using ChunkSink = std::function<bool(std::string_view bytes, qint64 position)>;
 
-Error errorAt(const QString& path, const QString& message) {
-    return {path.toStdString(), message.toStdString()};
-}
-
 /// libdeflate cannot stream, and gzip is part of every Linux system.
 Result<void> readCompressed(QFile& file, const QString& path, const ChunkSink& sink) {
     constexpr qint64 InputBytes = 16 << 10;
@@ -33,7 +30,7 @@ Result<void> readCompressed(QFile& file, const QString& path, const ChunkSink& s
 
     QProcess gzip;
     gzip.start(u"gzip"_s, {u"-dc"_s});
-    if (!gzip.waitForStarted()) return errorAt(path, u"cannot run gzip: "_s + gzip.errorString());
+    if (!gzip.waitForStarted()) return fileError(path, u"cannot run gzip: "_s + gzip.errorString());
 
     qint64 inputBytes = 0;
     qint64 outputBytes = 0;
@@ -55,17 +52,17 @@ Result<void> readCompressed(QFile& file, const QString& path, const ChunkSink& s
         gzip.kill();
         gzip.waitForFinished();
         if (!isBomb) return {};
-        return errorAt(path, u"this is no log, because it expands to more than %1 times its size"_s.arg(MaxRatio));
+        return fileError(path, u"this is no log, because it expands to more than %1 times its size"_s.arg(MaxRatio));
     }
 
-    if (gzip.exitCode() == 1) return errorAt(path, QString::fromLocal8Bit(gzip.readAllStandardError()).simplified());
+    if (gzip.exitCode() == 1) return fileError(path, QString::fromLocal8Bit(gzip.readAllStandardError()).simplified());
     return {};
 }
 
 Result<void> readFile(const QString& path, const ChunkSink& sink) {
     QFile file(path);
     if (!(path == u"-" ? file.open(STDIN_FILENO, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
-        return errorAt(path, file.errorString());
+        return fileError(path, file.errorString());
     if (file.peek(2) == "\x1f\x8b") return readCompressed(file, path, sink);
 
     // PowerShell writes UTF-16 when it redirects the output of a command.
@@ -74,7 +71,7 @@ Result<void> readFile(const QString& path, const ChunkSink& sink) {
     std::string chunk(ChunkBytes, '\0');
     for (qint64 position = 0;;) {
         const qint64 count = file.read(chunk.data(), ChunkBytes);
-        if (count < 0) return errorAt(path, file.errorString());
+        if (count < 0) return fileError(path, file.errorString());
 
         position += count;
         const std::string_view bytes(chunk.data(), static_cast<std::size_t>(count));
@@ -146,7 +143,7 @@ Result<LogHistoryPtr> readServerLogs(const QStringList& paths, const ReadProgres
             reader.read(bytes);
             return goesOn = progress(earlierBytes + position, totalBytes);
         }));
-        if (!goesOn) return errorAt(file, u"canceled"_s);
+        if (!goesOn) return fileError(file, u"canceled"_s);
         earlierBytes += QFileInfo(file).size();
     }
 
@@ -159,7 +156,7 @@ Result<QStringList> readLogLines(const QString& path, std::uint64_t first, std::
                                  const ReadProgress& progress) {
     constexpr std::size_t MaxLineLength = 1000;
     const qint64 size = QFileInfo(path).size();
-    if (!QFileInfo(path).isFile()) return errorAt(path, u"the file cannot be read again"_s);
+    if (!QFileInfo(path).isFile()) return fileError(path, u"the file cannot be read again"_s);
 
     QStringList out;
     std::string line;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/cluster/backup/directory_contents.h"
+#include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 
@@ -36,9 +37,7 @@ Result<Backup> readBackup(const QStringList& paths, std::optional<Zxid> zxid) {
     const storage::DirectoryHistory& history = (*contents)->history;
     const std::size_t index = history.indexOf(options.around);
     const Zxid found = history.txns.at(index)->zxid;
-    const auto fail = [&](const QString& reason) {
-        return Error{paths.first().toStdString(), reason.arg(toQString(found)).toStdString()};
-    };
+    const auto fail = [&](const QString& reason) { return fileError(paths.first(), reason.arg(toQString(found))); };
 
     if (zxid && found != *zxid)
         return fail(BackupText::tr("the files do not contain this zxid; the nearest one is %1"));

@@ -45,7 +45,7 @@ Result<QJsonObject> readMarker(const QString& directory) {
 
     const QJsonObject out = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object();
     if (out.contains(u"directory") && out.contains(u"workingDirectory")) return out;
-    return backend::fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
+    return fileError(directory + MarkerName, QCoreApplication::translate("Cluster", "the file is damaged"));
 }
 
 Result<void> saveJson(const QString& path, const QJsonObject& object) {
@@ -70,7 +70,7 @@ void removeMatching(const QString& directory, const QStringList& patterns, std::
     for (const QString& entry : QDir(directory).entryList(patterns, QDir::AllEntries | QDir::Hidden | QDir::System)) {
         std::error_code error;
         std::filesystem::remove_all(nativePath(directory + u'/' + entry), error);
-        if (error && !failure) failure = backend::fileError(directory + u'/' + entry, toQString(error.message()));
+        if (error && !failure) failure = fileError(directory + u'/' + entry, toQString(error.message()));
     }
 }
 
@@ -111,7 +111,7 @@ Result<void> prepareRoot(const QString& root) {
     QS_TRY(makePrivateDirectory(root));
     // Check again, because another user may have created part of the path since the first check.
     QS_TRY(io::checkTrustedPath(nativePath(root)));
-    if (::access(nativePath(root).c_str(), W_OK) != 0) return backend::fileError(root, qt_error_string(errno));
+    if (::access(nativePath(root).c_str(), W_OK) != 0) return fileError(root, qt_error_string(errno));
     return {};
 }
 
@@ -194,10 +194,10 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     if (isAbandoned(directory)) discard();
 
     if (::mkdir(nativePath(directory).c_str(), S_IRWXU) != 0) {
-        if (errno != EEXIST) return backend::fileError(directory, qt_error_string(errno));
+        if (errno != EEXIST) return fileError(directory, qt_error_string(errno));
         if (QFileInfo::exists(directory + MarkerName))
             return plainError(tr("a cluster named '%1' already exists").arg(name));
-        return backend::fileError(directory, tr("this path exists but is not a cluster; move it or use another name"));
+        return fileError(directory, tr("this path exists but is not a cluster; move it or use another name"));
     }
 
     Cluster out(directory);
@@ -208,7 +208,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
     // The cluster exists once its marker has the final name.
     QFile marker(directory + NewMarkerName);
     if (!error && !marker.rename(directory + MarkerName))
-        error = backend::fileError(directory + MarkerName, marker.errorString());
+        error = fileError(directory + MarkerName, marker.errorString());
     if (!error) return out;
 
     discard();
@@ -218,7 +218,7 @@ Result<Cluster> Cluster::create(const QString& name, const ClusterPlan& plan, co
 Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
     const QString& path = plan.existingConfigs;
     const QFileInfo given(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
-    if (!given.exists()) return backend::fileError(path, qt_error_string(ENOENT));
+    if (!given.exists()) return fileError(path, qt_error_string(ENOENT));
 
     const auto set = given.isDir()
                          ? backend::readServerSet(given.filePath(), backend::findConfigFiles(given.filePath()))
@@ -228,7 +228,7 @@ Result<void> Cluster::adoptFiles(const ClusterPlan& plan) const {
     const QString root = QFileInfo(m_directory).canonicalPath() + u'/';
     for (const auto& [id, server] : set->servers)
         if (QFileInfo(server.dataDir).canonicalFilePath().startsWith(root))
-            return backend::fileError(server.dataDir, tr("this data directory belongs to another cluster"));
+            return fileError(server.dataDir, tr("this data directory belongs to another cluster"));
 
     QS_TRY(saveJson(m_directory + NewMarkerName, markerFor(m_directory, set->directory, set->configPaths(), plan)));
     for (const auto& [id, server] : set->servers)
@@ -247,10 +247,9 @@ Result<void> Cluster::checkApachePlan(const ClusterPlan& plan, const Membership&
     // Apache ZooKeeper writes paths into zoo.cfg without escaping them, and reads that file as Latin-1.
     static const QRegularExpression unsupported(uR"([^ -~]|[:\\])"_s);
     if (QFileInfo(m_directory).canonicalFilePath().contains(unsupported))
-        return backend::fileError(m_directory,
-                                  tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
-                                     "backslashes; set %1 to such a directory")
-                                      .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
+        return fileError(m_directory, tr("Apache ZooKeeper needs a path of ASCII characters without colons and "
+                                         "backslashes; set %1 to such a directory")
+                                          .arg(plan.isTemporary ? u"TMPDIR"_s : u"QUORUMSCOPE_HOME"_s));
     return {};
 }
 
@@ -314,8 +313,7 @@ Result<backend::ServerEntry> Cluster::createServer(NodeId server, const config::
     const QString configPath = serverConfigPath(m_directory, server);
     const QString directory = QFileInfo(configPath).path();
     if (QFileInfo::exists(configPath) || QFileInfo::exists(directory + u"/data"_s))
-        return backend::fileError(directory,
-                                  tr("this directory contains the files of an earlier server; move it away"));
+        return fileError(directory, tr("this directory contains the files of an earlier server; move it away"));
 
     const auto plan =
         planNewServer(*set, server, directory + u"/data"_s, members, m_isTemporary ? m_ports.get() : nullptr);
@@ -400,7 +398,7 @@ Result<backend::ServerSet> Cluster::servers() const {
 
     // A copy would use the data of the original.
     if (const QString original = marker->value(u"directory").toString(); QFileInfo(original) != QFileInfo(m_directory))
-        return backend::fileError(
+        return fileError(
             m_directory + MarkerName,
             tr("the cluster was created in %1; move it back, or correct the paths in this file and in each zoo.cfg")
                 .arg(original));
@@ -458,7 +456,7 @@ qint64 Cluster::owner() const {
 Result<void> Cluster::setOwner(qint64 pid) const {
     const QString path = m_directory + OwnerName;
     if (pid != 0) return io::saveFile(nativePath(path), std::to_string(pid));
-    if (QFile file(path); file.exists() && !file.remove()) return backend::fileError(path, file.errorString());
+    if (QFile file(path); file.exists() && !file.remove()) return fileError(path, file.errorString());
     return {};
 }
 
@@ -471,8 +469,7 @@ std::uint64_t Cluster::maxHistoryBytes() const {
 Result<void> Cluster::checkEntries() const {
     std::error_code error;
     const std::filesystem::path canonical = std::filesystem::canonical(nativePath(m_directory), error);
-    return error ? backend::fileError(m_directory, toQString(error.message()))
-                 : io::checkDirectoryTreeOwnership(canonical);
+    return error ? fileError(m_directory, toQString(error.message())) : io::checkDirectoryTreeOwnership(canonical);
 }
 
 Result<void> Cluster::remove() const {

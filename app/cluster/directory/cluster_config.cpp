@@ -91,9 +91,8 @@ Result<void> checkRestart(const backend::ServerSet& set, const backend::ServerEn
     QS_TRY(edited);
 
     if (!edited->reconfigEnabled && server.listVersion < set.newestList.version)
-        return backend::fileError(server.configPath,
-                                  ClusterConfig::tr("this server has missed a membership change; start it "
-                                                    "before you disable reconfiguration"));
+        return fileError(server.configPath, ClusterConfig::tr("this server has missed a membership change; start it "
+                                                              "before you disable reconfiguration"));
 
     for (const auto& address : {edited->adminAddress, edited->metricsAddress}) {
         if (!address || address->port == 0 || server.usedPorts().contains(address->port)) continue;

@@ -6,6 +6,7 @@
 #include <cerrno>
 
 #include "app/backend/local/server_set.h"
+#include "app/common/strings/plain_error.h"
 
 namespace qs::cluster {
 
@@ -24,11 +25,11 @@ Result<std::unique_ptr<FileLock>> FileLock::acquire(const QString& path, IfHeld 
     auto out = std::make_unique<FileLock>();
     const int fd = ::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd < 0 || !out->m_file.open(fd, QIODevice::ReadWrite | QIODevice::Unbuffered, QFile::AutoCloseHandle))
-        return backend::fileError(path, qt_error_string(errno));
+        return fileError(path, qt_error_string(errno));
 
     struct flock lock = exclusiveLock();
     if (::fcntl(fd, ifHeld == IfHeld::Wait ? F_SETLKW : F_SETLK, &lock) != 0) {
-        if (errno != EACCES && errno != EAGAIN) return backend::fileError(path, qt_error_string(errno));
+        if (errno != EACCES && errno != EAGAIN) return fileError(path, qt_error_string(errno));
         return std::unique_ptr<FileLock>();
     }
 

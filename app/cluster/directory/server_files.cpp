@@ -7,6 +7,7 @@
 
 #include "app/cluster/directory/cluster_config.h"
 #include "app/common/save_file.h"
+#include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/io/output_file.h"
 #include "engine/server/control/apache_installation.h"
@@ -76,7 +77,7 @@ Result<void> makePrivateDirectory(const QString& directory) {
     QS_TRY(makePrivateDirectory(QFileInfo(directory).absolutePath()));
     const int reason = ::mkdir(nativePath(directory).c_str(), S_IRWXU) == 0 ? 0 : errno;
     if (QFileInfo(directory).isDir()) return {};
-    return backend::fileError(directory, qt_error_string(reason));
+    return fileError(directory, qt_error_string(reason));
 }
 
 QString serverConfigPath(const QString& directory, NodeId server) {

@@ -12,4 +12,9 @@ inline Error plainError(const QString& message) {
     return {{}, message.toStdString()};
 }
 
+/// Returns an error about the file or directory `path`.
+inline Error fileError(const QString& path, const QString& what) {
+    return {path.toStdString(), what.toStdString()};
+}
+
 }  // namespace qs

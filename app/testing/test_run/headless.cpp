@@ -12,6 +12,7 @@
 #include "app/common/net/peer_program.h"
 #include "app/common/process/cleanup_process.h"
 #include "app/common/process/diagnostic.h"
+#include "app/common/strings/plain_error.h"
 #include "app/common/temporary_directory.h"
 #include "app/testing/test_run/report_output.h"
 #include "app/testing/test_run/run_setup.h"
@@ -127,7 +128,7 @@ Result<std::unique_ptr<QTemporaryDir>> createTemporaryDirectory(DirectoryPlaceme
 
     auto out = std::make_unique<QTemporaryDir>(*root + QStringLiteral("/quorumscope-XXXXXX"));
     if (!out->isValid())
-        return backend::fileError(*root, out->errorString() + QStringLiteral("; set TMPDIR to another directory"));
+        return fileError(*root, out->errorString() + QStringLiteral("; set TMPDIR to another directory"));
     return out;
 }
 
