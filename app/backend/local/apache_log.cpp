@@ -2,6 +2,7 @@
 
 #include <QFileInfo>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {
@@ -42,7 +43,7 @@ std::vector<trace::EmittedEvent> ApacheLog::readEvents() {
     file.seek(m_position);
     const QByteArray bytes = file.read(MaxBytes);
     m_position += bytes.size();
-    m_reader.read({bytes.data(), static_cast<std::size_t>(bytes.size())});
+    m_reader.read(toStringView(bytes));
 
     std::vector<trace::EmittedEvent> out;
     for (const analysis::LogStream& stream : m_reader.takeStreams()) {

@@ -81,7 +81,7 @@ void HistoryPager::append(const trace::Batch& batch) {
 
 void HistoryPager::appendBlock(const QByteArray& block) {
     const bool wasRecording = !m_recording->problem();
-    const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
+    const auto progress = m_recording->appendBlock(toStringView(block));
     if (!progress && !m_isIncomplete) reportProblem(makeText<Phrase::RecordingUnreadable>(progress.error().message()));
     finishAppend(progress ? *progress : trace::Batch(), wasRecording);
 }
@@ -304,4 +304,5 @@ HistoryExtent HistoryPager::currentExtent() {
 
 }  // namespace qs::backend
 
+#include "app/common/strings/to_qstring.h"
 #include "moc_history_pager.cpp"

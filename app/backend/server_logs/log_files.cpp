@@ -47,7 +47,7 @@ Result<void> readCompressed(QFile& file, const QString& path, const ChunkSink& s
         const QByteArray output = gzip.readAllStandardOutput();
         outputBytes += output.size();
         const bool isBomb = outputBytes > MinBombBytes && outputBytes > MaxRatio * inputBytes;
-        if (!isBomb && sink({output.data(), static_cast<std::size_t>(output.size())}, inputBytes)) continue;
+        if (!isBomb && sink(toStringView(output), inputBytes)) continue;
 
         gzip.kill();
         gzip.waitForFinished();

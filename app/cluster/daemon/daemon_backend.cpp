@@ -257,7 +257,7 @@ void DaemonBackend::handleBlock(const QByteArray& block) {
     // Only the first block is appended here. The consumer then owns the recording, and appends the others.
     if (!m_recording) return emitBlock(block);
 
-    const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
+    const auto progress = m_recording->appendBlock(toStringView(block));
     if (!progress) return failWithReason(progress.error().message());
 
     emit recordingOpened(std::exchange(m_recording, nullptr), /*isGrowing=*/true);

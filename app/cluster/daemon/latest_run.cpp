@@ -1,6 +1,7 @@
 #include "app/cluster/daemon/latest_run.h"
 
 #include "app/common/monotonic_clock.h"
+#include "app/common/strings/to_qstring.h"
 
 namespace qs::cluster {
 
@@ -51,7 +52,7 @@ Result<void> LatestRun::receiveBlock() {
     const auto block = m_daemon->receive<daemon_protocol::TraceBlock>();
     QS_TRY(block);
 
-    QS_TRY(m_part.recording->appendBlock({block->bytes.constData(), static_cast<std::size_t>(block->bytes.size())}));
+    QS_TRY(m_part.recording->appendBlock(toStringView(block->bytes)));
     return {};
 }
 

@@ -22,6 +22,11 @@ QString toQString(const T& value) {
     return toQString(std::string_view(toString(value)));
 }
 
+/// The view is valid as long as `bytes` is unchanged.
+inline std::string_view toStringView(const QByteArray& bytes) {
+    return {bytes.constData(), static_cast<std::size_t>(bytes.size())};
+}
+
 /// Returns one string per item. `textOf` is a function or a pointer to a member.
 template <class Range, class TextOf>
 QStringList toStringList(const Range& items, TextOf textOf) {

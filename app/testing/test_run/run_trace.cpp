@@ -88,7 +88,7 @@ void RunTrace::onBlock(const QByteArray& block) {
     m_backend.backend().acknowledge();
     if (m_isStopped) return;
 
-    const auto progress = m_recording->appendBlock({block.constData(), static_cast<std::size_t>(block.size())});
+    const auto progress = m_recording->appendBlock(toStringView(block));
     if (!progress) return emit sourceFailed("cannot read the cluster's trace: " + progress.error().message());
     onProgress(*progress);
 }
