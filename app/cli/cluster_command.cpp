@@ -275,20 +275,19 @@ cluster::ClusterPlan ClusterParser::finishPlan(Command create, bool startsCluste
 }
 
 ClusterOptions ClusterParser::finish() const {
-    const std::optional<Command> subcommand = m_command.selectedCommand();
-    if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope cluster --help'"_s};
+    const Command subcommand = requireSubcommand(m_command);
 
     ClusterOptions out = m_options;
-    out.action = m_actions.at(*subcommand);
+    out.action = m_actions.at(subcommand);
 
     requireThat(!isOneOf<ExecuteCommand>(out.action) || !out.command.isEmpty(),
                 u"expected a command, such as 'kill leader'"_s);
     const auto* restart = std::get_if<RestartCluster>(&out.action);
-    if (restart && restart->isRolling) forbid(*subcommand, {"SERVER"}, u"--rolling, which restarts all servers"_s);
-    if (out.server != 0) forbid(*subcommand, {"--owner"}, u"a single server"_s);
+    if (restart && restart->isRolling) forbid(subcommand, {"SERVER"}, u"--rolling, which restarts all servers"_s);
+    if (out.server != 0) forbid(subcommand, {"--owner"}, u"a single server"_s);
 
     if (auto* create = std::get_if<CreateCluster>(&out.action))
-        create->plan = finishPlan(*subcommand, create->startsCluster);
+        create->plan = finishPlan(subcommand, create->startsCluster);
     return out;
 }
 

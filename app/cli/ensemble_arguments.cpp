@@ -28,7 +28,7 @@ OptionValue protocolWith(bool ProtocolTraits::*capability, Protocol& out) {
 
 void addEnsembleOptions(Command command, EnsembleArguments& out, EnsembleKinds kinds) {
     const bool includesSimulator = kinds == EnsembleKinds::IncludingSimulator;
-    const auto add = [command](const auto&... arguments) { command.addOption(arguments...).group(EnsembleGroup); };
+    const auto add = groupAdder(command, EnsembleGroup);
     add("--servers", "N", "Number of replicas that vote, 1 to 9 (default: 3)",
         integer(out.voterCount, simulator::bounds::VoterCountRange));
     add("--observers", "K", "Number of observers, 0 to 9 (default: 0)",

@@ -39,12 +39,7 @@ OptionValue znodePatterns(std::vector<std::string>& out) {
 /// Accepts a positive time of at most a day.
 template <class Out>
 OptionValue timeLimit(Out& out) {
-    const auto store = [&out](const QString& text) {
-        const VirtualTime time = parseDuration(text.toStdString()).value_or(VirtualTime());
-        out = time;
-        return time.ms() > 0 && time.ms() <= 86'400'000;
-    };
-    return storedBy(store, u"a duration such as 90s or 10m"_s);
+    return durationValue(out, "a duration such as 90s or 10m", 1, 86'400'000);
 }
 
 }  // namespace
@@ -66,14 +61,10 @@ FaultTestParser::FaultTestParser(Command program, DisplayOptions& display, QStri
 
     m_command.addFlag("--json", "Print one JSON object per line", out.printsJson);
 
-    const auto sessionTimeout = [&out](const QString& text) {
-        out.sessionTimeout = parseDuration(text.toStdString());
-        return out.sessionTimeout && out.sessionTimeout->ms() >= 1000 && out.sessionTimeout->ms() <= 120'000;
-    };
     m_command
         .addOption("--session-timeout", "DURATION",
                    "The longest session timeout that the servers grant (default: 4s, or any for a service)",
-                   storedBy(sessionTimeout, u"a duration from 1s to 120s"_s))
+                   durationValue(out.sessionTimeout, "a duration from 1s to 120s", 1000, 120'000))
         .group("Ensemble");
     addListenOption(m_command, out.listenAddress);
     addServerOptions(m_command, out.apacheHome, out.settings);
@@ -87,7 +78,7 @@ FaultTestParser::FaultTestParser(Command program, DisplayOptions& display, QStri
 void FaultTestParser::addFailureOptions() {
     constexpr const char* Group = "What counts as a failure";
     testing::FaultTestOptions& out = m_options;
-    const auto judging = [this](const auto&... arguments) { return m_command.addOption(arguments...).group(Group); };
+    const auto judging = groupAdder(m_command, Group);
     judging("--check", "COMMAND",
             "A shell command that must succeed after the program has exited, even with an error, or while a service is "
             "working",
@@ -113,7 +104,7 @@ void FaultTestParser::addFailureOptions() {
 
 void FaultTestParser::addServiceOptions() {
     testing::FaultTestOptions& out = m_options;
-    const auto add = [this](const auto&... arguments) { return m_command.addOption(arguments...).group("Services"); };
+    const auto add = groupAdder(m_command, "Services");
     add("--ready", "COMMAND", "Test a service, which is ready when this shell command succeeds",
         probeCommand(out.probes, testing::Probe::Ready));
     add("--znode", "PATTERN", "Test a service, which is ready when this znode exists; may be repeated",
@@ -142,7 +133,7 @@ void FaultTestParser::addLimits() {
         return out.shard >= 1 && out.shard <= out.shardCount;
     };
 
-    const auto add = [this](const auto&... arguments) { return m_command.addOption(arguments...).group("Limits"); };
+    const auto add = groupAdder(m_command, "Limits");
     add("--only", "PATTERN",
         "Test only these requests, such as setData, '/lock/*' or 'delete /lock/*', or the moments start, ready, leader "
         "and standby; may be repeated",

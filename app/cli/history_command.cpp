@@ -96,11 +96,8 @@ void addClientOptions(Command list, ClientFilter& out) {
 }
 
 void addRequestOptions(Command list, ListRequests& out) {
-    const auto latency = [&out](const QString& text) {
-        return (out.slowerThan = parseDuration(text.toStdString())).has_value();
-    };
     list.addOption("--slower-than", "DURATION", "Only requests that took longer",
-                   storedBy(latency, u"a duration such as 100ms or 1.5s"_s));
+                   durationValue(out.slowerThan, "a duration such as 100ms or 1.5s"));
 
     const auto path = [&out](const QString& text) { return (out.pathGlob = text).startsWith(u'/'); };
     list.addOption("--path", "PATTERN", "Only requests for these paths; * matches any text, including slashes",
@@ -190,12 +187,11 @@ void HistoryParser::addListOptions(Command list) {
 }
 
 HistoryOptions HistoryParser::finish() const {
-    const std::optional<Command> subcommand = m_command.selectedCommand();
-    if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope history --help'"_s};
-    if (m_options.follows) forbid(*subcommand, {"--until"}, u"--follow"_s);
+    const Command subcommand = requireSubcommand(m_command);
+    if (m_options.follows) forbid(subcommand, {"--until"}, u"--follow"_s);
 
     HistoryOptions out = m_options;
-    out.action = m_actions.at(*subcommand);
+    out.action = m_actions.at(subcommand);
     requireThat(!out.sources.isEmpty() && !out.sources.contains(QString()), u"SOURCE is required"_s);
     if (auto* question = std::get_if<ExplainSubject>(&out.action)) {
         requireThat(out.sources.size() > 1, u"WHAT is required"_s);
@@ -208,7 +204,7 @@ HistoryOptions HistoryParser::finish() const {
 
     const bool takesOne = isOneOf<PrintTrace, CheckTrace, SaveRecording>(out.action);
     requireThat(!takesOne || out.sources.size() == 1, u"unexpected argument '%1'"_s.arg(out.sources.last()));
-    forbidOverwriting(*subcommand, {"--output"}, out.sources.first());
+    forbidOverwriting(subcommand, {"--output"}, out.sources.first());
     return out;
 }
 

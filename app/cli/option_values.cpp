@@ -34,9 +34,7 @@ OptionValue probeCommand(testing::ProbeCommands& out, testing::Probe probe) {
 void addInstanceOptions(Command command, std::size_t& count, std::optional<VirtualTime>& stepDownTime,
                         testing::ProbeCommands& probes) {
     constexpr std::uint64_t MaxInstances = 9;
-    const auto add = [&command](const auto&... arguments) {
-        return command.addOption(arguments...).group("Several instances");
-    };
+    const auto add = groupAdder(command, "Several instances");
     add("--instances", "N", "Start N copies of the program, each with its number in QUORUMSCOPE_INSTANCE",
         integer(count, 1, MaxInstances));
     const Option isLeader =
@@ -44,13 +42,10 @@ void addInstanceOptions(Command command, std::size_t& count, std::optional<Virtu
             "A shell command that succeeds if the instance in QUORUMSCOPE_INSTANCE leads. Two leaders fail the test",
             probeCommand(probes, testing::Probe::IsLeader));
 
-    const auto storeStepDownTime = [&stepDownTime](const QString& text) {
-        return (stepDownTime = parseDuration(text.toStdString())).has_value();
-    };
     add("--step-down", "DURATION",
         "How long an instance may still lead after a pause, a restart or a forced expiry (default: its session "
         "timeout)",
-        storedBy(storeStepDownTime, u"a duration such as 3s or 2500ms"_s))
+        durationValue(stepDownTime, "a duration such as 3s or 2500ms"))
         .needs(isLeader);
     add("--invariant", "COMMAND",
         "A shell command that runs repeatedly and must never fail. Exit code 125 means that it could not tell",

@@ -26,6 +26,22 @@ OptionValue appendedTo(QStringList& out);
 OptionValue oneOf(QString& out, const QStringList& choices);
 OptionValue processId(qint64& out);
 
+/// Returns a function like Command::addOption() that lists its options under the heading `group`.
+inline auto groupAdder(Command command, const char* group) {
+    return [command, group](const auto&... arguments) { return command.addOption(arguments...).group(group); };
+}
+
+/// Accepts a duration whose whole milliseconds are in the given range.
+template <class Out>
+OptionValue durationValue(Out& out, const char* expected, std::int64_t minMs = 0, std::int64_t maxMs = INT64_MAX) {
+    const auto store = [&out, minMs, maxMs](const std::string& text) {
+        const std::optional<VirtualTime> time = parseDuration(text);
+        if (time) out = *time;
+        return time && time->ms() >= minMs && time->ms() <= maxMs;
+    };
+    return {store, expected};
+}
+
 template <class Out, class Number>
 OptionValue integer(Out& out, simulator::Bounds<Number> bounds) {
     return integer([&out](std::uint64_t value) { out = static_cast<Number>(value); },

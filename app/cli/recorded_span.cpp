@@ -38,14 +38,9 @@ Result<TimeRange> rangeOfTime(const QString& text, const HistoryRun& run, const 
         return TimeRange{*duration, *duration};
 
     const analysis::WallClock& clock = run.context().clock;
-    if (!clock.isReal())
-        return plainError(
-            u"the recording is in virtual time; expected a time since its start, such as 4.5s, but got '%1'"_s.arg(
-                text));
-
-    const auto span = model::parseClockTime(text, latest);
-    if (!span) return plainError(u"the time '%1' does not exist"_s.arg(text));
-    return TimeRange{clock.fromUnixMs(span->firstUnixMs), clock.fromUnixMs(span->lastUnixMs + 1) - VirtualTime{1}};
+    const auto span = resolveTime(text, clock.isReal(), latest);
+    QS_TRY(span);
+    return TimeRange{clock.fromUnixMs(span->firstMs), clock.fromUnixMs(span->lastMs + 1) - VirtualTime{1}};
 }
 
 Result<TimeRange> requestedRange(const ExportOptions& options, const HistoryRun& run, QDateTime latest) {

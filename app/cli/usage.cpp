@@ -17,6 +17,11 @@ void requireThat(bool condition, const QString& message) {
     if (!condition) throw UsageError{message};
 }
 
+Command requireSubcommand(Command command) {
+    if (const std::optional<Command> selected = command.selectedCommand()) return *selected;
+    throw UsageError{u"expected a subcommand; see 'quorumscope %1 --help'"_s.arg(toQString(command.name()))};
+}
+
 void forbid(Command command, std::initializer_list<const char*> options, const QString& context) {
     for (const char* option : options)
         requireThat(!isGiven(command, option), u"%1 cannot be used with %2"_s.arg(QLatin1String(option), context));

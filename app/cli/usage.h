@@ -26,6 +26,8 @@ bool isGiven(Command command, const char* option);
 // The following functions throw a UsageError.
 
 void requireThat(bool condition, const QString& message);
+/// Returns the selected subcommand of `command`.
+Command requireSubcommand(Command command);
 /// Rejects each of the options. `context` completes the sentence "--seed cannot be used with ...".
 void forbid(Command command, std::initializer_list<const char*> options, const QString& context);
 /// Rejects each of the options if it names the file `input`.

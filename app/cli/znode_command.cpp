@@ -155,15 +155,14 @@ void ZnodeParser::addExportAndImport() {
 }
 
 ZnodeOptions ZnodeParser::finish() const {
-    const std::optional<Command> subcommand = m_command.selectedCommand();
-    if (!subcommand) throw UsageError{u"expected a subcommand; see 'quorumscope znode --help'"_s};
+    const Command subcommand = requireSubcommand(m_command);
 
     ZnodeOptions out = m_options;
-    out.action = m_actions.at(*subcommand);
+    out.action = m_actions.at(subcommand);
 
-    const bool hasData = isGiven(*subcommand, "DATA") || isGiven(*subcommand, "--file");
+    const bool hasData = isGiven(subcommand, "DATA") || isGiven(subcommand, "--file");
     requireThat(!isOneOf<SetZnode>(out.action) || hasData, u"expected DATA or --file"_s);
-    if (!isGiven(*subcommand, "PATH")) return out;
+    if (!isGiven(subcommand, "PATH")) return out;
 
     // The server appends the sequence number, so the name may be empty.
     const auto* create = std::get_if<CreateZnode>(&out.action);
