@@ -26,8 +26,8 @@ using cluster::Cluster;
 using cluster::ClusterStatus;
 using process::failWith;
 
-void printJson(const QJsonDocument& document, QJsonDocument::JsonFormat format) {
-    std::puts(printableJson(document, format).constData());
+void printJson(const QJsonValue& json, QJsonDocument::JsonFormat format) {
+    std::puts(printableJson(json, format).constData());
 }
 
 void printTable(const QList<QStringList>& rows) {
@@ -243,7 +243,7 @@ int printClusterList(bool asJson) {
     }
 
     if (asJson) {
-        printJson(QJsonDocument(json));
+        printJson(json);
     } else {
         printTable(rows);
     }
@@ -255,7 +255,7 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
     if (status.error) return failWith(*status.error, process::ExitRefused);
 
     if (asJson) {
-        printJson(QJsonDocument(statusJson(cluster, status)));
+        printJson(statusJson(cluster, status));
     } else {
         const auto set = cluster.servers();
         printStatusSummary(cluster, status, set);
@@ -280,7 +280,7 @@ int printClusterAddress(const Cluster& cluster, bool asJson) {
     if (!report) return failWith(report.error(), process::ExitRefused);
 
     if (asJson) {
-        printJson(QJsonDocument(QJsonObject{{u"address"_s, report->address()}}));
+        printJson(QJsonObject{{u"address"_s, report->address()}});
     } else {
         printLine(report->address());
     }
@@ -309,7 +309,7 @@ int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJ
                       (entry.server ? u"  # server %1"_s.arg(entry.server.value) : QString()));
     }
 
-    if (asJson) printJson(QJsonDocument(json));
+    if (asJson) printJson(json);
     return 0;
 }
 
@@ -329,7 +329,7 @@ int printClusterLogs(const Cluster& cluster, NodeId server, bool follows, bool a
             const QString time = isoTime(QDateTime::fromString(entry.time, Qt::ISODateWithMs));
             QJsonObject json{{u"time"_s, time}, {u"level"_s, entry.levelName()}, {u"message"_s, entry.message}};
             if (entry.server) json.insert(u"server"_s, entry.server.value);
-            printJson(QJsonDocument(json), QJsonDocument::Compact);
+            printJson(json, QJsonDocument::Compact);
         }
 
         const bool isAbandoned = std::fflush(stdout) != 0 || io::isOutputClosed();

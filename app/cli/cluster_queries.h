@@ -8,7 +8,7 @@ namespace qs::cli {
 
 /// Writes a line to standard output, with control characters escaped.
 void printLine(const QString& line);
-void printJson(const QJsonDocument& document, QJsonDocument::JsonFormat format = QJsonDocument::Indented);
+void printJson(const QJsonValue& json, QJsonDocument::JsonFormat format = QJsonDocument::Indented);
 /// Aligns the columns. Requires: all rows have as many cells as the first.
 void printTable(const QList<QStringList>& rows);
 

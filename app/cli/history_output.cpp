@@ -3,6 +3,7 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 
+#include <QJsonArray>
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/quit_signals.h"
 #include "app/common/strings/translation.h"
@@ -23,8 +24,9 @@ QByteArray printableBytes(const QString& text) {
 
 }  // namespace
 
-QByteArray printableJson(const QJsonDocument& document, QJsonDocument::JsonFormat format) {
+QByteArray printableJson(const QJsonValue& json, QJsonDocument::JsonFormat format) {
     static const QRegularExpression control(uR"([\x{7f}-\x{9f}])"_s);
+    const QJsonDocument document = json.isArray() ? QJsonDocument(json.toArray()) : QJsonDocument(json.toObject());
     QString text = QString::fromUtf8(document.toJson(format).trimmed());
     for (qsizetype at = text.indexOf(control); at >= 0; at = text.indexOf(control, at))
         text.replace(at, 1, u"\\u00"_s + QString::number(text[at].unicode(), 16));
@@ -40,7 +42,7 @@ void HistoryOutput::printLine(const QString& line) {
 }
 
 void HistoryOutput::printJson(const QJsonObject& object) {
-    if (!isClosed()) m_results.writeLine(printableJson(QJsonDocument(object), QJsonDocument::Compact));
+    if (!isClosed()) m_results.writeLine(printableJson(object));
 }
 
 void HistoryOutput::reserve(const QStringList& cells) {

@@ -13,8 +13,9 @@
 
 namespace qs::cli {
 
-/// Serializes the document. Unlike Qt, also escapes DEL and the C1 control characters, which terminals interpret.
-QByteArray printableJson(const QJsonDocument& document, QJsonDocument::JsonFormat format);
+/// Serializes an array or an object. Unlike Qt, also escapes DEL and the C1 control characters, which terminals
+/// interpret.
+QByteArray printableJson(const QJsonValue& json, QJsonDocument::JsonFormat format = QJsonDocument::Compact);
 
 /// Formats a local time for JSON: ISO 8601 with milliseconds and the offset from UTC.
 QString isoTime(const QDateTime& local);

@@ -138,7 +138,7 @@ void print(const std::vector<RemoteServer>& servers, const QStringList& warnings
     }
 
     if (!asJson) return printTable(rows);
-    printJson(QJsonDocument(QJsonObject{{u"servers"_s, json}, {u"warnings"_s, QJsonArray::fromStringList(warnings)}}));
+    printJson(QJsonObject{{u"servers"_s, json}, {u"warnings"_s, QJsonArray::fromStringList(warnings)}});
 }
 
 }  // namespace

@@ -264,8 +264,8 @@ private:
         return {};
     }
 
-    void printJson(const QJsonDocument& document) const {
-        if (m_options.printsJson) printBytes(document.toJson());
+    void printJson(const QJsonValue& json) const {
+        if (m_options.printsJson) cli::printJson(json);
     }
 
     /// Runs `get`, `set` or `stat`.
@@ -276,7 +276,7 @@ private:
         QJsonObject json{{u"path"_s, toQString(m_path)}, {u"stat"_s, statJson(response->stat)}};
         if (verb == ClientVerb::Get)
             json.insert(u"data"_s, model::dataJson(response->isDataNull ? tree::Data() : tree::Data(response->data)));
-        printJson(QJsonDocument(json));
+        printJson(json);
 
         if (m_options.printsJson) return {};
         if (verb == ClientVerb::Get) printBytes(response->data);
@@ -329,7 +329,7 @@ private:
             const QString number = size.isComplete() ? u"%1"_s : u">=%1"_s;
             table.append({number.arg(size.descendants), number.arg(bytes), toQString(path)});
         }
-        printJson(QJsonDocument(json));
+        printJson(json);
         if (!m_options.printsJson) printTable(table);
         return {};
     }
@@ -356,7 +356,7 @@ private:
             names = toStringList(response->children);
         }
 
-        printJson(QJsonDocument(QJsonArray::fromStringList(names)));
+        printJson(QJsonArray::fromStringList(names));
         if (!m_options.printsJson) std::ranges::for_each(names, printLine);
         return {};
     }
@@ -389,7 +389,7 @@ private:
         QS_TRY(response);
 
         const QString path = toQString(response->path);
-        printJson(QJsonDocument(QJsonObject{{u"path"_s, path}}));
+        printJson(QJsonObject{{u"path"_s, path}});
         if (!m_options.printsJson) printLine(path);
         return {};
     }
@@ -404,7 +404,7 @@ private:
         }
 
         QS_TRY(execute(plan));
-        printJson(QJsonDocument(QJsonObject{{u"deleted"_s, plan.deleteCount}}));
+        printJson(QJsonObject{{u"deleted"_s, plan.deleteCount}});
         return {};
     }
 
@@ -484,11 +484,11 @@ private:
         const int skipped = static_cast<int>(copy.file().znodes.size()) - created - updated;
         const QStringList unchecked = model::uncheckedLines(copy.file());
         if (m_options.printsJson) {
-            return printJson(QJsonDocument(QJsonObject{{u"created"_s, created},
-                                                       {u"updated"_s, updated},
-                                                       {u"skipped"_s, skipped},
-                                                       {u"differences"_s, differencesJson(copy.plan())},
-                                                       {u"notChecked"_s, QJsonArray::fromStringList(unchecked)}}));
+            return printJson(QJsonObject{{u"created"_s, created},
+                                         {u"updated"_s, updated},
+                                         {u"skipped"_s, skipped},
+                                         {u"differences"_s, differencesJson(copy.plan())},
+                                         {u"notChecked"_s, QJsonArray::fromStringList(unchecked)}});
         }
 
         printLine(u"%1 created, %2 updated, %3 skipped"_s.arg(created).arg(updated).arg(skipped));

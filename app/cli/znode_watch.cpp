@@ -54,7 +54,7 @@ QByteArray changeLine(const client::WatchEvent& event, bool asJson) {
     const QJsonObject json{{u"time"_s, isoTime(QDateTime::currentDateTime())},
                            {u"event"_s, changeKeyword(event.type)},
                            {u"path"_s, toQString(event.path)}};
-    return printableJson(QJsonDocument(json), QJsonDocument::Compact);
+    return printableJson(json);
 }
 
 client::ClientConfig watcherConfig(const client::ConnectString& ensemble) {
