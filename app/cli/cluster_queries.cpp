@@ -275,8 +275,7 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
 }
 
 int printClusterAddress(const Cluster& cluster, bool asJson) {
-    const auto daemon = cluster::DaemonConnection::open(cluster);
-    const auto report = daemon ? (*daemon)->report() : daemon.error();
+    const auto report = cluster::DaemonConnection::reportOf(cluster);
     if (!report) return failWith(report.error(), process::ExitRefused);
 
     if (asJson) {

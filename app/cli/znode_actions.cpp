@@ -511,8 +511,7 @@ int runZnodeCommand(const ZnodeOptions& options) {
         const auto cluster = cluster::Cluster::open(address);
         if (!cluster) return failWith(cluster.error().message() + "; for a host, add its port");
 
-        const auto daemon = cluster::DaemonConnection::open(*cluster);
-        const auto report = daemon ? (*daemon)->report() : daemon.error();
+        const auto report = cluster::DaemonConnection::reportOf(*cluster);
         if (!report) return failWith(report.error(), process::ExitRefused);
 
         // The client waits for a frozen server before it tries the next one.

@@ -154,12 +154,16 @@ void DaemonBackend::stop() {
     m_socket.reset();
 }
 
+void DaemonBackend::sendIfReady(const daemon_protocol::Message& message) {
+    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(message));
+}
+
 void DaemonBackend::resumeServer(NodeId server) {
-    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(daemon_protocol::ResumeServer{server}));
+    sendIfReady(daemon_protocol::ResumeServer{server});
 }
 
 void DaemonBackend::setReadTracing(bool on) {
-    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(daemon_protocol::ReadTracing{on}));
+    sendIfReady(daemon_protocol::ReadTracing{on});
 }
 
 /// Sends the command to the daemon with its plaintext password.
@@ -176,7 +180,7 @@ void DaemonBackend::reportStatus() {
 void DaemonBackend::sendRequest(const PendingRequest& request) {
     m_pending.enqueue(request);
     if (m_state == State::Stopped) return failPendingRequests();
-    if (m_state == State::Ready) m_socket->write(daemon_protocol::encode(request.message));
+    sendIfReady(request.message);
 }
 
 void DaemonBackend::read() {
@@ -232,9 +236,9 @@ void DaemonBackend::handleHello(const daemon_protocol::Hello& hello) {
 
     if (m_state == State::Connected) {
         m_state = State::Ready;
-        m_socket->write(daemon_protocol::encode(daemon_protocol::Subscribe{m_options.readsHistory}));
+        sendIfReady(daemon_protocol::Subscribe{m_options.readsHistory});
         for (const PendingRequest& each : std::as_const(m_pending))
-            m_socket->write(daemon_protocol::encode(each.message));
+            sendIfReady(each.message);
     }
     emit timeSignals.speedChanged(1.0, {});
 }

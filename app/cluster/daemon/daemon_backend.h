@@ -82,6 +82,7 @@ private:
     bool readOnce();
     void completeNextRequest(bool ok, const Text& text);
     void failPendingRequests();
+    void sendIfReady(const daemon_protocol::Message& message);
     void handleMessage(const daemon_protocol::Message& message);
     void handleHello(const daemon_protocol::Hello& hello);
     void openRecording(const daemon_protocol::TraceStart& start);

@@ -45,6 +45,11 @@ Result<std::unique_ptr<DaemonConnection>> DaemonConnection::open(const Cluster& 
     return out;
 }
 
+Result<ServersReport> DaemonConnection::reportOf(const Cluster& cluster, int timeoutMs) {
+    const auto daemon = open(cluster, timeoutMs);
+    return daemon ? (*daemon)->report() : daemon.error();
+}
+
 Result<Text> DaemonConnection::execute(const daemon_protocol::Message& request) {
     send(request);
     const auto response = receive<daemon_protocol::Response>();
@@ -109,8 +114,7 @@ ClusterStatus readClusterStatus(const Cluster& cluster, int timeoutMs) {
     ClusterStatus out{cluster.name(), cluster.state(), {}, {}, set && set->isApache()};
 
     if (out.state == Cluster::State::Running) {
-        const auto daemon = DaemonConnection::open(cluster, timeoutMs);
-        const auto report = daemon ? (*daemon)->report() : daemon.error();
+        const auto report = DaemonConnection::reportOf(cluster, timeoutMs);
         if (report) {
             out.report = *report;
             return out;

@@ -18,6 +18,8 @@ public:
     /// Fails if the cluster is not running, or its daemon does not respond within `timeoutMs`. The same timeout applies
     /// to each later request.
     static Result<std::unique_ptr<DaemonConnection>> open(const Cluster& cluster, int timeoutMs = DefaultTimeoutMs);
+    /// Opens a connection only to get a report.
+    static Result<ServersReport> reportOf(const Cluster& cluster, int timeoutMs = DefaultTimeoutMs);
     /// Fails, with the reason, unless the cluster is running.
     static Result<void> checkRunning(const Cluster& cluster);
 

@@ -38,9 +38,7 @@ scenario::Scenario withProgramNames(scenario::Scenario play, const QString& prog
 
 /// A run must not remove the faults that a user has injected, but they can change its result.
 void warnOfEarlierFaults(const cluster::Cluster& cluster) {
-    const auto daemon = cluster::DaemonConnection::open(cluster);
-    if (!daemon) return;
-    const auto report = (*daemon)->report();
+    const auto report = cluster::DaemonConnection::reportOf(cluster);
     if (!report) return;
 
     QStringList faults = report->faults;
