@@ -28,7 +28,8 @@ void CommandDispatcher::awaitServers(ResponseCallback callback) {
 }
 
 void CommandDispatcher::dispatchResponse(bool ok, const Text& text) {
-    if (!m_pending.isEmpty()) m_pending.dequeue()(ok, text);
+    if (m_pending.isEmpty()) return;
+    if (const ResponseCallback callback = m_pending.dequeue()) callback(ok, text);
 }
 
 }  // namespace qs::backend

@@ -15,15 +15,16 @@ public:
     /// `backend` must outlive the dispatcher. All commands and status requests must go through the dispatcher.
     explicit CommandDispatcher(BackendHandle& backend);
 
+    /// An empty callback ignores the response.
     using ResponseCallback = std::function<void(bool ok, const Text& text)>;
-    void execute(const command::Command& command, trace::CommandSource source, ResponseCallback callback);
+    void execute(const command::Command& command, trace::CommandSource source, ResponseCallback callback = {});
     void reportStatus(ResponseCallback callback);
     /// See RunControl::awaitServers(). The backend must implement that interface.
     void awaitServers(ResponseCallback callback);
     /// Calls a method that emits one Backend::commandFinished(). The backend must implement the interface.
     template <class Interface, class Parameter>
     void call(void (Interface::*method)(Parameter), const std::decay_t<Parameter>& argument,
-              const ResponseCallback& callback) {
+              const ResponseCallback& callback = {}) {
         m_pending.append(callback);
         m_backend.call(method, argument);
     }

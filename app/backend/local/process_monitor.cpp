@@ -2,9 +2,8 @@
 
 #include <unistd.h>
 
+#include <QByteArrayList>
 #include <QFile>
-#include <array>
-#include <charconv>
 
 namespace qs::backend {
 
@@ -13,25 +12,18 @@ using namespace Qt::StringLiterals;
 /// The second field is the program name in parentheses. The name may itself contain parentheses and spaces, so the
 /// other fields are counted from the last closing parenthesis.
 std::optional<ProcessCounters> ProcessCounters::parse(std::string_view text) {
-    constexpr std::size_t User = 11, System = 12, Resident = 21;  // field indices, starting at the third field
+    constexpr qsizetype User = 12, System = 13, Resident = 22;  // field indices, starting at the second field
 
+    // The second field is the program's name in parentheses, which can contain any character.
     const auto end = text.rfind(')');
     if (end == std::string_view::npos) return std::nullopt;
-    text.remove_prefix(end + 1);
+    const QByteArrayList fields = QByteArrayView(text.substr(end)).toByteArray().split(' ');
 
-    std::array<quint64, Resident + 1> fields{};
-    for (std::size_t i = 0; i < fields.size(); ++i) {
-        if (text.empty() || text.front() != ' ') return std::nullopt;
-        text.remove_prefix(1);
-        const std::string_view field = text.substr(0, text.find_first_of(" \n"));
-
-        const bool isNeeded = i == User || i == System || i == Resident;
-        const auto read = std::from_chars(field.data(), field.data() + field.size(), fields[i]);
-        if (isNeeded && (read.ec != std::errc() || read.ptr != field.data() + field.size())) return std::nullopt;
-        text.remove_prefix(field.size());
-    }
-
-    return ProcessCounters{fields[User] + fields[System], fields[Resident]};
+    bool isValid = true;
+    const auto numberAt = [&](qsizetype index) { return isValid ? fields.value(index).toULongLong(&isValid) : 0; };
+    const ProcessCounters out{numberAt(User) + numberAt(System), numberAt(Resident)};
+    if (!isValid) return std::nullopt;
+    return out;
 }
 
 std::optional<ProcessCounters> ProcessCounters::read(qint64 pid) {

@@ -126,13 +126,12 @@ void DaemonServer::accept() {
 
 void DaemonServer::remove(QLocalSocket* socket) {
     const auto client = m_clients.extract(socket);
-    if (client && client.mapped().run != 0)
-        m_dispatcher.call(&backend::RunControl::endRun, client.mapped().run, [](bool, const Text&) {});
+    if (client && client.mapped().run != 0) m_dispatcher.call(&backend::RunControl::endRun, client.mapped().run);
     socket->deleteLater();
 
     if (m_triggerOwner != socket) return;
     m_triggerOwner = nullptr;  // Nobody else would resume a paused server.
-    m_dispatcher.call(&backend::TriggerControl::setTrigger, {}, [](bool, const Text&) {});
+    m_dispatcher.call(&backend::TriggerControl::setTrigger, {});
 }
 
 void DaemonServer::subscribe(QLocalSocket* socket, const daemon_protocol::Subscribe& request) {

@@ -512,7 +512,7 @@ bool LocalScenarioRunner::updateTrigger(const SetTrigger& trigger) {
 
     if (trigger.events.empty()) {
         m_paused.clear();
-        m_dispatcher.call(&backend::TriggerControl::setTrigger, trigger, [](bool, const Text&) {});
+        m_dispatcher.call(&backend::TriggerControl::setTrigger, trigger);
         return false;
     }
 

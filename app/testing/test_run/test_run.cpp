@@ -426,7 +426,7 @@ Result<std::string> TestRun::resolveName(const std::string& name) const {
 void TestRun::thawInstances() {
     for (const std::string& client : m_instances.frozenClients()) {
         const command::ClientAction thaw{command::ClientAction::Kind::Thaw, client};
-        m_ensemble.dispatcher().execute(thaw, trace::CommandSource::User, [](bool, const Text&) {});
+        m_ensemble.dispatcher().execute(thaw, trace::CommandSource::User);
     }
 }
 
@@ -535,7 +535,7 @@ void TestRun::endTest(const QString& recordingPath) {
     for (const std::string& client : m_audit->clientsAwaitingDrop())
         recoveries.push_back("drop client " + client);
     for (const std::string& each : recoveries)
-        m_ensemble.dispatcher().execute(*command::parse(each), trace::CommandSource::User, [](bool, const Text&) {});
+        m_ensemble.dispatcher().execute(*command::parse(each), trace::CommandSource::User);
     m_trace.await([=, this] { m_statements->respondToQuery(true, problem, outcome.toJson()); });
 }
 
