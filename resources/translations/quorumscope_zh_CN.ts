@@ -94,14 +94,6 @@
         <translation>ACL 将保持不变。</translation>
     </message>
     <message>
-        <source>⚠ Not saved: %1.</source>
-        <translation>⚠ 未保存：%1。</translation>
-    </message>
-    <message>
-        <source>⚠ May not have been saved: %1.</source>
-        <translation>⚠ 可能未保存：%1。</translation>
-    </message>
-    <message>
         <source>%1 Saving again will replace the current ACL: %2</source>
         <translation>%1再次保存将替换当前的 ACL：%2</translation>
     </message>
@@ -134,6 +126,14 @@
     <message>
         <source>Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa for the users you are signed in as. The letters stand for create, delete, read, write and admin.</source>
         <translation>用逗号或换行分隔条目。例如 world:anyone:r、ip:10.0.0.0/8:rw，以及表示当前已登录用户的 auth::cdrwa。这些字母依次表示创建、删除、读取、写入和管理。</translation>
+    </message>
+    <message>
+        <source>Not saved: %1.</source>
+        <translation>未保存：%1。</translation>
+    </message>
+    <message>
+        <source>May not have been saved: %1.</source>
+        <translation>可能未保存：%1。</translation>
     </message>
 </context>
 <context>
@@ -461,69 +461,6 @@
     <message>
         <source>Look for an HTTP probe, a TLS client or a port scanner that connects to the plain client port.</source>
         <translation>请查找连接到明文客户端端口的 HTTP 探针、TLS 客户端或端口扫描器。</translation>
-    </message>
-</context>
-<context>
-    <name>ApStoreFields</name>
-    <message>
-        <source>&amp;Read quorum</source>
-        <translation>读法定人数(&amp;R)</translation>
-    </message>
-    <message>
-        <source>The number of nodes that a read queries. The read returns the newest value found. Scenario option: r=</source>
-        <translation>每次读取需查询的节点数。读取结果取这些节点中最新的值。场景选项：r=</translation>
-    </message>
-    <message>
-        <source>Wr&amp;ite quorum</source>
-        <translation>写法定人数(&amp;I)</translation>
-    </message>
-    <message>
-        <source>A write is acknowledged once this many nodes have it on disk. If both quorums are 1, each node responds independently. Scenario option: w=</source>
-        <translation>确认写入前需完成落盘的节点数。读写法定人数都为 1 时，各节点独立响应。场景选项：w=</translation>
-    </message>
-    <message>
-        <source>&amp;Hinted handoff</source>
-        <translation>提示移交（Hinted Handoff）(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Stores writes for unreachable nodes and replays them when those nodes return. Scenario option: handoff=</source>
-        <translation>为不可达的节点暂存写入，待其恢复后重放。场景选项：handoff=</translation>
-    </message>
-    <message>
-        <source>C&amp;oncurrent writes</source>
-        <translation>并发写入(&amp;O)</translation>
-    </message>
-    <message>
-        <source>How conflicts between concurrent writes are resolved. Scenario option: conflicts=</source>
-        <translation>并发写入的冲突解决方式。场景选项：conflicts=</translation>
-    </message>
-    <message>
-        <source>last writer wins</source>
-        <translation>最后写入者胜出</translation>
-    </message>
-    <message>
-        <source>keep siblings</source>
-        <translation>保留所有并发版本</translation>
-    </message>
-    <message>
-        <source>&amp;Anti-entropy interval</source>
-        <translation>反熵间隔(&amp;A)</translation>
-    </message>
-    <message>
-        <source>How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=</source>
-        <translation>节点之间比对数据、补齐缺失写入的间隔。场景选项：antiEntropy=</translation>
-    </message>
-    <message>
-        <source>Tombstone &amp;grace period</source>
-        <translation>墓碑保留时间(&amp;G)</translation>
-    </message>
-    <message>
-        <source>How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace=</source>
-        <translation>删除标记（墓碑）的保留时间。节点失联超过此时间，已删除的数据可能复活。设为 0ms 时，墓碑会保留到所有节点都收到为止。场景选项：grace=</translation>
-    </message>
-    <message>
-        <source>The read and write quorums cannot exceed the number of nodes.</source>
-        <translation>读写法定人数不能超过节点总数。</translation>
     </message>
 </context>
 <context>
@@ -7211,10 +7148,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
 <context>
     <name>EnsembleForm</name>
     <message>
-        <source>%1: enter a value such as %2.</source>
-        <translation>%1：格式应类似 %2。</translation>
-    </message>
-    <message>
         <source>&amp;Voters</source>
         <translation>投票节点(&amp;V)</translation>
     </message>
@@ -7349,14 +7282,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>节点(&amp;N)</translation>
     </message>
     <message>
-        <source>Pr&amp;eVote</source>
-        <translation>PreVote(&amp;E)</translation>
-    </message>
-    <message>
-        <source>C&amp;heckQuorum</source>
-        <translation>CheckQuorum(&amp;H)</translation>
-    </message>
-    <message>
         <source>The time unit for initLimit and syncLimit. Scenario option: tick=</source>
         <translation>initLimit 和 syncLimit 的时间单位。场景选项：tick=</translation>
     </message>
@@ -7369,12 +7294,148 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>Leader 在内存中保留的已提交日志条目数。落后更多的 Follower 会收到快照。场景选项：commitLogCount=</translation>
     </message>
     <message>
-        <source>A node starts a term only if a majority would vote for it. Scenario option: without=</source>
-        <translation>只有在多数派愿意投票给它时，节点才会开始新任期。场景选项：without=</translation>
+        <source>Pr&amp;oposers</source>
+        <translation>提议者(&amp;O)</translation>
     </message>
     <message>
-        <source>A leader steps down without a quorum, and a node that hears its leader does not vote. Scenario option: without=</source>
-        <translation>Leader 失去多数派时会退位，能收到 Leader 消息的节点不会投票。场景选项：without=</translation>
+        <source>Nodes that propose values on behalf of clients. Scenario option: proposers=</source>
+        <translation>代表客户端提议值的节点。场景选项：proposers=</translation>
+    </message>
+    <message>
+        <source>Lear&amp;ners</source>
+        <translation>学习者(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Nodes that learn the chosen value. Scenario option: learners=</source>
+        <translation>获知最终选定值的节点。场景选项：learners=</translation>
+    </message>
+    <message>
+        <source>Each node plays all &amp;roles</source>
+        <translation>每个节点担任所有角色(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The number of nodes equals the number of acceptors. Scenario option: replicas=</source>
+        <translation>节点数等于接受者数。场景选项：replicas=</translation>
+    </message>
+    <message>
+        <source>&amp;Read quorum</source>
+        <translation>读法定人数(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The number of nodes that a read queries. The read returns the newest value found. Scenario option: r=</source>
+        <translation>每次读取需查询的节点数。读取结果取这些节点中最新的值。场景选项：r=</translation>
+    </message>
+    <message>
+        <source>Wr&amp;ite quorum</source>
+        <translation>写法定人数(&amp;I)</translation>
+    </message>
+    <message>
+        <source>A write is acknowledged once this many nodes have it on disk. If both quorums are 1, each node responds independently. Scenario option: w=</source>
+        <translation>确认写入前需完成落盘的节点数。读写法定人数都为 1 时，各节点独立响应。场景选项：w=</translation>
+    </message>
+    <message>
+        <source>&amp;Link delay</source>
+        <translation>链路延迟(&amp;L)</translation>
+    </message>
+    <message>
+        <source>One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=</source>
+        <translation>消息的单向延迟。每条消息的实际延迟为此值的 80% 到 120%。场景选项：latency=</translation>
+    </message>
+    <message>
+        <source>&amp;fsync</source>
+        <translation>fsync(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=</source>
+        <translation>一次持久化写入的耗时。实际耗时为此值的 80% 到 120%。场景选项：fsync=</translation>
+    </message>
+    <message>
+        <source>Bac&amp;koff after rejection</source>
+        <translation>被拒绝后退避(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Without backoff, two proposers can preempt each other forever (livelock). Scenario option: backoff=</source>
+        <translation>不退避时，两个提议者可能无休止地相互抢占（活锁）。场景选项：backoff=</translation>
+    </message>
+    <message>
+        <source>random</source>
+        <translation>随机</translation>
+    </message>
+    <message>
+        <source>fixed</source>
+        <translation>固定</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Retry &amp;timeout</source>
+        <translation>重试超时(&amp;T)</translation>
+    </message>
+    <message>
+        <source>How long to wait for a reply before resending a message. Scenario option: retry=</source>
+        <translation>等待响应的时间，超时后重发消息。场景选项：retry=</translation>
+    </message>
+    <message>
+        <source>&amp;Anti-entropy interval</source>
+        <translation>反熵间隔(&amp;A)</translation>
+    </message>
+    <message>
+        <source>How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=</source>
+        <translation>节点之间比对数据、补齐缺失写入的间隔。场景选项：antiEntropy=</translation>
+    </message>
+    <message>
+        <source>Tombstone &amp;grace period</source>
+        <translation>墓碑保留时间(&amp;G)</translation>
+    </message>
+    <message>
+        <source>How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace=</source>
+        <translation>删除标记（墓碑）的保留时间。节点失联超过此时间，已删除的数据可能复活。设为 0ms 时，墓碑会保留到所有节点都收到为止。场景选项：grace=</translation>
+    </message>
+    <message>
+        <source>&amp;Hinted handoff</source>
+        <translation>提示移交（Hinted Handoff）(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Stores writes for unreachable nodes and replays them when those nodes return. Scenario option: handoff=</source>
+        <translation>为不可达的节点暂存写入，待其恢复后重放。场景选项：handoff=</translation>
+    </message>
+    <message>
+        <source>C&amp;oncurrent writes</source>
+        <translation>并发写入(&amp;O)</translation>
+    </message>
+    <message>
+        <source>How conflicts between concurrent writes are resolved. Scenario option: conflicts=</source>
+        <translation>并发写入的冲突解决方式。场景选项：conflicts=</translation>
+    </message>
+    <message>
+        <source>last writer wins</source>
+        <translation>最后写入者胜出</translation>
+    </message>
+    <message>
+        <source>keep siblings</source>
+        <translation>保留所有并发版本</translation>
+    </message>
+    <message>
+        <source>Generate a random seed</source>
+        <translation>生成随机种子</translation>
+    </message>
+    <message>
+        <source>S&amp;eed</source>
+        <translation>种子(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=</source>
+        <translation>决定所有随机行为。种子和命令相同，运行结果就相同。场景选项：seed=</translation>
+    </message>
+    <message>
+        <source>Start &amp;paused</source>
+        <translation>启动后暂停(&amp;P)</translation>
+    </message>
+    <message>
+        <source>The read and write quorums cannot exceed the number of nodes.</source>
+        <translation>读写法定人数不能超过节点总数。</translation>
     </message>
 </context>
 <context>
@@ -7386,6 +7447,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>%1: enter a duration from %2 to %3, such as 10ms or 2s.</source>
         <translation>%1：请输入 %2 到 %3 之间的时长，如 10ms 或 2s。</translation>
+    </message>
+    <message>
+        <source>%1: enter a value such as %2.</source>
+        <translation>%1：格式应类似 %2。</translation>
     </message>
 </context>
 <context>
@@ -9598,14 +9663,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>E&amp;xport subtree...</source>
         <translation>导出子树(&amp;X)...</translation>
-    </message>
-    <message>
-        <source>Export %1</source>
-        <translation>导出 %1</translation>
-    </message>
-    <message>
-        <source>Exported znodes (*.json)</source>
-        <translation>导出的 znode (*.json)</translation>
     </message>
     <message>
         <source>Export failed</source>
@@ -13433,61 +13490,6 @@ token (czxid) %4</source>
     <message>
         <source>The rule &quot;%1&quot; is off, so %2 does not learn about %3.</source>
         <translation>规则“%1”已关闭，因此 %2 不会得知 %3。</translation>
-    </message>
-</context>
-<context>
-    <name>PaxosFields</name>
-    <message>
-        <source>Pr&amp;oposers</source>
-        <translation>提议者(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Nodes that propose values on behalf of clients. Scenario option: proposers=</source>
-        <translation>代表客户端提议值的节点。场景选项：proposers=</translation>
-    </message>
-    <message>
-        <source>Lear&amp;ners</source>
-        <translation>学习者(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Nodes that learn the chosen value. Scenario option: learners=</source>
-        <translation>获知最终选定值的节点。场景选项：learners=</translation>
-    </message>
-    <message>
-        <source>Each node plays all &amp;roles</source>
-        <translation>每个节点担任所有角色(&amp;R)</translation>
-    </message>
-    <message>
-        <source>The number of nodes equals the number of acceptors. Scenario option: replicas=</source>
-        <translation>节点数等于接受者数。场景选项：replicas=</translation>
-    </message>
-    <message>
-        <source>Bac&amp;koff after rejection</source>
-        <translation>被拒绝后退避(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Without backoff, two proposers can preempt each other forever (livelock). Scenario option: backoff=</source>
-        <translation>不退避时，两个提议者可能无休止地相互抢占（活锁）。场景选项：backoff=</translation>
-    </message>
-    <message>
-        <source>random</source>
-        <translation>随机</translation>
-    </message>
-    <message>
-        <source>fixed</source>
-        <translation>固定</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>Retry &amp;timeout</source>
-        <translation>重试超时(&amp;T)</translation>
-    </message>
-    <message>
-        <source>How long to wait for a reply before resending a message. Scenario option: retry=</source>
-        <translation>等待响应的时间，超时后重发消息。场景选项：retry=</translation>
     </message>
 </context>
 <context>
@@ -17904,26 +17906,6 @@ token (czxid) %4</source>
         <translation>%1 可能未保存：%2。</translation>
     </message>
     <message>
-        <source>Counting znodes...</source>
-        <translation>正在统计 znode...</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Counting znodes: %1</source>
-        <translation>正在统计 znode：%1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be deleted.</source>
-        <translation>无法删除 %1。</translation>
-    </message>
-    <message>
-        <source>Deleting %1</source>
-        <translation>正在删除 %1</translation>
-    </message>
-    <message>
         <source>Saved the ACL of %1.</source>
         <translation>已保存 %1 的 ACL。</translation>
     </message>
@@ -20019,41 +20001,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>SimulatorFields</name>
-    <message>
-        <source>Generate a random seed</source>
-        <translation>生成随机种子</translation>
-    </message>
-    <message>
-        <source>S&amp;eed</source>
-        <translation>种子(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=</source>
-        <translation>决定所有随机行为。种子和命令相同，运行结果就相同。场景选项：seed=</translation>
-    </message>
-    <message>
-        <source>Start &amp;paused</source>
-        <translation>启动后暂停(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Link delay</source>
-        <translation>链路延迟(&amp;L)</translation>
-    </message>
-    <message>
-        <source>One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=</source>
-        <translation>消息的单向延迟。每条消息的实际延迟为此值的 80% 到 120%。场景选项：latency=</translation>
-    </message>
-    <message>
-        <source>&amp;fsync</source>
-        <translation>fsync(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=</source>
-        <translation>一次持久化写入的耗时。实际耗时为此值的 80% 到 120%。场景选项：fsync=</translation>
-    </message>
-</context>
-<context>
     <name>SimulatorNotice</name>
     <message>
         <source>This tab shows a simulation, not the ensemble at %1. Quorumscope can record only the servers that it runs.</source>
@@ -20949,6 +20896,14 @@ token (czxid) %4</source>
     <message>
         <source>Pasting %1</source>
         <translation>正在粘贴 %1</translation>
+    </message>
+    <message>
+        <source>Deleting %1</source>
+        <translation>正在删除 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be deleted.</source>
+        <translation>无法删除 %1。</translation>
     </message>
 </context>
 <context>
@@ -25485,10 +25440,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Delete (Del): %1</source>
         <translation>删除（Del）：%1</translation>
-    </message>
-    <message>
-        <source>Deleting %1</source>
-        <translation>正在删除 %1</translation>
     </message>
     <message>
         <source>Saved the ACL of %1.</source>
