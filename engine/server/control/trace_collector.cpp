@@ -630,7 +630,7 @@ std::uint64_t TraceCollector::onSent(NodeId node, trace::MessageSent e) {
     const bool vote = e.channel == Channel::Election;
     const Lane lane{e.channel, vote ? m_voteLinks[{node, e.to}] : LinkName{e.connection}, node, e.to};
     auto* link = findValue(m_links, keyOf(lane.link, node, e.to));
-    e.connection = vote || link ? link->number : 0;
+    e.connection = !vote && link ? link->number : 0;
     e.expectedAt = expectedArrival(lane);
     const std::uint64_t sent = writeEvent(node, Event{e});
     markInFlight(lane, sent);
