@@ -5,6 +5,7 @@
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/simulation/executor/membership_manager.h"
 #include "engine/trace/command/tokens.h"
@@ -238,8 +239,8 @@ void ClusterParser::addOtherActions() {
 }
 
 bool ClusterParser::takesCluster(Command subcommand) const {
-    const auto found = m_actions.find(subcommand);
-    return found != m_actions.end() && !isOneOf<CreateCluster, ListClusters>(found->second);
+    auto* found = findValue(m_actions, subcommand);
+    return found && !isOneOf<CreateCluster, ListClusters>(*found);
 }
 
 void ClusterParser::takeScenarioCommand(QStringList& arguments) {

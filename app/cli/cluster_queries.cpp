@@ -14,6 +14,7 @@
 #include "app/common/process/diagnostic.h"
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"
 #include "engine/base/printable.h"
@@ -292,7 +293,7 @@ int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJ
     if (!all) return failWith(all.error());
 
     for (const QString& key : keys)
-        if (std::ranges::count(*all, key, &cluster::ConfigEntry::key) == 0)
+        if (!hasElement(*all, key, &cluster::ConfigEntry::key))
             return failWith(key.toStdString() + " is not set", process::ExitRefused);
 
     QJsonArray json;

@@ -9,6 +9,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/incident_text.h"
 #include "app/model/diagnostics/request_text.h"
+#include "engine/base/containers.h"
 #include "engine/trace/record/multi_operations.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
@@ -262,10 +263,10 @@ private:
     /// Adds what the earlier runs know about the session.
     SessionSummary summaryOf(const TracedSession& session, const HistoryRun& run) const {
         SessionSummary out = SessionSummary::of(session, run);
-        const auto found = m_earlier.find(session.id);
-        if (found == m_earlier.end()) return out;
+        auto* found = findValue(m_earlier, session.id);
+        if (!found) return out;
 
-        const SessionSummary& earlier = found->second;
+        const SessionSummary& earlier = *found;
         out.openedMs = earlier.openedMs;
         *out.requestCount += *earlier.requestCount;
         if (out.client.key().empty()) out.client = earlier.client;

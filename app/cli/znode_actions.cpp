@@ -24,6 +24,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree_import.h"
 #include "app/model/znodes/subtree_sizes.h"
+#include "engine/base/containers.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/overload.h"
 #include "engine/client/session/command_adapter.h"
@@ -216,7 +217,7 @@ private:
     Result<client::Response> send(const ClientRequest& request, std::initializer_list<ErrorCode> tolerated = {}) {
         client::Response out = exchange(client::requestOf(request));
         QString problem = client::failureReason(out, request);
-        if (problem.isEmpty() || std::ranges::count(tolerated, out.error) > 0) return out;
+        if (problem.isEmpty() || hasElement(tolerated, out.error)) return out;
 
         if (m_client.isRefused()) {
             problem += u"; only the window supports SASL, so use 'quorumscope connect ADDRESS'"_s;

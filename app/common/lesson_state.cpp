@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs {
 
 using Attempt = LessonPosition::Attempt;
@@ -126,7 +128,7 @@ void LessonState::showSolution() {
 void LessonState::replayWith(const std::vector<Rule>& rules, VirtualTime now) {
     AttemptStart next = nextAttempt(AttemptStart::Kind::Replay);
     next.restoredRules = m_start.restoredRules;
-    next.restoredRules.insert(next.restoredRules.end(), rules.begin(), rules.end());
+    appendAll(next.restoredRules, rules);
     next.usesSolution = m_start.usesSolution;
 
     next.moves = m_position.moves;

@@ -2,12 +2,14 @@
 
 #include <bit>
 
+#include "engine/base/overload.h"
+
 namespace qs {
 
 bool slow_motion::isHeartbeatOrTimerRecord(const trace::Record& record) {
     if (const auto* sent = trace::as<trace::MessageSent>(record)) return trace::isHeartbeat(sent->kind);
     if (const auto* received = trace::as<trace::MessageReceived>(record)) return trace::isHeartbeat(received->kind);
-    return trace::as<trace::TimerSet>(record) || trace::as<trace::TimerFired>(record);
+    return isOneOf<trace::TimerSet, trace::TimerFired>(record.event);
 }
 
 bool slow_motion::isEarlyCommit(const trace::Record& record, int voters) {

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {
@@ -150,10 +151,10 @@ QList<ExternalClient> Gateway::clients() const {
 }
 
 net::PeerProgram Gateway::programOf(ConnectionId connection) {
-    const auto it = m_clients.find(connection);
-    if (it == m_clients.end() || !it->second.socket) return {};
+    auto* found = findValue(m_clients, connection);
+    if (!found || !found->socket) return {};
 
-    const QTcpSocket& socket = *it->second.socket;
+    const QTcpSocket& socket = *found->socket;
     return m_programFinder.find(socket.peerAddress().toString().toStdString(), socket.peerPort(), socket.localPort());
 }
 
@@ -224,10 +225,10 @@ void Gateway::accept(NodeId node) {
 }
 
 void Gateway::read(ConnectionId id, bool isDisconnected) {
-    const auto it = m_clients.find(id);
-    if (it == m_clients.end() || !it->second.socket) return;
+    auto* found = findValue(m_clients, id);
+    if (!found || !found->socket) return;
 
-    Client& client = it->second;
+    Client& client = *found;
     readFrom(client);
     if (isDisconnected) client.logic.onSocketClosed();
     flushClient(client);
@@ -294,9 +295,9 @@ void Gateway::reserveConnectionIds(ConnectionId upTo) {
 
 void Gateway::deliver(const std::vector<simulator::ExternalClientOutput>& outputs, VirtualTime virtualNow) {
     for (const simulator::ExternalClientOutput& output : outputs) {
-        const auto it = m_clients.find(output.connection);
-        if (it == m_clients.end()) continue;
-        Client& client = it->second;
+        auto* found = findValue(m_clients, output.connection);
+        if (!found) continue;
+        Client& client = *found;
         client.logic.onReplicaBytes(output.bytes, output.isConnectionClosed, m_clock.elapsed(), virtualNow);
         flushClient(client);
     }
@@ -315,19 +316,19 @@ std::vector<ExternalCommand> Gateway::takeCommands() {
 }
 
 void Gateway::rejectConnection(ConnectionId connection, const Text& reason) {
-    const auto it = m_clients.find(connection);
-    if (it == m_clients.end()) return;
-    it->second.logic.abort(reason);
-    flushClient(it->second);
+    auto* found = findValue(m_clients, connection);
+    if (!found) return;
+    found->logic.abort(reason);
+    flushClient(*found);
     removeClosedClients();
 }
 
 bool Gateway::abortConnection(ConnectionId connection) {
-    const auto it = m_clients.find(connection);
-    if (it == m_clients.end() || !it->second.socket) return false;
+    auto* found = findValue(m_clients, connection);
+    if (!found || !found->socket) return false;
 
-    resetOnClose(*it->second.socket);
-    it->second.socket->abort();
+    resetOnClose(*found->socket);
+    found->socket->abort();
     return true;
 }
 

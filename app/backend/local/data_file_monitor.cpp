@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/common/save_file.h"
+#include "engine/base/containers.h"
 
 namespace qs::backend {
 
@@ -16,9 +17,9 @@ bool DataFileMonitor::onStarting(const QStringList& dataDirs) {
     const Directories now = scan();
 
     const auto isGone = [&now](const auto& earlier) {
-        const auto found = now.find(earlier.first);
-        if (found == now.end()) return true;
-        return found->second.inode != earlier.second.inode || found->second.createdMs != earlier.second.createdMs;
+        auto* found = findValue(now, earlier.first);
+        if (!found) return true;
+        return found->inode != earlier.second.inode || found->createdMs != earlier.second.createdMs;
     };
 
     const bool lostDirectory = std::ranges::any_of(std::exchange(m_whileServing, {}), isGone);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::backend {
@@ -19,11 +20,11 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
             std::erase_if(m_connections, [&](const auto& each) { return each.second.node == record.node; });
         } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
             m_open[opened->session] = VirtualTime::ofMs(opened->timeoutMs);
-            const auto connection = m_connections.find(opened->connection);
-            if (connection == m_connections.end()) continue;
+            auto* connection = findValue(m_connections, opened->connection);
+            if (!connection) continue;
 
-            connection->second.session = opened->session;
-            const std::string name = std::exchange(connection->second.pendingName, {});
+            connection->session = opened->session;
+            const std::string name = std::exchange(connection->pendingName, {});
             if (!name.empty()) assignName(opened->connection, name);
             if (m_inherited.erase(opened->session) || !m_names.contains(opened->session))
                 unnamed.push_back(opened->connection);
@@ -100,8 +101,8 @@ std::string ExternalClientNames::rename(ConnectionId connection, const std::stri
 }
 
 bool ExternalClientNames::isConnected(ConnectionId connection) const {
-    const auto it = m_connections.find(connection);
-    return it != m_connections.end() && m_names.contains(it->second.session);
+    auto* found = findValue(m_connections, connection);
+    return found && m_names.contains(found->session);
 }
 
 std::set<std::string> ExternalClientNames::names() const {
@@ -112,8 +113,7 @@ std::set<std::string> ExternalClientNames::names() const {
 }
 
 SessionId ExternalClientNames::sessionOf(const std::string& name) const {
-    const auto it = m_byName.find(name);
-    return it == m_byName.end() ? SessionId{} : it->second;
+    return valueOr(m_byName, name);
 }
 
 NodeId ExternalClientNames::nodeOf(const std::string& name) const {

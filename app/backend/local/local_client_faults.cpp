@@ -1,5 +1,6 @@
 #include "app/backend/local/local_client_faults.h"
 
+#include "engine/base/containers.h"
 #include "engine/trace/record/active_faults.h"
 
 namespace qs::backend {
@@ -13,9 +14,9 @@ control::SetClientFault clientFaultCommand(NodeId server, SessionId session, con
 }  // namespace
 
 ClientFault LocalClientFaults::faultOf(const std::string& client) const {
-    const auto found = m_faults.find(client);
-    if (found == m_faults.end()) return {};
-    return found->second;
+    auto* found = findValue(m_faults, client);
+    if (!found) return {};
+    return *found;
 }
 
 std::vector<Fault> LocalClientFaults::all() const {

@@ -7,6 +7,7 @@
 
 #include "app/common/net/client_socket.h"
 #include "engine/base/check.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::backend {
@@ -35,11 +36,11 @@ std::set<std::string> LocalClients::names() const {
 
 executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
     executor::ClientInfo out;
-    const auto it = m_clients.find(client);
-    if (it == m_clients.end()) return out;
+    auto* found = findValue(m_clients, client);
+    if (!found) return out;
 
-    const net::ClientSocket& socket = *it->second.socket;
-    out.startCommand = &it->second.startedBy;
+    const net::ClientSocket& socket = *found->socket;
+    out.startCommand = &found->startedBy;
     out.process = {socket.state(), socket.stateMachine().isClosed()};
     out.connected = socket.isConnected();
     out.session = socket.stateMachine().session();

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
+
 namespace qs::backend {
 
 using executor::ProcessControl;
@@ -14,8 +16,8 @@ ProcessControl ProgramStates::controlOf(const std::string& client) const {
 }
 
 recipes::RecipeClients::ProcessInfo ProgramStates::processOf(const std::string& client) const {
-    const auto found = m_states.find(unitOf(client));
-    const ClientProcessState state = found == m_states.end() ? ClientProcessState::Running : found->second.state;
+    auto* found = findValue(m_states, unitOf(client));
+    const ClientProcessState state = found ? found->state : ClientProcessState::Running;
     return {state, !net::isProcessRunning(m_names.testedProcessOf(client).process)};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/common/net/peer_program.h"
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 
@@ -52,9 +53,9 @@ Result<Text> RunScopes::begin(const RunScope& scope) {
 }
 
 Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
-    const auto found = m_runs.find(scoped.run);
-    if (found == m_runs.end()) return m_target.execute(scoped.command, trace::CommandSource::User);
-    Run& run = found->second;
+    auto* found = findValue(m_runs, scoped.run);
+    if (!found) return m_target.execute(scoped.command, trace::CommandSource::User);
+    Run& run = *found;
 
     const std::string client = command::faultedClientOf(scoped.command);
     if (!client.empty()) m_servers.catchUp();
@@ -79,23 +80,22 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
         if (!clientsBefore.contains(name)) run.builtInClients.insert(name);
     const std::vector<command::Command> own = std::exchange(run.recoveries, {});
     for (const command::Command& each : m_target.recoveryCommands())
-        if (std::ranges::count(own, each) > 0 || std::ranges::count(before, each) == 0) run.recoveries.push_back(each);
+        if (hasElement(own, each) || !hasElement(before, each)) run.recoveries.push_back(each);
     return response;
 }
 
 Text RunScopes::end(qint64 id) {
-    if (const auto run = m_runs.find(id); run != m_runs.end() && !run->second.cleanupDeadline) {
-        run->second.cleanupDeadline.emplace(CleanupTimeout);
+    if (auto* run = findValue(m_runs, id); run && !run->cleanupDeadline) {
+        run->cleanupDeadline.emplace(CleanupTimeout);
         m_servers.catchUp();
         for (const command::Command& each : m_target.recoveryCommands())
-            if (std::ranges::count(run->second.recoveries, each) > 0)
-                (void)m_target.execute(each, trace::CommandSource::User);
-        if (const std::optional<Sites>& sites = run->second.earlierSites) {
+            if (hasElement(run->recoveries, each)) (void)m_target.execute(each, trace::CommandSource::User);
+        if (const std::optional<Sites>& sites = run->earlierSites) {
             const command::SetSites restore{sites->forMembers(m_servers.membership().allMembers())};
             (void)m_target.execute(restore, trace::CommandSource::User);
         }
-        for (const std::string& name : run->second.builtInClients)
-            run->second.sessionsToExpire.insert(m_clients.remove(name));
+        for (const std::string& name : run->builtInClients)
+            run->sessionsToExpire.insert(m_clients.remove(name));
         advance();
     }
     return m_runs.contains(id) ? Text("the cluster to recover from this run") : Text();

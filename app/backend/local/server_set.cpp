@@ -13,6 +13,7 @@
 #include "app/common/net/port_block.h"
 #include "app/common/save_file.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
@@ -289,7 +290,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const QString& apache
                              u"cannot display server %1: only IDs from 1 to %2 are supported"_s.arg(id.value).arg(
                                  NodeId::MaxTraceableId));
         }
-        if (std::ranges::count(all, id, &ParsedServer::id) == 0)
+        if (!hasElement(all, id, &ParsedServer::id))
             return fileError(directory, u"no configuration file found for server %1"_s.arg(id.value));
     }
 
@@ -418,8 +419,8 @@ Result<ServerSet> inspectServerSet(const QString& directory, const QStringList& 
     std::vector<ParsedServer> all;
     std::vector<Error> errors;
     for (const QString& path : configPaths) {
-        const auto edited = editedTexts.find(path);
-        const auto text = edited == editedTexts.end() ? readConfigFile(path) : Result<std::string>(edited->second);
+        auto* edited = findValue(editedTexts, path);
+        const auto text = edited ? Result<std::string>(*edited) : readConfigFile(path);
         auto parsed = parseServer(directory, path, text, !apacheHome.isEmpty());
         if (parsed) {
             all.push_back(std::move(parsed).value());

@@ -7,6 +7,7 @@
 #include "app/common/net/listen_address.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/analysis/leadership.h"
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {
@@ -126,8 +127,8 @@ void ServerSupervisor::requestNextConfiguration() {
 }
 
 quint16 ServerSupervisor::clientPort(NodeId server) const {
-    const auto found = serverSet().servers.find(server);
-    return found == serverSet().servers.end() ? quint16{0} : found->second.ports.clientPort;
+    auto* found = findValue(serverSet().servers, server);
+    return found ? found->ports.clientPort : quint16{0};
 }
 
 /// The trace records all exits at the time of SIGTERM. Otherwise, a server that is slow to exit would seem to have been

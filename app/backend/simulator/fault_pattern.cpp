@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::backend {
 
 namespace {
@@ -16,10 +18,7 @@ struct FaultGraph {
 
     void add(const Fault& fault) { kinds[{fault.from, fault.to}].insert(fault.kind); }
 
-    FaultKindSet at(NodeId from, NodeId to = {}) const {
-        const auto found = kinds.find({from, to});
-        return found == kinds.end() ? FaultKindSet() : found->second;
-    }
+    FaultKindSet at(NodeId from, NodeId to = {}) const { return valueOr(kinds, {from, to}); }
 
     auto degreeOf(NodeId node) const {
         return std::ranges::count_if(

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/common/slow_motion.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {
@@ -25,8 +26,8 @@ constexpr std::size_t LargeBatchRecords = 4'000;
 /// fsync of the log, or the response's arrival.
 bool isLocalStep(const trace::Record& record) {
     const auto* persisted = trace::as<trace::Persisted>(record);
-    return trace::as<trace::ClientCall>(record) || trace::as<trace::ResponseReceived>(record) ||
-           trace::as<trace::SlotAccepted>(record) || (persisted && persisted->what == trace::PersistedKind::Txn);
+    return isOneOf<trace::ClientCall, trace::ResponseReceived, trace::SlotAccepted>(record.event) ||
+           (persisted && persisted->what == trace::PersistedKind::Txn);
 }
 
 qint64 elapsedUs(const QElapsedTimer& timer) {

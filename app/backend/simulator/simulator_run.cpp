@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -106,7 +107,7 @@ void SimulatorRun::checkScenarioEnd() {
 
     logScenarioCommands();
     auto responses = m_runner->takeResponses();
-    m_responses.insert(m_responses.end(), responses.begin(), responses.end());
+    appendAll(m_responses, responses);
 
     if (!m_runner->finished()) return;
     if (m_mode != Mode::OpenEnded) return releaseRunner();

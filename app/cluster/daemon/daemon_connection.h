@@ -35,7 +35,7 @@ public:
         const QDeadlineTimer deadline(m_timeoutMs);
         for (;;) {
             const auto message = next(deadline);
-            if (!message) return message.error();
+            QS_TRY(message);
             if (const auto* wanted = std::get_if<Wanted>(&*message)) return *wanted;
         }
     }

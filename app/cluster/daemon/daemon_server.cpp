@@ -3,6 +3,7 @@
 #include <QDeadlineTimer>
 
 #include "app/backend/local/local_backend.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
@@ -235,10 +236,10 @@ void DaemonServer::announceStop(const Text& reason) {
 }
 
 void DaemonServer::sendTrace(QLocalSocket* socket, qint64 maxQueuedBytes) {
-    const auto client = m_clients.find(socket);
-    if (client == m_clients.end()) return;
+    auto* client = findValue(m_clients, socket);
+    if (!client) return;
 
-    auto& reader = client->second.trace;
+    auto& reader = client->trace;
     while (reader && socket->bytesToWrite() < maxQueuedBytes) {
         const auto block = reader->next();
         if (!block) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/backend/recording_files/recording_files.h"
+#include "engine/base/overload.h"
 #include "engine/invariants/checker.h"
 
 namespace qs::cluster {
@@ -24,7 +25,7 @@ int numberOf(const QString& path) {
 /// An idle ensemble produces only these records.
 bool isRoutine(const trace::Record& r) {
     using namespace trace;
-    return as<MessageSent>(r) || as<MessageReceived>(r) || as<TimerSet>(r) || as<TimerFired>(r);
+    return isOneOf<MessageSent, MessageReceived, TimerSet, TimerFired>(r.event);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "app/common/net/port_block.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/server/control/apache_installation.h"
 
@@ -116,11 +117,11 @@ Result<ClusterPorts> choosePorts(const ClusterPlan& plan, net::PortReservation& 
 
     const net::PortBlockResult block = net::probePortBlock(firstClient, count);
     if (plan.checksPorts && block.busyPort != 0) {
-        const auto owner = claimed.find(block.busyPort);
-        if (owner == claimed.end()) return Error{{}, net::portInUseText(block, count)};
+        auto* owner = findValue(claimed, block.busyPort);
+        if (!owner) return Error{{}, net::portInUseText(block, count)};
         return plainError(QCoreApplication::translate("Cluster", "port %1 is in use by cluster '%2'")
                               .arg(block.busyPort)
-                              .arg(owner->second));
+                              .arg(*owner));
     }
 
     if (plan.isTemporary) return reserveTemporaryPorts(plan, reservation);

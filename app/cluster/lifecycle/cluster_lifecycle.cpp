@@ -16,6 +16,7 @@
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
+#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {
@@ -324,7 +325,7 @@ Result<void> ClusterLifecycle::removeServer(NodeId server) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
 
-        const bool isRemoved = std::ranges::count(now->servers, server, &ServerStatus::id) == 0;
+        const bool isRemoved = !hasElement(now->servers, server, &ServerStatus::id);
         const bool haveOthersSettled = std::ranges::none_of(now->servers, isRejoining) || rejoinDeadline.hasExpired();
         if (isRemoved && std::ranges::any_of(now->servers, isLeader) && haveOthersSettled) return {};
     }
@@ -411,7 +412,7 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
         if (!now) return withLoggedErrors(now.error());
 
         for (const NodeId server : servers.nodes())
-            if (std::ranges::count(now->servers, server, &ServerStatus::id) == 0)
+            if (!hasElement(now->servers, server, &ServerStatus::id))
                 return plainError(tr("another command has removed server %1").arg(server.value));
 
         bool isDone = true;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::net {
 
 void ProgramNames::setProgramUnderTest(const ProgramUnderTest& program) {
@@ -11,8 +13,7 @@ void ProgramNames::setProgramUnderTest(const ProgramUnderTest& program) {
 }
 
 ProgramNames::TestedProcess ProgramNames::testedProcessOf(const std::string& name) const {
-    const auto found = m_testedProcesses.find(name);
-    return found == m_testedProcesses.end() ? TestedProcess() : found->second;
+    return valueOr(m_testedProcesses, name);
 }
 
 std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
@@ -51,8 +52,8 @@ std::string ProgramNames::testedName(qint64 process, const NameStatusLookup& sta
     for (std::size_t number = 1;; ++number) {
         std::string name = command::programName(number, instance);
         const command::ClientNameStatus status = statusOf(name);
-        const auto holder = m_testedProcesses.find(name);
-        const bool hasExited = holder != m_testedProcesses.end() && !m_isRunning(holder->second.process);
+        auto* holder = findValue(m_testedProcesses, name);
+        const bool hasExited = holder && !m_isRunning(holder->process);
         const bool canTakeOver = hasExited && !m_tested.isTestRunner;
         if (!status.isBuiltIn && (!status.isExternal || canTakeOver)) return name;
     }
@@ -146,7 +147,7 @@ std::string ProgramNames::reusableName(const PeerProgram& program, const NameSta
 }
 
 bool ProgramNames::isReserved(const std::string& name) const {
-    return std::ranges::count(m_holders, name, &Holder::name) != 0;
+    return hasElement(m_holders, name, &Holder::name);
 }
 
 command::NameClient namingCommand(ConnectionId connection, const std::string& name, const PeerProgram& program) {

@@ -7,6 +7,8 @@
 #include <QStandardPaths>
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::window {
 
 using namespace Qt::StringLiterals;
@@ -62,8 +64,7 @@ void RecentFiles::pruneKeptRuns() const {
         QDir(keptRunsFolder())
             .entryInfoList({u"*-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]-*.scenario"_s}, QDir::Files, QDir::Time);
     for (const QFileInfo& file : newestFirst.mid(qsizetype{2} * MaxRecentFiles))
-        if (std::ranges::count(m_files, file.absoluteFilePath(), &RecentFile::path) == 0)
-            QFile::remove(file.filePath());
+        if (!hasElement(m_files, file.absoluteFilePath(), &RecentFile::path)) QFile::remove(file.filePath());
 }
 
 QString keptRunsFolder() {

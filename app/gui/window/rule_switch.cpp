@@ -5,6 +5,7 @@
 #include "app/common/strings/translation.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
+#include "engine/base/containers.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
 namespace qs::window {
@@ -14,7 +15,7 @@ namespace {
 /// Returns an error if the settings do not suit the rules.
 Result<simulator::SimulatorConfig> validatedConfig(const simulator::SimulatorConfig& config) {
     const auto parsed = scenario::parse(scenario::formatEnsemble(config) + "wait 0ms\n", {});
-    if (!parsed) return parsed.error();
+    QS_TRY(parsed);
     return parsed->config;
 }
 
@@ -67,7 +68,7 @@ void switchRule(MainWindow& window, Rule rule, bool isOn) {
     if (lesson && lesson->hasAttempt() && kind != RuleKind::Availability) {
         if (isOn) return lesson->replayWith({rule}, window.context().run.index.liveState().now());
 
-        const bool isOwnRule = std::ranges::count(lesson->attempt().restoredRules, rule) > 0;
+        const bool isOwnRule = hasElement(lesson->attempt().restoredRules, rule);
         if (isOwnRule) return lesson->startOver();
     }
 

@@ -12,7 +12,7 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
     const LessonPosition& lesson = settings.lessonPosition;
     auto played = lesson.pageNumber > 0 ? backend::playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
                                         : backend::playScenario(settings.scenarioPath, settings.time);
-    if (!played) return played.error();
+    QS_TRY(played);
 
     return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(std::move(played).value(), settings));
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
@@ -32,8 +33,7 @@ void CallList::apply(const trace::Record& record) {
         endAbortedCalls(record);
     } else if (const auto* link = trace::asFault(record, FaultKind::ClientLink)) {
         onFault(record, m_index->tables().text(link->text));
-    } else if (trace::as<trace::WatchFired>(record) || trace::as<trace::SessionOpened>(record) ||
-               trace::as<trace::SessionExpired>(record)) {
+    } else if (isOneOf<trace::WatchFired, trace::SessionOpened, trace::SessionExpired>(record.event)) {
         add(record);
     }
 }

@@ -7,6 +7,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/model/clients/gui_client.h"
+#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -79,7 +80,7 @@ void ClientInfo::apply(const trace::Record& record) {
 
     if (record.seq > m_newestSeq) {
         m_newestSeq = record.seq;
-        m_responses.insert(m_responses.end(), requests.responses().begin(), requests.responses().end());
+        appendAll(m_responses, requests.responses());
     } else {
         m_reportedWatches = sessions.watchEvents().size();
     }
@@ -137,8 +138,8 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
 NodeId replicaToShow(const TraceIndex& index, NodeId previous) {
     if (index.leader()) return index.leader();
 
-    const auto before = index.nodes().find(previous);
-    if (before != index.nodes().end() && before->second.isAlive) return previous;
+    auto* before = findValue(index.nodes(), previous);
+    if (before && before->isAlive) return previous;
 
     const auto isBehind = [](const auto& a, const auto& b) {
         return a.second.lastAppliedZxid < b.second.lastAppliedZxid;

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/base/containers.h"
+
 namespace qs::model {
 
 // Views show the requests of the history with elidedCommandText().
@@ -107,8 +109,8 @@ bool isGuiClient(const std::string& name) {
 std::string guiClientName(const analysis::RequestTracker& requests) {
     std::string name = GuiClient::ClientName;
     for (int count = 2;; ++count) {
-        const auto known = requests.clients().find(name);
-        if (known == requests.clients().end() || !known->second.isClosing) return name;
+        auto* known = findValue(requests.clients(), name);
+        if (!known || !known->isClosing) return name;
         name = GuiClient::ClientName + ("-" + std::to_string(count));
     }
 }

@@ -5,6 +5,7 @@
 
 #include "app/model/clients/semaphore_paths.h"
 #include "engine/analysis/expiry_tracker.h"
+#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::model {
@@ -84,8 +85,8 @@ void LockTracker::restoreFrom(const TraceIndex& index) {
 
 const LockTracker::SingleZnode& LockTracker::singleZnodeAt(const std::string& path) const {
     static const SingleZnode none;
-    const auto found = m_singleZnodes.find(path);
-    return found == m_singleZnodes.end() ? none : found->second;
+    auto* found = findValue(m_singleZnodes, path);
+    return found ? *found : none;
 }
 
 const std::vector<LockHold>& LockTracker::holdsIncluding(const std::string& path) const {
@@ -106,10 +107,10 @@ std::optional<Contender> LockTracker::contenderOf(const std::string& path, Zxid 
 void LockTracker::onCreateReturned(const trace::ClientReturn& response) {
     const auto request = m_creates.extract({response.session, response.xid});
     if (!request || response.error != tree::ErrorCode::NodeExists) return;
-    const auto znode = m_singleZnodes.find(m_tables->text(request.mapped()));
-    if (znode == m_singleZnodes.end()) return;
+    auto* znode = findValue(m_singleZnodes, m_tables->text(request.mapped()));
+    if (!znode) return;
 
-    std::map<SessionId, VirtualTime>& rivals = znode->second.rivals;
+    std::map<SessionId, VirtualTime>& rivals = znode->rivals;
     rivals.insert_or_assign(response.session, m_now);
     if (rivals.size() > MaxSessionsPerZnode)
         rivals.erase(std::ranges::min_element(rivals, {}, [](const auto& rival) { return rival.second; }));
@@ -178,10 +179,10 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
 /// A znode is sequential if the server has extended the requested path. The lock libraries themselves go by the name.
 void LockTracker::noteCreationMode(const tree::CreateTxn& create, const tree::Txn& txn) {
     const auto contender = recipes::parseContender(tree::baseName(create.path));
-    const auto request = m_creates.find({txn.session, txn.cxid});
-    if (!contender || contender->kind != Contender::Kind::Unknown || request == m_creates.end()) return;
+    auto* request = findValue(m_creates, {txn.session, txn.cxid});
+    if (!contender || contender->kind != Contender::Kind::Unknown || !request) return;
 
-    const bool isSequential = m_tables->text(request->second) != create.path;
+    const bool isSequential = m_tables->text(*request) != create.path;
     const bool looksSequential = !contender->hasLongerNumber;
     if (isSequential != looksSequential) m_misleadingNames.insert(txn.zxid);
 }
@@ -243,12 +244,12 @@ void LockTracker::enqueue(const std::string& znode, const Contender& contender, 
 }
 
 void LockTracker::onDeleted(const std::string& znode, Deletion how) {
-    const auto single = m_singleZnodes.find(znode);
+    auto* single = findValue(m_singleZnodes, znode);
     if (const auto lease = m_leases.extract(znode)) {
         endHold(znode, lease.mapped(), how);
         forgetOwner(znode, lease.mapped().session);
-    } else if (single != m_singleZnodes.end() && single->second.owners.back().deletedAt.isNever()) {
-        LockHold& owner = single->second.owners.back();
+    } else if (single && single->owners.back().deletedAt.isNever()) {
+        LockHold& owner = single->owners.back();
         owner.deletedAt = m_now;
         owner.endedBySessionExpiry = how == Deletion::BySessionExpiry;
         forgetOwner(znode, owner.session);
@@ -271,8 +272,8 @@ void LockTracker::dequeue(const std::string& znode, Deletion how) {
     const bool isWaitOver = wasFirst || queue.awaitedZnode == znode;
     if (wasFirst && !queue.isGate) endHold(znode, entry->second, how);
     // A client that leaves the gate and keeps its lease has acquired the semaphore.
-    const auto lease = m_leases.find(queue.awaitedZnode);
-    if (wasFirst && lease != m_leases.end()) beginHold(lease->second);
+    auto* lease = findValue(m_leases, queue.awaitedZnode);
+    if (wasFirst && lease) beginHold(*lease);
     if (isWaitOver) queue.awaitedZnode.clear();
 
     forgetOwner(znode, entry->second.session);
@@ -296,7 +297,7 @@ void LockTracker::dequeue(const std::string& znode, Deletion how) {
 }
 
 void LockTracker::forgetOwner(const std::string& znode, SessionId session) {
-    if (const auto owned = m_owned.find(session); owned != m_owned.end()) owned->second.erase(znode);
+    if (auto* owned = findValue(m_owned, session)) owned->erase(znode);
 }
 
 // --- Intervals -------------------------------------------------------------------------------------------------------

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/containers.h"
+
 namespace qs::model {
 
 namespace {
@@ -89,15 +91,14 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::R
         if (!client.name.empty()) client.lastRequest = requests.history().lastRequest(client.name, state.seq());
         if (client.isExternal) continue;
 
-        const auto process = state.recipes().clients().find(client.name);
-        if (process != state.recipes().clients().end()) {
-            client.isFrozen = process->second.state == trace::ClientProcessState::Frozen;
-            client.hasCrashed = process->second.state == trace::ClientProcessState::Dead;
+        auto* process = findValue(state.recipes().clients(), client.name);
+        if (process) {
+            client.isFrozen = process->state == trace::ClientProcessState::Frozen;
+            client.hasCrashed = process->state == trace::ClientProcessState::Dead;
         }
 
-        const auto builtIn = requests.clients().find(client.name);
-        if (builtIn != requests.clients().end())
-            client.sessionLostAt = lostAt(builtIn->second, client.lastRequest, state.now());
+        auto* builtIn = findValue(requests.clients(), client.name);
+        if (builtIn) client.sessionLostAt = lostAt(*builtIn, client.lastRequest, state.now());
     }
 
     std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });

@@ -7,6 +7,7 @@
 #include "app/model/diagnostics/advice_text.h"
 #include "app/model/diagnostics/cause_text.h"
 #include "app/model/diagnostics/request_text.h"
+#include "engine/base/containers.h"
 #include "engine/zookeeper/codec/frame.h"
 
 namespace qs::model {
@@ -541,7 +542,7 @@ std::vector<const Effect*> IncidentText::describedConsequences() const {
             others.push_back(&effect);
         }
     }
-    out.insert(out.end(), others.begin(), others.end());
+    appendAll(out, others);
     return out;
 }
 
@@ -550,7 +551,7 @@ std::vector<Citation> IncidentText::citations(const Effect* effect) const {
     std::vector<Citation> out;
     const auto add = [&out](const std::vector<Citation>& more) {
         for (const Citation& each : more)
-            if (std::ranges::count(out, each) == 0) out.push_back(each);
+            if (!hasElement(out, each)) out.push_back(each);
     };
 
     add(main.symptom.citations);
@@ -573,7 +574,7 @@ QStringList IncidentText::paragraphs() const {
     int expiryCount = 0;
     int otherCount = 0;
     for (const Effect& effect : std::span(m_incident.effects).subspan(1)) {
-        if (std::ranges::count(described, &effect) > 0 || restatesCause(effect, m_incident.mainEffect())) continue;
+        if (hasElement(described, &effect) || restatesCause(effect, m_incident.mainEffect())) continue;
         ++(effect.symptom.as<Expiry>() ? expiryCount : otherCount);
     }
     if (expiryCount > 0) consequences << tr("%n more session(s) expired.", nullptr, expiryCount);

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/containers.h"
+#include "engine/base/overload.h"
+
 namespace qs::model {
 
 namespace {
@@ -83,9 +86,9 @@ void ActivityHistory::advance(VirtualTime time) {
 // --- Nodes and faults ----------------------------------------------------------------------------------------------
 
 NodeActivity* ActivityHistory::findNode(NodeId node) {
-    const auto found = m_nodes.find(node);
-    if (found == m_nodes.end() || found->second.isRemoved) return nullptr;
-    return &found->second;
+    auto* found = findValue(m_nodes, node);
+    if (!found || found->isRemoved) return nullptr;
+    return found;
 }
 
 void ActivityHistory::addNode(NodeId node, VirtualTime at) {
@@ -139,9 +142,9 @@ void ActivityHistory::applyToBands(const trace::Record& r) {
 
 void ActivityHistory::applyToQueues(const trace::Record& r) {
     const auto endFlight = [&](std::uint64_t sent) {
-        const auto it = m_before->inFlightMessages().find(sent);
-        if (it == m_before->inFlightMessages().end() || trace::isHeartbeat(it->second.message.kind)) return;
-        adjustInFlight(r.at, it->second.message.to, -1);
+        auto* found = findValue(m_before->inFlightMessages(), sent);
+        if (!found || trace::isHeartbeat(found->message.kind)) return;
+        adjustInFlight(r.at, found->message.to, -1);
     };
 
     if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -150,13 +153,13 @@ void ActivityHistory::applyToQueues(const trace::Record& r) {
         endFlight(received->sent);
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
         endFlight(dropped->sent);
-    } else if (trace::as<trace::Proposed>(r) || trace::as<trace::SlotProposed>(r)) {
+    } else if (isOneOf<trace::Proposed, trace::SlotProposed>(r.event)) {
         setPending(r.at, r.node, m_pendingByLeader[r.node] + 1);
     } else if (trace::as<trace::Committed>(r)) {
         setPending(r.at, r.node, std::max(m_pendingByLeader[r.node] - 1, 0));
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
         if (role->role != trace::Role::Leading) setPending(r.at, r.node, 0);
-    } else if (trace::as<trace::NodeKilled>(r) || trace::as<trace::TraceGap>(r)) {
+    } else if (isOneOf<trace::NodeKilled, trace::TraceGap>(r.event)) {
         setPending(r.at, r.node, 0);
     }
 }

@@ -7,6 +7,7 @@
 #include <map>
 #include <vector>
 
+#include "engine/base/containers.h"
 #include "engine/base/ids.h"
 #include "engine/base/virtual_time.h"
 
@@ -81,11 +82,11 @@ private:
         std::vector<Band<Kind>> kept;
         std::map<Key, std::size_t> last;  // The position of each key's latest band in `kept`.
         for (const Band<Kind>& band : m_closed) {
-            const auto it = last.find(band.key);
+            auto* found = findValue(last, band.key);
             const bool isOld = band.end + RecentWindow < now;
-            const bool isNearby = it != last.end() && band.begin - kept[it->second].end <= m_gap;
+            const bool isNearby = found && band.begin - kept[*found].end <= m_gap;
             if (isOld && isNearby) {
-                kept[it->second].end = band.end;
+                kept[*found].end = band.end;
                 continue;
             }
 

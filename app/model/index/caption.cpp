@@ -1,6 +1,7 @@
 #include "app/model/index/caption.h"
 
 #include "app/model/state/interval_index.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
@@ -347,8 +348,8 @@ private:
 
     /// Returns null if the connection is unknown or belongs to an external client.
     const ClientConnectionState* builtInClientOf(ConnectionId connection) const {
-        const auto client = m_before.clients().find(connection);
-        return client == m_before.clients().end() || client->second.isExternal ? nullptr : &client->second;
+        auto* client = findValue(m_before.clients(), connection);
+        return !client || client->isExternal ? nullptr : client;
     }
 
     /// Captions the response to a built-in client's read, or to its write in an AP store. Other writes have the
@@ -444,8 +445,8 @@ private:
 
     bool hasLostLock(const trace::ResourceWritten& e) const {
         const auto& clients = m_before.recipes().clients();
-        const auto client = clients.find(m_tables.text(e.client));
-        return e.token < e.highest || (client != clients.end() && client->second.hasSessionExpired);
+        auto* client = findValue(clients, m_tables.text(e.client));
+        return e.token < e.highest || (client && client->hasSessionExpired);
     }
 
     // --- Faults and membership -------------------------------------------------------------------------------------
@@ -502,8 +503,8 @@ private:
 
     /// Returns the acceptors that have promised or accepted the ballot, including the record's node.
     NodeSet acceptors(Ballot ballot, NodeSet BallotState::*step) const {
-        const auto known = m_paxos.ballots().find(ballot);
-        NodeSet out = known == m_paxos.ballots().end() ? NodeSet() : known->second.*step;
+        auto* known = findValue(m_paxos.ballots(), ballot);
+        NodeSet out = known ? known->*step : NodeSet();
         out.insert(m_node);
         return out;
     }

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "engine/base/containers.h"
 #include "engine/client/recipes/lock_contender.h"
 
 namespace qs::model {
@@ -123,10 +124,10 @@ private:
         for (const analysis::WatchSpan& watch : m_evidence.watchesOf(session)) {
             const std::string& path = m_evidence.index.tables().text(watch.path);
             if (path.empty() || tree::parentPath(path) != m_lock.path) continue;
-            const auto found = m_positionsByName.find(tree::baseName(path));
-            if (found == m_positionsByName.end()) continue;
+            auto* found = findValue(m_positionsByName, tree::baseName(path));
+            if (!found) continue;
 
-            const std::size_t watched = found->second;
+            const std::size_t watched = *found;
             if (watched < position) {
                 out.earlier = std::max(out.earlier.value_or(0), watched);
             } else if (!belongsToLaterEntry(watch, session, m_lock.queue[watched].token)) {

@@ -1,6 +1,7 @@
 #include "app/model/recipes/recipe_paths.h"
 
 #include "app/model/store/history_walk.h"
+#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::model {
@@ -41,8 +42,8 @@ void RecipePaths::addCreated(const tree::CreateTxn& create, bool isSequential) {
 
 const std::deque<std::string>& RecipePaths::pathsFor(Recipe recipe) const {
     static const std::deque<std::string> none;
-    const auto paths = m_paths.find(recipe);
-    return paths == m_paths.end() ? none : paths->second;
+    auto* paths = findValue(m_paths, recipe);
+    return paths ? *paths : none;
 }
 
 void RecipePaths::addPath(Recipe recipe, std::string_view path) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/model/store/history_walk.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -75,7 +76,7 @@ const NodeState& ClusterState::node(NodeId id) const {
         return out;
     }();
 
-    if (const auto found = m_nodes.find(id); found != m_nodes.end()) return found->second;
+    if (auto* found = findValue(m_nodes, id)) return *found;
     const bool hasExisted = id && m_membership.allServers().contains(id);
     return hasExisted ? deleted : future;
 }
@@ -219,17 +220,17 @@ void ClusterState::send(const trace::Record& r, const trace::MessageSent& e) {
 }
 
 void ClusterState::hold(std::uint64_t sent, VirtualTime at) {
-    const auto it = m_inFlightMessages.find(sent);
-    if (it == m_inFlightMessages.end()) return;
-    it->second.startFraction = it->second.progressAt(at);
-    it->second.isBlocked = true;
+    auto* found = findValue(m_inFlightMessages, sent);
+    if (!found) return;
+    found->startFraction = found->progressAt(at);
+    found->isBlocked = true;
 }
 
 void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
-    const auto it = m_inFlightMessages.find(e.sent);
-    if (it == m_inFlightMessages.end()) return;
+    auto* found = findValue(m_inFlightMessages, e.sent);
+    if (!found) return;
 
-    InFlightMessage& message = it->second;
+    InFlightMessage& message = *found;
     if (!message.isBlocked) message.startFraction = message.progressAt(at);
     message.isBlocked = false;
     message.startAt = at;
@@ -260,16 +261,16 @@ void ClusterState::trackClients(const trace::Record& r) {
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
         m_clients.erase(disconnected->connection);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
-        const auto client = m_clients.find(opened->connection);
-        if (client == m_clients.end()) return;
+        auto* client = findValue(m_clients, opened->connection);
+        if (!client) return;
 
-        client->second.session = opened->session;
-        client->second.timeoutMs = opened->timeoutMs;
-        client->second.connectedSince = r.at;
+        client->session = opened->session;
+        client->timeoutMs = opened->timeoutMs;
+        client->connectedSince = r.at;
     } else if (const auto* sent = trace::as<trace::ClientReturn>(r)) {
         // The trace does not show when an external client receives its response.
-        const auto client = m_clients.find(sent->connection);
-        if (client != m_clients.end()) client->second.hasResponseInFlight = !client->second.isExternal;
+        auto* client = findValue(m_clients, sent->connection);
+        if (client) client->hasResponseInFlight = !client->isExternal;
     } else if (const auto* received = trace::as<trace::ResponseReceived>(r)) {
         for (auto& [connection, client] : m_clients)
             if (client.session == received->session) client.hasResponseInFlight = false;
@@ -292,8 +293,8 @@ void ClusterState::apply(const trace::Record& r) {
         m_recipes.markExpired(expired);
 
     // ZabState compares the record with the node's previous role and log position, so those are updated afterward.
-    const auto found = m_nodes.find(r.node);
-    NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
+    auto* found = findValue(m_nodes, r.node);
+    NodeState& node = found ? *found : m_nullNode;
     m_zab.apply(r, node, *m_tables, *m_treeCache);
     applyEvent(r, node);
     node.updateRole(r);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::model {
@@ -98,11 +99,11 @@ std::vector<FaultSpan> IntervalIndex::faultsChangedBy(std::uint64_t seq) const {
 }
 
 const FaultSpan* IntervalIndex::lastFault(FaultKind kind, NodeId from, NodeId to, std::uint64_t seq) const {
-    const auto history = m_byLocation.find({kind, from, to});
-    if (history == m_byLocation.end()) return nullptr;
+    auto* history = findValue(m_byLocation, {kind, from, to});
+    if (!history) return nullptr;
     const auto later =
-        std::ranges::upper_bound(history->second, seq, {}, [this](std::size_t i) { return m_faults[i].beginSeq; });
-    return later == history->second.begin() ? nullptr : &m_faults[*std::prev(later)];
+        std::ranges::upper_bound(*history, seq, {}, [this](std::size_t i) { return m_faults[i].beginSeq; });
+    return later == history->begin() ? nullptr : &m_faults[*std::prev(later)];
 }
 
 bool IntervalIndex::isCut(NodeId from, NodeId to, std::uint64_t seq) const {

@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "engine/base/containers.h"
 #include "engine/protocols/paxos/candidates.h"
 
 namespace qs::model {
@@ -12,7 +13,7 @@ PaxosState::PaxosState(const PaxosRules& rules) : m_rules(rules) {
 }
 
 void PaxosState::addValue(trace::TextRef value) {
-    if (std::ranges::find(m_values, value) == m_values.end()) m_values.push_back(value);
+    if (!hasElement(m_values, value)) m_values.push_back(value);
 }
 
 int PaxosState::indexOf(trace::TextRef value) const {
@@ -159,9 +160,7 @@ void PaxosState::evictBallot() {
     const auto isObsolete = [lowest](const auto& each) {
         return each.first < lowest && each.second.acceptedBy.empty();
     };
-    const auto isOpen = [this](const auto& each) {
-        return std::ranges::find(m_chosen, each.first, &ChosenValue::ballot) == m_chosen.end();
-    };
+    const auto isOpen = [this](const auto& each) { return !hasElement(m_chosen, each.first, &ChosenValue::ballot); };
 
     auto victim = std::ranges::find_if(m_ballots, isObsolete);
     m_hasEvicted = true;
@@ -180,12 +179,12 @@ bool PaxosState::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
 }
 
 bool PaxosState::canBallotSucceed(Ballot ballot) const {
-    const auto found = m_ballots.find(ballot);
-    NodeSet voters = found == m_ballots.end() ? NodeSet() : found->second.acceptedBy;
-    if (m_rules.variant.isOff(Rule::PaxosKeepPromise) && found != m_ballots.end()) {
+    auto* found = findValue(m_ballots, ballot);
+    NodeSet voters = found ? found->acceptedBy : NodeSet();
+    if (m_rules.variant.isOff(Rule::PaxosKeepPromise) && found) {
         // A higher promise then stops only the promises that this ballot still needs.
-        if (found->second.value.index != 0) return true;
-        voters = found->second.promisedBy;
+        if (found->value.index != 0) return true;
+        voters = found->promisedBy;
     }
 
     for (const NodeId acceptor : m_rules.acceptors.nodes())

@@ -1,10 +1,12 @@
 #include "app/model/state/raft_state.h"
 
+#include "engine/base/containers.h"
+
 namespace qs::model {
 
 trace::FollowerProgressed RaftNodeState::progressOf(NodeId follower) const {
-    const auto found = progress.find(follower);
-    return found != progress.end() ? found->second : trace::FollowerProgressed{follower, noOpIndex, 0};
+    auto* found = findValue(progress, follower);
+    return found ? *found : trace::FollowerProgressed{follower, noOpIndex, 0};
 }
 
 void RaftState::apply(const trace::Record& r) {
@@ -40,8 +42,8 @@ void RaftState::onMessageReceived(NodeId id, NodeId from, const trace::MessageSe
 
 const RaftNodeState& RaftState::node(NodeId id) const {
     static const RaftNodeState initial;
-    const auto found = m_nodes.find(id);
-    return found == m_nodes.end() ? initial : found->second;
+    auto* found = findValue(m_nodes, id);
+    return found ? *found : initial;
 }
 
 }  // namespace qs::model

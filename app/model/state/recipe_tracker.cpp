@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::model {
 
 void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
@@ -34,15 +36,14 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
 }
 
 void RecipeTracker::markExpired(SessionId session) {
-    const auto owner = m_bySession.find(session);
-    if (owner == m_bySession.end()) return;
-    RecipeClient& client = m_clients.at(owner->second);
+    auto* owner = findValue(m_bySession, session);
+    if (!owner) return;
+    RecipeClient& client = m_clients.at(*owner);
     client.hasSessionExpired = client.hasSessionExpired || client.session == session;
 }
 
 const trace::RecipeChanged* RecipeTracker::recipeConfig(command::Recipe recipe) const {
-    const auto group = m_groups.find(recipe);
-    return group == m_groups.end() ? nullptr : &group->second;
+    return findValue(m_groups, recipe);
 }
 
 std::string RecipeTracker::holderName(command::Recipe recipe) const {
@@ -57,8 +58,8 @@ std::string RecipeTracker::holderName(command::Recipe recipe) const {
 }
 
 const RecipeClient* RecipeTracker::clientOf(SessionId session) const {
-    const auto name = m_bySession.find(session);
-    return name == m_bySession.end() ? nullptr : &m_clients.at(name->second);
+    auto* name = findValue(m_bySession, session);
+    return name ? &m_clients.at(*name) : nullptr;
 }
 
 }  // namespace qs::model

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::model {
 
 namespace {
@@ -149,8 +151,8 @@ const SlotInfo& SlotState::slot(std::uint64_t number) const {
 
 const SlotNodeState& SlotState::node(NodeId id) const {
     static const SlotNodeState initial;
-    const auto found = m_nodes.find(id);
-    return found == m_nodes.end() ? initial : found->second;
+    auto* found = findValue(m_nodes, id);
+    return found ? *found : initial;
 }
 
 const SlotProposal* SlotState::voteOf(NodeId id, std::uint64_t number) const {

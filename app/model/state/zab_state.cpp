@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/model/state/cluster_state.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::model {
@@ -80,8 +81,7 @@ void ZabState::onDiskLost(NodeId node) {
 }
 
 int ZabState::uncommittedProposalCount(NodeId leader) const {
-    const auto it = m_undecided.find(leader);
-    return it == m_undecided.end() ? 0 : it->second;
+    return valueOr(m_undecided, leader);
 }
 
 void ZabState::onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables) {

@@ -2,6 +2,8 @@
 
 #include <vector>
 
+#include "engine/base/containers.h"
+
 namespace qs::model {
 
 tree::Tree DataTreeCache::treeAfter(trace::TxnRef txn, const trace::Tables& tables) {
@@ -13,8 +15,8 @@ tree::Tree DataTreeCache::treeAfter(trace::TxnRef txn, const trace::Tables& tabl
     }
 
     const auto startingTree = [&]() -> tree::Tree {
-        const auto keyframe = m_keyframes.find(txn.index);
-        if (keyframe != m_keyframes.end()) return keyframe->second;
+        auto* keyframe = findValue(m_keyframes, txn.index);
+        if (keyframe) return *keyframe;
         return txn ? *tables.treeAfter(txn) : m_initialTree;
     };
     tree::Tree out = startingTree();

@@ -7,6 +7,7 @@
 #include "app/model/text/caption_fault_text.h"
 #include "app/model/text/caption_formatter.h"
 #include "app/model/text/paxos_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -201,10 +202,7 @@ private:
     // --- Protocol steps --------------------------------------------------------------------------------------------
 
     /// Returns null if the ballot is unknown at the cursor.
-    const BallotState* findBallot(Ballot ballot) const {
-        const auto found = m_paxos.ballots().find(ballot);
-        return found == m_paxos.ballots().end() ? nullptr : &found->second;
-    }
+    const BallotState* findBallot(Ballot ballot) const { return findValue(m_paxos.ballots(), ballot); }
 
     QString promiseDetails(const caption::BallotPromised::Vote& vote, const QString& proposer) const {
         if (vote.isUnreadable) return tr("A promise does not count if the acceptor cannot read its last vote.");
@@ -262,7 +260,7 @@ private:
 
     QString acceptProgress(const trace::ValueAccepted& e, int acceptorsNeeded) const {
         if (acceptorsNeeded == 0) return status();
-        if (std::ranges::find(m_paxos.chosenValues(), e.value, &ChosenValue::value) != m_paxos.chosenValues().end())
+        if (hasElement(m_paxos.chosenValues(), e.value, &ChosenValue::value))
             return tr("The value is already chosen. This ballot only repeats it.");
         if (const QString obstacle = obstacleText(e.ballot); !obstacle.isEmpty()) return obstacle;
         return tr("The value is chosen once %n more acceptor(s) accept this ballot.", nullptr, acceptorsNeeded);

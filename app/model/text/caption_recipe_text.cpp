@@ -7,6 +7,7 @@
 #include "app/model/clients/client_info.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/protocol_presenter.h"
+#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -129,11 +130,10 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
 
     if (const auto* lock = trace::as<trace::ClientLockChanged>(caption.record)) {
         const auto& clients = index.shownState().recipes().clients();
-        const auto client = clients.find(tables.text(lock->client));
+        auto* client = findValue(clients, tables.text(lock->client));
         // The displayed state may be later than the caption, so check that it still refers to the same lock
         // acquisition.
-        const bool hasExpired = client != clients.end() && client->second.hasSessionExpired &&
-                                client->second.heldSince == caption.record.at;
+        const bool hasExpired = client && client->hasSessionExpired && client->heldSince == caption.record.at;
         return RecipeCaptions::format(*lock, nameOf(*lock), hasExpired, presenterOf(index).txnNotation());
     }
 

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -115,8 +116,8 @@ BallotObstacle obstacleOf(Ballot ballot, const ClusterState& state) {
     if (!paxos.canBallotSucceed(ballot)) return BallotObstacle::Preempted;
 
     // A value that is in flight no longer depends on its proposer, or on promises.
-    const auto known = paxos.ballots().find(ballot);
-    if (known != paxos.ballots().end() && known->second.value.index != 0) return BallotObstacle::None;
+    auto* known = findValue(paxos.ballots(), ballot);
+    if (known && known->value.index != 0) return BallotObstacle::None;
 
     const PaxosNodeState& proposer = paxos.node(ballot.proposer());
     const bool isInProgress = proposer.ballot == ballot && proposer.isBallotInProgress;

@@ -6,6 +6,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -40,7 +41,7 @@ bool isCertain(const CopyDifference& difference) {
     using enum CopyDifference::Cause;
     constexpr std::array Uncertain{NotExported, UnreadableDestination, HiddenAcl, HiddenKind,
                                    Oversized,   OutcomeUnknown};
-    return std::ranges::count(Uncertain, difference.cause) == 0;
+    return !hasElement(Uncertain, difference.cause);
 }
 
 const char* aspectKey(CopyDifference::Aspect aspect) {

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <unordered_map>
 
+#include "engine/base/containers.h"
+
 namespace qs::model {
 
 namespace {
@@ -140,7 +142,7 @@ private:
         znode.isOversized = source.data.size() + znode.path.size() > MaxCreateBytes;
 
         // An interrupted import has left this znode half written, so there is nothing to preserve.
-        const bool isUnfinished = std::ranges::count(*existing.acl, unfinishedImportMarker()) > 0;
+        const bool isUnfinished = hasElement(*existing.acl, unfinishedImportMarker());
         const bool overwrites = m_options.overwrites || isUnfinished;
 
         const bool isSameData = existing.data == source.data;

@@ -11,6 +11,7 @@
 #include "app/common/save_file.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 #include "engine/base/io/output_file.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -158,7 +159,7 @@ private:
             return tree::openAcl();
         }
         // A server never stores this scheme. It would grant access to whoever imports the file.
-        if (std::ranges::count(*parsed, "auth", &tree::Acl::scheme) > 0)
+        if (hasElement(*parsed, "auth", &tree::Acl::scheme))
             fail("the ACL scheme \"auth\" names no user; use an entry such as digest:USER:HASH:cdrwa");
         return tree::makeAcl(std::move(*parsed));
     }
@@ -349,7 +350,7 @@ Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
     out.zxid = parseZxid(document.value("zxid"_L1).toString().toStdString()).value_or(Zxid{});
 
     auto znodes = readZnodes(document.value("znodes"_L1).toArray());
-    if (!znodes) return znodes.error();
+    QS_TRY(znodes);
     out.znodes = std::move(znodes).value();
     if (out.znodes.empty()) return Error{"znodes", "expected at least one znode"};
 

@@ -2,13 +2,15 @@
 
 #include <QLocale>
 
+#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::model {
 
 QString SubtreeSizes::Size::text() const {
     const QString size = QLocale().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat);
-    const QString out = descendants == 0 ? size : SubtreeSizes::tr("%1 below, %2").arg(QLocale().toString(descendants), size);
+    const QString out =
+        descendants == 0 ? size : SubtreeSizes::tr("%1 below, %2").arg(QLocale().toString(descendants), size);
     return isComplete() ? out : SubtreeSizes::tr("at least %1").arg(out);
 }
 
@@ -19,18 +21,18 @@ void SubtreeSizes::add(const std::string& path, const tree::Znode& znode, qint64
 
     for (std::string_view ancestor = path; ancestor != "/";) {
         ancestor = tree::parentPath(ancestor);
-        const auto found = m_sizes.find(ancestor);
-        if (found == m_sizes.end()) return;
+        auto* found = findValue(m_sizes, ancestor);
+        if (!found) return;
 
-        ++found->second.descendants;
-        found->second.bytes += bytes;
-        found->second.unreadCount += unreadCount - 1;
+        ++found->descendants;
+        found->bytes += bytes;
+        found->unreadCount += unreadCount - 1;
     }
 }
 
 std::optional<SubtreeSizes::Size> SubtreeSizes::of(const std::string& path) const {
-    const auto found = m_sizes.find(path);
-    return found == m_sizes.end() ? std::nullopt : std::optional(found->second);
+    auto* found = findValue(m_sizes, path);
+    return found ? std::optional(*found) : std::nullopt;
 }
 
 }  // namespace qs::model

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/testing/test_run/value_pattern.h"
+#include "engine/base/containers.h"
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -37,8 +38,8 @@ bool areCreatedBySeveralInstances(const std::string& role, const std::vector<Pro
         for (const ProgramEvent& event : run.events) {
             if (!event.write) continue;
             for (const std::string_view path : tree::pathsOf(event.write->body)) {
-                const auto znode = run.data.find(std::string(path));
-                const bool isUnchanged = znode != run.data.end() && znode->second.version == 0;
+                auto* znode = findValue(run.data, std::string(path));
+                const bool isUnchanged = znode && znode->version == 0;
                 if (isUnchanged && pattern.matches(path)) instances.insert(command::instanceOf(event.client));
             }
         }
@@ -225,16 +226,16 @@ std::optional<DataDifference> Baseline::findLostUpdate(const ProgramHistory& run
 
     const RequestPattern& request = run.events[*run.faultedRequest].request;
     const std::string role = roleOf(request.path);
-    const auto znode = run.data.find(request.path);
+    auto* znode = findValue(run.data, request.path);
     const bool isUpdate = request.operation == "setData" || request.operation == "multi";
-    if (!isUpdate || znode == run.data.end() || !m_variablePaths.contains(role)) return std::nullopt;
+    if (!isUpdate || !znode || !m_variablePaths.contains(role)) return std::nullopt;
 
     const auto writesZnode = [&request](const ProgramEvent& each) {
-        return each.write && std::ranges::count(tree::pathsOf(each.write->body), request.path) > 0;
+        return each.write && hasElement(tree::pathsOf(each.write->body), request.path);
     };
     if (std::ranges::any_of(run.eventsAfterFault(), writesZnode)) return std::nullopt;
 
-    ZnodeCount expected{.path = role, .data = std::nullopt, .minVersion = znode->second.version + 1};
+    ZnodeCount expected{.path = role, .data = std::nullopt, .minVersion = znode->version + 1};
     expected.count = findZnodes(m_runs.front().data, expected).size();
     const std::size_t count = countZnodes(run.data, expected);
     if (count >= expected.count || !expects(expected)) return std::nullopt;

@@ -22,6 +22,7 @@
 #include "app/testing/fault_test/trial_steps.h"
 #include "app/testing/test_run/headless.h"
 #include "app/testing/test_run/report_output.h"
+#include "engine/base/containers.h"
 
 namespace qs::testing {
 
@@ -432,7 +433,7 @@ Result<void> Campaign::repeatStaleFootprints() {
     Runs failed;
     VirtualTime longest;
     for (FaultRun& run : m_report.runs) {
-        if (std::ranges::count(Symptoms, run.judgment.symptom) == 0) continue;
+        if (!hasElement(Symptoms, run.judgment.symptom)) continue;
         failed.push_back(&run);
         longest = std::max(longest, steps().estimateFor(run.plan.inject.fault));
     }

@@ -10,6 +10,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/fault_plan.h"
 #include "app/testing/fault_test/foreign_output.h"
+#include "engine/base/containers.h"
 #include "engine/base/printable.h"
 #include "engine/trace/command/keywords.h"
 
@@ -373,8 +374,8 @@ QString Explainer::describeBlocker() const {
 /// Returns an empty string unless the service lacks a watch, or has another number of ephemeral znodes.
 QString Explainer::describeFootprint() const {
     if (const auto* step = m_run.failedCondition(Condition::Watchers)) {
-        const auto found = m_history.watchers.find(step->path);
-        const auto count = static_cast<int>(found == m_history.watchers.end() ? 0 : found->second.size());
+        auto* found = findValue(m_history.watchers, step->path);
+        const auto count = static_cast<int>(!found ? 0 : found->size());
         return tr("At the time limit, %n session(s) watched %1, and %2 without faults. If the service reads it again "
                   "when "
                   "it is next used, add a workload, or ignore that path.",
@@ -471,9 +472,9 @@ QString Explainer::describeError() const {
 }
 
 const FinalZnode* Explainer::watchedEphemeral(const ProgramEvent& watch) const {
-    const auto znode = m_history.data.find(watch.request.path);
-    if (znode == m_history.data.end() || znode->second.owner.empty()) return nullptr;
-    return &znode->second;
+    auto* znode = findValue(m_history.data, watch.request.path);
+    if (!znode || znode->owner.empty()) return nullptr;
+    return znode;
 }
 
 QString Explainer::describeWait() const {

@@ -5,6 +5,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/testing/test_run/value_pattern.h"
+#include "engine/base/containers.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 #include "engine/trace/command/keywords.h"
@@ -30,7 +31,7 @@ bool isTested(const ProgramEvent& event, const FaultTestOptions& options) {
     const bool isHousekeeping = request.operation == "closeSession" || isSystemPath(request.path);
     if (isHousekeeping && !options.includesHousekeeping) return false;
 
-    const bool isSelectable = std::ranges::count(SelectableOperations, request.operation) > 0;
+    const bool isSelectable = hasElement(SelectableOperations, request.operation);
     const bool hasValidPath = request.path.starts_with('/') && request.path.size() <= RequestPattern::MaxPathBytes;
     return isSelectable && hasValidPath;
 }
@@ -131,8 +132,8 @@ public:
         if (m_hasWorkload) return true;  // The history does not have its writes.
 
         const Writers& writers = readsChildren ? m_childWriters : m_writers;
-        const auto found = writers.find(event.request.path);
-        return found != writers.end() && found->second != std::set{event.client};
+        auto* found = findValue(writers, event.request.path);
+        return found && *found != std::set{event.client};
     }
 
 private:
@@ -181,10 +182,10 @@ Series seriesIn(const ProgramHistory& run, const RequestClasses& classes, const 
         for (const RequestPattern& pattern : wildcards)
             if (pattern.matches(event.request)) ++counts[{clientFor(pattern), pattern}];
 
-        const auto found = classes.find(event.request);
-        if (found == classes.end()) continue;
+        auto* found = findValue(classes, event.request);
+        if (!found) continue;
 
-        const RequestPattern& pattern = found->second;
+        const RequestPattern& pattern = *found;
         std::uint32_t& count = counts[{clientFor(pattern), pattern}];
         if (!wildcards.contains(pattern)) ++count;
 

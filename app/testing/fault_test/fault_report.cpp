@@ -7,6 +7,7 @@
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 #include "engine/base/junit_xml.h"
 #include "engine/trace/command/tokens.h"
 
@@ -123,7 +124,7 @@ std::vector<FaultReport::Finding> FaultReport::findings() const {
         const auto sharesCause = [&run](const FaultRun* other) { return haveSameCause(run, *other); };
         for (Finding& finding : out) {
             if (std::ranges::none_of(finding, sharesCause)) continue;
-            merged.insert(merged.end(), finding.begin(), finding.end());
+            appendAll(merged, finding);
             finding.clear();
         }
 

@@ -9,6 +9,7 @@
 #include "app/testing/fault_test/foreign_output.h"
 #include "app/testing/fault_test/skipped_numbers.h"
 #include "app/testing/test_run/value_pattern.h"
+#include "engine/base/containers.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 
@@ -52,7 +53,7 @@ const ProgramEvent* findLast(const ProgramHistory& history, Predicate accepts) {
 
 bool isWrite(const RequestPattern& request) {
     constexpr std::array<std::string_view, 4> Writes{"create", "delete", "setData", "multi"};
-    return std::ranges::count(Writes, request.operation) > 0;
+    return hasElement(Writes, request.operation);
 }
 
 /// Recognizes a retry that has tripped over the program's own write, whose response the fault had hidden.
@@ -430,11 +431,11 @@ bool RunResult::hasCheckFailed() const {
 }
 
 QString RunResult::messageOf(Probe probe) const {
-    const auto found = failedProbes.find(probe);
-    if (found == failedProbes.end()) return {};
+    auto* found = findValue(failedProbes, probe);
+    if (!found) return {};
 
-    const QString line = errorLineOf(found->second);
-    return line.isEmpty() ? lastMessageOf(found->second) : line;
+    const QString line = errorLineOf(*found);
+    return line.isEmpty() ? lastMessageOf(*found) : line;
 }
 
 std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome) {

@@ -3,6 +3,8 @@
 #include <QRegularExpression>
 #include <algorithm>
 
+#include "engine/base/containers.h"
+
 namespace qs::testing {
 
 using namespace Qt::StringLiterals;
@@ -88,7 +90,7 @@ std::optional<Differences> compareWithSkippedNumbers(const ProgramHistory& run, 
     if (const tree::CreateTxn* create = request ? sequentialCreateOf(*request) : nullptr) {
         // Whoever lists these znodes treats them as items, even if they are empty.
         const RequestPattern listing{"getChildren", std::string(tree::parentPath(create->path))};
-        if (std::ranges::count(run.events, listing, &ProgramEvent::request) > 0) return std::nullopt;
+        if (hasElement(run.events, listing, &ProgramEvent::request)) return std::nullopt;
         if (drawsNumber(*request, run)) excused.data.erase(create->path);
     }
 

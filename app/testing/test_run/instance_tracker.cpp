@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/testing/test_run/program_history.h"
+#include "engine/base/containers.h"
 #include "engine/trace/recording/segment.h"
 
 namespace qs::testing {
@@ -191,8 +192,8 @@ void InstanceTracker::setSpan(Instance& instance, LaneSpan::Row row, std::option
 
 const InstanceTracker::Instance& InstanceTracker::find(std::size_t instance) const {
     static const Instance unknown{};
-    const auto found = m_instances.find(instance);
-    return found == m_instances.end() ? unknown : found->second;
+    auto* found = findValue(m_instances, instance);
+    return found ? *found : unknown;
 }
 
 bool InstanceTracker::isKilledOrFrozen(std::size_t instance) const {

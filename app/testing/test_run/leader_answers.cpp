@@ -1,5 +1,7 @@
 #include "app/testing/test_run/leader_answers.h"
 
+#include "engine/base/containers.h"
+
 namespace qs::testing {
 
 void LeaderAnswers::add(std::size_t instance, Answer answer, const Period& period) {
@@ -10,9 +12,9 @@ void LeaderAnswers::add(std::size_t instance, Answer answer, const Period& perio
 }
 
 std::optional<LeaderAnswers::Answer> LeaderAnswers::latest(std::size_t instance, VirtualTime since) const {
-    const auto found = m_entries.find(instance);
-    if (found == m_entries.end() || found->second.back().period.from < since) return std::nullopt;
-    return found->second.back().answer;
+    auto* found = findValue(m_entries, instance);
+    if (!found || found->back().period.from < since) return std::nullopt;
+    return found->back().answer;
 }
 
 std::optional<Period> LeaderAnswers::leadershipAround(std::size_t instance, const Period& inner) const {

@@ -5,6 +5,7 @@
 
 #include "app/backend/local/unsupported_commands.h"
 #include "app/common/monotonic_clock.h"
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/trace/command/select.h"
 
@@ -208,7 +209,7 @@ public:
     }
     bool hasClient(const std::string& name) const override {
         const Result<std::string> client = m_runner.m_program.resolveName(name);
-        return client && std::ranges::count(clientNames(), *client) > 0;
+        return client && hasElement(clientNames(), *client);
     }
     std::vector<std::string> clientNames() const override {
         std::vector<std::string> out;
@@ -369,7 +370,7 @@ void LocalScenarioRunner::readUpTo(std::size_t segment) {
         m_model->requests.apply(record);
     }
 
-    m_queued.insert(m_queued.end(), batch.records.begin(), batch.records.end());
+    appendAll(m_queued, batch.records);
     m_receivedUpTo = std::max(m_receivedUpTo, batch.endTime);
     proceed();
 }

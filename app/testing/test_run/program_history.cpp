@@ -6,6 +6,7 @@
 #include "app/common/process/program_process.h"
 #include "app/testing/test_run/value_pattern.h"
 #include "engine/analysis/program_sessions.h"
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/committed_order.h"
@@ -152,8 +153,7 @@ void HistoryReader::observe(const trace::Record& record) {
 }
 
 HistoryReader::SessionLog* HistoryReader::findLog(SessionId id) {
-    const auto found = m_logs.find(id);
-    return found == m_logs.end() ? nullptr : &found->second;
+    return findValue(m_logs, id);
 }
 
 bool HistoryReader::isInUse(SessionId id) const {
@@ -361,8 +361,7 @@ bool HistoryReader::apply(const tree::Txn& txn) {
 
 FinalZnode HistoryReader::finalZnodeOf(const std::string& path, const Znode& znode) const {
     FinalZnode out{.data = dataOf(znode), .version = static_cast<std::uint32_t>(znode.version), .acl = aclOf(znode)};
-    if (const auto previous = m_previousData.find(path); previous != m_previousData.end())
-        out.previousData = previous->second;
+    if (auto* previous = findValue(m_previousData, path)) out.previousData = *previous;
     return out;
 }
 
@@ -378,7 +377,7 @@ void HistoryReader::keepEphemerals(SessionId id, SessionLog& log) {
 /// Returns true if the program has given up this session after the fault, and has continued in a new one.
 bool HistoryReader::hasStartedOver(const SessionLog& log) const {
     if (!m_out.fault || !log.wasCutOff) return false;
-    if (std::ranges::count(m_out.eventsAfterFault(), Kind::NewSession, &ProgramEvent::kind) == 0) return false;
+    if (!hasElement(m_out.eventsAfterFault(), Kind::NewSession, &ProgramEvent::kind)) return false;
 
     const bool wasNeverResumed = log.cutOffAt.has_value();
     const auto eventsAfterEnd = std::span(m_out.events).subspan(std::min(log.end, m_out.events.size()));
@@ -546,7 +545,7 @@ std::size_t ProgramHistory::faultedInstance() const {
 
 bool ProgramHistory::hasDroppedFaultedRequest() const {
     if (!fault || !faultedRequest || events[*faultedRequest].response) return false;
-    return std::ranges::count(eventsAfterFault(), events[*faultedRequest].request, &ProgramEvent::request) == 0;
+    return !hasElement(eventsAfterFault(), events[*faultedRequest].request, &ProgramEvent::request);
 }
 
 Result<ProgramHistory> readProgramHistory(trace::Recording& recording) {

@@ -5,6 +5,7 @@
 
 #include "app/common/process/quit_signals.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {
@@ -34,12 +35,12 @@ SafetyMonitor::SafetyMonitor(const RunOptions& options, const RunTrace& trace, c
 
 void SafetyMonitor::start(const analysis::FaultAudit& audit) {
     m_audit = &audit;
-    if (const auto command = m_options.probes.find(Probe::IsLeader); command != m_options.probes.end()) {
+    if (auto* command = findValue(m_options.probes, Probe::IsLeader)) {
         for (std::size_t instance = 1; instance <= m_options.instanceCount; ++instance)
-            m_leaderProbes.try_emplace(instance, command->second, m_program.probeVariables(instance));
+            m_leaderProbes.try_emplace(instance, *command, m_program.probeVariables(instance));
     }
-    if (const auto command = m_options.probes.find(Probe::Invariant); command != m_options.probes.end())
-        m_invariant.emplace(command->second, m_program.probeVariables(0));
+    if (auto* command = findValue(m_options.probes, Probe::Invariant))
+        m_invariant.emplace(*command, m_program.probeVariables(0));
 
     if (m_invariant || !m_leaderProbes.empty()) m_timer.start(PollIntervalMs);
 }

@@ -8,6 +8,7 @@
 #include <numeric>
 
 #include "app/testing/test_run/run_setup.h"
+#include "engine/base/containers.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {
@@ -267,8 +268,8 @@ Result<bool> TestedProgram::pollWorkload() {
 }
 
 void TestedProgram::runFinalCheck() {
-    const auto found = m_probes.find(Probe::Check);
-    if (found != m_probes.end() && !found->second.front().hasFinalResult()) found->second.front().runToEnd();
+    auto* found = findValue(m_probes, Probe::Check);
+    if (found && !found->front().hasFinalResult()) found->front().runToEnd();
 }
 
 std::map<Probe, QString> TestedProgram::failedProbes() const {

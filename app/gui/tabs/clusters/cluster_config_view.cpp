@@ -6,6 +6,7 @@
 
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -61,7 +62,7 @@ QString ClusterConfigView::typedKey() const {
 
 void ClusterConfigView::updateButtons() {
     m_set->setEnabled(m_setting->text().contains(u'=') && !typedKey().startsWith(u'-'));
-    m_unset->setEnabled(std::ranges::count(m_settings, typedKey(), &cluster::ConfigEntry::key) > 0);
+    m_unset->setEnabled(hasElement(m_settings, typedKey(), &cluster::ConfigEntry::key));
 }
 
 }  // namespace qs::tabs

@@ -6,6 +6,7 @@
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -24,9 +25,8 @@ struct FailingServers {
 FailingServers findFailingServers(const compare::Availability& availability) {
     FailingServers out;
     for (const auto& [node, all] : availability.byServer) {
-        const auto found = availability.writesByServer.find(node);
-        const compare::SuccessRate writes =
-            found == availability.writesByServer.end() ? compare::SuccessRate() : found->second;
+        auto* found = findValue(availability.writesByServer, node);
+        const compare::SuccessRate writes = !found ? compare::SuccessRate() : *found;
         const compare::SuccessRate reads{all.eligibleRequestCount - writes.eligibleRequestCount,
                                          all.successCount - writes.successCount};
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/gui/tabs/compare/indexed_run.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -84,7 +85,7 @@ void ComparisonThread::setSpeed(double speed) {
 
 void ComparisonThread::execute(const std::vector<compare::TimedCommand>& commands) {
     post([&commands](Requests& requests) {
-        requests.commands.insert(requests.commands.end(), commands.begin(), commands.end());
+        appendAll(requests.commands, commands);
         requests.cursor.reset();
     });
 }

@@ -11,6 +11,7 @@
 #include "app/gui/views/common/client_actions.h"
 #include "app/gui/views/faults/active_fault_list.h"
 #include "app/model/clients/gui_client.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -117,9 +118,8 @@ void ClientFaultPanel::updateClientButtons(const model::PlacedClient* client) {
     // Three buttons mirror the client's menu. Two of them also work without a name, by session or by connection.
     for (views::ClientMenuItem action : views::clientMenuItems(name, externalConnection, now)) {
         if (std::holds_alternative<command::ExpireSession>(action.command)) {
-            const auto entry = now.clients().find(client ? client->connection : ConnectionId());
-            if (isUnnamed && entry != now.clients().end())
-                action.command = command::ExpireSession{{}, entry->second.session};
+            auto* entry = findValue(now.clients(), client ? client->connection : ConnectionId());
+            if (isUnnamed && entry) action.command = command::ExpireSession{{}, entry->session};
             configureButton(Expire, action, noSessionReason);
         }
 

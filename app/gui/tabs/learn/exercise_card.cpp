@@ -19,6 +19,7 @@
 #include "app/model/index/trace_index.h"
 #include "app/model/text/rule_text.h"
 #include "app/model/text/site_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -36,7 +37,7 @@ int countedMoves(const std::vector<LessonMove>& moves) {
 }
 
 bool allowsPlacing(const LessonPage& page) {
-    return std::ranges::count(page.goalOptions->allowedMoves, MoveKind::Place) > 0;
+    return hasElement(page.goalOptions->allowedMoves, MoveKind::Place);
 }
 
 /// Names a site whose failure leaves no quorum. Returns an empty string if there is none.

@@ -6,6 +6,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/site_text.h"
+#include "engine/base/containers.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::tabs {
@@ -96,7 +97,7 @@ private:
     QString phraseOf(const command::NodeSelection& nodes, const command::NodeSelection& excluded = {}) const {
         NodeSet out;
         for (const command::NodeSelector& each : nodes.set)
-            if (each.node && std::ranges::count(excluded.set, each) == 0) out.insert(each.node);
+            if (each.node && !hasElement(excluded.set, each)) out.insert(each.node);
         return out.empty() ? QString() : model::nodesPhrase(out, m_tables);
     }
 

@@ -16,6 +16,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
+#include "engine/base/containers.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::tabs {
@@ -95,7 +96,7 @@ GivenStateDialog::GivenStateDialog(const SimulatorConfig& current, QWidget* pare
     ui::vbox(body, ui::NoMargins, {createChoices(), m_hint, m_rows, m_message})->setSpacing(10);
     m_form->addRow(body);
 
-    const bool isOffered = std::ranges::count(GivenProtocols, current.protocol) > 0;
+    const bool isOffered = hasElement(GivenProtocols, current.protocol);
     m_config = current.given.empty() ? emptyEnsembleOf(isOffered ? current.protocol : Protocol::Raft) : current;
     showState(m_config);
 }

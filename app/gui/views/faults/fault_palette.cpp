@@ -17,6 +17,7 @@
 #include "app/gui/ui/widgets/disconnect_children.h"
 #include "app/gui/views/common/fault_icon.h"
 #include "app/model/text/fault_text.h"
+#include "engine/base/containers.h"
 #include "engine/base/result.h"
 
 namespace qs::views {
@@ -288,10 +289,10 @@ std::string FaultPalette::commandLine(const Choice& choice) const {
     const bool isLink = choice.type && choice.type->scope == FaultScope::Link;
     QStringList words{toQString(choice.keyword), isLink ? link : nodeSelectorOf(m_nodes), toQString(choice.word)};
 
-    const auto editor = m_editors.find(choice.type ? choice.type->parameter.label : "");
-    if (editor != m_editors.end()) {
-        const auto* box = qobject_cast<QSpinBox*>(editor->second);
-        words << (box ? QString::number(box->value()) : editor->second->property("text").toString().trimmed());
+    auto* editor = findValue(m_editors, choice.type ? choice.type->parameter.label : "");
+    if (editor) {
+        const auto* box = qobject_cast<QSpinBox*>(*editor);
+        words << (box ? QString::number(box->value()) : (*editor)->property("text").toString().trimmed());
         if (choice.type->parameter.type == FaultParameter::Type::Latency)
             words << m_distribution->currentData().toString();
     }

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "app/model/state/role_timers.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -24,9 +25,8 @@ bool wasCancelled(TimerKind kind, const model::TimerState& timer, NodeId node, c
 
     const model::PaxosState& paxos = index.shownState().paxos();
     const model::PaxosNodeState& state = paxos.node(node);
-    const auto ballot = paxos.ballots().find(state.ballot);
-    return state.learnedValue.index != 0 && ballot != paxos.ballots().end() &&
-           paxos.rules().isQuorum(ballot->second.acceptedBy);
+    auto* ballot = findValue(paxos.ballots(), state.ballot);
+    return state.learnedValue.index != 0 && ballot && paxos.rules().isQuorum(ballot->acceptedBy);
 }
 
 InboxItem::State stateOf(const model::InFlightMessage& flight, const InboxItem& item, bool isFirstInLane,

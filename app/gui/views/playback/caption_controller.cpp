@@ -19,6 +19,7 @@
 #include "app/model/store/replay.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/protocol_presenter.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 
@@ -46,8 +47,8 @@ std::optional<command::Recipe> recipeOf(const model::Caption& caption, const mod
         if constexpr (std::is_same_v<E, trace::FaultChanged>) return event.text;
         return trace::TextRef();
     };
-    const auto named = recipes.clients().find(index.tables().text(std::visit(nameIn, caption.record.event)));
-    if (named != recipes.clients().end()) client = &named->second;
+    auto* named = findValue(recipes.clients(), index.tables().text(std::visit(nameIn, caption.record.event)));
+    if (named) client = named;
     return client && client->session ? std::optional(client->recipe) : std::nullopt;
 }
 

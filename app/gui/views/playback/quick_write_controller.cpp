@@ -14,6 +14,7 @@
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/common/client_actions.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -223,13 +224,13 @@ void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
 /// Returns why a built-in client cannot accept requests right now, or an empty string if it can.
 QString QuickWriteController::requestDisabledReason(const std::string& client) const {
     const auto& clients = m_context.run.index.shownState().recipes().clients();
-    const auto known = clients.find(client);
-    if (known == clients.end()) return {};
-    if (known->second.session)
+    auto* known = findValue(clients, client);
+    if (!known) return {};
+    if (known->session)
         return tr(
             "This client is running a recipe and does not accept requests. Use the Recipes view to control the "
             "client.");
-    return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
+    return known->state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
 }
 
 void QuickWriteController::fillClientMenu(QMenu& menu, const model::SelectedClient& client) {
@@ -260,8 +261,8 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const model::SelectedClie
         addCommand(item.icon, item.text, item.command);
     if (client.externalConnection) return;
     const auto& clients = m_context.run.index.shownState().recipes().clients();
-    const auto known = clients.find(client.name);
-    const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
+    auto* known = findValue(clients, client.name);
+    const bool isFrozen = known && known->state == trace::ClientProcessState::Frozen;
     using enum command::ClientAction::Kind;
     addCommand(ui::Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
                command::ClientAction{isFrozen ? Thaw : Freeze, client.name});

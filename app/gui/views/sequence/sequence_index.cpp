@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "app/model/store/time_slice.h"
+#include "engine/base/containers.h"
+#include "engine/base/overload.h"
 
 namespace qs::views {
 
@@ -68,8 +70,7 @@ std::size_t SequenceIndex::rowCountAt(std::uint64_t seq) const {
 
 trace::Role SequenceIndex::roleOf(const SequenceRow& row, NodeId node) const {
     const auto& roles = m_roles[row.rolesIndex];
-    const auto found = roles.find(node);
-    return found == roles.end() ? trace::Role::Down : found->second;
+    return valueOr(roles, node, trace::Role::Down);
 }
 
 void SequenceIndex::apply(const trace::Record& record) {
@@ -90,7 +91,7 @@ void SequenceIndex::apply(const trace::Record& record) {
             if (message.vote()) m_linksWithLostVote.emplace(origin.node, message.to);
         }
         endMessage(dropped->sent, record.seq);
-    } else if (trace::as<trace::MessageHeld>(record) || trace::as<trace::MessageReleased>(record)) {
+    } else if (isOneOf<trace::MessageHeld, trace::MessageReleased>(record.event)) {
         ++m_revision;
     } else if (trace::as<trace::NodeStarted>(record)) {
         setRole(record.node, m_hasLeader ? trace::Role::Looking : trace::Role::Following);

@@ -8,6 +8,7 @@
 #include "app/gui/ui/style/painting.h"
 #include "app/model/index/trace_index.h"
 #include "app/model/text/role_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -191,8 +192,8 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
 
 /// A note goes on the right of its lifeline if there is space, and otherwise on the roomier side.
 void SequencePainter::paintNote(const trace::Record& record, const SequenceRowContent& content, QRectF box) {
-    const auto lifeline = m_geometry.lifelines.find(content.from);
-    const qreal x = lifeline == m_geometry.lifelines.end() ? box.left() : lifeline->second;
+    auto* lifeline = findValue(m_geometry.lifelines, content.from);
+    const qreal x = lifeline ? *lifeline : box.left();
     const qreal width = widthOf(content.detail, false) + ui::scaled(14);
     const qreal gap = 2 * LifelineHalfWidth + 0.5;
     if (x + gap + width <= box.right() || x < box.center().x()) {
@@ -204,7 +205,7 @@ void SequencePainter::paintNote(const trace::Record& record, const SequenceRowCo
     }
 
     const QColor color = trace::as<trace::NodeKilled>(record) ? m_theme.statusError : m_theme.text;
-    if (lifeline != m_geometry.lifelines.end()) {  // A note can cover other lifelines, so a dot marks its own.
+    if (lifeline) {  // A note can cover other lifelines, so a dot marks its own.
         const QPointF anchor(x, box.center().y());
         m_p.setPen(QPen(color, 1.2));
         m_p.drawLine(anchor, QPointF(std::clamp(x, box.left(), box.right()), anchor.y()));
@@ -227,17 +228,17 @@ void SequencePainter::paintBox(const QString& text, QRectF box, const QColor& co
 /// pause sign if it is blocked.
 void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF& rect) {
     using enum SequenceRowContent::Delivery;
-    const auto from = m_geometry.lifelines.find(content.from);
-    const auto to = m_geometry.lifelines.find(content.to);
-    if (from == m_geometry.lifelines.end() || to == m_geometry.lifelines.end()) return;
+    auto* from = findValue(m_geometry.lifelines, content.from);
+    auto* to = findValue(m_geometry.lifelines, content.to);
+    if (!from || !to) return;
 
     const QColor color = colorOf(content.purpose, m_theme);
-    const qreal direction = to->second > from->second ? 1 : -1;
+    const qreal direction = *to > *from ? 1 : -1;
     const bool isStub = content.delivery != Delivered && content.delivery != InFlight;
     const qreal y = rect.bottom() - 4.5;
-    const qreal start = from->second + direction * (LifelineHalfWidth + 1);
+    const qreal start = *from + direction * (LifelineHalfWidth + 1);
     const qreal end = isStub ? start + direction * std::min<qreal>(ui::scaled(44), m_geometry.lifelineSpacing / 2)
-                             : to->second - direction * (LifelineHalfWidth + 1);
+                             : *to - direction * (LifelineHalfWidth + 1);
 
     // The label is centered on the first span between two lifelines. That of a stub follows the stub.
     const qreal nameWidth = widthOf(content.name + u' ', true);

@@ -7,6 +7,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/record_text.h"
 #include "app/model/text/slot_text.h"
+#include "engine/base/containers.h"
 #include "engine/trace/record/multi_operations.h"
 
 namespace qs::views {
@@ -52,8 +53,8 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
 
     const bool isUpToCursor = !m_ignoresCursor && row.seq <= m_index.shownState().seq();
     const model::ClusterState& state = isUpToCursor ? m_index.shownState() : m_index.liveState();
-    if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
-        out.delivery = flight->second.isBlocked ? Blocked : InFlight;
+    if (auto* flight = findValue(state.inFlightMessages(), row.seq)) {
+        out.delivery = flight->isBlocked ? Blocked : InFlight;
     } else if (const auto* dropped =
                    row.endSeq ? trace::as<trace::MessageDropped>(m_index.records().at(row.endSeq)) : nullptr) {
         out.delivery = Lost;

@@ -6,6 +6,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/program_name.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -160,9 +161,9 @@ QString SessionModel::processText(const RunSession& session, int role) {
 
 void SessionModel::refresh(NodeId replica) {
     std::vector<RunSession> fresh;
-    const auto node = m_index.nodes().find(replica);
-    if (node != m_index.nodes().end()) {
-        const tree::Tree tree = model::effectiveTreeOf(m_index, node->second);
+    auto* node = findValue(m_index.nodes(), replica);
+    if (node) {
+        const tree::Tree tree = model::effectiveTreeOf(m_index, *node);
         Connections connections;
         for (const auto& [connection, view] : m_index.clients())
             connections.emplace(view.session, connection);

@@ -1,5 +1,7 @@
 #include "app/gui/views/sessions/session_owners.h"
 
+#include "engine/base/containers.h"
+
 namespace qs::views {
 
 SessionOwners::SessionOwners(const model::TraceIndex& index) : m_index(index) {
@@ -24,8 +26,8 @@ void SessionOwners::update() {
 }
 
 const analysis::ClientProcess& SessionOwners::ownerOf(SessionId session) const {
-    const auto ended = m_ended.find(session);
-    return ended == m_ended.end() ? m_directory.ownerOf(session) : ended->second;
+    auto* ended = findValue(m_ended, session);
+    return ended ? *ended : m_directory.ownerOf(session);
 }
 
 }  // namespace qs::views

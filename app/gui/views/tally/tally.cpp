@@ -10,6 +10,7 @@
 #include "app/model/store/replay.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -181,7 +182,7 @@ private:
         const int missing = paxos.acceptorsNeededForQuorum(votes.acceptedBy);
         if (missing == 0) return tr("chosen");
 
-        const bool wasChosen = std::ranges::count(paxos.chosenValues(), ballot, &model::ChosenValue::ballot) > 0;
+        const bool wasChosen = hasElement(paxos.chosenValues(), ballot, &model::ChosenValue::ballot);
         if (wasChosen) return tr("chosen; votes lost");
         return unlessBlocked(ballot, tr("needs %n more vote(s)", nullptr, missing));
     }

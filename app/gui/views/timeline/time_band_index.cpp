@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "app/model/state/cluster_state.h"
+#include "engine/base/containers.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
@@ -145,12 +147,12 @@ void TimeBandIndex::trackBallot(const trace::Record& r) {
         m_ballots[r.node] = m_leaderSpans.size();
         m_leaderSpans.push_back(
             {.startTime = r.at, .startSeq = r.seq, .leader = r.node, .ballot = begun->ballot, .lane = lane});
-    } else if (trace::as<trace::BallotAbandoned>(r) || trace::as<trace::ValueLearned>(r)) {
+    } else if (isOneOf<trace::BallotAbandoned, trace::ValueLearned>(r.event)) {
         endBallot(r.node, r);
     } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
-        const auto open = m_ballots.find(r.node);
-        if (open == m_ballots.end()) return;
-        m_leaderSpans[open->second].value = proposed->value;
+        auto* open = findValue(m_ballots, r.node);
+        if (!open) return;
+        m_leaderSpans[*open].value = proposed->value;
         m_changed = true;
     }
 }

@@ -12,6 +12,7 @@
 #include "app/gui/views/topology/scene_painter.h"
 #include "app/model/index/caption_causes.h"
 #include "app/model/store/replay.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -98,7 +99,7 @@ void MessageLayer::updateCaptionMessages() {
 }
 
 bool MessageLayer::isHighlighted(const Label& label) const {
-    return label.sentSeq == m_frame.highlighted || std::ranges::count(m_captionMessages, label.sentSeq) > 0;
+    return label.sentSeq == m_frame.highlighted || hasElement(m_captionMessages, label.sentSeq);
 }
 
 bool MessageLayer::isMoving(const model::InFlightMessage& flight) const {

@@ -9,6 +9,7 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
 #include "app/model/text/site_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -284,8 +285,7 @@ void addLinks(TopologyScene& scene, const model::TraceIndex& index, const model:
                           .isCutBackward = index.isLinkCut(b, a),
                           .faults = faultsOf(ends, index)};
             link.isActive = !link.isCut() && (exchangeMessages(one, other) || busy[a.value].contains(b));
-            link.hasHalo =
-                isFocused || isLink(options.hoveredItem, ends) || std::ranges::count(options.crossedLinks, ends) > 0;
+            link.hasHalo = isFocused || isLink(options.hoveredItem, ends) || hasElement(options.crossedLinks, ends);
 
             const bool isRequested =
                 link.hasHalo || touches(options.hoveredItem, ends) || touches(state.selectedNode(), ends);

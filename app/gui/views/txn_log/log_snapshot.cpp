@@ -3,6 +3,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/views/common/message_style.h"
 #include "app/model/text/protocol_presenter.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -72,8 +73,8 @@ QString LogSnapshot::statusText(std::size_t row) const {
     const auto describe = [](const model::InFlightMessage& flight) {
         return (flight.isBlocked ? tr("%1 is blocked") : tr("%1 in flight")).arg(messageLabel(flight.message));
     };
-    const auto found = m_traffic.find(replica.id);
-    const Traffic traffic = found == m_traffic.end() ? Traffic() : found->second;
+    auto* found = findValue(m_traffic, replica.id);
+    const Traffic traffic = found ? *found : Traffic();
     if (traffic.synchronization) return describe(*traffic.synchronization);
     const QString last = toQString(m_index.tables().zxid(replica.lastLoggedTxn));
     const CellState tail = cellState(row, replica.lastLoggedTxn);

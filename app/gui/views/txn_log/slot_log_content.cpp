@@ -7,6 +7,7 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/text/slot_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -78,7 +79,7 @@ std::uint64_t SlotLogContent::keyOf(const trace::Record& record) const {
     using enum MessageKind;
     constexpr std::array KindsWithEntry{Accept, Accepted, Chosen, Entries, Snapshot, AppendEntries, Appended};
     const auto* sent = trace::as<trace::MessageSent>(record);
-    const bool namesEntry = sent && sent->slot() && std::ranges::count(KindsWithEntry, sent->kind) > 0;
+    const bool namesEntry = sent && sent->slot() && hasElement(KindsWithEntry, sent->kind);
     return namesEntry ? sent->slot()->slot : 0;
 }
 
@@ -143,9 +144,9 @@ LogFrame SlotLogContent::frame(std::size_t first, std::size_t last, bool hasText
         if (end != 0 && first < last && end < keyOf(first)) row.endNote = tr("\u2190 Log ends at slot %1").arg(end);
         for (std::size_t column = first; column < last; ++column) {
             Entry entry = entryAt(node, keyOf(column));
-            const auto arriving = inFlight.find({node, keyOf(column)});
-            if (arriving != inFlight.end() && (entry.state == CellState::Absent || entry.state == CellState::Gap))
-                entry = {CellState::InFlight, shownLog().slot(keyOf(column)).proposalIn(arriving->second)};
+            auto* arriving = findValue(inFlight, {node, keyOf(column)});
+            if (arriving && (entry.state == CellState::Absent || entry.state == CellState::Gap))
+                entry = {CellState::InFlight, shownLog().slot(keyOf(column)).proposalIn(*arriving)};
             LogFrame::Cell& cell = row.cells.emplace_back(LogFrame::Cell{entry.state});
             if (hasText && entry.proposal)
                 cell = {entry.state, toQString(entry.proposal->ballot),

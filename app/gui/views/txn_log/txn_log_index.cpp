@@ -4,6 +4,7 @@
 
 #include "app/common/slow_motion.h"
 #include "app/model/store/time_slice.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::views {
@@ -301,9 +302,9 @@ TxnLogIndex::Lifetime TxnLogIndex::lifetimeAt(const Replica& row, TxnRef txn, st
     Lifetime lifetime = row.lifetimes.at(txn.index);
     if (lifetime.begin() == 0 || lifetime.begin() > seq) {
         lifetime = {};
-        const auto it = row.earlier.find(txn);
-        if (it == row.earlier.end()) return lifetime;
-        for (const Lifetime& each : it->second)
+        auto* found = findValue(row.earlier, txn);
+        if (!found) return lifetime;
+        for (const Lifetime& each : *found)
             if (each.begin() <= seq) lifetime = each;
     }
     return {ifReached(lifetime.logged, seq), ifReached(lifetime.durable, seq), ifReached(lifetime.acked, seq),

@@ -7,6 +7,7 @@
 #include "app/common/slow_motion.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/store/txn_text.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -75,9 +76,9 @@ std::uint64_t VersionLogContent::keyOf(const trace::Record& record) const {
 }
 
 std::uint64_t VersionLogContent::storeSeqOf(const Write& write, NodeId node) const {
-    const auto found = write.storeSeqs.find(node);
-    const bool isStored = found != write.storeSeqs.end() && found->second <= m_index.shownState().seq();
-    return isStored ? found->second : 0;
+    auto* found = findValue(write.storeSeqs, node);
+    const bool isStored = found && *found <= m_index.shownState().seq();
+    return isStored ? *found : 0;
 }
 
 CellState VersionLogContent::stateOf(const Write& write, NodeId node) const {
@@ -87,15 +88,15 @@ CellState VersionLogContent::stateOf(const Write& write, NodeId node) const {
     const trace::Tables& tables = m_index.tables();
     const auto* versions = m_index.node(node).versions.find(std::string(tree::pathOf(tables.txn(write.txn)->body)));
     if (!versions) return CellState::Absent;
-    if (std::ranges::count(*versions, write.txn, &model::StoredVersion::txn) > 0) return CellState::Committed;
+    if (hasElement(*versions, write.txn, &model::StoredVersion::txn)) return CellState::Committed;
 
     const auto isNewer = [&](const model::StoredVersion& other) {
         return timestampOrderOf(other.txn, tables) > timestampOrderOf(write.txn, tables);
     };
     if (std::ranges::none_of(*versions, isNewer)) return CellState::Absent;
 
-    const auto loss = m_lossSeqs.find(write.txn);
-    const bool isLost = loss != m_lossSeqs.end() && loss->second <= m_index.shownState().seq();
+    auto* loss = findValue(m_lossSeqs, write.txn);
+    const bool isLost = loss && *loss <= m_index.shownState().seq();
     return isLost ? CellState::Truncated : CellState::Overwritten;
 }
 

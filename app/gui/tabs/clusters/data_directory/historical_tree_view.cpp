@@ -33,11 +33,11 @@ namespace {
 
 Result<void> saveSubtree(const QString& file, const tree::Tree& tree, const std::string& path) {
     const Result<model::SubtreeFile> subtree = model::exportSubtree(tree, path, {.isTraced = true});
-    if (!subtree) return subtree.error();
+    QS_TRY(subtree);
     if (!subtree->unreadablePaths.empty()) return plainError(model::unreadableLines(*subtree).first());
 
     const Result<QByteArray> bytes = model::serializeSubtree(*subtree);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
     return model::saveExport(file, *bytes);
 }
 

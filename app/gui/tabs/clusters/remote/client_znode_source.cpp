@@ -11,6 +11,7 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -34,8 +35,8 @@ ClientZnodeSource::ClientZnodeSource(client::RemoteClient& client) : m_client(cl
 
 const ClientZnodeSource::ChildListing& ClientZnodeSource::listingAt(const std::string& path) const {
     static const ChildListing none;
-    const auto found = m_listings.find(path);
-    return found == m_listings.end() ? none : found->second;
+    auto* found = findValue(m_listings, path);
+    return found ? *found : none;
 }
 
 void ClientZnodeSource::refetch(const std::string& path) {
@@ -88,11 +89,11 @@ void ClientZnodeSource::dropDeleted(const std::string& path, const std::vector<s
 void ClientZnodeSource::finishFetch(const std::string& path, ChildListing& listing) {
     listing.hasFetched = true;
     QTimer::singleShot(listing.cooldownMs, this, [this, path] {
-        const auto found = m_listings.find(path);
-        if (found == m_listings.end()) return;
+        auto* found = findValue(m_listings, path);
+        if (!found) return;
 
-        found->second.isBusy = false;
-        if (found->second.isStale) fetch(path);
+        found->isBusy = false;
+        if (found->isStale) fetch(path);
     });
 }
 

@@ -30,6 +30,7 @@
 #include "app/gui/views/znodes/browser/znode_browser.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
 #include "app/model/clients/gui_client.h"
+#include "engine/base/containers.h"
 #include "engine/client/session/command_adapter.h"
 
 namespace qs::tabs {
@@ -410,7 +411,7 @@ QString RemoteZnodePanel::unsavedChangesSummary() const {
 }
 
 bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {
-    return std::ranges::count(m_editor->unsavedPaths(), path) > 0;
+    return hasElement(m_editor->unsavedPaths(), path);
 }
 
 /// Selects a znode that has no row in the tree, such as a search result or a deleted znode with unsaved text.

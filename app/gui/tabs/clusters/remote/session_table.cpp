@@ -9,6 +9,7 @@
 #include "app/client/four_letter_word.h"
 #include "app/client/saved_connection.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -22,7 +23,8 @@ constexpr int AdminTimeoutMs = 4000;
 
 SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& servers,
                                      const std::optional<net::TlsOptions>& tls, QObject* parent)
-    : RowModel(views::SessionRow::titles() << tr("Requests") << tr("Last request") << tr("Mean latency"), parent), m_tls(tls) {
+    : RowModel(views::SessionRow::titles() << tr("Requests") << tr("Last request") << tr("Mean latency"), parent),
+      m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_servers.push_back({server});
 }
@@ -165,8 +167,9 @@ RemoteSession SessionTableModel::rowOf(const client::ConnectedClient& client, co
     RemoteSession out{{.id = client.session, .name = client.address, .server = nameOf(server.address)}};
     if (client.session == m_ownSession) out.name = tr("%1 (this window)").arg(client.address);
 
-    out.statistics = {locale.toString(client.requestCount), client.lastOperation, tr("%1 ms").arg(locale.toString(client.meanLatencyMs, 'f', 0))};
-    if (const auto owned = m_owners.find(client.session); owned != m_owners.end()) out.ephemerals = owned->second;
+    out.statistics = {locale.toString(client.requestCount), client.lastOperation,
+                      tr("%1 ms").arg(locale.toString(client.meanLatencyMs, 'f', 0))};
+    if (auto* owned = findValue(m_owners, client.session)) out.ephemerals = *owned;
     return out;
 }
 

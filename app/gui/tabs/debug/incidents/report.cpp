@@ -9,6 +9,7 @@
 #include "app/model/diagnostics/log_text.h"
 #include "engine/analysis/history/lookup.h"
 #include "engine/analysis/logs/log_trace.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -27,7 +28,7 @@ constexpr VirtualTime ReplayLead = VirtualTime::ofMs(100);
 /// Returns the charts that show the incident's cause and its effect.
 QList<Metric> metricsOf(const analysis::Incident& incident) {
     const analysis::Effect& effect = incident.mainEffect();
-    if (std::ranges::count(effect.causes, analysis::CauseKind::SlowDisk, &analysis::Cause::kind) > 0)
+    if (hasElement(effect.causes, analysis::CauseKind::SlowDisk, &analysis::Cause::kind))
         return {Metric::Fsync, Metric::Latency};
     if (effect.symptom.as<analysis::Herd>()) return {Metric::Watches};
     if (effect.symptom.as<analysis::Expiry>() || effect.symptom.as<analysis::Refusals>()) return {Metric::Sessions};

@@ -22,6 +22,7 @@
 #include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/single_znode_lock.h"
 #include "app/model/recipes/watched_reads.h"
+#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -267,7 +268,7 @@ std::vector<std::string> RecipePage::detectedPaths() {
     for (const std::string& candidate : candidates) {
         const auto semaphore = node && isQueueRecipe() ? model::findSemaphore(node->tree, candidate) : std::nullopt;
         const std::string& path = semaphore ? semaphore->path : candidate;
-        if (std::ranges::count(out, path) == 0 && isRecipeAt(path)) out.push_back(path);
+        if (!hasElement(out, path) && isRecipeAt(path)) out.push_back(path);
     }
 
     // A single znode is only assumed to be a lock or an election, so queues come first.
@@ -287,11 +288,11 @@ std::vector<std::string> RecipePage::detectedPaths() {
 }
 
 std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
-    const auto chosen = m_selectedPaths.find(m_shown->recipe);
-    if (chosen != m_selectedPaths.end() && !chosen->second.empty()) return chosen->second;
+    auto* chosen = findValue(m_selectedPaths, m_shown->recipe);
+    if (chosen && !chosen->empty()) return *chosen;
 
     const std::string builtIn = builtInPath(m_shown->recipe);
-    if (paths.empty() || std::ranges::count(paths, builtIn) > 0)
+    if (paths.empty() || hasElement(paths, builtIn))
         return builtIn.empty() ? defaultRecipeCommand(m_shown->recipe).path : builtIn;
     return paths.front();
 }
@@ -344,7 +345,7 @@ void RecipePage::refresh() {
         prompt = tr("No client has been seen using this recipe. The example adds clients that write under %1.")
                      .arg(toQString(examplePath));
     // Other clients may use the recipe elsewhere. The example must not join them at its own path.
-    const bool isExamplePathFree = std::ranges::count(paths, examplePath) == 0;
+    const bool isExamplePathFree = !hasElement(paths, examplePath);
 
     // Adds the buttons that start the example and resume the simulation to the recipe's own scene.
     const auto scene = [isExamplePathFree, make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](

@@ -169,10 +169,10 @@ void SubtreeActions::serialize(const std::string& path, const ExportHandler& onD
 Result<SubtreeActions::Export> SubtreeActions::exportOf(const tree::Tree& tree, const std::string& path,
                                                         model::EnsembleAccess access) {
     const Result<model::SubtreeFile> subtree = model::exportSubtree(tree, path, access);
-    if (!subtree) return subtree.error();
+    QS_TRY(subtree);
 
     const Result<QByteArray> bytes = model::serializeSubtree(*subtree);
-    if (!bytes) return bytes.error();
+    QS_TRY(bytes);
     return Export{.bytes = *bytes,
                   .znodeCount = static_cast<int>(subtree->znodes.size()),
                   .unreadable = model::unreadableLines(*subtree),

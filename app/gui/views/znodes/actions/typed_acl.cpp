@@ -5,6 +5,7 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/client_text.h"
+#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -81,7 +82,7 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
         return tr("\u26a0 The servers may reject \"%1\". Check its scheme and its ID.")
             .arg(abbreviated(toQString(tree::formatAcl({*odd}))));
 
-    const bool hasAuth = std::ranges::find(entries, "auth", &tree::Acl::scheme) != entries.end();
+    const bool hasAuth = hasElement(entries, "auth", &tree::Acl::scheme);
     if (hasAuth && identities.isEmpty())
         return tr("\u26a0 Sign in first. The auth scheme refers to the users you are signed in as.");
     if (hasAuth && userNamesOf(identities).size() < identities.size())

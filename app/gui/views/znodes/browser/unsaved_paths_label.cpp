@@ -9,6 +9,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -36,7 +37,7 @@ QString linePattern(SaveState state) {
 
 std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std::vector<std::string>& more) {
     for (const std::string& path : more)
-        if (std::ranges::find(first, path) == first.end()) first.push_back(path);
+        if (!hasElement(first, path)) first.push_back(path);
     return first;
 }
 

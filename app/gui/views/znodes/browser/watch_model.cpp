@@ -13,6 +13,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/text/protocol_presenter.h"
+#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::views {
@@ -126,10 +127,10 @@ void WatchModel::set(const trace::Record& record, const trace::WatchSet& watch) 
 /// The event may arrive on a later connection than the watch, if the znode changed while the client was disconnected.
 void WatchModel::fire(const Change& change, const trace::WatchFired& event) {
     const auto notify = [&](std::string_view path, tree::WatchKind kind) {
-        const auto found = m_watches.find({std::string(path), event.session, tree::watcherTypeOf(kind)});
-        if (found == m_watches.end() || found->second.state == WatchRow::State::Fired) return;
+        auto* found = findValue(m_watches, {std::string(path), event.session, tree::watcherTypeOf(kind)});
+        if (!found || found->state == WatchRow::State::Fired) return;
 
-        WatchRow& row = found->second;
+        WatchRow& row = *found;
         row.lastSeq = row.firedSeq = m_firedSeq = change.seq;
         row.firedZxid = change.zxid;
         if (tree::consumes(event.type, kind)) row.state = WatchRow::State::Fired;

@@ -29,6 +29,7 @@
 #include "app/gui/views/znodes/editor/znode_editor.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/znodes/client_text.h"
+#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -573,7 +574,7 @@ void ZnodePanel::goTo(const std::string& path) {
     const std::vector<std::string> unsaved = m_editor->unsavedPaths();
     if (m_tree->goToPath(path)) {
         m_tree->focusTree();
-    } else if (std::ranges::find(unsaved, path) != unsaved.end()) {
+    } else if (hasElement(unsaved, path)) {
         showDraftOfDeletedZnode(path);
         openDetails(DataTab);
     } else {

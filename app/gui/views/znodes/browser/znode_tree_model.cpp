@@ -7,6 +7,7 @@
 #include "app/common/async.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -155,11 +156,11 @@ void ZnodeTreeModel::flush(Splice& splice) {
 // --- Merging pages -------------------------------------------------------------------------------------------------
 
 void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
-    const auto pass = m_passes.find(path);
-    if (pass == m_passes.end()) return mergePage(folder, path, {});
+    auto* pass = findValue(m_passes, path);
+    if (!pass) return mergePage(folder, path, {});
     // Finish loading the remaining pages before starting over. If every change restarted the load, the last page might
     // never be reached.
-    pass->second.isStale = true;
+    pass->isStale = true;
     m_nextPage.start();
 }
 

@@ -13,6 +13,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/znodes/editor/data_highlighter.h"
 #include "app/gui/views/znodes/editor/find_bar.h"
+#include "engine/base/containers.h"
 #include "engine/zookeeper/codec/frame.h"
 
 namespace qs::views {
@@ -75,8 +76,8 @@ void DataPane::reset(const std::string& path) {
 }
 
 void DataPane::load(const std::string& bytes) {
-    const auto chosen = m_formats.find(m_path);
-    m_text->showBytes(bytes, chosen == m_formats.end() ? viewFor(bytes) : viewFor(bytes, chosen->second));
+    auto* chosen = findValue(m_formats, m_path);
+    m_text->showBytes(bytes, !chosen ? viewFor(bytes) : viewFor(bytes, *chosen));
 }
 
 void DataPane::editBytes(const std::string& bytes) {

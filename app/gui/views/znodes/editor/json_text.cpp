@@ -5,6 +5,8 @@
 #include <cctype>
 #include <cstdint>
 
+#include "engine/base/containers.h"
+
 namespace qs::views {
 
 namespace {
@@ -76,7 +78,7 @@ private:
 
 bool isJsonNumber(std::string_view rest) {
     const auto skip = [&rest](std::string_view anyOf) {
-        const bool found = !rest.empty() && std::ranges::find(anyOf, rest.front()) != anyOf.end();
+        const bool found = !rest.empty() && hasElement(anyOf, rest.front());
         if (found) rest.remove_prefix(1);
         return found;
     };

@@ -9,6 +9,7 @@
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/gui/views/znodes/editor/side_by_side.h"
 #include "app/model/clients/gui_client.h"
+#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -267,9 +268,9 @@ std::vector<std::string> ZnodeEditor::unsavedPaths() const {
 }
 
 SaveState ZnodeEditor::saveStateOf(const std::string& path) const {
-    const auto stored = m_drafts.find(path);
-    if (stored == m_drafts.end()) return m_document.saveStateOf(m_text.bytes());
-    return stored->second.saveStateOf(stored->second.draft().bytes);
+    auto* stored = findValue(m_drafts, path);
+    if (!stored) return m_document.saveStateOf(m_text.bytes());
+    return stored->saveStateOf(stored->draft().bytes);
 }
 
 // --- Saving --------------------------------------------------------------------------------------------------------
@@ -350,8 +351,8 @@ void ZnodeEditor::recreate() {
 
     m_document.beginSave(*bytes);
     m_notice->showSaveInProgress();
-    const auto acl = m_acls.find(path());
-    emit createRequested(path(), *bytes, acl == m_acls.end() ? std::string() : tree::formatAcl(*acl->second));
+    auto* acl = findValue(m_acls, path());
+    emit createRequested(path(), *bytes, !acl ? std::string() : tree::formatAcl(**acl));
 }
 
 void ZnodeEditor::compareWithLatest() {
