@@ -154,6 +154,7 @@ int printRemoteStatus(const QString& connectString, bool asJson) {
     }
 
     std::vector<RemoteServer*> asked;
+    asked.reserve(servers.size());
     for (RemoteServer& server : servers)
         asked.push_back(&server);
     ask(asked, "srvr", storeReport);

@@ -26,7 +26,6 @@ std::optional<ServerReport> parseServerReport(const QByteArray& response) {
     if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.meanLatencyMs = ms;
     out.maxLatencyMs = latency.value(2).toLongLong();
 
-    out.requestsReceived = std::max<qint64>(0, lines.value("Received").toLongLong());
     // The server also counts the connection that requested this report.
     out.connectionCount = std::max(1, lines.value("Connections").toInt()) - 1;
     out.outstandingRequests = lines.value("Outstanding").toInt();
@@ -40,18 +39,6 @@ std::optional<qint64> lagBehind(const ServerReport& leader, const ServerReport& 
     if (leader.zxid.counter() == 0) return 0;
     if (server.zxid.epoch() != leader.zxid.epoch()) return std::nullopt;
     return std::max<qint64>(0, qint64{leader.zxid.counter()} - server.zxid.counter());
-}
-
-std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now) {
-    constexpr double Rounding = 5e-5;  // maximum rounding error of the reported mean
-    constexpr double MaxErrorMs = 1;   // maximum acceptable error of the result
-
-    const auto requests = static_cast<double>(now.requestsReceived - before.requestsReceived);
-    const auto all = static_cast<double>(now.requestsReceived);
-    if (requests <= 0 || 2 * Rounding * all / requests > MaxErrorMs) return std::nullopt;
-
-    const double spent = now.meanLatencyMs * all - before.meanLatencyMs * static_cast<double>(before.requestsReceived);
-    return std::max(0.0, spent / requests);
 }
 
 }  // namespace qs::client

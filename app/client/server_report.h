@@ -16,7 +16,6 @@ struct ServerReport {
     Zxid zxid;                 ///< the server's last zxid
     double meanLatencyMs = 0;  ///< mean request latency since the server started
     qint64 maxLatencyMs = 0;
-    qint64 requestsReceived = 0;  ///< number of requests since the server started
     int connectionCount = 0;
     int outstandingRequests = 0;  ///< requests that are awaiting a response
     qint64 znodeCount = 0;
@@ -29,10 +28,5 @@ std::optional<ServerReport> parseServerReport(const QByteArray& response);
 /// Returns how many transactions `server` is behind `leader`, or nullopt if their last zxids are from different epochs.
 /// The result is approximate, because the two reports are not taken at the same instant.
 std::optional<qint64> lagBehind(const ServerReport& leader, const ServerReport& server);
-
-/// Returns the mean latency, in ms, of the requests between two reports. The result is derived from the server's
-/// lifetime means, which are rounded to four decimal places. Returns nullopt if the server has restarted or has handled
-/// too few requests for an accurate result.
-std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now);
 
 }  // namespace qs::client

@@ -4622,6 +4622,14 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>Re&amp;move...</source>
         <translation>移除(&amp;M)...</translation>
     </message>
+    <message>
+        <source>History until %1</source>
+        <translation>截至 %1 的历史</translation>
+    </message>
+    <message>
+        <source>Saved on %1</source>
+        <translation>保存于 %1</translation>
+    </message>
 </context>
 <context>
     <name>ClusterServerTable</name>
@@ -12694,7 +12702,7 @@ token (czxid) %4</source>
     <name>NewEnsembleDialog</name>
     <message>
         <source>New ensemble</source>
-        <translation>新建集群</translation>
+        <translation>新建模拟集群</translation>
     </message>
     <message>
         <source>&amp;Start</source>
@@ -17708,12 +17716,12 @@ token (czxid) %4</source>
         <translation>已连接</translation>
     </message>
     <message>
-        <source>Refused</source>
-        <translation>被拒绝</translation>
+        <source>Not connected</source>
+        <translation>未连接</translation>
     </message>
     <message>
-        <source>Connecting</source>
-        <translation>正在连接</translation>
+        <source>The connection is lost. Znodes and watches are shown as they were before.</source>
+        <translation>连接已断开。znode 和监听显示的是断开之前的内容。</translation>
     </message>
 </context>
 <context>
@@ -18716,7 +18724,7 @@ token (czxid) %4</source>
     <name>RunFiles</name>
     <message>
         <source>&amp;New ensemble...</source>
-        <translation>新建集群(&amp;N)...</translation>
+        <translation>新建模拟集群(&amp;N)...</translation>
     </message>
     <message>
         <source>Choose the nodes, seed and timing of a simulated ensemble</source>
@@ -19302,20 +19310,12 @@ token (czxid) %4</source>
         <translation>每五秒轮询一次各服务器。</translation>
     </message>
     <message>
-        <source>Mean server-side request latency between two polls. The curve has a gap where the server handled too few requests.</source>
-        <translation>两次轮询之间的服务端平均请求延迟。请求过少时曲线会出现空缺。</translation>
-    </message>
-    <message>
         <source>Number of clients connected to each server.</source>
         <translation>各服务器的客户端连接数。</translation>
     </message>
     <message>
         <source>Requests that a server has received but not yet responded to.</source>
         <translation>服务器已收到但尚未响应的请求数。</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>延迟</translation>
     </message>
     <message>
         <source>ms</source>
@@ -19344,6 +19344,14 @@ token (czxid) %4</source>
     <message>
         <source>Server %1</source>
         <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>The mean latency of all requests since the server started. Servers report no more recent figure.</source>
+        <translation>服务器启动以来所有请求的平均延迟。服务器不报告更近期的数据。</translation>
+    </message>
+    <message>
+        <source>Mean latency since start</source>
+        <translation>启动以来的平均延迟</translation>
     </message>
 </context>
 <context>
@@ -19683,10 +19691,6 @@ token (czxid) %4</source>
         <translation>首个客户端端口(&amp;P)</translation>
     </message>
     <message>
-        <source>&amp;Ask before stopping a local cluster</source>
-        <translation>停止本地集群前询问(&amp;A)</translation>
-    </message>
-    <message>
         <source>Memory &amp;budget</source>
         <translation>内存预算(&amp;B)</translation>
     </message>
@@ -19709,6 +19713,10 @@ token (czxid) %4</source>
     <message>
         <source>Client port for node 1 of the next ensemble you start. The other nodes use consecutive ports. The --port option overrides this setting.</source>
         <translation>下次启动的集群中节点 1 的客户端端口，其余节点的端口号依次递增。--port 选项优先于此设置。</translation>
+    </message>
+    <message>
+        <source>&amp;Ask before quitting stops a local cluster</source>
+        <translation>退出会停止本地集群时先询问(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -26052,6 +26060,13 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>until it has no children and is unmodified for %1 (TTL)</source>
         <translation>无子节点且 %1 内未被修改时自动删除（TTL 节点）</translation>
+    </message>
+</context>
+<context>
+    <name>qs::tabs::FormPage</name>
+    <message>
+        <source>For example, %1</source>
+        <translation>例如 %1</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,8 @@
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextTable>
+#include <cmath>
+#include <numeric>
 
 #include "app/common/strings/search_index.h"
 #include "app/gui/ui/style/fonts.h"
@@ -39,6 +41,20 @@ QList<QTextCursor> runsOf(const QTextDocument& document) {
     return out;
 }
 
+/// Qt would give each column the width of its longest word of code, and squeeze the others.
+QList<QTextLength> columnWidthsOf(const QTextTable& table) {
+    QList<double> weights(table.columns());
+    for (int index = 0; index < table.rows() * table.columns(); ++index) {
+        const QTextTableCell cell = table.cellAt(index / table.columns(), index % table.columns());
+        weights[cell.column()] += std::sqrt(cell.lastPosition() - cell.firstPosition() + 1);
+    }
+
+    QList<QTextLength> out;
+    for (const double weight : std::as_const(weights))
+        out.emplace_back(QTextLength::PercentageLength, 100 * weight / std::reduce(weights.begin(), weights.end()));
+    return out;
+}
+
 void styleTable(QTextTable& table, const Theme& theme) {
     QTextTableFormat format = table.format();
     format.setBorder(0);
@@ -46,6 +62,7 @@ void styleTable(QTextTable& table, const Theme& theme) {
     format.setCellPadding(ui::scaled(5));
     format.setCellSpacing(0);
     format.setBottomMargin(ui::scaled(10));
+    format.setColumnWidthConstraints(columnWidthsOf(table));
     table.setFormat(format);
 
     for (int index = 0; index < table.rows() * table.columns(); ++index) {
@@ -117,6 +134,7 @@ void GuidePage::openLink(const QUrl& link) {
 
     setSource(page.adjusted(QUrl::RemoveFragment));
     m_anchor = page.fragment(QUrl::FullyDecoded);
+    moveCursor(QTextCursor::Start);
     verticalScrollBar()->setValue(0);
     scrollToAnchor();
 }
@@ -145,8 +163,7 @@ void GuidePage::scrollToAnchor() {
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
         if (block.blockFormat().headingLevel() == 0 || anchorOf(block.text()) != m_anchor) continue;
 
-        if (!textCursor().hasSelection() || textCursor().position() < block.position())
-            setTextCursor(QTextCursor(block));
+        if (textCursor().position() < block.position()) setTextCursor(QTextCursor(block));
         const int top = cursorRect(QTextCursor(block)).top() - GuideMargin;
         verticalScrollBar()->setValue(verticalScrollBar()->value() + top);
         return ensureCursorVisible();

@@ -106,7 +106,7 @@ void GuidePanel::showSection(const QString& link, const QString& text) {
     m_contents->setChecked(false);
     m_page->openLink(QUrl(u"qrc%1%2"_s.arg(m_directory, link)));
 
-    m_page->find(text);
+    if (m_page->find(text)) m_page->moveCursor(QTextCursor::Right);  // Scrolls there, and leaves no selection.
     m_page->markWords(m_search->lineEdit().text());
 }
 

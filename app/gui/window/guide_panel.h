@@ -29,7 +29,7 @@ public:
     static QString directory();
     static QList<tabs::LessonEntry> sections();
 
-    /// Opens one of sections() or a page, and selects the next occurrence of `text`.
+    /// Opens one of sections() or a page, and scrolls to the next occurrence of `text`.
     void showSection(const QString& link, const QString& text = {});
     /// Returns the path of the open page in directory(), such as "/raft.md". It is the same in every language.
     QString pageName() const;

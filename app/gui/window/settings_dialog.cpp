@@ -26,7 +26,8 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
       m_themes(makeComboBox(ThemeManager::availableThemes(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeComboBox(LanguageManager::availableLanguages(), u"settingsLanguage"_s, tr("Language"))),
       m_reducedMotion(ui::named(new QCheckBox(tr("Reduced &motion"), this), u"settingsMotion"_s)),
-      m_askBeforeStopping(ui::named(new QCheckBox(tr("&Ask before stopping a local cluster"), this), u"settingsAsk"_s)),
+      m_askBeforeStopping(
+          ui::named(new QCheckBox(tr("&Ask before quitting stops a local cluster"), this), u"settingsAsk"_s)),
       m_port(ui::named(new QSpinBox(this), u"settingsPort"_s)) {
     m_reducedMotion->setToolTip(tr("Show messages without movement or pulsing"));
 

@@ -365,8 +365,8 @@ QString Explainer::describeBlocker() const {
         return each.first != first->first && each.second == first->second &&
                tree::parentPath(each.first) == tree::parentPath(first->first);
     };
-    const QString out = tr("The first znode in the queue was %1, which belonged to session \"%2\".")
-                            .arg(shown(first->first), shown(first->second));
+    QString out = tr("The first znode in the queue was %1, which belonged to session \"%2\".")
+                      .arg(shown(first->first), shown(first->second));
     if (std::ranges::none_of(ephemerals, isFollower)) return out;
     return joinSentences({out, tr("That session had a second znode in the same queue.")});
 }

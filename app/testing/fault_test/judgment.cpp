@@ -20,6 +20,8 @@ using tree::ErrorCode;
 
 namespace {
 
+using Condition = scenario::ExpectProgram::Condition;
+
 constexpr std::size_t MaxDifferences = 10;
 
 /// Returns a message without what varies between runs, which includes the names of temporary directories.
@@ -440,7 +442,6 @@ QString RunResult::messageOf(Probe probe) const {
 
 std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome) {
     using enum RunResult::Ending;
-    using Condition = scenario::ExpectProgram::Condition;
     const std::optional<scenario::StepAction>& step = outcome.failedStep;
     const bool lacksLeader = step && isOneOf<scenario::ExpectLeader>(*step);
     const VerdictKind kind = outcome.verdict.kind;

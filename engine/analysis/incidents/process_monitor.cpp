@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/containers.h"
+#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
@@ -95,7 +96,7 @@ void ProcessMonitor::apply(const trace::Record& record, TableView tables) {
     } else if (const auto* notice = trace::as<trace::Notice>(record)) {
         const Text& text = tables.text(notice->text);
         if (text.phrase == Phrase::ServerLoggedFailure) onLoggedFailure(record, text.parts.front().english, process);
-    } else if (trace::as<trace::ServingStarted>(record)) {
+    } else if (isOneOf<trace::ServingStarted, trace::ServerRemoved>(record.event)) {
         m_sink.finish(process.downtime, record.at);
     } else if (const auto* killed = trace::as<trace::NodeKilled>(record)) {
         onKilled(record, killed->how, process);
@@ -105,8 +106,6 @@ void ProcessMonitor::apply(const trace::Record& record, TableView tables) {
         if (gap->on) m_sink.begin(process.gap, record.node, record.at, Gap{});
         process.lastActive = process.workingSince = record.at;
         process.heartbeatDue = VirtualTime::never();
-    } else if (trace::as<trace::ServerRemoved>(record)) {
-        m_sink.finish(process.downtime, record.at);
     }
 }
 

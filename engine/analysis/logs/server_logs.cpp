@@ -12,7 +12,7 @@ namespace {
 /// A vote arrives within this time, and smaller errors of the clocks do not change a diagnosis.
 constexpr VirtualTime MaxClockError = VirtualTime::ofMs(500);
 /// A server may log in another time zone. Equal votes that are further apart belong to different elections.
-constexpr VirtualTime MaxClockOffset = VirtualTime::ofMs(14 * 3'600'000);
+constexpr VirtualTime MaxClockOffset = VirtualTime::ofMs(14 * 3'600'000LL);
 
 using Streams = std::vector<LogStream>;
 

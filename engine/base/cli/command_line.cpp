@@ -38,7 +38,7 @@ std::vector<std::string> namesOf(const std::vector<Command>& commands) {
 
 /// If no option resembles the whole name, tries its parts, so that "server-port" leads to "servers".
 std::optional<std::string> similarOption(const std::string& typed, const std::vector<std::string>& names) {
-    const std::optional<std::string> whole = similarWord(typed, names);
+    std::optional<std::string> whole = similarWord(typed, names);
     const std::size_t dash = typed.rfind('-');
     if (whole || dash == std::string::npos) return whole;
 

@@ -36,7 +36,7 @@ struct CommandsCompleted {
 };
 /// A trigger (SetTrigger) has paused the replica. Follows the records that matched.
 struct Paused {};
-/// The replica has stopped tracing for good.
+/// The replica has permanently stopped tracing.
 struct Untraced {};
 /// A client waits for AdmitClient. Follows the ClientConnected record.
 struct ClientWaiting {

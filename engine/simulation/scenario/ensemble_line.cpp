@@ -346,7 +346,7 @@ std::string formatEnsemble(const simulator::SimulatorConfig& config) {
     for (const auto& [node, fields] : config.given) {
         out += "given " + config.nameOf(node);
         for (const auto& [field, text] : fields)
-            out += ' ' + command::quoteIfNeeded(field + '=' + text);
+            out += ' ' + command::quoteIfNeeded(fmt::format("{}={}", field, text));
         out += '\n';
     }
     return out;

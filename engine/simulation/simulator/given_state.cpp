@@ -405,6 +405,7 @@ std::string formatGivenField(const GivenDisk& disk, std::string_view field, Prot
     if (field != "log") return std::to_string(disk.term);
 
     std::vector<std::string> entries;
+    entries.reserve(disk.log.size());
     for (const Zxid each : disk.log)
         entries.push_back(logsTerms(protocol) ? toString(each.epoch()) : toString(each));
     return fmt::format("{}", fmt::join(entries, ","));

@@ -36,25 +36,6 @@ private slots:
         QCOMPARE(report->znodeCount, qint64{1004});
     }
 
-    void computesLatencyBetweenReports() {
-        ServerReport before;
-        before.requestsReceived = 1000;
-        before.meanLatencyMs = 2;
-        ServerReport now = before;
-        QVERIFY(!meanLatencyMsBetween(before, now));  // no new requests
-
-        now.requestsReceived = 1100;
-        now.meanLatencyMs = 3;
-        QCOMPARE(meanLatencyMsBetween(before, now).value(), 13.0);  // (1100 * 3 - 1000 * 2) / 100
-
-        now.requestsReceived = 10;
-        QVERIFY(!meanLatencyMsBetween(before, now));  // the server has restarted
-
-        before.requestsReceived = 1'000'000'000;
-        now.requestsReceived = before.requestsReceived + 100;
-        QVERIFY(!meanLatencyMsBetween(before, now));  // the mean is too imprecise to isolate 100 requests
-    }
-
     void rejectsOtherResponses() {
         QVERIFY(!parseServerReport("").has_value());
         QVERIFY(!parseServerReport("This ZooKeeper instance is not currently serving requests\n").has_value());

@@ -89,8 +89,7 @@ void ClusterMonitor::Poll::run() {
     }
 
     for (const QString& folder : {selected->recordingsDirectory(), selected->historyDirectory()})
-        for (const QString& name : QDir(folder).entryList({QStringLiteral("*.qsrec")}, QDir::Files, QDir::Time))
-            details.recordings << QDir(folder).dirName() + u'/' + name;
+        details.recordings += QDir(folder).entryInfoList({QStringLiteral("*.qsrec")}, QDir::Files, QDir::Time);
     details.newLogEntries = log->read(MaxLogBytes);
 }
 

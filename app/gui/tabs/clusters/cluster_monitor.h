@@ -1,6 +1,7 @@
 // Polls the local clusters on a worker thread while a widget is visible, because the disk or a daemon may be slow.
 #pragma once
 
+#include <QFileInfo>
 #include <QFutureWatcher>
 #include <memory>
 
@@ -19,7 +20,7 @@ struct ClusterDetails {
     bool isBusy = false;  ///< Whether a command is changing the cluster.
     cluster::RestartProgress progress;
     QList<cluster::ConfigEntry> settings;
-    QStringList recordings;  ///< Paths relative to `directory`. Those of each folder are ordered newest first.
+    QFileInfoList recordings;  ///< Those of each folder are ordered newest first. Their sizes and times are cached.
     QList<cluster::LogEntry> newLogEntries;
 };
 

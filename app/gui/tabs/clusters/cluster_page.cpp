@@ -3,7 +3,6 @@
 #include <QDateTime>
 #include <QDesktopServices>
 #include <QDir>
-#include <QListWidget>
 #include <QMenu>
 #include <QTabWidget>
 
@@ -16,6 +15,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/elided_label.h"
+#include "app/gui/ui/widgets/master_list.h"
 #include "app/gui/ui/widgets/notice.h"
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/page_header.h"
@@ -36,7 +36,7 @@ ClusterPage::ClusterPage()
       m_logs(new ClusterLogView),
       m_config(new ClusterConfigView),
       m_prometheus(ui::muted(ui::named(new ui::ElidedLabel, u"clusterPrometheus"_s))),
-      m_recordings(ui::named(new QListWidget, u"clusterRecordings"_s)),
+      m_recordings(ui::named(new ui::MasterList(tr("Recordings")), u"clusterRecordings"_s)),
       m_record(ui::makeCompactButton(u"recordCluster"_s, tr("Save recording"))) {
     setUpHeader();
     ui::vbox(this, ui::PageMargins, {m_header, m_address, m_banner, m_servers, {createTabs(), 1}})->setSpacing(8);
@@ -122,8 +122,6 @@ QWidget* ClusterPage::createRecordings() {
     auto* hint = ui::muted(new ui::ElidedLabel);
     hint->setText(
         tr("Double-click a file to open it. The oldest history files are deleted; saved recordings are kept."));
-    m_recordings->setAccessibleName(tr("Recordings"));
-    m_recordings->setFrameShape(QFrame::NoFrame);
     ui::vbox(out, {0, 8, 0, 0}, {ui::hbox({m_record, {hint, 1}}), {m_recordings, 1}});
 
     connect(m_record, &QPushButton::clicked, this, [this] {
@@ -132,11 +130,25 @@ QWidget* ClusterPage::createRecordings() {
         const QString file = folder + QDateTime::currentDateTime().toString(u"/yyyy-MM-dd-HHmmss") + u".qsrec"_s;
         request(u"record"_s, {u"--output"_s, file});
     });
-    connect(m_recordings, &QListWidget::itemActivated, this, [this](const QListWidgetItem* item) {
-        emit recordingRequested(m_details.directory + u'/' + item->text());
-    });
+    connect(m_recordings, &QListWidget::itemActivated, this,
+            [this] { emit recordingRequested(m_recordings->selectedKey()); });
 
     return out;
+}
+
+void ClusterPage::showRecordings() {
+    const QLocale locale;
+    QList<ui::MasterList::Entry> entries;
+    for (const QFileInfo& file : std::as_const(m_details.recordings)) {
+        const bool isHistory = file.path() == cluster::Cluster(m_details.directory).historyDirectory();
+        const QString time = locale.toString(file.lastModified(), QLocale::ShortFormat);
+        entries.append({.title = (isHistory ? tr("History until %1") : tr("Saved on %1")).arg(time),
+                        .key = file.filePath(),
+                        .summary = file.fileName(),
+                        .note = locale.formattedDataSize(file.size(), 1, QLocale::DataSizeSIFormat),
+                        .hasLineAbove = true});
+    }
+    m_recordings->setEntries(entries);
 }
 
 void ClusterPage::request(const QString& action, const QStringList& arguments) {
@@ -184,10 +196,8 @@ void ClusterPage::reset(const QString& name) {
 }
 
 void ClusterPage::setDetails(const ClusterDetails& details) {
-    if (std::exchange(m_details, details).recordings != details.recordings) {
-        m_recordings->clear();
-        m_recordings->addItems(details.recordings);
-    }
+    m_details = details;
+    showRecordings();
 
     const cluster::ClusterStatus& status = details.status;
     const ServersReport& report = status.report;

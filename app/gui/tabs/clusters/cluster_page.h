@@ -5,13 +5,13 @@
 
 #include "app/gui/tabs/clusters/cluster_monitor.h"
 
-class QListWidget;
 class QMenu;
 class QTabWidget;
 
 namespace qs::ui {
 class CopyField;
 class Label;
+class MasterList;
 class Notice;
 class PageButton;
 class PageHeader;
@@ -45,6 +45,7 @@ private:
     QString fixedMembershipReason() const;
     QTabWidget* createTabs();
     QWidget* createRecordings();
+    void showRecordings();
     void request(const QString& action, const QStringList& arguments = {});
     bool isRunning() const { return m_details.status.state == cluster::Cluster::State::Running; }
     bool canRestartRolling() const;
@@ -68,7 +69,7 @@ private:
     ClusterLogView* m_logs;
     ClusterConfigView* m_config;
     ui::Label* m_prometheus;
-    QListWidget* m_recordings;
+    ui::MasterList* m_recordings;
     ui::PageButton* m_record;
 };
 

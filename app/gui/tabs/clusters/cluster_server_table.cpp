@@ -92,8 +92,8 @@ void ClusterServerTable::fitColumns() {
 }
 
 QStringList ClusterServerTable::cellTexts(const ServerStatus& server) const {
-    const QStringList always{QString::number(server.id.value), serverRoleText(server, m_status),
-                             m_status.report.host + u':' + QString::number(server.clientPort)};
+    QStringList always{QString::number(server.id.value), serverRoleText(server, m_status),
+                       m_status.report.host + u':' + QString::number(server.clientPort)};
     if (server.pid == 0) return always;
 
     return always + QStringList{QString::number(server.pid),

@@ -83,7 +83,6 @@ QWidget* DebugTab::createToolbar() {
     m_search->setToolTip(
         tr("Search by time, session ID, zxid, path or program, or by a latency such as >100ms (Ctrl+F)"));
     m_search->setMaxLength(MaxSearchLength);
-    m_search->addAction(ui::lineIcon(ui::Icon::Search), QLineEdit::LeadingPosition);
     connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchTimer.start(SearchDelayMs); });
     connect(m_search, &QLineEdit::returnPressed, this, &DebugTab::applyFilter);
 

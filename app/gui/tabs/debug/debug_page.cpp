@@ -32,8 +32,8 @@ constexpr int CompactOverviewHeight = 180;
 constexpr int MinOverviewHeight = 100;
 constexpr int DataWidth = 340;
 constexpr int MinDataWidth = 280;
-constexpr int MinWidthForData =
-    920;  ///< A narrower page, such as one beside the guide, needs its width for the requests.
+/// A narrower page, such as one beside the guide, needs its width for the requests.
+constexpr int MinWidthForData = 920;
 constexpr int FaultColumnWidth = 372;
 constexpr int MinFaultColumnWidth = 288;
 constexpr int SessionsHeight = 150;

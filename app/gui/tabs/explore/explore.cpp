@@ -42,7 +42,7 @@ ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteControlle
         bar.createEnsembleButtons = [context, &proposing] { return new PaxosButtonRow(context, proposing); };
     } else {
         const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillNodeMenu(menu, node); };
-        out.createView = [context, createView, fillMenu, &writer] {
+        out.createView = [createView, fillMenu, &writer] {
             ExploreView* view = createView();
             view->topology().setNodeMenuCallback(fillMenu);
             view->topology().setClientMenuCallback(

@@ -37,13 +37,13 @@ public:
 
     /// Leaves `to` unchanged if the field is empty. The field's placeholder text must be an example.
     template <class T>
-    void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to) {
+    void readList(const QLineEdit& field, const QString& example, std::optional<T> (*parse)(std::string_view), T& to) {
         const QString text = field.text().simplified().remove(u' ');
         if (text.isEmpty()) return;
 
         const auto value = parse(text.toStdString());
         to = value.value_or(T{});
-        if (!value) setError(tr("%1: enter a value such as %2.").arg(field.accessibleName(), field.placeholderText()));
+        if (!value) setError(tr("%1: enter a value such as %2.").arg(field.accessibleName(), example));
     }
 
     void readDuration(const DurationSpinBox& field, VirtualTime& to) {

@@ -10,6 +10,8 @@ namespace qs::tabs {
 
 namespace {
 
+constexpr int SettingLabelWidth = 220;
+
 void applySpec(QWidget& field, const FormPage::FieldSpec& spec) {
     field.setObjectName(spec.objectName);
     field.setToolTip(spec.toolTip);
@@ -103,8 +105,12 @@ void FormPage::addOptionalNumberField(Group group, const FieldSpec& check, const
 
 void FormPage::showFieldsOf(const ProtocolTraits& protocol) {
     for (const Group group : {NodeGroup, TimingGroup, ProtocolGroup, RunGroup}) {
-        for (int index = 0; const Row& row : m_rows[group])
+        for (int index = 0; const Row& row : m_rows[group]) {
+            // The fields of all groups line up.
+            const QLayoutItem* label = m_forms[group]->itemAt(index, QFormLayout::LabelRole);
+            if (label) label->widget()->setMinimumWidth(ui::scaled(SettingLabelWidth));
             m_forms[group]->setRowVisible(index++, row.appliesTo(protocol));
+        }
     }
 }
 

@@ -54,14 +54,14 @@ public:
         return line;
     }
 
-    /// Adds a field for a list in the syntax of scenario files. `example` is the placeholder text.
+    /// Adds a field for a list in the syntax of scenario files. The placeholder and errors show `example`.
     template <class T>
     void addListField(Group group, const FieldSpec& spec, const QString& example, auto parse, auto format, T& setting) {
         auto* line = new QLineEdit(this);
-        line->setPlaceholderText(example);
+        line->setPlaceholderText(tr("For example, %1").arg(example));
         addLineEdit(group, spec, line, nullptr,
                     {[line, format, &setting] { line->setText(toQString(format(setting))); },
-                     [this, line, parse, &setting] { m_draft.readList(*line, parse, setting); }});
+                     [this, line, example, parse, &setting] { m_draft.readList(*line, example, parse, setting); }});
     }
 
     /// `choices` holds the text and value of each item.

@@ -9,11 +9,13 @@
 #include <QPainter>
 #include <QScreen>
 #include <QSplitter>
+#include <QStyledItemDelegate>
 #include <QTableView>
 #include <QToolButton>
 
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/flat_style.h"
+#include "app/gui/ui/style/icons.h"
 #include "engine/base/check.h"
 
 namespace qs::ui {
@@ -147,6 +149,7 @@ void setUpFilterField(QLineEdit& field, const QString& placeholder, const QStrin
     field.setPlaceholderText(placeholder);
     field.setAccessibleName(accessibleName.isEmpty() ? placeholder : accessibleName);
     field.setClearButtonEnabled(true);
+    field.addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
 }
 
 void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selectionMode) {
@@ -166,6 +169,17 @@ void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selecti
         header->headerDataChanged(Qt::Horizontal, 0, 0);
         emit header->geometriesChanged();
     });
+}
+
+void padCells(QAbstractItemView& view) {
+    class PaddedCellDelegate : public QStyledItemDelegate {
+    public:
+        using QStyledItemDelegate::QStyledItemDelegate;
+        QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+            return QStyledItemDelegate::sizeHint(option, index) + QSize(scaled(16), scaled(8));
+        }
+    };
+    view.setItemDelegate(new PaddedCellDelegate(&view));
 }
 
 void setUpSummaryTable(QTableView& table) {

@@ -83,10 +83,12 @@ void openConfirmation(QMessageBox* box);
 /// Asks whether to go on with a destructive action. `text` is plain. Returns the button that confirms the action.
 QPushButton* askToConfirm(QWidget* parent, const QString& name, const QString& title, const QString& text,
                           const QString& buttonText);
-/// Adds a clear button and a placeholder. The accessible name defaults to the placeholder.
+/// Adds a search icon, a clear button and a placeholder. The accessible name defaults to the placeholder.
 void setUpFilterField(QLineEdit& field, const QString& placeholder, const QString& accessibleName = {});
 /// Applies the style of all tables. The Tab key leaves the table instead of moving to the next cell.
 void setUpPlainTable(QTableView& table, QAbstractItemView::SelectionMode selectionMode);
+/// Gives the cells of a list or tree the spacing of the other tables.
+void padCells(QAbstractItemView& view);
 /// Styles the short table that summarizes a page. It has lines between its rows, and scrolls after five of them.
 /// Requires: `table` has its model.
 void setUpSummaryTable(QTableView& table);

@@ -18,8 +18,6 @@ namespace {
 
 constexpr int FieldHeight = 44;
 constexpr int FieldPadding = 16;
-constexpr int FieldIconSide = 18;
-constexpr int FieldGap = 12;
 
 }  // namespace
 
@@ -36,8 +34,7 @@ SearchField::SearchField(const QString& placeholder, QWidget* parent)
     m_lineEdit->installEventFilter(this);
 
     m_shortcutLabel->setFont(uiFont(FontSize::Small));
-    hbox(this, {scaled(FieldPadding + FieldIconSide + FieldGap - 2), 2, scaled(FieldPadding), 2},
-         {{m_lineEdit, 1}, m_shortcutLabel});
+    hbox(this, {scaled(FieldPadding / 2), 2, scaled(FieldPadding), 2}, {{m_lineEdit, 1}, m_shortcutLabel});
 
     connect(m_lineEdit, &QLineEdit::textChanged, m_shortcutLabel,
             [this](const QString& text) { m_shortcutLabel->setVisible(text.isEmpty()); });
@@ -54,9 +51,6 @@ void SearchField::paintEvent(QPaintEvent*) {
     const bool focused = m_lineEdit->hasFocus();
     QPainter painter(this);
     paintRoundedBox(painter, rect(), theme.surface, focused ? theme.accent : theme.controlBorder, focused ? 2 : 1);
-
-    const int side = scaled(FieldIconSide);
-    paintIcon(painter, Icon::Search, QRect(scaled(FieldPadding), (height() - side) / 2, side, side), theme.mutedText);
 }
 
 }  // namespace qs::ui

@@ -22,7 +22,7 @@ void ChartContent::addCurve(Curve curve, const model::TimeSeries& series) {
     for (const QList<QPointF>& stretch : stretches)
         curve.points += stretch;
 
-    const bool hasLines = curve.points.size() >= MinLinePoints && stretches.size() <= MaxLines;
+    const bool hasLines = curve.points.size() >= minLinePoints && stretches.size() <= MaxLines;
     for (const QList<QPointF>& stretch : stretches) {
         if (hasLines && stretch.size() > 1) {
             curve.lines.append(stretch);

@@ -48,6 +48,7 @@ public:
     static constexpr qsizetype MinLinePoints = 10;
     /// Each line needs a series of its own, which is expensive. A curve with more stretches is drawn as dots.
     static constexpr qsizetype MaxLines = 8;
+    qsizetype minLinePoints = MinLinePoints;
 
     /// Adds a curve with the points of `series` up to `now`, unless there are none.
     void addCurve(Curve curve, const model::TimeSeries& series);

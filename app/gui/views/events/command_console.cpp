@@ -18,6 +18,7 @@
 #include "app/gui/ui/widgets/long_text.h"
 #include "app/gui/views/events/completion.h"
 #include "app/model/clients/placed_clients.h"
+#include "app/model/znodes/subtree.h"
 
 namespace qs::views {
 
@@ -36,7 +37,7 @@ void addPaths(const tree::Tree& tree, const std::string& at, QStringList& out) {
     for (const std::string& name : tree.children(at)) {
         if (out.size() >= MaxPaths) return;
 
-        const std::string path = (at == "/" ? at : at + '/') + name;
+        const std::string path = model::childPath(at, name);
         out.append(toQString(path));
         addPaths(tree, path, out);
     }

@@ -242,9 +242,8 @@ QString RulesPanel::textOf(const RuleStep& step) const {
 
 /// Scrolls as little as possible. If the rows do not fit together, the rule that was applied last is shown.
 void RulesPanel::scrollToHighlight() {
-    std::vector<Rule> rules;
-    for (const RuleUse& use : m_step.uses)
-        rules.push_back(use.rule);
+    std::vector<Rule> rules(m_step.uses.size());
+    std::ranges::transform(m_step.uses, rules.begin(), &RuleUse::rule);
 
     // A rule that is off matters more than those of an earlier step.
     const std::vector<Rule> disabled = m_index.settings().variant.disabledRules();

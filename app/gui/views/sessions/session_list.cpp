@@ -3,10 +3,10 @@
 #include <QHeaderView>
 #include <QMenu>
 #include <algorithm>
-#include <QStyledItemDelegate>
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/widgets/builders.h"
 
 namespace qs::views {
 
@@ -18,15 +18,6 @@ constexpr qsizetype MaxListedPaths = 24;
 QStringList pathsAt(const QModelIndex& cell) {
     return cell.data(SessionRow::PathsRole).toStringList();
 }
-
-class SessionCellDelegate : public QStyledItemDelegate {
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        constexpr QSize Padding(12, 8);
-        return QStyledItemDelegate::sizeHint(option, index) + Padding;
-    }
-};
 
 }  // namespace
 
@@ -59,7 +50,8 @@ QVariant SessionRow::data(int column, int role) const {
 SessionList::SessionList(QAbstractItemModel* sessions) {
     setAccessibleName(tr("Sessions"));
     setModel(sessions);
-    setItemDelegate(new SessionCellDelegate(this));
+    ui::padCells(*this);
+    setAlternatingRowColors(true);
     setUniformRowHeights(true);
     setRootIsDecorated(false);
     setFrameShape(QFrame::NoFrame);

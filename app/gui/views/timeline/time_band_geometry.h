@@ -26,7 +26,7 @@ inline constexpr BandRow LeaderRow{19, 15};
 /// The rows of ballots and of lock holders, which may overlap in time.
 inline constexpr BandRow LaneRows[] = {{16, 12}, {28, 12}};
 inline constexpr BandRow LeaderStripRow{35, 2};  ///< The row of the leaders while lock holders have taken theirs.
-inline constexpr BandRow WriteRow{31, 7};
+inline constexpr BandRow WriteRow{33, 5};
 inline constexpr BandRow TickRow{40, 12};
 
 inline constexpr int MinBarWidth = 7;

@@ -57,7 +57,7 @@ QString TimeBandLabels::clientOf(const TimeBandEvent& event) const {
 
 /// The brief label of a client's mark is only the name, because the icon identifies the fault.
 QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) const {
-    const QString client = clientOf(event);
+    QString client = clientOf(event);
     if (isBrief && !client.isEmpty()) return client;
 
     const trace::Tables& tables = m_index.tables();

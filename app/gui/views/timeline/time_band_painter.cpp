@@ -37,7 +37,7 @@ QColor colorOf(const MarkSymbol& symbol, const Theme& theme) {
 
 ui::Icon iconOf(const TimeBandEvent& event) {
     using enum TimeBandEvent::Kind;
-    static const QMap<TimeBandEvent::Kind, ui::Icon> Icons{
+    static const QMap<TimeBandEvent::Kind, ui::Icon> icons{
         {NoQuorum, ui::Icon::Warning},     {Refused, ui::Icon::Close},        {OutcomeUnknown, ui::Icon::Question},
         {SessionExpired, ui::Icon::Clock}, {Recovered, ui::Icon::Heal},       {Joined, ui::Icon::Servers},
         {Left, ui::Icon::Servers},         {ClientDelayed, ui::Icon::Slow},   {ClientFrozen, ui::Icon::Freeze},
@@ -46,7 +46,7 @@ ui::Icon iconOf(const TimeBandEvent& event) {
     if (event.kind == Fault) return views::iconOf(typeOf(event.fault).category);
 
     // The other kinds interrupt a client's connection.
-    return Icons.value(event.kind, ui::Icon::Partition);
+    return icons.value(event.kind, ui::Icon::Partition);
 }
 
 }  // namespace

@@ -55,6 +55,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const client::SavedConnection& connection
       m_header(new ui::PageHeader(u"attach"_s)),
       m_allowButton(m_header->addButton(u"attachAllowButton"_s, ui::Icon::Write)),
       m_message(new ui::Notice(u"attachSaid"_s)),
+      m_outdated(new ui::Notice(u"attachOutdated"_s)),
       m_allow(ui::named(new QAction(this), u"attachAllow"_s)),
       m_signIn(ui::named(new QAction(tr("&Sign in..."), this), u"attachWho"_s)),
       m_znodes(new RemoteZnodePanel(m_client, m_ensemble.chroot, this)),
@@ -64,7 +65,7 @@ RemoteEnsemblePage::RemoteEnsemblePage(const client::SavedConnection& connection
     setUpActions();
 
     auto* inner = ui::onSurface(new QWidget(this));
-    ui::vbox(inner, ui::PageMargins, {m_header, {createTabs(tls), 1}, m_message});
+    ui::vbox(inner, ui::PageMargins, {m_header, m_outdated, {createTabs(tls), 1}, m_message});
     const int frame = backgroundColorOf(connection.color).isValid() ? FrameWidth : 0;
     ui::vbox(this, QMargins() + frame, {inner});
 
@@ -104,6 +105,7 @@ QWidget* RemoteEnsemblePage::createServerTable() {
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     for (const int column : {ServerTableModel::Address, ServerTableModel::Role, ServerTableModel::Latency})
         view->horizontalHeader()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
+    ui::padCells(*view);
     return view;
 }
 
@@ -159,22 +161,28 @@ QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<net::TlsOptions>&
 
 ui::Tag RemoteEnsemblePage::state() const {
     if (m_client.isConnected()) return {tr("Connected"), ui::Tone::Ok};
-    return {m_client.isRefused() ? tr("Refused") : tr("Connecting"), ui::Tone::Warning};
+    return {tr("Not connected"), ui::Tone::Warning};
 }
 
 void RemoteEnsemblePage::showState() {
     const bool allowsChanges = m_allow->isChecked();
     const QStringList users = views::userNamesOf(m_client.identities());
-    QStringList facts{m_client.statusText()};
+    QStringList status{m_client.statusText()};
     int serving = 0;
     for (int row = 0; row < m_servers->rowCount(); ++row)
         if (m_servers->reportAt(row)) ++serving;
     if (serving > 0)
-        facts << tr("%1 of the %2 servers in the connect string are serving.").arg(serving).arg(m_servers->rowCount());
-    if (!users.isEmpty()) facts << tr("Signed in as %1.").arg(abbreviated(users.join(u", "_s)));
+        status << tr("%1 of the %2 servers in the connect string are serving.").arg(serving).arg(m_servers->rowCount());
+    if (!users.isEmpty()) status << tr("Signed in as %1.").arg(abbreviated(users.join(u", "_s)));
 
-    m_header->setTexts(m_connection.shortTitle(), joinSentences(facts),
-                       allowsChanges ? ui::Tag{tr("Changes allowed"), ui::Tone::Warning} : ui::Tag{tr("Read-only")});
+    const ui::Tag access = allowsChanges ? ui::Tag{tr("Changes allowed"), ui::Tone::Warning} : ui::Tag{tr("Read-only")};
+    m_header->setTexts(m_connection.shortTitle(), joinSentences(status), m_client.isConnected() ? access : state());
+
+    const bool isOutdated = m_hasConnected && !m_client.isConnected();
+    m_hasConnected = m_hasConnected || m_client.isConnected();
+    m_outdated->setMessage(
+        isOutdated ? tr("The connection is lost. Znodes and watches are shown as they were before.") : QString(),
+        ui::Tone::Warning);
     m_allowButton->setPlainText(allowsChanges ? tr("Make read-only") : tr("Allow changes"));
     m_allowButton->setLineIcon(allowsChanges ? ui::Icon::Lock : ui::Icon::Write);
 }

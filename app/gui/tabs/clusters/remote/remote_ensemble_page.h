@@ -62,6 +62,8 @@ private:
     ui::PageHeader* m_header;
     ui::PageButton* m_allowButton;
     ui::Notice* m_message;
+    ui::Notice* m_outdated;
+    bool m_hasConnected = false;
     QAction* m_allow;
     QAction* m_signIn;
     RemoteZnodePanel* m_znodes;

@@ -149,6 +149,7 @@ QWidget* RemoteZnodePanel::createToolBar() {
 
 QWidget* RemoteZnodePanel::createTree() {
     m_view->setFrameShape(QFrame::NoFrame);
+    ui::padCells(*m_view);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Name, QHeaderView::Stretch);
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Children, QHeaderView::Fixed);
@@ -195,6 +196,7 @@ QTabWidget* RemoteZnodePanel::createDetails() {
     details->setDocumentMode(true);
 
     m_placeholder->setAlignment(Qt::AlignCenter);
+    m_data->setContentsMargins(12, 8, 0, 0);
     m_data->addWidget(m_placeholder);
     m_data->addWidget(m_editor);
 

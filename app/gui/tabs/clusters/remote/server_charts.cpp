@@ -19,7 +19,7 @@ constexpr VirtualTime ReportResolution = VirtualTime::ofMs(5000);
 
 ServerCharts::ServerCharts(int serverCount, QWidget* parent)
     : QWidget(parent),
-      m_servers(serverCount, {std::vector(MetricCount, TimeSeries(TimeSeries::Kind::Level, ReportResolution))}) {
+      m_servers(serverCount, std::vector(MetricCount, TimeSeries(TimeSeries::Kind::Level, ReportResolution))) {
     m_elapsed.start();
     m_window.follow(views::TimeWindow::Mode::WholeRun);
 
@@ -38,12 +38,11 @@ ServerCharts::ServerCharts(int serverCount, QWidget* parent)
 std::array<views::ChartContent, ServerCharts::MetricCount> ServerCharts::describeCharts() {
     const QString empty = tr("Each server is polled every five seconds.");
     const QString latency =
-        tr("Mean server-side request latency between two polls. The curve has a gap where the server handled too few "
-           "requests.");
+        tr("The mean latency of all requests since the server started. Servers report no more recent figure.");
     const QString connections = tr("Number of clients connected to each server.");
     const QString waiting = tr("Requests that a server has received but not yet responded to.");
 
-    return {{{u"serverLatency"_s, tr("Latency"), tr("ms"), latency, empty},
+    return {{{u"serverLatency"_s, tr("Mean latency since start"), tr("ms"), latency, empty},
              {u"serverConnections"_s, tr("Connections"), {}, connections, empty},
              {u"serverWaiting"_s, tr("Outstanding requests"), {}, waiting, tr("No outstanding requests.")},
              {u"serverZnodes"_s, tr("Znodes"), {}, tr("Number of znodes on each server."), empty}}};
@@ -54,17 +53,16 @@ void ServerCharts::addSample(int server, const std::optional<client::ServerRepor
 }
 
 void ServerCharts::addSample(int server, const std::optional<client::ServerReport>& report, VirtualTime at) {
-    const std::optional<client::ServerReport> previous = std::exchange(m_servers[server].lastReport, report);
     std::array<std::optional<double>, MetricCount> values;
     if (report) {
-        if (previous) values[Latency] = client::meanLatencyMsBetween(*previous, *report);
+        values[Latency] = report->meanLatencyMs;
         values[Connections] = report->connectionCount;
         values[Outstanding] = report->outstandingRequests;
         values[Znodes] = static_cast<double>(report->znodeCount);
     }
 
     for (std::size_t metric = 0; metric < MetricCount; ++metric)
-        m_servers[server].series[metric].add(at, values[metric].value_or(TimeSeries::Unknown));
+        m_servers[server][metric].add(at, values[metric].value_or(TimeSeries::Unknown));
 
     m_now = at;
     if (isVisible()) draw();
@@ -78,8 +76,9 @@ void ServerCharts::draw() {
         views::ChartContent& content = contents[metric];
         content.span = m_window.span();
         content.now = m_now;
+        content.minLinePoints = 2;  // Ten polls take almost a minute.
         for (int i = 0; i < m_servers.size(); ++i)
-            content.addCurve({tr("Server %1").arg(i + 1), QString::number(i + 1), i}, m_servers[i].series[metric]);
+            content.addCurve({tr("Server %1").arg(i + 1), QString::number(i + 1), i}, m_servers[i][metric]);
         m_charts[metric]->setContent(content);
     }
 }

@@ -29,15 +29,11 @@ public:
 
 private:
     enum Metric { Latency, Connections, Outstanding, Znodes, MetricCount };
-    struct Server {
-        std::vector<model::TimeSeries> series;  ///< One for each Metric.
-        std::optional<client::ServerReport> lastReport = {};
-    };
 
     static std::array<views::ChartContent, MetricCount> describeCharts();
     void draw();
 
-    QList<Server> m_servers;
+    QList<std::vector<model::TimeSeries>> m_servers;  ///< Each has one series for each Metric.
     QElapsedTimer m_elapsed;
     VirtualTime m_now;  ///< The time of the latest sample.
     views::TimeWindow m_window;

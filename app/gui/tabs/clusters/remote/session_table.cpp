@@ -19,6 +19,15 @@ namespace {
 
 constexpr int AdminTimeoutMs = 4000;
 
+/// Spells out the common abbreviations of `cons`. Source: ZooKeeper FinalRequestProcessor.
+QString operationName(const QString& abbreviation) {
+    static const QHash<QString, const char*> names{
+        {u"SESS"_s, "connect"}, {u"PING"_s, "ping"},    {u"CREA"_s, "create"},      {u"DELE"_s, "delete"},
+        {u"SETD"_s, "setData"}, {u"GETD"_s, "getData"}, {u"GETC"_s, "getChildren"}, {u"EXIS"_s, "exists"},
+        {u"GETA"_s, "getACL"},  {u"MULT"_s, "multi"}};
+    return names.contains(abbreviation) ? QLatin1String(names[abbreviation]) : abbreviation;
+}
+
 }  // namespace
 
 SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& servers,
@@ -167,7 +176,7 @@ RemoteSession SessionTableModel::rowOf(const client::ConnectedClient& client, co
     RemoteSession out{{.id = client.session, .name = client.address, .server = nameOf(server.address)}};
     if (client.session == m_ownSession) out.name = tr("%1 (this window)").arg(client.address);
 
-    out.statistics = {locale.toString(client.requestCount), client.lastOperation,
+    out.statistics = {locale.toString(client.requestCount), operationName(client.lastOperation),
                       tr("%1 ms").arg(locale.toString(client.meanLatencyMs, 'f', 0))};
     if (auto* owned = findValue(m_owners, client.session)) out.ephemerals = *owned;
     return out;

@@ -92,6 +92,7 @@ void PendingDialogTracker::handleFailure(const command::ClientRequest& request, 
 
 std::vector<std::string> PendingDialogTracker::paths() const {
     std::vector<std::string> out;
+    out.reserve(m_entries.size());
     for (const Entry& entry : m_entries)
         out.push_back(entry.sent.path);
     return out;

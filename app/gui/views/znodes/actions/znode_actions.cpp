@@ -111,7 +111,7 @@ void ZnodeActions::refresh() {
     const bool isUserZnode = exists && !model::isReservedPath(m_path);
 
     // Each tooltip previews the request that the action sends.
-    constexpr auto preview = &model::GuiClient::requestPreviewText;
+    const auto preview = &model::GuiClient::requestPreviewText;
     const std::string path = m_path.empty() ? "PATH" : m_path;
     const std::string child = model::childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;

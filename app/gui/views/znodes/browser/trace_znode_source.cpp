@@ -255,7 +255,7 @@ QString TraceZnodeSource::markText(const std::string& path) const {
 }
 
 QString TraceZnodeSource::preview(const std::string& path, const tree::Znode& znode) const {
-    const QString here = dataPreviewText(znode.data, u"\""_s);
+    QString here = dataPreviewText(znode.data, u"\""_s);
     const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
     if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return here;
     return tr("%1 | %2").arg(here, dataPreviewText(there->data, u"\""_s));

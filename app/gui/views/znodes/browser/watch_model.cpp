@@ -61,6 +61,7 @@ bool WatchModel::refresh() {
     forgetOldestEnded();
 
     std::vector<WatchRow> fresh;
+    fresh.reserve(m_watches.size());
     for (const auto& [key, row] : m_watches)
         fresh.push_back(row);
     if (fresh == rows()) return false;
