@@ -64,8 +64,8 @@ qs_module(model/index USES engine/base engine/zookeeper/codec engine/trace/* eng
           common/strings common model/store model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes
           common/strings model/store model/state model/index)
-qs_module(model/recipes USES engine/zookeeper/tree engine/zookeeper/codec engine/trace/record engine/analysis
-          engine/client/recipes common/strings model/store model/state model/clients)
+qs_module(model/recipes USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
+          engine/analysis engine/client/recipes common/strings model/store model/state model/clients)
 qs_module(model/znodes USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
           common/strings common model/store model/clients)
 qs_module(model/text USES engine/base engine/trace/* engine/analysis engine/analysis/incidents common/strings
@@ -87,8 +87,8 @@ qs_module(cluster/directory USES engine/base engine/base/io engine/zookeeper/tre
           common/strings common common/net backend/local backend/recording_files)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common/strings
           common)
-qs_module(cluster/daemon USES engine/base engine/base/platform engine/analysis/history engine/trace/stream common/strings common
-          common/net common/process backend/api backend/local cluster/directory)
+qs_module(cluster/daemon USES engine/base engine/base/platform engine/analysis/history engine/trace/stream
+          common/strings common common/net common/process backend/api backend/local cluster/directory)
 qs_module(cluster/lifecycle USES engine/base common/strings common/process cluster/directory cluster/daemon)
 qs_module(cluster/backend_factory USES engine/base backend/simulator backend/local backend/recording_files
           cluster/daemon)
@@ -115,27 +115,28 @@ qs_module(gui/ui/frame USES gui/ui/style gui/ui/widgets)
 qs_module(gui/views/common USES engine/base engine/trace/* common/strings model/* gui/ui/style gui/ui/widgets)
 qs_module(gui/views/topology USES engine/base engine/trace/command engine/analysis common/strings model/* gui/ui/*
           gui/views/common)
-qs_module(gui/views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common/strings common model/*
-          gui/ui/style gui/ui/widgets)
-qs_module(gui/views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command engine/analysis
-          engine/client/session common/strings common model/* gui/ui/widgets gui/views/znodes/editor)
+qs_module(gui/views/znodes/editor USES engine/base engine/zookeeper/tree engine/zookeeper/codec common/strings common
+          model/* gui/ui/style gui/ui/widgets)
+qs_module(gui/views/znodes/actions USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command
+          engine/analysis engine/client/session common/strings common model/* gui/ui/widgets gui/views/znodes/editor)
 qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common/strings common model/*
           gui/ui/* gui/views/znodes/editor gui/views/znodes/actions)
 qs_module(gui/views/sessions USES engine/base engine/analysis engine/analysis/history common/strings model/*
           gui/ui/widgets gui/views/common)
-qs_module(gui/views/messages USES common/strings model/* gui/ui/*)
+qs_module(gui/views/messages USES engine/base common/strings model/* gui/ui/*)
 qs_module(gui/views/faults USES engine/base common/strings model/* gui/ui/* gui/views/common gui/views/topology)
 qs_module(gui/views/playback USES engine/base engine/zookeeper/* engine/trace/* engine/analysis common/strings common
           model/* gui/ui/* gui/views/common)
 qs_module(gui/views/charts USES engine/base engine/analysis/history common/strings common common/theme model/* gui/ui/*
           LINKS Qt6::Charts)
 qs_module(gui/views/events USES engine/base engine/trace/command common/strings model/* gui/ui/*)
-qs_module(gui/views/sequence USES engine/trace/record engine/analysis common/strings model/* gui/ui/* gui/views/common)
+qs_module(gui/views/sequence USES engine/base engine/trace/record engine/analysis common/strings model/* gui/ui/*
+          gui/views/common)
 qs_module(gui/views/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis common/strings
           model/* gui/ui/* gui/views/common gui/views/charts)
 qs_module(gui/views/txn_log USES engine/base engine/trace/record common/strings common model/* gui/ui/*
           gui/views/common)
-qs_module(gui/views/tally USES common/strings model/* gui/ui/* gui/views/topology)
+qs_module(gui/views/tally USES engine/base common/strings model/* gui/ui/* gui/views/topology)
 qs_module(gui/views/rules USES engine/base engine/trace/record common/strings common model/* gui/ui/*)
 qs_module(gui/views/run_pane USES common/strings model/* gui/ui/* gui/views/topology gui/views/playback
           gui/views/sequence gui/views/tally gui/views/txn_log)
@@ -149,7 +150,8 @@ qs_module(gui/tabs/start USES engine/base engine/base/io engine/base/platform en
 qs_module(gui/tabs/learn USES engine/base engine/trace/* engine/simulation/scenario common/strings common
           backend/simulator model/* gui/ui/* gui/views/common gui/views/topology gui/views/playback gui/views/txn_log
           gui/views/tally)
-qs_module(gui/tabs/explore/recipes USES engine/base/platform engine/trace/command common/strings model/* gui/ui/*)
+qs_module(gui/tabs/explore/recipes USES engine/base engine/base/platform engine/trace/command common/strings model/*
+          gui/ui/*)
 qs_module(gui/tabs/explore USES common/strings model/* gui/ui/* gui/views/topology gui/views/faults gui/views/playback
           gui/views/run_pane)
 qs_module(gui/tabs/compare USES engine/base engine/analysis engine/simulation/scenario engine/simulation/compare
@@ -157,16 +159,16 @@ qs_module(gui/tabs/compare USES engine/base engine/analysis engine/simulation/sc
           gui/views/playback gui/views/faults gui/views/charts gui/views/export LINKS Qt6::Charts)
 qs_module(gui/tabs/debug/fault_test USES engine/base engine/base/io common/strings common backend/simulator
           cluster/daemon testing/test_run testing/fault_test gui/ui/* gui/views/charts)
-qs_module(gui/tabs/debug/incidents USES engine/analysis/* common/strings common backend/recording_files
+qs_module(gui/tabs/debug/incidents USES engine/base engine/analysis/* common/strings common backend/recording_files
           backend/server_logs model/* gui/ui/* gui/views/charts)
 qs_module(gui/tabs/debug USES engine/base engine/zookeeper/codec engine/trace/* common/strings model/* gui/ui/*
           gui/views/common gui/views/topology gui/views/sessions gui/views/faults gui/tabs/debug/fault_test
           gui/tabs/debug/incidents)
-qs_module(gui/tabs/clusters/remote USES engine/zookeeper/tree engine/trace/* engine/client/session common/strings
-          common common/net model/* client gui/ui/* gui/views/topology gui/views/znodes/editor gui/views/znodes/actions
-          gui/views/znodes/browser gui/views/sessions gui/views/charts)
-qs_module(gui/tabs/clusters USES engine/server/control engine/simulation/simulator common/strings common common/net
-          common/process model/text client cluster/directory cluster/daemon gui/ui/* gui/views/common
+qs_module(gui/tabs/clusters/remote USES engine/base engine/zookeeper/tree engine/trace/* engine/client/session
+          common/strings common common/net model/* client gui/ui/* gui/views/topology gui/views/znodes/editor
+          gui/views/znodes/actions gui/views/znodes/browser gui/views/sessions gui/views/charts)
+qs_module(gui/tabs/clusters USES engine/base engine/server/control engine/simulation/simulator common/strings common
+          common/net common/process model/text client cluster/directory cluster/daemon gui/ui/* gui/views/common
           gui/tabs/clusters/remote)
 qs_module(gui/tabs/clusters/data_directory USES engine/zookeeper/tree common/strings common model/store model/znodes
           cluster/backup gui/ui/* gui/views/znodes/editor gui/views/znodes/actions gui/views/znodes/browser)

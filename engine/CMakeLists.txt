@@ -114,7 +114,7 @@ qs_module(simulation/compare USES base trace/record invariants simulation/simula
 qs_module(simulation/model_check USES base protocols/paxos)
 qs_module(simulation/model_check/zab USES base zookeeper/tree protocols/zab server/storage simulation/scenario
           simulation/model_check)
-qs_module(simulation/model_check/runner USES simulation/scenario simulation/model_check simulation/model_check/zab)
+qs_module(simulation/model_check/runner USES base simulation/scenario simulation/model_check simulation/model_check/zab)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
 qs_module(simulation/cli USES base base/io base/platform base/cli trace/record trace/recording trace/text invariants

@@ -1571,6 +1571,14 @@ The current branch is kept, with everything that the clients have done.</source>
             <numerusform>这是一次抽样的慢速回放，省略了至少 %n 次其他写入。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The run is paused.</source>
+        <translation>运行已暂停。</translation>
+    </message>
+    <message>
+        <source>Press Space to let it continue, or click Propose to suggest a value.</source>
+        <translation>按 Space 让它继续，或单击“提议”提出一个值。</translation>
+    </message>
 </context>
 <context>
     <name>CaptionFormatter</name>
@@ -9343,10 +9351,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>上一轮次</translation>
     </message>
     <message>
-        <source>Enter the term of each entry, as in 1 1 2 2 4.</source>
-        <translation>输入每个日志项的任期，例如 1 1 2 2 4。</translation>
-    </message>
-    <message>
         <source>Proposers</source>
         <translation>提议者</translation>
     </message>
@@ -9443,10 +9447,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>在途的值</translation>
     </message>
     <message>
-        <source>Ballot 3.2 is round 3 of P2, and needs two proposers. A round alone belongs to P1. A value in flight is an ACCEPT of the proposer&apos;s last round that has yet to arrive.</source>
-        <translation>提案编号 3.2 表示 P2 的第 3 轮，需要两个提议者。只写轮次时属于 P1。在途的值是提议者最后一轮发出、尚未到达的 ACCEPT。</translation>
-    </message>
-    <message>
         <source>Fast backtracking</source>
         <translation>快速回退</translation>
     </message>
@@ -9457,6 +9457,14 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Empty disks</source>
         <translation>空磁盘</translation>
+    </message>
+    <message>
+        <source>Enter the term of each entry, as in 1 1 2 2 4. Ten entries of term 3 are 3x10.</source>
+        <translation>输入每个日志项的任期，例如 1 1 2 2 4。10 个任期为 3 的日志项可写成 3x10。</translation>
+    </message>
+    <message>
+        <source>Ballot 3.2 is round 3 of P2, and a round alone belongs to P1. Give concurrent ballots to different proposers, as in 10.1 and 11.2. A value in flight is an ACCEPT of the proposer&apos;s last round.</source>
+        <translation>提案编号 3.2 表示 P2 的第 3 轮，只写轮次时属于 P1。并发的提案编号应属于不同的提议者，例如 10.1 和 11.2。在途的值是提议者最后一轮发出的 ACCEPT。</translation>
     </message>
 </context>
 <context>
@@ -13543,10 +13551,6 @@ token (czxid) %4</source>
         <translation>提案编号 %1</translation>
     </message>
     <message>
-        <source>no ballot yet</source>
-        <translation>尚无提案</translation>
-    </message>
-    <message>
         <source>No promise made yet.</source>
         <translation>尚未作出承诺。</translation>
     </message>
@@ -13569,10 +13573,6 @@ token (czxid) %4</source>
     <message>
         <source>proposes</source>
         <translation>提议</translation>
-    </message>
-    <message>
-        <source>nothing proposed</source>
-        <translation>尚未提议</translation>
     </message>
     <message>
         <source>learned</source>
@@ -13621,6 +13621,14 @@ token (czxid) %4</source>
     <message>
         <source>promised</source>
         <translation>已承诺</translation>
+    </message>
+    <message>
+        <source>not proposing</source>
+        <translation>未在提议</translation>
+    </message>
+    <message>
+        <source>no active proposer</source>
+        <translation>没有活动的提议者</translation>
     </message>
 </context>
 <context>

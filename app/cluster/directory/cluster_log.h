@@ -38,6 +38,7 @@ private:
     Cluster m_cluster;
     struct Position {
         qint64 offset = 0;
+        LogEntry lastEntry;
     };
     std::map<NodeId, Position> m_files;
 };

@@ -69,7 +69,7 @@ public:
         if (!rules.acceptors.contains(node.id)) {
             out.position.label = ballot;
             if (rules.proposers.contains(node.id)) {
-                show(tr("proposes"), state.proposedValue, tr("nothing proposed"));
+                show(tr("proposes"), state.proposedValue, tr("not proposing"));
             } else {
                 show(tr("learned"), state.learnedValue, tr("nothing learned"));
             }
@@ -96,7 +96,7 @@ public:
         return asSentence(paxosStatus(index.shownState(), index.tables()).text);
     }
     QString termLabel(NodeId proposer, std::uint32_t round) const override {
-        return proposer ? tr("ballot %1").arg(toQString(Ballot::of(round, proposer))) : tr("no ballot yet");
+        return proposer ? tr("ballot %1").arg(toQString(Ballot::of(round, proposer))) : tr("no active proposer");
     }
     SequencePhases sequencePhases() const override {
         return {SequencePhase::None, SequencePhase::None, SequencePhase::Learn};

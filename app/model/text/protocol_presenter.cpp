@@ -48,7 +48,8 @@ NodeCardData cardWithZnodeValue(const NodeState& node, const std::string& path, 
 
     // A restarted node applies its log only after it has joined a leader.
     const bool isLogPending = node.lastCommittedTxn && !knownCommitPoint(node, index.tables());
-    if (isLogPending && (!znode || !node.isServing)) {
+    const bool hasOnlyLog = !znode && !node.isAlive && node.lastLoggedTxn && !node.lastCommittedTxn;
+    if (hasOnlyLog || (isLogPending && (!znode || !node.isServing))) {
         out.placeholder = QCoreApplication::translate("ProtocolPresenter", "log not applied yet");
         return out;
     }

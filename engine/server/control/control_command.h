@@ -17,7 +17,7 @@ namespace qs::control {
 struct CutLink {
     NodeId peer;
     bool isIncoming = false;  ///< The direction from the peer to the replica.
-    bool isCut = false;  ///< true to cut the link, false to heal it
+    bool isCut = false;       ///< true to cut the link, false to heal it
 };
 inline constexpr VirtualTime MaxDelay = VirtualTime::ofMs(3'600'000);
 /// Delays everything that arrives from `peer`.
@@ -67,6 +67,7 @@ struct SetTrigger {
     std::string messageKind;  ///< the kind of a sent or received message, or empty for any
     std::string path;         ///< a pattern (tree::matchesPattern()) for the transaction's path, or empty for any
     bool sendsToPeersFirst = false;  ///< messages to other servers are sent before the pause
+    bool operator==(const SetTrigger&) const = default;
 };
 struct Resume {};
 /// See replica::Reconfigure.

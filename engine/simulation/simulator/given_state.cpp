@@ -36,16 +36,21 @@ std::pair<std::string_view, std::optional<std::string_view>> splitOnce(std::stri
     return {text.substr(0, at), text.substr(at + 1)};
 }
 
-/// Appends a term, a zxid, or a range of zxids such as "1:3-5". Returns false if the text is none of these.
-bool appendEntries(std::vector<Zxid>& log, std::string_view text, Protocol protocol) {
+/// Appends a term, or a repeated term such as "3x10". Returns false if the text is neither.
+bool appendTerms(std::vector<Zxid>& log, std::string_view text) {
+    const auto [termText, countText] = splitOnce(text, 'x');
+    const Epoch term{parseGivenNumber(termText).value_or(0)};
+    const std::uint32_t count = parseGivenNumber(countText.value_or("1")).value_or(0);
+    for (std::uint32_t i = 0; i < count && log.size() <= MaxGivenEntries; ++i)
+        log.push_back(Zxid::of(term, static_cast<std::uint32_t>(log.size() + 1)));
+    return term.value > 0 && count > 0;
+}
+
+/// Appends a zxid, or a range of zxids such as "1:3-5". Returns false if the text is neither.
+bool appendZxids(std::vector<Zxid>& log, std::string_view text) {
     const auto [epochText, counters] = splitOnce(text, ':');
     const std::uint32_t epoch = parseGivenNumber(epochText).value_or(0);
-    if (epoch == 0 || counters.has_value() == logsTerms(protocol)) return false;
-
-    if (!counters) {
-        log.push_back(Zxid::of(Epoch{epoch}, static_cast<std::uint32_t>(log.size() + 1)));
-        return true;
-    }
+    if (epoch == 0 || !counters) return false;
 
     const auto [firstText, lastText] = splitOnce(*counters, '-');
     const auto first = parseGivenNumber(firstText, UINT32_MAX - 1);
@@ -195,7 +200,8 @@ void Resolver::readLog(NodeId node, std::string_view text) {
         if (entry.empty()) continue;
 
         const std::size_t index = log.size() + 1;
-        if (!appendEntries(log, entry, m_config.protocol)) {
+        const bool isValid = hasTerms() ? appendTerms(log, entry) : appendZxids(log, entry);
+        if (!isValid) {
             return fail(node, "log",
                         hasTerms() ? makeText<Phrase::GivenBadTerm>(index, entry)
                                    : makeText<Phrase::GivenBadZxid>(index, entry));

@@ -60,12 +60,13 @@ QString titleOfField(const std::string& field) {
 }
 
 QString hintFor(Protocol protocol) {
-    if (traitsOf(protocol).hasRequestLog) return GivenStateDialog::tr("Enter the term of each entry, as in 1 1 2 2 4.");
+    if (traitsOf(protocol).hasRequestLog)
+        return GivenStateDialog::tr("Enter the term of each entry, as in 1 1 2 2 4. Ten entries of term 3 are 3x10.");
     if (traitsOf(protocol).hasLeader)
         return GivenStateDialog::tr("Enter the last zxid, such as 8 or 2:8, or the whole log, as in 1:1-5 2:1.");
     return GivenStateDialog::tr(
-        "Ballot 3.2 is round 3 of P2, and needs two proposers. A round alone belongs to P1. A value in flight is "
-        "an ACCEPT of the proposer's last round that has yet to arrive.");
+        "Ballot 3.2 is round 3 of P2, and a round alone belongs to P1. Give concurrent ballots to different proposers, "
+        "as in 10.1 and 11.2. A value in flight is an ACCEPT of the proposer's last round.");
 }
 
 }  // namespace

@@ -9,7 +9,8 @@ namespace qs::ui {
 
 class TableModel : public QAbstractTableModel {
 public:
-    TableModel(QStringList titles, QObject* parent) : QAbstractTableModel(parent), m_titles(std::move(titles)) {}
+    explicit TableModel(QStringList titles, QObject* parent = nullptr)
+        : QAbstractTableModel(parent), m_titles(std::move(titles)) {}
 
     int rowCount(const QModelIndex& parent = {}) const final { return parent.isValid() ? 0 : static_cast<int>(size()); }
     int columnCount(const QModelIndex& parent = {}) const final {

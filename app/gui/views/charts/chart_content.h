@@ -48,7 +48,6 @@ public:
     static constexpr qsizetype MinLinePoints = 10;
     /// Each line needs a series of its own, which is expensive. A curve with more stretches is drawn as dots.
     static constexpr qsizetype MaxLines = 8;
-    qsizetype minLinePoints = MinLinePoints;
 
     /// Adds a curve with the points of `series` up to `now`, unless there are none.
     void addCurve(Curve curve, const model::TimeSeries& series);
@@ -76,6 +75,7 @@ public:
     QList<Curve> curves = {};
     QStringList lanes = {};  ///< The names of the rows of a chart without a value axis.
     QList<ChartBand> bands = {};
+    qsizetype minLinePoints = MinLinePoints;
 };
 
 }  // namespace qs::views

@@ -250,6 +250,9 @@ CaptionController::CaptionParts CaptionController::firstActionText() const {
     if (m_state.isPresenting())
         return {tr("Press Page Down to begin."), tr("Each press shows the next step."),
                 tr("Press ? for the keys that write and inject faults.")};
+    if (!m_index.traits().hasZnodes && m_live.speedSetting().paused)
+        return {
+            tr("The run is paused."), tr("Press Space to let it continue, or click Propose to suggest a value."), {}};
     if (!m_index.traits().hasZnodes)
         return {tr("Click Propose to suggest a value."), tr("Watch how the nodes agree on it."),
                 tr("Then suggest another value, and see which one they keep.")};

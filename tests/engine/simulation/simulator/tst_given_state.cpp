@@ -208,6 +208,8 @@ private slots:
         };
         const char* const raft = "raft basic=on";
         row(raft, "given 2 log=1,3,2", "state:2:9: node 2: entry 3 has a lower term than entry 2");
+        row(raft, "given 2 log=3x10,2", "entry 11 has a lower term than entry 10");
+        row(raft, "given 2 log=1x5000", "at most 1000 entries");
         row(raft, "given 2 log=1,x", "node 2: entry 2 must be a term");
         row(raft, "given 1 log=1,2\ngiven 2 log=1,1,2", "state:3:9: node 2: term 2 begins at entry 3");
         row(raft, "given 1 log=1,4 term=3", "state:2:17: node 1: entry 2 has term 4, but the node is in term 3");

@@ -9,6 +9,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/code_snippet_box.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
