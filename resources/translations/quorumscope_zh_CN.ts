@@ -10960,6 +10960,18 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>%1, no log shows server %2 in service.</source>
         <translation>%1，没有日志显示服务器 %2 在提供服务。</translation>
     </message>
+    <message>
+        <source>Servers %1 went out of service</source>
+        <translation>服务器 %1 曾无法提供服务</translation>
+    </message>
+    <message>
+        <source>Server %1 has been out of service since %2</source>
+        <translation>服务器 %1 自 %2 起无法提供服务</translation>
+    </message>
+    <message>
+        <source>Server %1 has been out of service since %2.</source>
+        <translation>服务器 %1 自 %2 起无法提供服务。</translation>
+    </message>
 </context>
 <context>
     <name>IncidentsPage</name>

@@ -239,7 +239,7 @@ class Servers(Case):
         follower = self.follower()
         self.cluster.ok("exec", "kill %d" % follower)
         before = self.await_effect("server-behind", lambda each: each["node"] == follower)
-        self.assertIn("has been behind since", self.cluster("status").stdout)
+        self.assertIn("has been out of service since", self.cluster("status").stdout)
 
         zk = self.connect(self.address_of(self.cluster.leader()["id"]))
         oldest = min(pathlib.Path(self.cluster.directory).glob("history/**/*.qsrec*"), key=os.path.getmtime)

@@ -62,7 +62,7 @@ void PresenterMode::leave() {
     m_window.window()->setWindowState(m_savedState);
     m_largeFont.reset();
     m_frame.setPresenterMode(false);
-    if (m_focus) m_focus->setFocus(Qt::OtherFocusReason);
+    if (m_focus && m_focus->isVisible()) m_focus->setFocus(Qt::OtherFocusReason);
 }
 
 /// Handles the single-key shortcuts while the mode is on. Key events for dialogs and other windows are left alone.

@@ -280,6 +280,9 @@ void WindowMenus::find() {
         if (auto* view = dynamic_cast<ui::Searchable*>(at)) return view->focusSearchField();
     if (auto* view = dynamic_cast<ui::Searchable*>(m_frame.currentView())) return view->focusSearchField();
 
+    if (auto* lessons = m_window.findChild<tabs::LessonList*>(); lessons && lessons->isVisible())
+        return lessons->focusSearchField();
+
     if (!m_panelActions.isEnabled()) return;
     m_targets.panels.openEventLog().list().focusSearchField();
 }

@@ -186,6 +186,13 @@ QString IncidentText::titleOfSlowRequests() const {
     return (otherCount == 0 ? tr("%1 writes took up to %2") : tr("%1 requests took up to %2")).arg(count, latency);
 }
 
+/// Whether the server lags because its process was not running.
+static bool isDueToDowntime(const Effect* lag) {
+    return std::ranges::any_of(lag->causes, [lag](const Cause& cause) {
+        return cause.node == lag->symptom.node && cause.kind <= CauseKind::BadConfiguration;
+    });
+}
+
 QString IncidentText::titleOfLags() const {
     NodeSet servers;
     for (const Effect* effect : effectsOfMainType())
@@ -198,6 +205,12 @@ QString IncidentText::titleOfLags() const {
         if (symptom.isOngoing()) return tr("Server %1 was not seen in service after %2").arg(list, time(symptom.start));
         return tr("Server %1 was out of service for %2").arg(list, durationOf(symptom.start, symptom.end));
     }
+    if (std::ranges::all_of(effectsOfMainType(), isDueToDowntime)) {
+        if (servers.size() > 1) return tr("Servers %1 went out of service").arg(list);
+        if (lasts(symptom.end)) return tr("Server %1 has been out of service since %2").arg(list, time(symptom.start));
+        return tr("Server %1 was out of service for %2").arg(list, durationOf(symptom.start, symptom.end));
+    }
+
     if (servers.size() > 1) return tr("Servers %1 fell behind").arg(list);
     if (lasts(symptom.end)) return tr("Server %1 has been behind since %2").arg(list, time(symptom.start));
     return tr("Server %1 was behind for %2").arg(list, durationOf(symptom.start, symptom.end));
@@ -343,10 +356,14 @@ QString IncidentText::describeExpiry(const Effect& effect) const {
 QString IncidentText::describeLag(const Effect& effect) const {
     const Symptom& symptom = effect.symptom;
     const QString server = toQString(symptom.node);
-    if (lasts(symptom.end)) return tr("Server %1 has been behind since %2.").arg(server, time(symptom.start));
+    const bool hasLeft = m_run.logs ? static_cast<bool>(symptom.as<Lag>()->leader) : isDueToDowntime(&effect);
+    if (lasts(symptom.end)) {
+        const QString state =
+            hasLeft ? tr("Server %1 has been out of service since %2.") : tr("Server %1 has been behind since %2.");
+        return state.arg(server, time(symptom.start));
+    }
 
-    const bool hasLeft = m_run.logs && symptom.as<Lag>()->leader;
-    if (hasLeft && symptom.isOngoing())
+    if (m_run.logs && hasLeft && symptom.isOngoing())
         return tr("%1, no log shows server %2 in service.").arg(periodOf(symptom.start, symptom.end), server);
 
     const QString pattern = hasLeft ? tr("%1, server %2 was out of service.") : tr("%1, server %2 was behind.");

@@ -5,6 +5,7 @@
 #include <QFontDatabase>
 #include <QFontInfo>
 #include <QPainter>
+#include <QPointer>
 #include <QRegularExpression>
 #include <QWidget>
 #include <algorithm>
@@ -21,10 +22,17 @@ namespace {
 constexpr qreal BaseFontPixels = 13;  ///< The desktop font size that all other sizes assume.
 constexpr qreal MaxDesktopScale = 1.5;
 
-void setApplicationFontSize(qreal pixels) {
-    QFont font = QApplication::font();
-    font.setPixelSize(static_cast<int>(std::lround(pixels)));
+/// Also notifies the widgets that have a font of their own, which Qt leaves out.
+void setApplicationFont(const QFont& font) {
     QApplication::setFont(font);
+
+    QList<QPointer<QWidget>> leftOut;
+    for (QWidget* widget : QApplication::allWidgets())
+        if (widget->testAttribute(Qt::WA_SetFont)) leftOut << widget;
+
+    QEvent change(QEvent::FontChange);
+    for (const QPointer<QWidget>& widget : std::as_const(leftOut))
+        if (widget) QApplication::sendEvent(widget, &change);
 }
 
 /// Returns true if too little of an elided text remains to recognize it.
@@ -152,11 +160,13 @@ void onStyleChange(QWidget* widget, const std::function<void()>& handler) {
 }
 
 ScopedFontScale::ScopedFontScale(qreal factor) : m_originalFont(QApplication::font()) {
-    setApplicationFontSize(std::ceil(QFontInfo(m_originalFont).pixelSize() * factor));
+    QFont font = m_originalFont;
+    font.setPixelSize(static_cast<int>(std::ceil(QFontInfo(m_originalFont).pixelSize() * factor)));
+    setApplicationFont(font);
 }
 
 ScopedFontScale::~ScopedFontScale() {
-    QApplication::setFont(m_originalFont);
+    setApplicationFont(m_originalFont);
 }
 
 }  // namespace qs::ui

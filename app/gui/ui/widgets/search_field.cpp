@@ -25,15 +25,15 @@ SearchField::SearchField(const QString& placeholder, QWidget* parent)
     : QWidget(parent),
       m_lineEdit(new QLineEdit(this)),
       m_shortcutLabel(muted(new Label(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this))) {
-    setFixedHeight(scaled(FieldHeight));
+    followFont(this, [this] { setFixedHeight(scaled(FieldHeight)); });
     setFocusProxy(m_lineEdit);
 
     m_lineEdit->setFrame(false);
-    m_lineEdit->setFont(uiFont(FontSize::Button));
+    withFont(m_lineEdit, FontSize::Button);
     setUpFilterField(*m_lineEdit, placeholder);
     m_lineEdit->installEventFilter(this);
 
-    m_shortcutLabel->setFont(uiFont(FontSize::Small));
+    withFont(m_shortcutLabel, FontSize::Small);
     hbox(this, {scaled(FieldPadding / 2), 2, scaled(FieldPadding), 2}, {{m_lineEdit, 1}, m_shortcutLabel});
 
     connect(m_lineEdit, &QLineEdit::textChanged, m_shortcutLabel,

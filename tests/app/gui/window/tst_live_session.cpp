@@ -1,6 +1,7 @@
 // Tests LiveSession. Changing the language preserves the window height and the selected znode, and a lazily started
 // ensemble does not start early.
 #include <QAbstractButton>
+#include <QLineEdit>
 #include <QTest>
 #include <QTreeView>
 
@@ -62,8 +63,17 @@ private slots:
         EVENTUALLY_VERIFY(app.isPresenting());
         QCOMPARE(app.frame().currentTab().name, u"learn"_s);
 
+        // The list that was built in presenter mode returns to its usual size, and can be searched.
+        test::child<QAbstractButton>(app.window(), "lessonName").click();
+        const QLineEdit& search = test::child<ui::SearchField>(*app.frame().currentView()).lineEdit();
+        const int presentedSize = search.font().pixelSize();
+
         QTest::keyClick(&app.window(), Qt::Key_F5);
         QVERIFY(!app.isPresenting());
+        QVERIFY(search.font().pixelSize() < presentedSize);
+
+        QTest::keyClick(&app.window(), Qt::Key_F, Qt::ControlModifier);
+        QCOMPARE(app.window().focusWidget(), &search);
     }
 
     void everyLessonOpens() {
@@ -132,4 +142,5 @@ QTEST_MAIN(TestLiveSession)
 
 }  // namespace tst_live_session
 
+#include "app/gui/ui/widgets/search_field.h"
 #include "tst_live_session.moc"
