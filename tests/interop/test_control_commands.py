@@ -45,7 +45,7 @@ class ControlCommands(unittest.TestCase):
 
     def send_command(self, kind, fields=b""):
         message = struct.pack("<Bq", kind, self.session) + fields
-        self.channel.sendall(struct.pack("<I", len(message)) + message)
+        self.channel.sendall(struct.pack(">I", len(message)) + message)
 
     def set_client_fault(self, is_cut=False, delay_us=0):
         self.send_command(SET_CLIENT_FAULT, struct.pack("<?q", is_cut, delay_us))

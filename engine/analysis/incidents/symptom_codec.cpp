@@ -38,7 +38,9 @@ struct Validator {
     bool operator()(const Misconfiguration& e) const { return node && e.peer; }
     bool operator()(const HeldRole& e) const { return node && e.role <= trace::Role::Observing; }
     bool operator()(const Gap&) const { return static_cast<bool>(node); }
-    bool operator()(const ClockJump& e) const { return e.startUnixMs >= 0 && e.startUnixMs <= trace::MemberReader::MaxMicroseconds / 1000; }
+    bool operator()(const ClockJump& e) const {
+        return e.startUnixMs >= 0 && e.startUnixMs <= trace::MemberReader::MaxMicroseconds / 1000;
+    }
     bool operator()(const OneOf<Reconfiguration, Outage, Herd, FailedRequests, FaultCommand, Shutdown> auto&) const {
         return true;
     }

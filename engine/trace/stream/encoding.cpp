@@ -7,8 +7,8 @@
 
 #include "engine/base/containers.h"
 #include "engine/base/format.h"
-#include "engine/base/phrases.h"
 #include "engine/base/overload.h"
+#include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_record.h"

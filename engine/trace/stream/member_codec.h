@@ -2,6 +2,7 @@
 // The control channel, the daemon's socket and the symptoms in a recording use it. Numbers are little-endian.
 //   string = u32 size, bytes        list = u32 count, elements        variant = u8 index, alternative
 //   frame  = u32 size, value
+// The size of a frame is big-endian, so that stray text exceeds the limit at once.
 #pragma once
 
 #include <bit>
@@ -18,11 +19,17 @@ template <class T>
 concept Number = std::is_integral_v<T> || std::is_enum_v<T>;
 /// QString and QByteArray, which the engine cannot name.
 template <class T>
-concept QtString = requires(T text) { text.toStdString(); };
+concept QtString = requires(T text) {
+    text.toStdString();
+};
 template <class T>
-concept List = requires(T list) { list.emplace_back(); };
+concept List = requires(T list) {
+    list.emplace_back();
+};
 template <class T>
-concept Variant = requires(T variant) { variant.valueless_by_exception(); };
+concept Variant = requires(T variant) {
+    variant.valueless_by_exception();
+};
 
 }  // namespace detail
 
@@ -31,11 +38,12 @@ struct MemberWriter {
     void operator()(const Text& text) { out.text(text); }
     void operator()(const NodeSet& nodes) { out.integer(nodes.bits()); }
     void operator()(const NodeId& node) { out.field(node); }
-    void operator()(const double& number) { out.integer(std::bit_cast<std::uint64_t>(number)); }
     template <class T>
     void operator()(const T& value) {
         if constexpr (detail::Number<T>) {
             out.field(value);
+        } else if constexpr (std::is_floating_point_v<T>) {  // Only the daemon has any.
+            out.integer(std::bit_cast<std::uint64_t>(value));
         } else if constexpr (detail::QtString<T>) {
             out.bytes(value.toStdString());
         } else if constexpr (detail::List<T>) {
@@ -63,7 +71,6 @@ struct MemberReader {
     void operator()(std::string& text) { text = in.bytes(); }
     void operator()(Text& text) { text = in.text(in.integer<std::uint8_t>(), MaxTextDepth); }
     void operator()(bool& flag) { flag = in.boolean(); }
-    void operator()(double& number) { number = std::bit_cast<double>(in.integer<std::uint64_t>()); }
     void operator()(NodeSet& nodes) {
         nodes = NodeSet(in.integer<std::uint64_t>());
         if (nodes.contains(NodeId{0})) in.fail("invalid node");
@@ -80,6 +87,8 @@ struct MemberReader {
     void operator()(T& value) {
         if constexpr (detail::Number<T>) {
             value = static_cast<T>(in.integer<decltype(integerOf(value))>());
+        } else if constexpr (std::is_floating_point_v<T>) {
+            value = std::bit_cast<T>(in.integer<std::uint64_t>());
         } else if constexpr (detail::QtString<T>) {
             value = T::fromStdString(std::string(in.bytes()));
         } else if constexpr (detail::List<T>) {
@@ -132,13 +141,13 @@ std::string FrameCodec<Message>::encode(const Message& message) {
     MemberWriter{out}(message);
 
     std::string size;
-    Encoder(size).count(value.size());
+    Encoder(size).integer(__builtin_bswap32(static_cast<std::uint32_t>(value.size())));
     return value.insert(0, size);
 }
 
 template <class Message>
 Result<std::optional<Message>> FrameCodec<Message>::next() {
-    const std::size_t size = Decoder(m_input, m_offset).integer<std::uint32_t>();
+    const std::size_t size = __builtin_bswap32(Decoder(m_input, m_offset).integer<std::uint32_t>());
     if (size > MaxFrameBytes) return Error{{}, "invalid message length"};
     if (m_input.size() - m_offset < SizeBytes + size) {
         m_input.erase(0, std::exchange(m_offset, 0));

@@ -13,7 +13,16 @@ namespace qs::views {
 struct SessionRow {
     Q_DECLARE_TR_FUNCTIONS(SessionRow)
 public:
-    enum Column { NameColumn, ServerColumn, IdColumn, EphemeralsColumn, WatchesColumn, StateColumn, ProcessColumn, ColumnCount };
+    enum Column {
+        NameColumn,
+        ServerColumn,
+        IdColumn,
+        EphemeralsColumn,
+        WatchesColumn,
+        StateColumn,
+        ProcessColumn,
+        ColumnCount
+    };
     /// A QStringList of the znode paths in an Ephemerals or Watches cell.
     static constexpr int PathsRole = Qt::UserRole;
 

@@ -31,7 +31,9 @@ Sites splitInTwo(NodeSet members) {
 }  // namespace
 
 SitesDialog::SitesDialog(const Sites& current, const Membership& membership, QWidget* parent)
-    : FormDialog(tr("Sites"), tr("Drag a node to another site. Messages between two sites take half of their round-trip time."), parent),
+    : FormDialog(tr("Sites"),
+                 tr("Drag a node to another site. Messages between two sites take half of their round-trip time."),
+                 parent),
       m_membership(membership),
       m_sites(current.empty() ? splitInTwo(membership.allMembers()) : current),
       m_count(ui::named(new QComboBox(this), u"siteCount"_s)),

@@ -93,13 +93,13 @@ private slots:
     void rejectsMalformedMessage_data() {
         QTest::addColumn<QByteArray>("bytes");
         QByteArray longer = daemon_protocol::encode(daemon_protocol::ReportRequest{});
-        longer[0] = 2;
+        longer[3] = 2;
         longer += '\0';
         QByteArray many = daemon_protocol::encode(daemon_protocol::EndpointsUpdate{});
         many[5] = '\x7f';  // declares more endpoints than the message contains
         QTest::newRow("zero length") << QByteArray(4, '\0');
-        QTest::newRow("too long") << QByteArray("\0\0\0\x7f\1", 5);
-        QTest::newRow("unknown kind") << QByteArray("\1\0\0\0\x63", 5);
+        QTest::newRow("too long") << QByteArray("\x7f\0\0\0\1", 5);
+        QTest::newRow("unknown kind") << QByteArray("\0\0\0\1\x63", 5);
         QTest::newRow("trailing bytes") << longer;
         QTest::newRow("truncated list") << many;
     }

@@ -6,6 +6,7 @@
 #include <QTreeView>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/gui/ui/widgets/search_field.h"
 #include "app/gui/views/timeline/time_band.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/sliced_work.h"
@@ -142,5 +143,4 @@ QTEST_MAIN(TestLiveSession)
 
 }  // namespace tst_live_session
 
-#include "app/gui/ui/widgets/search_field.h"
 #include "tst_live_session.moc"

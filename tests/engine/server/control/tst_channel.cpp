@@ -30,8 +30,7 @@ struct Messages {
             if (!message) problem = QString::fromStdString(message.error().message());
             if (!message || !*message) return;
             if (const auto* status = std::get_if<Status>(&**message)) statuses.push_back(*status);
-            if (const auto* d = std::get_if<CommandsCompleted>(&**message))
-                done.push_back(d->commandCount);
+            if (const auto* d = std::get_if<CommandsCompleted>(&**message)) done.push_back(d->commandCount);
         }
     }
 };
@@ -60,8 +59,8 @@ private slots:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("problem");
         QTest::newRow("text") << QByteArray("hello\n") << u"invalid message length"_s;
-        QTest::newRow("kind") << QByteArray("\1\0\0\0\x63", 5) << u"byte 0: unknown kind"_s;
-        QTest::newRow("surplus") << QByteArray("\2\0\0\0\2\0", 6) << u"byte 0: unexpected bytes after a message"_s;
+        QTest::newRow("kind") << QByteArray("\0\0\0\1\x63", 5) << u"byte 0: unknown kind"_s;
+        QTest::newRow("surplus") << QByteArray("\0\0\0\2\2\0", 6) << u"byte 0: unexpected bytes after a message"_s;
     }
     void rejectsInvalidInput() {
         QFETCH(QByteArray, bytes);

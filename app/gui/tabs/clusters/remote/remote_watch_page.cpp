@@ -10,10 +10,10 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
+#include "app/gui/ui/widgets/empty_state.h"
 #include "app/gui/ui/widgets/table_model.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/model/store/znode_text.h"
-#include "app/gui/ui/widgets/empty_state.h"
 
 namespace qs::tabs {
 
@@ -94,8 +94,11 @@ RemoteWatchPage::RemoteWatchPage(std::vector<client::ServerAddress> servers, con
         m_problems.clear();
         query(0, "wchp");
     };
-    addWidget(ui::makeEmptyState({ui::Icon::Watch, tr("Who watches what?"),
-        tr("Listing watches can stall a server that has many of them, so it is done only on request."), tr("List watches"), u"listWatches"_s}, list));
+    addWidget(ui::makeEmptyState(
+        {ui::Icon::Watch, tr("Who watches what?"),
+         tr("Listing watches can stall a server that has many of them, so it is done only on request."),
+         tr("List watches"), u"listWatches"_s},
+        list));
     addWidget(results);
 
     connect(filter, &QLineEdit::textChanged, proxy, &QSortFilterProxyModel::setFilterFixedString);
@@ -114,8 +117,10 @@ void RemoteWatchPage::query(std::size_t server, const QByteArray& word) {
     const bool isFinished = server == m_servers.size();
     m_list->setEnabled(isFinished);
     if (isFinished)
-        return m_status->setWrappedText(
-            (QStringList{tr("ZooKeeper does not list child watches. %n watch(es) listed.", nullptr, m_model->rowCount())} + m_problems).join(u'\n'));
+        return m_status->setWrappedText((QStringList{tr("ZooKeeper does not list child watches. %n watch(es) listed.",
+                                                        nullptr, m_model->rowCount())} +
+                                         m_problems)
+                                            .join(u'\n'));
 
     const QString name = nameOf(m_servers[server]);
     m_status->setWrappedText(tr("Querying %1...").arg(name));

@@ -496,7 +496,7 @@ private slots:
         QStringList processes;
         for (int row = 0; row < programs.sessions.model()->rowCount(); ++row)
             processes << programs.sessions.model()->index(row, SessionRow::ProcessColumn).data().toString();
-        QCOMPARE(processes.join(u'|'), u"PID 71 ×3|||PID 72"_s);
+        QCOMPARE(processes.join(u'|'), u"worker.py (PID 71) ×3|||worker.py (PID 72)"_s);
 
         programs.page.setFilter(u"worker.py"_s);
         EVENTUALLY_COMPARE(programs.rowCount(), 4);

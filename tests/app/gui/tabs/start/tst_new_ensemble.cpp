@@ -10,10 +10,10 @@
 #include <QPushButton>
 #include <QSettings>
 #include <QSpinBox>
+#include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
-#include <QTabWidget>
 
 #include "app/gui/tabs/start/duration_spin_box.h"
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
