@@ -7453,6 +7453,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>The read and write quorums cannot exceed the number of nodes.</source>
         <translation>读写法定人数不能超过节点总数。</translation>
     </message>
+    <message>
+        <source>As text</source>
+        <translation>文本形式</translation>
+    </message>
 </context>
 <context>
     <name>EnsembleFormResult</name>

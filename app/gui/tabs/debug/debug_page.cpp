@@ -32,7 +32,7 @@ constexpr int CompactOverviewHeight = 180;
 constexpr int MinOverviewHeight = 100;
 constexpr int DataWidth = 340;
 constexpr int MinDataWidth = 280;
-/// A narrower page, such as one beside the guide, needs its width for the requests.
+/// A narrower page, such as one beside the guide, collapses the tree to make room for the requests.
 constexpr int MinWidthForData = 920;
 constexpr int FaultColumnWidth = 372;
 constexpr int MinFaultColumnWidth = 288;
@@ -78,6 +78,7 @@ DebugPage::DebugPage(const model::ViewContext& context, DebugHooks hooks)
 
     m_columns->setHandleWidth(SplitterHandleWidth);
     ui::addPanes(*m_columns, {m_znodeContainer, {middle, 1}, makeColumn({m_overview, {m_faults, 1}})});
+    m_columns->setCollapsible(0, true);
     ui::vbox(this, ui::NoMargins, {m_columns});
 
     connect(m_requests, &RequestView::explanationRequested, this, &DebugPage::explanationRequested);
@@ -151,8 +152,6 @@ void DebugPage::layoutFaultColumn() {
 
 void DebugPage::layoutColumns() {
     const bool showsData = width() >= MinWidthForData;
-    m_znodeContainer->setVisible(showsData);
-
     const int left = showsData ? std::clamp(width() / 4, ui::scaled(MinDataWidth), ui::scaled(DataWidth)) : 0;
     const int right = m_context.live.capabilities().isReadOnly
                           ? width() / 6

@@ -42,7 +42,7 @@ QString ensembleSizeLabel(const ProtocolTraits& traits) {
 
 }  // namespace
 
-EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
+EnsembleForm::EnsembleForm(QLayout* textRows, QWidget* parent)
     : QWidget(parent),
       m_protocol(new ui::SegmentedControl(this)),
       m_sizeLabel(new ui::Label(this)),
@@ -64,12 +64,13 @@ EnsembleForm::EnsembleForm(QLayout* footer, QWidget* parent)
     basics->addRow(tr("Protocol"), m_protocol);
     basics->addRow(m_sizeLabel, ui::hbox({m_size, ui::Stretch{1}, m_more}));
 
-    auto* details = new QWidget(this);
-    ui::vbox(details, ui::NoMargins, {m_page, footer});
-    details->hide();
-    ui::vbox(this, ui::NoMargins, {basics, details});
+    auto* texts = new QWidget;
+    ui::vbox(texts, {0, 10, 0, 0}, {textRows, ui::Stretch{1}});
+    m_page->addTab(texts, tr("As text"));
+    m_page->hide();
+    ui::vbox(this, ui::NoMargins, {basics, m_page});
 
-    connect(m_more, &QCheckBox::toggled, details, &QWidget::setVisible);
+    connect(m_more, &QCheckBox::toggled, m_page, &QWidget::setVisible);
     connect(m_protocol, &ui::SegmentedControl::activated, this, &EnsembleForm::showProtocol);
     connect(m_size, &QSpinBox::valueChanged, this, &EnsembleForm::changed);
     connect(m_page, &FormPage::changed, this, &EnsembleForm::changed);

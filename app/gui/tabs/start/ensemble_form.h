@@ -13,8 +13,8 @@ namespace qs::tabs {
 class EnsembleForm : public QWidget {
     Q_OBJECT
 public:
-    /// `footer` appears below the folded settings.
-    EnsembleForm(QLayout* footer, QWidget* parent);
+    /// `textRows` fills the last tab of the folded settings.
+    EnsembleForm(QLayout* textRows, QWidget* parent);
 
     /// Unfolds the settings if any of them differs from its default, so that none applies unseen.
     void setOptions(const EnsembleOptions& value);

@@ -111,7 +111,9 @@ private slots:
         app.seek(4s);
         app.submit("client amy at 1");
         EVENTUALLY_VERIFY(app.branches().current() == 1 && app.isReady());
-        QVERIFY(test::waitForReport(app.window(), "incidentDetails"));
+        const QWidget& invitation = test::child(app.window(), "firstIncident");
+        EVENTUALLY_VERIFY(invitation.isVisible());
+        QVERIFY(!invitation.hasFocus());
         QCOMPARE(app.incidents().count(), 1);
     }
 

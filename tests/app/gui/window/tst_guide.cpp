@@ -77,7 +77,7 @@ private slots:
         QTest::keyClick(&search, Qt::Key_Return);
         QVERIFY(reader.page().isVisible());
         QVERIFY(reader.page().toPlainText().contains(u"JUnit"));
-        QVERIFY(reader.page().textCursor().hasSelection());
+        QCOMPARE(reader.page().extraSelections().value(0).cursor.selectedText().toLower(), u"junit"_s);
         QVERIFY(reader.page().viewport()->rect().intersects(reader.page().cursorRect()));
     }
 
