@@ -837,6 +837,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>%1 without %2</source>
         <translation>缺少%2 的 %1</translation>
     </message>
+    <message>
+        <source>Basic %1 (fast backtracking)</source>
+        <translation>基础 %1（快速回退）</translation>
+    </message>
 </context>
 <context>
     <name>BrowserWindow</name>
@@ -16237,10 +16241,6 @@ token (czxid) %4</source>
         <translation>提案编号 %1 在 %2 上有另一个值，但一个提案编号只有一个值</translation>
     </message>
     <message>
-        <source>ballot %1 has another value than &quot;%2&quot;, which was chosen in ballot %3. Every later ballot proposes the chosen value</source>
-        <translation>提案编号 %1 的值不是在提案编号 %3 中已选定的“%2”。之后的每个提案都必须提议已选定的值</translation>
-    </message>
-    <message>
         <source>down must be on or off, found &quot;%1&quot;</source>
         <translation>down 必须是 on 或 off，实际为“%1”</translation>
     </message>
@@ -16259,6 +16259,10 @@ token (czxid) %4</source>
     <message>
         <source>my entry %1 is from term %2, which starts at index %3 in my log, but yours is from term %4</source>
         <translation>我的第 %1 项来自任期 %2，该任期在我的日志中从索引 %3 开始，而你的来自任期 %4</translation>
+    </message>
+    <message>
+        <source>ballot %1 has another value than &quot;%2&quot;, which was or can still be chosen in ballot %3. Every later ballot must then propose that value</source>
+        <translation>提案编号 %1 的值不是“%2”，而该值已经或仍可能在提案编号 %3 中被选定。此后的每个提案编号都必须提议该值</translation>
     </message>
 </context>
 <context>

@@ -27,6 +27,8 @@ namespace {
 constexpr int StartTimeoutMs = 5'000;
 constexpr int ExitTimeoutMs = 5'000;
 constexpr int MaxConsecutiveReads = 16;  ///< maximum number of reads before yielding to the event loop
+/// The socket takes a command of this size whole or not at all. A partial frame would corrupt the stream.
+constexpr std::size_t MaxCommandBytes = 16384;
 constexpr qint64 MaxServerLogBytes = qint64{4} << 20;
 
 }  // namespace
@@ -138,9 +140,12 @@ bool ServerProcess::readTrace(std::size_t enoughBytes) {
     return m_traceQueue && m_traceQueue->read(enoughBytes, deliver);
 }
 
-/// Drops the command if the control channel is full, which can happen while the child is frozen.
+/// Drops the command if the control channel is full, which can happen while the child is frozen, or if it is
+/// oversized.
 std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlCommand) {
     const std::string frame = control::CommandCodec::encode(controlCommand);
+    if (frame.size() > MaxCommandBytes) return m_commandsSent;
+
     if (::send(m_channel->parentFd(), frame.data(), frame.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_commandsSent;
     return m_commandsSent;
 }

@@ -12,7 +12,8 @@ namespace qs::model {
 QString BranchState::nameOf(RivalProtocol protocol) {
     const ProtocolTraits& traits = traitsOf(protocol.protocol);
     const QString name = traits.isLeaderless() ? tr("AP store") : toQString(traits.name);
-    const QString base = protocol.variant.isBasic() ? tr("Basic %1").arg(name) : name;
+    const QString basic = protocol.variant.hasFastBacktracking() ? tr("Basic %1 (fast backtracking)") : tr("Basic %1");
+    const QString base = protocol.variant.isBasic() ? basic.arg(name) : name;
     const QString rules = disabledRulesPhrase(protocol.variant);
     return rules.isEmpty() ? base : tr("%1 without %2").arg(base, rules);
 }

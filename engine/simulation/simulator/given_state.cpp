@@ -374,7 +374,9 @@ void Resolver::checkProposal(const GivenProposal& proposal, const std::vector<Gi
         if (other.ballot == ballot)
             fail(node, field, makeText<Phrase::GivenTwoValues>(ballot, m_config.nameOf(other.node)));
 
-        const NodeSet voters = nodesWhere([&other](const GivenDisk& each) { return each.accepted == other.ballot; });
+        // If the earlier ballot can still succeed, each quorum that has promised this one has reported its value.
+        const NodeSet voters = nodesWhere(
+            [&other](const GivenDisk& each) { return each.accepted == other.ballot || each.promised <= other.ballot; });
         if (other.ballot < ballot && m_config.paxosSettings.rules.isQuorum(voters))
             fail(node, field, makeText<Phrase::GivenIgnoresChosen>(ballot, other.value, other.ballot));
     }

@@ -61,6 +61,7 @@ EnsembleForm::EnsembleForm(QLayout* textRows, QWidget* parent)
     m_sizeLabel->setMinimumWidth(5 * fontMetrics().height());  // The fields must not move when the label changes.
 
     auto* basics = new QFormLayout;
+    basics->setSpacing(6);
     basics->addRow(tr("Protocol"), m_protocol);
     basics->addRow(m_sizeLabel, ui::hbox({m_size, ui::Stretch{1}, m_more}));
 
@@ -68,7 +69,7 @@ EnsembleForm::EnsembleForm(QLayout* textRows, QWidget* parent)
     ui::vbox(texts, {0, 10, 0, 0}, {textRows, ui::Stretch{1}});
     m_page->addTab(texts, tr("As text"));
     m_page->hide();
-    ui::vbox(this, ui::NoMargins, {basics, m_page});
+    ui::vbox(this, ui::NoMargins, {basics, m_page})->setSpacing(0);
 
     connect(m_more, &QCheckBox::toggled, m_page, &QWidget::setVisible);
     connect(m_protocol, &ui::SegmentedControl::activated, this, &EnsembleForm::showProtocol);

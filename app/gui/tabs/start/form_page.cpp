@@ -25,8 +25,8 @@ FormPage::FormPage(QWidget* parent) : QTabWidget(parent) {
     for (const QString& title : {tr("Nodes"), tr("Timing"), tr("Protocol"), tr("Run", "a group of settings")}) {
         auto* page = new QWidget;
         QFormLayout* form = m_forms.at(static_cast<std::size_t>(addTab(page, title))) = new QFormLayout(page);
-        form->setContentsMargins(0, 10, 0, 0);
-        form->setVerticalSpacing(4);
+        form->setContentsMargins(0, 6, 0, 0);
+        form->setVerticalSpacing(2);
     }
 }
 

@@ -59,6 +59,10 @@ QString titleOfField(const std::string& field) {
     return titles.contains(field) ? titles.at(field) : toQString(field);
 }
 
+bool isFreeText(const std::string& field) {
+    return field == "log" || field == "value" || field == "sent";
+}
+
 QString hintFor(Protocol protocol) {
     if (traitsOf(protocol).hasRequestLog)
         return GivenStateDialog::tr("Enter the term of each entry, as in 1 1 2 2 4. Ten entries of term 3 are 3x10.");
@@ -206,7 +210,7 @@ void GivenStateDialog::createRows() {
             QWidget* input = ui::named(createInput(node, field), u"given-%1-%2"_s.arg(name, toQString(field)));
             input->setAccessibleName(tr("%1, %2").arg(title, titleOfField(field)));
             m_rows->addWidget(input, node.value, column);
-            if (field == "log" || field == "value") m_rows->setColumnStretch(column, 1);
+            if (isFreeText(field)) m_rows->setColumnStretch(column, 1);
             if (field != "down") setTabOrder(std::exchange(previous, input), input);
         }
 
@@ -229,7 +233,7 @@ QWidget* GivenStateDialog::createInput(NodeId node, const std::string& field) {
     }
 
     QLineEdit* edit = m_fields[{node, field}] = new QLineEdit(toQString(text));
-    if (field != "log" && field != "value") edit->setFixedWidth(ui::scaled(NumberFieldWidth));
+    if (!isFreeText(field)) edit->setFixedWidth(ui::scaled(NumberFieldWidth));
     connect(edit, &QLineEdit::textChanged, this, &GivenStateDialog::refresh);
     return edit;
 }

@@ -224,6 +224,8 @@ private slots:
         row("zab", "given 1 log=1:1-2,2:1\ngiven 2 log=1:1,2:1",
             "node 2: 2:1 follows 1:1, but on node 1 it follows 1:2");
         row("zab", "given 1 log=2:1 acceptedEpoch=1", "but acceptedEpoch is 1");
+        row("paxos", "given A1 promised=1\ngiven A2 accepted=1 value=x\ngiven P2 round=2 sent=y",
+            "can still be chosen");
         row("paxos", "given P1 sent=x", "needs the round of its ballot");
         row("paxos", "given P1 round=1 sent=x\ngiven A1 promised=2", "also owns the later ballot 2.1");
         row("paxos", "given P1 sent=x\ngiven A1 accepted=2 value=y", "a ballot has only one value");
