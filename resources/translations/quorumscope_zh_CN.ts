@@ -124,16 +124,28 @@
         <translation>应用到整个子树(&amp;B)</translation>
     </message>
     <message>
-        <source>Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa for the users you are signed in as. The letters stand for create, delete, read, write and admin.</source>
-        <translation>用逗号或换行分隔条目。例如 world:anyone:r、ip:10.0.0.0/8:rw，以及表示当前已登录用户的 auth::cdrwa。这些字母依次表示创建、删除、读取、写入和管理。</translation>
-    </message>
-    <message>
         <source>Not saved: %1.</source>
         <translation>未保存：%1。</translation>
     </message>
     <message>
         <source>May not have been saved: %1.</source>
         <translation>可能未保存：%1。</translation>
+    </message>
+    <message>
+        <source>One on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa.</source>
+        <translation>每行一条，例如 world:anyone:r、ip:10.0.0.0/8:rw 或 auth::cdrwa。</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问权限</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>Sign in, or add a user with a pass&amp;word</source>
+        <translation>登录，或添加带密码的用户(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -17744,12 +17756,16 @@ token (czxid) %4</source>
         <translation>已连接</translation>
     </message>
     <message>
-        <source>Not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
         <source>The connection is lost. Znodes and watches are shown as they were before.</source>
         <translation>连接已断开。znode 和监听显示的是断开之前的内容。</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>离线</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>降级</translation>
     </message>
 </context>
 <context>
@@ -17776,6 +17792,10 @@ token (czxid) %4</source>
     <message>
         <source>Cannot list the clients of %1 because the four-letter command &quot;cons&quot; is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
         <translation>%1 未启用四字命令 cons，无法获取客户端列表。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
+    </message>
+    <message>
+        <source>Sessions cannot be listed while no server responds.</source>
+        <translation>没有服务器响应，无法列出会话。</translation>
     </message>
 </context>
 <context>
@@ -19358,10 +19378,6 @@ token (czxid) %4</source>
         <translation>待处理请求</translation>
     </message>
     <message>
-        <source>No outstanding requests.</source>
-        <translation>没有待处理的请求。</translation>
-    </message>
-    <message>
         <source>Znodes</source>
         <translation>znode</translation>
     </message>
@@ -19380,6 +19396,10 @@ token (czxid) %4</source>
     <message>
         <source>Mean latency since start</source>
         <translation>启动以来的平均延迟</translation>
+    </message>
+    <message>
+        <source>No outstanding request was seen.</source>
+        <translation>未观察到未完成的请求。</translation>
     </message>
 </context>
 <context>
@@ -24572,6 +24592,54 @@ token (czxid) %4</source>
     <message>
         <source>⚠ You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
         <translation>⚠ 你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>admin</source>
+        <translation>管理</translation>
+    </message>
+    <message>
+        <source>Clients at %1</source>
+        <translation>位于 %1 的客户端</translation>
+    </message>
+    <message>
+        <source>User %1</source>
+        <translation>用户 %1</translation>
+    </message>
+    <message>
+        <source>Anyone</source>
+        <translation>任何人</translation>
+    </message>
+    <message>
+        <source>The users you are signed in as</source>
+        <translation>你已登录的用户</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "app/common/strings/plain_text.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/form_dialog.h"
@@ -22,8 +23,8 @@ void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
     const QString prompt =
         BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
                              nullptr, static_cast<int>(scenario.branches.size()));
-    auto* dialog =
-        ui::named(new ui::FormDialog(translated(scenario.name), prompt, &window), QStringLiteral("branchDialog"));
+    auto* dialog = ui::named(new ui::FormDialog(abbreviated(translated(scenario.name)), prompt, &window),
+                             QStringLiteral("branchDialog"));
 
     for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
         auto* button = new ui::PageButton(translated(scenario.branches[i].name), dialog);

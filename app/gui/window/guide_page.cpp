@@ -5,8 +5,6 @@
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextTable>
-#include <cmath>
-#include <numeric>
 
 #include "app/common/strings/search_index.h"
 #include "app/gui/ui/style/fonts.h"
@@ -41,18 +39,35 @@ QList<QTextCursor> runsOf(const QTextDocument& document) {
     return out;
 }
 
-/// Qt would give each column the width of its longest word of code, and squeeze the others.
-QList<QTextLength> columnWidthsOf(const QTextTable& table) {
-    QList<double> weights(table.columns());
-    for (int index = 0; index < table.rows() * table.columns(); ++index) {
-        const QTextTableCell cell = table.cellAt(index / table.columns(), index % table.columns());
-        weights[cell.column()] += std::sqrt(cell.lastPosition() - cell.firstPosition() + 1);
-    }
+/// Turns each row of a table into an item of a list, whose cells are below each other.
+QString withStackedTables(const QString& markdown) {
+    static const QRegularExpression separator(uR"((?<!\\)\|)"_s);
+    QStringList out;
+    QStringList titles;
+    for (const QString& line : markdown.split(u'\n')) {
+        if (!line.startsWith(u"| ") && !line.startsWith(u"|-")) {
+            titles.clear();
+            out << line;
+            continue;
+        }
 
-    QList<QTextLength> out;
-    for (const double weight : std::as_const(weights))
-        out.emplace_back(QTextLength::PercentageLength, 100 * weight / std::reduce(weights.begin(), weights.end()));
-    return out;
+        QStringList cells = line.sliced(1).split(separator);
+        cells.removeLast();
+        if (titles.isEmpty()) {
+            titles = cells;
+        } else if (!line.startsWith(u"|-")) {
+            // Two cells explain each other. More need the titles of their columns.
+            for (qsizetype i = 1; i < cells.size() && titles.size() > 2; ++i)
+                if (!cells[i].trimmed().isEmpty()) cells[i].prepend(u'*' + titles.value(i).trimmed() + u"*:"_s);
+            cells.removeIf([](const QString& cell) { return cell.trimmed().isEmpty(); });
+            out << u"- "_s + cells.join(QChar::LineSeparator)
+                                 .replace(u"\\|"_s, u"|"_s)
+                                 .trimmed()
+                                 .replace(u"\u2028 "_s, u"\u2028"_s)
+                << QString();
+        }
+    }
+    return out.join(u'\n');
 }
 
 void styleTable(QTextTable& table, const Theme& theme) {
@@ -62,7 +77,6 @@ void styleTable(QTextTable& table, const Theme& theme) {
     format.setCellPadding(ui::scaled(5));
     format.setCellSpacing(0);
     format.setBottomMargin(ui::scaled(10));
-    format.setColumnWidthConstraints(columnWidthsOf(table));
     table.setFormat(format);
 
     for (int index = 0; index < table.rows() * table.columns(); ++index) {
@@ -164,9 +178,12 @@ void GuidePage::scrollToAnchor() {
         if (block.blockFormat().headingLevel() == 0 || anchorOf(block.text()) != m_anchor) continue;
 
         if (textCursor().position() < block.position()) setTextCursor(QTextCursor(block));
-        const int top = cursorRect(QTextCursor(block)).top() - GuideMargin;
+
+        // A passage that would not be in the upper half replaces the heading at the top.
+        int top = cursorRect(QTextCursor(block)).top() - GuideMargin;
+        if (cursorRect().top() - top > viewport()->height() / 2) top = cursorRect().top() - 3 * GuideMargin;
         verticalScrollBar()->setValue(verticalScrollBar()->value() + top);
-        return ensureCursorVisible();
+        return;
     }
 }
 
@@ -205,11 +222,29 @@ void GuidePage::applyStyle() {
 
 /// A picture is blank until showPicture() replaces it.
 QVariant GuidePage::loadResource(int type, const QUrl& name) {
-    if (type != QTextDocument::ImageResource) return QTextBrowser::loadResource(type, name);
+    if (type != QTextDocument::ImageResource) {
+        const QString markdown = QString::fromUtf8(QTextBrowser::loadResource(type, name).toByteArray());
+        m_stacksTables = isNarrow();
+        return m_stacksTables ? withStackedTables(markdown) : markdown;
+    }
 
     QImage blank(1, 1, QImage::Format_ARGB32);
     blank.fill(Qt::transparent);
     return blank;
+}
+
+bool GuidePage::isNarrow() const {
+    constexpr int MinWidthForTables = 560;
+    return width() < ui::scaled(MinWidthForTables);
+}
+
+void GuidePage::fitToWidth() {
+    if (m_stacksTables == isNarrow()) return fitPictures();
+
+    const QString anchor = m_anchor;
+    reload();
+    m_anchor = anchor;
+    scrollToAnchor();
 }
 
 void GuidePage::fitPictures() {

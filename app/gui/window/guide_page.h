@@ -22,6 +22,8 @@ public:
 
     /// Opens a page of the guide, and scrolls to the heading in the fragment. Other links open in another application.
     void openLink(const QUrl& link);
+    /// Scrolls to the heading of the last link, or to the text cursor if that is far below it.
+    void scrollToAnchor();
     /// Highlights the words of the open page that a search for `question` matches.
     void markWords(const QString& question);
 
@@ -32,12 +34,14 @@ protected:
 
 private:
     void applyStyle();
+    bool isNarrow() const;
+    void fitToWidth();
     void fitPictures();
     void showPicture(const QString& name, const QImage& picture);
-    void scrollToAnchor();
 
+    bool m_stacksTables = false;  ///< The page was loaded for a width at which tables do not fit.
     QString m_anchor;  ///< The heading that stays at the top while the layout changes, until the user scrolls.
-    ui::SingleShotTimer m_resizeTimer{this, &GuidePage::fitPictures};
+    ui::SingleShotTimer m_resizeTimer{this, &GuidePage::fitToWidth};
 };
 
 }  // namespace qs::window

@@ -106,7 +106,8 @@ void GuidePanel::showSection(const QString& link, const QString& text) {
     m_contents->setChecked(false);
     m_page->openLink(QUrl(u"qrc%1%2"_s.arg(m_directory, link)));
 
-    if (m_page->find(text)) m_page->moveCursor(QTextCursor::Right);  // Scrolls there, and leaves no selection.
+    if (m_page->find(text)) m_page->moveCursor(QTextCursor::Right);  // Leaves no selection.
+    m_page->scrollToAnchor();
     m_page->markWords(m_search->lineEdit().text());
 }
 
@@ -144,7 +145,10 @@ void GuidePanel::indexPassages() {
 
             const QString page = section.terms.first();
             const QString lead = cutAtWord(passage.section(u'|', 0, 0).trimmed(), LeadLength, {});
-            m_index.add({}, section.question + u' ' + page, passage);
+            // The name of the file is the main topic of a page, for which its first passage stands.
+            const QString file = section.filePath.section(u'.', 0, 0);
+            const bool isFirst = m_passages.isEmpty() || !m_passages.last().key.startsWith(file + u'.');
+            m_index.add(isFirst ? file + u' ' + page : QString(), section.question + u' ' + page, passage);
             m_passages.append({.title = page == section.question ? page : tr("%1: %2").arg(page, section.question),
                                .key = section.filePath + u' ' + lead,
                                .summary = cutAtWord(passage.split(u'|', Qt::SkipEmptyParts).join(u'\u00b7'),

@@ -23,6 +23,7 @@ FormDialog::FormDialog(const QString& title, const QString& introduction, QWidge
     m_form->setHorizontalSpacing(16);
     m_form->setVerticalSpacing(8);
     QVBoxLayout* column = vbox(this, {24, 16, 24, 16}, {header, {m_form, 1}, m_error, m_buttons});
+    if (title.isEmpty()) header->hide();
     column->setSpacing(14);
     column->addStrut(scaled(MinWidth));
 

@@ -286,21 +286,22 @@ void TimeChart::paintBandLabels(QPainter& painter, const Theme& theme) const {
     }
 }
 
-/// A dot that would cover one of an earlier curve is drawn beside it.
+/// The dots of several curves at one time are drawn side by side, as far as there is room before the next time.
 void TimeChart::paintDots(QPainter& painter, const Theme& theme) const {
-    const qreal pitch = ui::scaled(8);
-    QList<QPointF> painted;
-    for (const Curve& curve : m_content.curves) {
-        const QList<QPointF> earlier = painted;
-        for (const QPointF& dot : curve.dots) {
-            QPointF center = chart()->mapToPosition({dot.x(), positionOf(dot.y())});
-            const auto isCovered = [&](QPointF other) { return (other - center).manhattanLength() < pitch - 1; };
-            while (std::ranges::any_of(earlier, isCovered))
-                center.rx() -= pitch;
+    const auto curveCount = static_cast<qreal>(m_content.curves.size());
+    const auto centerOf = [this](QPointF dot) { return chart()->mapToPosition({dot.x(), positionOf(dot.y())}); };
 
-            paintDot(painter, center, curve, theme);
-            painted << center;
-        }
+    qreal pitch = ui::scaled(7);
+    for (const Curve& curve : m_content.curves)
+        for (qsizetype i = 1; i < curve.points.size(); ++i)
+            pitch =
+                std::min(pitch, (centerOf(curve.points[i]).x() - centerOf(curve.points[i - 1]).x()) / (2 * curveCount));
+
+    qreal offset = -pitch * (curveCount - 1) / 2;
+    for (const Curve& curve : m_content.curves) {
+        for (const QPointF& dot : curve.dots)
+            paintDot(painter, centerOf(dot) + QPointF(offset, 0), curve, theme);
+        offset += pitch;
     }
 }
 

@@ -160,17 +160,26 @@ QTabWidget* RemoteEnsemblePage::createTabs(const std::optional<net::TlsOptions>&
 }
 
 ui::Tag RemoteEnsemblePage::state() const {
-    if (m_client.isConnected()) return {tr("Connected"), ui::Tone::Ok};
-    return {tr("Not connected"), ui::Tone::Warning};
+    if (!m_client.isConnected()) return {tr("Offline"), ui::Tone::Warning};
+
+    // Without any report, the servers may merely refuse the query.
+    const int count = servingCount();
+    if (count > 0 && count < m_servers->rowCount()) return {tr("Degraded"), ui::Tone::Warning};
+    return {tr("Connected"), ui::Tone::Ok};
+}
+
+int RemoteEnsemblePage::servingCount() const {
+    int out = 0;
+    for (int row = 0; row < m_servers->rowCount(); ++row)
+        if (m_servers->reportAt(row)) ++out;
+    return out;
 }
 
 void RemoteEnsemblePage::showState() {
     const bool allowsChanges = m_allow->isChecked();
     const QStringList users = views::userNamesOf(m_client.identities());
     QStringList status{m_client.statusText()};
-    int serving = 0;
-    for (int row = 0; row < m_servers->rowCount(); ++row)
-        if (m_servers->reportAt(row)) ++serving;
+    const int serving = servingCount();
     if (serving > 0)
         status << tr("%1 of the %2 servers in the connect string are serving.").arg(serving).arg(m_servers->rowCount());
     if (!users.isEmpty()) status << tr("Signed in as %1.").arg(abbreviated(users.join(u", "_s)));

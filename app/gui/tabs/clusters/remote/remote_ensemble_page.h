@@ -51,6 +51,7 @@ private:
     QWidget* createTopology();
     QTabWidget* createTabs(const std::optional<net::TlsOptions>& tls);
 
+    int servingCount() const;
     void showState();
     void showSignInDialog();
     void showMessage(const QString& message);

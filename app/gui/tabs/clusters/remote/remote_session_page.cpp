@@ -43,7 +43,7 @@ RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
     for (const int column : {WatchesColumn, StateColumn, ProcessColumn})
         m_view->hideColumn(column);
 
-    ui::vbox(this, {0, 8, 0, 0}, {m_filter, {m_view, 1}, m_warning});
+    ui::vbox(this, {0, 8, 0, 0}, {m_filter, m_warning, {m_view, 1}});
 
     connect(&m_timer, &QTimer::timeout, this, &RemoteSessionPage::poll);
     connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
@@ -75,6 +75,9 @@ void RemoteSessionPage::onTableUpdated() {
                                    "allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
                                     .arg(restricted.join(u", "_s)),
                           ui::Tone::Warning);
+
+    if (m_table->rowCount() == 0 && !m_client.isConnected())
+        m_warning->setMessage(tr("Sessions cannot be listed while no server responds."));
 
     if (m_wanted) m_view->setCurrentIndex(m_proxy->mapFromSource(m_table->indexOfKey(m_wanted)));
 }

@@ -25,6 +25,7 @@
 #include "app/gui/views/znodes/actions/batch_progress_bar.h"
 #include "app/gui/views/znodes/actions/create_znode_dialog.h"
 #include "app/gui/views/znodes/actions/subtree_actions.h"
+#include "app/gui/views/znodes/actions/typed_acl.h"
 #include "app/gui/views/znodes/browser/stat_view.h"
 #include "app/gui/views/znodes/browser/unsaved_paths_label.h"
 #include "app/gui/views/znodes/browser/znode_browser.h"
@@ -52,6 +53,7 @@ RemoteZnodePanel::RemoteZnodePanel(client::RemoteClient& client, const std::stri
       m_editor(new views::ZnodeEditor(this)),
       m_stat(new views::StatView(this)),
       m_acl(ui::named(new ui::WrappedLabel(this), u"attachAcl"_s)),
+      m_aclSummary(new ui::WrappedLabel(this)),
       m_search(ui::named(new QAction(ui::lineIcon(ui::Icon::Search), tr("Search"), this), u"attachSearch"_s)),
       m_create(ui::named(new QAction(tr("&New child..."), this), u"attachCreate"_s)),
       m_delete(ui::named(new QAction(tr("&Delete..."), this), u"attachDelete"_s)),
@@ -218,20 +220,22 @@ QTabWidget* RemoteZnodePanel::createDetails() {
 }
 
 QWidget* RemoteZnodePanel::createAclPage() {
-    auto* whole = new QWidget(this);
-    auto* scrolled = new ui::StableScrollArea(whole);
-
     m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_acl->setAlignment(Qt::AlignTop);
-    m_acl->setMargin(8);
-    scrolled->setWidget(m_acl);
 
-    auto* button = new QToolButton(whole);
+    auto* button = new QToolButton;
     button->setDefaultAction(m_changeAcl);
     connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodePanel::showAclDialog);
 
-    ui::vbox(whole, {{scrolled, 1}, button});
-    return whole;
+    auto* content = ui::onSurface(new QWidget);
+    ui::vbox(
+        content, {12, 12, 0, 0},
+        {ui::withFont(m_aclSummary, ui::FontSize::Body), ui::muted(m_acl), {button, 0, Qt::AlignLeft}, ui::Stretch{1}})
+        ->setSpacing(10);
+
+    auto* out = new ui::StableScrollArea;
+    out->setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+    out->setWidget(content);
+    return out;
 }
 
 // --- The selected znode --------------------------------------------------------------------------------------------
@@ -319,7 +323,8 @@ void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
     if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
 
-    m_acl->setWrappedText(problem.isEmpty() ? toQString(response.data).replace(u',', u'\n') : problem);
+    m_acl->setWrappedText(problem.isEmpty() ? toQString(response.data).replace(u',', u'\n') : asSentence(problem));
+    m_aclSummary->setWrappedText(m_withAcl ? views::TypedAcl{*m_withAcl->acl}.summary() : QString());
     refresh();
 }
 

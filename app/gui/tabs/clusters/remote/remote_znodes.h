@@ -108,6 +108,7 @@ private:
     views::ZnodeEditor* m_editor;
     views::StatView* m_stat;
     ui::WrappedLabel* m_acl;
+    ui::WrappedLabel* m_aclSummary;
     QAction* m_search;
     QAction* m_create;
     QAction* m_delete;

@@ -44,7 +44,7 @@ std::array<views::ChartContent, ServerCharts::MetricCount> ServerCharts::describ
 
     return {{{u"serverLatency"_s, tr("Mean latency since start"), tr("ms"), latency, empty},
              {u"serverConnections"_s, tr("Connections"), {}, connections, empty},
-             {u"serverWaiting"_s, tr("Outstanding requests"), {}, waiting, tr("No outstanding requests.")},
+             {u"serverWaiting"_s, tr("Outstanding requests"), {}, waiting, tr("No outstanding request was seen.")},
              {u"serverZnodes"_s, tr("Znodes"), {}, tr("Number of znodes on each server."), empty}}};
 }
 

@@ -13,6 +13,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
+#include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/model/clients/gui_client.h"
 #include "app/model/znodes/client_text.h"
@@ -39,7 +40,6 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_signInStatus(ui::named(new ui::Label(this), u"aclWho"_s)),
       m_signOut(ui::named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
       m_hint(ui::named(ui::wrappingLabel(this), u"aclHint"_s)),
-
       m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
     m_recursive->hide();
 
@@ -50,11 +50,17 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     m_text->moveCursor(QTextCursor::End);
     m_text->setFocus();
 
-    auto* syntax = ui::wrappingLabel(
-        tr("Separate entries with commas or line breaks. Examples: world:anyone:r, ip:10.0.0.0/8:rw, and auth::cdrwa "
-           "for the users you are signed in as. The letters stand for create, delete, read, write and admin."),
-        this);
-    m_form->addRow(ui::vbox(nullptr, ui::NoMargins, {{m_text, 1}, m_hint, ui::muted(syntax), m_recursive}));
+    m_text->setFixedHeight(4 * QFontMetrics(m_text->font()).lineSpacing() + ui::scaled(12));
+
+    auto* summary = ui::named(new ui::WrappedLabel, u"aclSummary"_s);
+    const auto summarize = [this, summary] { summary->setWrappedText(typedAcl().summary()); };
+    connect(m_text, &QPlainTextEdit::textChanged, summary, summarize);
+    summarize();
+
+    auto* syntax =
+        ui::wrappingLabel(tr("One on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa."), this);
+    m_form->addRow(tr("Access"), summary);
+    m_form->addRow(tr("Entries"), ui::vbox(nullptr, ui::NoMargins, {m_text, ui::muted(syntax), m_hint, m_recursive}));
     addCredentialRows();
     m_save = addAcceptButton(u"aclSave"_s, tr("&Save"));
 
@@ -62,7 +68,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     connect(m_text, &QPlainTextEdit::textChanged, this, &AclDialog::refresh);
     connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::refresh);
     refresh();
-    setInitialSize({620, 520});
+    setMinimumWidth(ui::scaled(600));
 }
 
 void AclDialog::addCredentialRows() {
@@ -76,9 +82,23 @@ void AclDialog::addCredentialRows() {
     m_signOut->setAutoDefault(false);
     m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
 
+    auto* unfold = ui::named(new QCheckBox(tr("Sign in, or add a user with a pass&word")), u"aclCredentials"_s);
+    m_form->addRow({}, unfold);
+    const int firstRow = m_form->rowCount();
     m_form->addRow(tr("&User"), m_user);
     m_form->addRow(tr("&Password"), m_password);
     m_form->addRow(ui::hbox({{m_signInStatus, 1}, add, signIn, m_signOut}));
+
+    const auto showRows = [this, firstRow](bool isShown) {
+        for (int row = firstRow; row < m_form->rowCount(); ++row)
+            m_form->setRowVisible(row, isShown);
+    };
+    unfold->setChecked(!m_identities.isEmpty() || m_originalAcl.find("digest:") != std::string::npos);
+    showRows(unfold->isChecked());
+    connect(unfold, &QCheckBox::toggled, this, showRows);
+
+    setTabOrder(unfold, m_user);
+    setTabOrder(m_user, m_password);
     setTabOrder(m_password, add);
     setTabOrder(add, signIn);
 

@@ -27,7 +27,8 @@ QString atomicityText(const model::WritePlan& plan) {
 }  // namespace
 
 DeleteDialog::DeleteDialog(const QStringList& paths, const model::WritePlan& plan, QWidget* parent)
-    : FormDialog(tr("Delete"), {}, parent) {
+    : FormDialog({}, {}, parent) {
+    setWindowTitle(tr("Delete"));
     constexpr int MaxListedNames = 5;
     QString names = paths.mid(0, MaxListedNames).join(u", "_s);
     const auto others = static_cast<int>(paths.size()) - MaxListedNames;
@@ -37,7 +38,7 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const model::WritePlan& pla
     const QString pattern =
         descendants <= 0 ? tr("Delete %1?") : tr("Delete %1 and %n descendant(s)?", nullptr, descendants);
     auto* question = ui::named(ui::wrappingLabel(pattern.arg(names), this), u"deleteQuestion"_s);
-    m_form->addRow(ui::withFont(question, ui::FontSize::Body, QFont::Bold));
+    m_form->addRow(ui::withFont(question, ui::FontSize::Caption, QFont::Bold));
     m_form->addRow(ui::wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this));
 
     QPushButton* confirm = addAcceptButton(u"deleteConfirm"_s, tr("&Delete"));
@@ -46,6 +47,7 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const model::WritePlan& pla
     confirm->setAutoDefault(false);
     if (plan.deleteCount < TypedConfirmationThreshold) {
         cancel->setDefault(true);
+        cancel->setFocus();
         return;
     }
 

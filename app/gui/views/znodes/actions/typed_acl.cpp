@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <ranges>
+
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/client_text.h"
@@ -52,6 +54,29 @@ QStringList userNamesOf(const QStringList& identities) {
     QStringList out = toStringList(identities, [](const QString& identity) { return identity.section(u':', 0, 0); });
     out.removeDuplicates();
     return out;
+}
+
+QString TypedAcl::summary() const {
+    constexpr std::size_t MaxLines = 6;
+    using enum tree::AclPermission;
+    const std::pair<tree::AclPermission, QString> names[]{
+        {Create, tr("create")}, {Delete, tr("delete")}, {Read, tr("read")}, {Write, tr("write")}, {Admin, tr("admin")}};
+
+    QStringList lines;
+    for (const tree::Acl& entry : entries | std::views::take(MaxLines)) {
+        const QString id = abbreviated(toQString(entry.id));
+        QString who = entry.scheme == "ip" ? tr("Clients at %1").arg(id) : tr("User %1").arg(id.section(u':', 0, 0));
+        if (entry.scheme == "world") who = tr("Anyone");
+        if (entry.scheme == "auth") who = tr("The users you are signed in as");
+
+        QStringList allowed;
+        for (const auto& [permission, name] : names)
+            if ((entry.perms & static_cast<std::int32_t>(permission)) != 0) allowed << name;
+        lines << tr("%1: %2").arg(who, allowed.isEmpty() ? tr("nothing") : allowed.join(tr(", ")));
+    }
+
+    if (entries.size() > MaxLines) lines << QStringLiteral("\u2026");
+    return lines.join(u'\n');
 }
 
 TypedAcl parseTypedAcl(const QString& text) {
