@@ -101,7 +101,7 @@ qs_module(testing/fault_test USES engine/base engine/base/io engine/zookeeper/tr
           engine/simulation/scenario common/strings common common/net common/process backend/recording_files
           cluster/directory testing/test_run)
 
-qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
+qs_module(cli USES engine/base engine/base/* engine/zookeeper/tree engine/zookeeper/codec engine/trace/* engine/analysis
           engine/analysis/* engine/client/session engine/server/control engine/simulation/executor
           engine/simulation/simulator engine/simulation/cli common/strings common common/net common/process
           backend/simulator backend/recording_files backend/server_logs model/store model/znodes model/diagnostics

@@ -7,6 +7,7 @@
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
+#include "engine/analysis/commit_tracker.h"
 #include "engine/trace/text/describe.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
@@ -57,7 +58,7 @@ public:
 private:
     bool selects(const tree::Txn& txn) const {
         if (m_filter.client.session && m_filter.client.session != txn.session) return false;
-        if (m_filter.selectsFailed && !std::holds_alternative<tree::ErrorTxn>(txn.body)) return false;
+        if (m_filter.selectsFailed && analysis::errorOf(txn) == tree::ErrorCode::Ok) return false;
 
         const std::string glob = m_filter.pathGlob.toStdString();
         return glob.empty() || std::ranges::any_of(tree::pathsOf(txn.body),

@@ -6,6 +6,18 @@
 
 namespace qs::analysis {
 
+tree::ErrorCode errorOf(const tree::Txn& txn) {
+    if (const auto* failed = std::get_if<tree::ErrorTxn>(&txn.body)) return failed->code;
+
+    const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
+    if (!multi || !multi->hasFailed()) return tree::ErrorCode::Ok;
+    for (const tree::TxnPart& part : multi->parts) {
+        const auto* refused = std::get_if<tree::ErrorTxn>(&part);
+        if (refused && refused->code != tree::ErrorCode::Ok) return refused->code;
+    }
+    return tree::ErrorCode::RuntimeInconsistency;
+}
+
 bool isUnrequestedClose(const tree::Txn& txn) {
     return std::holds_alternative<tree::CloseSessionTxn>(txn.body) && txn.cxid == 0;
 }

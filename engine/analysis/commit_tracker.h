@@ -34,5 +34,7 @@ private:
 
 /// Returns whether the transaction closes a session without a request from its client.
 bool isUnrequestedClose(const tree::Txn& txn);
+/// Returns the error of a failed write, or Ok. The header of the response to a failed multi does not have it.
+tree::ErrorCode errorOf(const tree::Txn& txn);
 
 }  // namespace qs::analysis

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/analysis/commit_tracker.h"
 #include "engine/analysis/program_name.h"
 #include "engine/base/containers.h"
 #include "engine/trace/record/multi_operations.h"
@@ -81,14 +82,7 @@ tree::ErrorCode errorOfMulti(SessionId session, std::int32_t xid, const trace::T
     const auto count = static_cast<std::uint32_t>(tables.txnCount());
     for (std::uint32_t back = 1; back < count && back <= MaxSearchDepth; ++back) {
         const tree::TxnPtr& txn = tables.txn({count - back});
-        if (txn->session != session || txn->cxid != xid) continue;
-        const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
-        if (!multi || !multi->hasFailed()) return tree::ErrorCode::Ok;
-        for (const tree::TxnPart& part : multi->parts) {
-            const auto* refused = std::get_if<tree::ErrorTxn>(&part);
-            if (refused && refused->code != tree::ErrorCode::Ok) return refused->code;
-        }
-        return tree::ErrorCode::RuntimeInconsistency;
+        if (txn->session == session && txn->cxid == xid) return errorOf(*txn);
     }
     return tree::ErrorCode::Ok;
 }

@@ -177,6 +177,14 @@ class Clients(Case):
         effect = self.await_effect("failed-requests", lambda each: each["count"] == 5)
         self.assertEqual((effect["program"], effect["path"]), (OWN_NAME, "/secret"))
 
+    def test_failed_multi_is_listed_with_its_error(self):
+        zk = self.connect(self.create())
+        zk.create("/keep")
+        transaction = zk.transaction()
+        transaction.delete("/keep", version=9)
+        transaction.commit()
+        require(lambda: [each["result"] for each in self.listed("requests", "--failed")] == ["BadVersion"], "the history lists the failure")
+
     def test_healthy_idioms_are_no_failures(self):
         address = self.create()
         zk = self.connect(address)

@@ -36,6 +36,9 @@ TracedRequest describeEnded(const ReceivedRequest& request, const trace::Record&
         out.error = response->error;
         out.oversizedBytes = response->oversizedBytes;
         if (codec::isWriteOpcode(request.opcode)) out.zxid = response->zxid;
+
+        const bool isMulti = request.opcode == static_cast<std::int32_t>(codec::Opcode::Multi);
+        if (isMulti && out.error == tree::ErrorCode::Ok) out.error = sessions.errorOfWrite(out.zxid);
     }
     return out;
 }

@@ -143,7 +143,15 @@ void SessionDirectory::onCall(const trace::Record& record, const trace::ClientCa
     if (requester && owner.name.empty()) owner = {*requester};
 }
 
+tree::ErrorCode SessionDirectory::errorOfWrite(Zxid zxid) const {
+    return valueOr(m_failedWrites, zxid, tree::ErrorCode::Ok);
+}
+
 void SessionDirectory::onApplied(const trace::Record& record, const tree::Txn& txn) {
+    constexpr std::size_t MaxFailedWrites = 4096;
+    if (const tree::ErrorCode error = errorOf(txn); error != tree::ErrorCode::Ok) m_failedWrites[txn.zxid] = error;
+    if (m_failedWrites.size() > MaxFailedWrites) m_failedWrites.erase(m_failedWrites.begin());
+
     m_newTxn = &txn;
     const auto* closed = std::get_if<tree::CloseSessionTxn>(&txn.body);
     // A cluster that starts from its disks applies old transactions again. Their sessions ended in an earlier run.

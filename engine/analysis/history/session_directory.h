@@ -94,6 +94,8 @@ public:
     const Connection& closedConnection() const { return m_closed; }
     /// Returns the highest zxid that any server has applied.
     Zxid lastZxid() const { return m_lastZxid; }
+    /// Returns the error of a recently applied write, or Ok if it succeeded or has been forgotten.
+    tree::ErrorCode errorOfWrite(Zxid zxid) const;
 
 private:
     void onCommand(const trace::Record& record, const command::Command& command);
@@ -114,6 +116,7 @@ private:
     Zxid m_lastZxid;
     const tree::Txn* m_newTxn = nullptr;
     bool m_hasEndedSession = false;
+    std::map<Zxid, tree::ErrorCode> m_failedWrites;  ///< The most recent ones.
 };
 
 }  // namespace qs::analysis

@@ -121,6 +121,7 @@ void ReportView::showCharts() {
         chart->setMaximumHeight(ui::scaled(MaxChartHeight));
         chart->setContent(m_report.charts[i], m_history->run.clock);
     }
+    widget()->layout()->activate();  // Otherwise, a new chart would cover the title for a moment.
 }
 
 void ReportView::resizeEvent(QResizeEvent* event) {
