@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "app/client/subtree_walk.h"
+#include "app/common/strings/formatting.h"
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/client_znode_source.h"
