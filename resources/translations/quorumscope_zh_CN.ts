@@ -13655,12 +13655,12 @@ token (czxid) %4</source>
         <translation>已承诺</translation>
     </message>
     <message>
-        <source>not proposing</source>
-        <translation>未在提议</translation>
-    </message>
-    <message>
         <source>no active proposer</source>
         <translation>没有活动的提议者</translation>
+    </message>
+    <message>
+        <source>no value yet</source>
+        <translation>尚无值</translation>
     </message>
 </context>
 <context>

@@ -60,6 +60,7 @@ QString withStackedTables(const QString& markdown) {
             for (qsizetype i = 1; i < cells.size() && titles.size() > 2; ++i)
                 if (!cells[i].trimmed().isEmpty()) cells[i].prepend(u'*' + titles.value(i).trimmed() + u"*:"_s);
             cells.removeIf([](const QString& cell) { return cell.trimmed().isEmpty(); });
+            if (!cells.isEmpty()) cells[0] = u"**%1** "_s.arg(cells[0].remove(u"**"_s).trimmed());
             out << u"- "_s + cells.join(QChar::LineSeparator)
                                  .replace(u"\\|"_s, u"|"_s)
                                  .trimmed()
@@ -97,7 +98,8 @@ void styleBlock(const QTextBlock& block, const Theme& theme) {
     QTextBlockFormat format = block.blockFormat();
     const bool hasPicture = block.text().contains(QChar::ObjectReplacementCharacter);
     format.setLineHeight(hasPicture || isCode(block) ? 100 : 125, QTextBlockFormat::ProportionalHeight);
-    const bool continuesList = block.textList() && block.next().textList();
+    const bool continuesList =
+        block.textList() && block.next().textList() && !block.text().contains(QChar::LineSeparator);
     if (!continuesList && !QTextCursor(block).currentTable()) format.setBottomMargin(ui::scaled(10));
     if (format.headingLevel() > 0) {
         format.setTopMargin(ui::scaled(format.headingLevel() == 1 ? 0 : 18));
@@ -209,7 +211,8 @@ void GuidePage::applyStyle() {
             format.clearProperty(QTextFormat::FontPointSize);
             format.setFont(ui::monospaceFont(ui::uiFont(ui::FontSize::Small)));
             format.setFontFixedPitch(true);
-            if (isCode(run.block()) && run.block().text().startsWith(u"$ ")) format.setFontWeight(QFont::Bold);
+            const bool isCommand = isCode(run.block()) && run.block().text().startsWith(u"$ ");
+            if (isCommand || run.charFormat().fontWeight() == QFont::Bold) format.setFontWeight(QFont::Bold);
         }
         if (run.currentTable())
             format.setProperty(QTextFormat::FontPixelSize, ui::uiFont(ui::FontSize::Small).pixelSize());

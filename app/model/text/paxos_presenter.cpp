@@ -69,7 +69,7 @@ public:
         if (!rules.acceptors.contains(node.id)) {
             out.position.label = ballot;
             if (rules.proposers.contains(node.id)) {
-                show(tr("proposes"), state.proposedValue, tr("not proposing"));
+                show(tr("proposes"), state.proposedValue, tr("no value yet"));
             } else {
                 show(tr("learned"), state.learnedValue, tr("nothing learned"));
             }

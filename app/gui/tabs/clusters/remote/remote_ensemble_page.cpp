@@ -180,7 +180,7 @@ void RemoteEnsemblePage::showState() {
     const QStringList users = views::userNamesOf(m_client.identities());
     QStringList status{m_client.statusText()};
     const int serving = servingCount();
-    if (serving > 0)
+    if (serving > 0 && m_servers->rowCount() > 1)
         status << tr("%1 of the %2 servers in the connect string are serving.").arg(serving).arg(m_servers->rowCount());
     if (!users.isEmpty()) status << tr("Signed in as %1.").arg(abbreviated(users.join(u", "_s)));
 
