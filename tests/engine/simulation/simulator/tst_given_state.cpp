@@ -250,7 +250,7 @@ private slots:
             return disks.at(state->config.membership().voters.nodes().back()).promised.round();
         };
         QCOMPARE(promiseOfA3("given A1 accepted=5 value=x\n"), 3U);
-        QCOMPARE(promiseOfA3("given A1 accepted=5 value=x\ngiven A2 promised=3\n"), 5U);
+        QCOMPARE(promiseOfA3("given A1 accepted=5 value=y\ngiven A2 promised=3\n"), 5U);
     }
 
     void lateAcceptIsAcceptedButNotChosen() {
