@@ -95,7 +95,7 @@ private:
             for (const auto& element : value)
                 writeValue(element);
         } else {
-            forEachMember(value, [this](const auto& member) { writeValue(member); });
+            forEachMember(value, [&](const auto& member) { writeValue(member); });
         }
     }
 
