@@ -64,8 +64,8 @@
         <translation>%1 的密码与 ACL 匹配。</translation>
     </message>
     <message>
-        <source>⚠ The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.</source>
-        <translation>⚠ 用户 %1 的密码与 ACL 不匹配。即使密码错误，登录也会成功。</translation>
+        <source>The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.</source>
+        <translation>用户 %1 的密码与 ACL 不匹配。即使密码错误，登录也会成功。</translation>
     </message>
     <message>
         <source>Only the users listed in the ACL will have access to this znode, and you are not signed in as one of them. A mistyped password cannot be corrected later.</source>
@@ -132,20 +132,12 @@
         <translation>可能未保存：%1。</translation>
     </message>
     <message>
-        <source>One on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa.</source>
-        <translation>每行一条，例如 world:anyone:r、ip:10.0.0.0/8:rw 或 auth::cdrwa。</translation>
-    </message>
-    <message>
-        <source>Access</source>
-        <translation>访问权限</translation>
-    </message>
-    <message>
-        <source>Entries</source>
-        <translation>条目</translation>
-    </message>
-    <message>
         <source>Sign in, or add a user with a pass&amp;word</source>
         <translation>登录，或添加带密码的用户(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Enter one entry on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa.</source>
+        <translation>每行输入一个条目，例如 world:anyone:r、ip:10.0.0.0/8:rw 或 auth::cdrwa。</translation>
     </message>
 </context>
 <context>
@@ -17794,8 +17786,8 @@ token (czxid) %4</source>
         <translation>%1 未启用四字命令 cons，无法获取客户端列表。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
     </message>
     <message>
-        <source>Sessions cannot be listed while no server responds.</source>
-        <translation>没有服务器响应，无法列出会话。</translation>
+        <source>No server responds. The sessions will appear when the connection is back.</source>
+        <translation>没有服务器响应。连接恢复后会显示会话。</translation>
     </message>
 </context>
 <context>
@@ -17976,6 +17968,14 @@ token (czxid) %4</source>
     <message>
         <source>%1: %2, so the outcome is unknown.</source>
         <translation>%1：%2，操作结果未知。</translation>
+    </message>
+    <message>
+        <source>ACL entries</source>
+        <translation>ACL 条目</translation>
+    </message>
+    <message>
+        <source>Who may do what with this znode</source>
+        <translation>谁可以对该 znode 做什么</translation>
     </message>
 </context>
 <context>
@@ -24546,20 +24546,20 @@ token (czxid) %4</source>
 <context>
     <name>TypedAcl</name>
     <message>
-        <source>⚠ Sign in first. The auth scheme refers to the users you are signed in as.</source>
-        <translation>⚠ 请先登录。auth 认证方式会将权限授予当前已登录的用户。</translation>
+        <source>Sign in first. The auth scheme refers to the users you are signed in as.</source>
+        <translation>请先登录。auth 认证方式会将权限授予当前已登录的用户。</translation>
     </message>
     <message>
-        <source>⚠ No entry has Admin permission, so nobody will be able to change this ACL.</source>
-        <translation>⚠ 没有条目具有管理权限，保存后将无人能修改此 ACL。</translation>
+        <source>No entry has Admin permission, so nobody will be able to change this ACL.</source>
+        <translation>没有条目具有管理权限，保存后将无人能修改此 ACL。</translation>
     </message>
     <message>
-        <source>⚠ Anyone can still access this znode without a password. Remove the world entry or reduce its permissions.</source>
-        <translation>⚠ 任何人仍可免密访问该 znode。请删除 world 条目或收紧该条目的权限。</translation>
+        <source>Anyone can still access this znode without a password. Remove the world entry or reduce its permissions.</source>
+        <translation>任何人仍可免密访问该 znode。请删除 world 条目或收紧该条目的权限。</translation>
     </message>
     <message>
-        <source>⚠ You may lose access, because you are not signed in as a user listed in the ACL.</source>
-        <translation>⚠ 你可能会失去访问权限，因为当前登录的用户不在 ACL 中。</translation>
+        <source>You may lose access, because you are not signed in as a user listed in the ACL.</source>
+        <translation>你可能会失去访问权限，因为当前登录的用户不在 ACL 中。</translation>
     </message>
     <message>
         <source>the only ID of the world scheme is anyone</source>
@@ -24578,20 +24578,20 @@ token (czxid) %4</source>
         <translation>格式应为 SCHEME:ID:PERMISSIONS，权限由字母 cdrwa 组成</translation>
     </message>
     <message>
-        <source>⚠ Invalid ACL entry &quot;%1&quot;: %2.</source>
-        <translation>⚠ ACL 条目“%1”无效：%2。</translation>
+        <source>Invalid ACL entry &quot;%1&quot;: %2.</source>
+        <translation>ACL 条目“%1”无效：%2。</translation>
     </message>
     <message>
-        <source>⚠ The servers may reject &quot;%1&quot;. Check its scheme and its ID.</source>
-        <translation>⚠ 服务器可能会拒绝“%1”。请检查其认证方式和 ID。</translation>
+        <source>The servers may reject &quot;%1&quot;. Check its scheme and its ID.</source>
+        <translation>服务器可能会拒绝“%1”。请检查其认证方式和 ID。</translation>
     </message>
     <message>
-        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Use &quot;Add to ACL&quot; instead.</source>
-        <translation>⚠ 你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。请改用“加入 ACL”。</translation>
+        <source>You entered several passwords for one user, and the auth scheme accepts all of them. Use &quot;Add to ACL&quot; instead.</source>
+        <translation>你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。请改用“加入 ACL”。</translation>
     </message>
     <message>
-        <source>⚠ You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
-        <translation>⚠ 你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
+        <source>You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
+        <translation>你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
     </message>
     <message>
         <source>create</source>

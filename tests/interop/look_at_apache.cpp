@@ -81,12 +81,12 @@ private slots:
 
         signIn(u"bob"_s, u"secret"_s);
         EVENTUALLY_COMPARE(dataField()->toPlainText(), u"hidden"_s);
-        EVENTUALLY_VERIFY(labelText("attachAcl").startsWith(u"digest:bob:"_s));
+        EVENTUALLY_VERIFY(firstAclEntry().startsWith(u"digest:bob:"_s));
 
         allowChanges();
         editAcl(u"world:anyone:r"_s);
         clickButton("aclSave");
-        EVENTUALLY_COMPARE(labelText("attachAcl"), u"world:anyone:r"_s);
+        EVENTUALLY_COMPARE(firstAclEntry(), u"world:anyone:r"_s);
     }
 
     void showsEphemeralsAndWhitelistHint() {

@@ -13,6 +13,7 @@
 #include <QTreeView>
 
 #include "app/gui/tabs/clusters/remote/remote_ensemble_page.h"
+#include "app/gui/ui/widgets/master_list.h"
 #include "app/gui/views/znodes/browser/znode_tree_model.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
 #include "tests/support/waiting.h"
@@ -43,6 +44,10 @@ protected:
         showWindow(*m_window, {1100, 720});
         m_tree->setFocus();
     }
+    QString firstAclEntry() const {
+        return static_cast<ui::MasterList*>(part<QListWidget>("attachAclEntries"))->entries().value(0).summary;
+    }
+
     /// Like child(), for the page. Never returns null.
     template <class Part>
     Part* part(const char* name = nullptr) const {

@@ -226,7 +226,9 @@ void GuidePage::applyStyle() {
 /// A picture is blank until showPicture() replaces it.
 QVariant GuidePage::loadResource(int type, const QUrl& name) {
     if (type != QTextDocument::ImageResource) {
-        const QString markdown = QString::fromUtf8(QTextBrowser::loadResource(type, name).toByteArray());
+        QString markdown = QString::fromUtf8(QTextBrowser::loadResource(type, name).toByteArray());
+        markdown.replace(u"```\n\n```"_s, u"```\n\n\u200b\n\n```"_s);  // Qt would merge two blocks of code.
+
         m_stacksTables = isNarrow();
         return m_stacksTables ? withStackedTables(markdown) : markdown;
     }

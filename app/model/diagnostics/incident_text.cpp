@@ -401,7 +401,9 @@ QString IncidentText::describeSlowRequests(const Symptom& symptom) const {
     QStringList out;
     const std::uint64_t count = slow.writeCount + slow.otherCount;
     if (count == 1) {
-        out << tr("%1, %2 from %3 took %4.").arg(period, operation, client, durationText(slow.slowest.latency));
+        out << tr("%1, %2 from %3 took %4.")
+                   .arg(periodOf(slow.slowest.receivedAt, slow.slowest.endTime()), operation, client,
+                        durationText(slow.slowest.latency));
     } else {
         out << tr("%1, %2 requests took at least %3.")
                    .arg(period, QString::number(count), durationText(SlowRequestTime))

@@ -35,6 +35,8 @@ RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
       m_proxy(makeSessionFilter(m_table)),
       m_view(ui::named(new views::SessionList(m_proxy), u"attachSessions"_s)),
       m_filter(ui::named(new QLineEdit(this), u"sessionFilter"_s)),
+      m_offline(
+          ui::muted(new ui::Label(tr("No server responds. The sessions will appear when the connection is back.")))),
       m_warning(new ui::Notice(u"sessionSilent"_s)) {
     ui::setUpFilterField(*m_filter, tr("Address, session or server"));
     using enum views::SessionRow::Column;
@@ -43,7 +45,9 @@ RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
     for (const int column : {WatchesColumn, StateColumn, ProcessColumn})
         m_view->hideColumn(column);
 
-    ui::vbox(this, {0, 8, 0, 0}, {m_filter, m_warning, {m_view, 1}});
+    m_offline->setAlignment(Qt::AlignCenter);
+    ui::vbox(this, {0, 8, 0, 0}, {m_filter, m_warning, {m_view, 1}, {ui::withFont(m_offline, ui::FontSize::Body), 1}});
+    m_offline->hide();
 
     connect(&m_timer, &QTimer::timeout, this, &RemoteSessionPage::poll);
     connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
@@ -76,8 +80,10 @@ void RemoteSessionPage::onTableUpdated() {
                                     .arg(restricted.join(u", "_s)),
                           ui::Tone::Warning);
 
-    if (m_table->rowCount() == 0 && !m_client.isConnected())
-        m_warning->setMessage(tr("Sessions cannot be listed while no server responds."));
+    const bool isOffline = m_table->rowCount() == 0 && !m_client.isConnected();
+    m_offline->setVisible(isOffline);
+    m_filter->setHidden(isOffline);
+    m_view->setHidden(isOffline);
 
     if (m_wanted) m_view->setCurrentIndex(m_proxy->mapFromSource(m_table->indexOfKey(m_wanted)));
 }

@@ -6,6 +6,7 @@
 
 #include "app/gui/tabs/clusters/remote/session_table.h"
 
+class QLabel;
 class QLineEdit;
 class QSortFilterProxyModel;
 
@@ -45,6 +46,7 @@ private:
     QSortFilterProxyModel* m_proxy;
     views::SessionList* m_view;
     QLineEdit* m_filter;
+    QLabel* m_offline;
     ui::Notice* m_warning;
     SessionId m_wanted;  ///< The argument of selectSession(), until any session is selected.
     QTimer m_timer;

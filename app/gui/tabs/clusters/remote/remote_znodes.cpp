@@ -7,6 +7,7 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QTabWidget>
+#include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
 #include <algorithm>
@@ -17,10 +18,10 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/client_znode_source.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/icon_button.h"
-#include "app/gui/ui/widgets/stable_scroll_area.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/gui/views/znodes/actions/acl_dialog.h"
 #include "app/gui/views/znodes/actions/batch_progress_bar.h"
@@ -34,6 +35,7 @@
 #include "app/model/clients/gui_client.h"
 #include "engine/base/containers.h"
 #include "engine/client/session/command_adapter.h"
+#include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::tabs {
 
@@ -54,7 +56,7 @@ RemoteZnodePanel::RemoteZnodePanel(client::RemoteClient& client, const std::stri
       m_editor(new views::ZnodeEditor(this)),
       m_stat(new views::StatView(this)),
       m_acl(ui::named(new ui::WrappedLabel(this), u"attachAcl"_s)),
-      m_aclSummary(new ui::WrappedLabel(this)),
+      m_aclEntries(ui::named(new ui::MasterList(tr("ACL entries")), u"attachAclEntries"_s)),
       m_search(ui::named(new QAction(ui::lineIcon(ui::Icon::Search), tr("Search"), this), u"attachSearch"_s)),
       m_create(ui::named(new QAction(tr("&New child..."), this), u"attachCreate"_s)),
       m_delete(ui::named(new QAction(tr("&Delete..."), this), u"attachDelete"_s)),
@@ -221,21 +223,22 @@ QTabWidget* RemoteZnodePanel::createDetails() {
 }
 
 QWidget* RemoteZnodePanel::createAclPage() {
-    m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-
     auto* button = new QToolButton;
     button->setDefaultAction(m_changeAcl);
     connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodePanel::showAclDialog);
 
-    auto* content = ui::onSurface(new QWidget);
-    ui::vbox(
-        content, {12, 12, 0, 0},
-        {ui::withFont(m_aclSummary, ui::FontSize::Body), ui::muted(m_acl), {button, 0, Qt::AlignLeft}, ui::Stretch{1}})
-        ->setSpacing(10);
+    auto* out = new QWidget;
+    m_aclEntries->setSelectionMode(QAbstractItemView::NoSelection);
+    ui::vbox(out, {12, 8, 0, 0}, {ui::hbox({{ui::muted(m_acl), 1}, button}), {m_aclEntries, 1}});
 
-    auto* out = new ui::StableScrollArea;
-    out->setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
-    out->setWidget(content);
+    // No watch reports a change of an ACL.
+    constexpr int AclPollMs = 5000;
+    auto* timer = new QTimer(out);
+    connect(timer, &QTimer::timeout, this, [this, out] {
+        if (out->isVisible() && m_client.isConnected()) loadAcl();
+    });
+    timer->start(AclPollMs);
+    ui::onEvent(out, QEvent::Show, [this] { loadAcl(); });
     return out;
 }
 
@@ -281,6 +284,11 @@ void RemoteZnodePanel::loadSelected() {
     m_client.sendRequest(request, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) onDataLoaded(response);
     });
+    loadAcl();
+}
+
+void RemoteZnodePanel::loadAcl() {
+    if (m_path.empty()) return;
 
     m_client.sendRequest({client::Verb::GetAcl, m_path}, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) onAclLoaded(response);
@@ -324,8 +332,16 @@ void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
     if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
 
-    m_acl->setWrappedText(problem.isEmpty() ? toQString(response.data).replace(u',', u'\n') : asSentence(problem));
-    m_aclSummary->setWrappedText(m_withAcl ? views::TypedAcl{*m_withAcl->acl}.summary() : QString());
+    constexpr std::size_t MaxListedEntries = 1000;
+    QList<ui::MasterList::Entry> entries;
+    for (std::size_t i = 0; m_withAcl && i < std::min(m_withAcl->acl->size(), MaxListedEntries); ++i) {
+        const tree::Acl& each = m_withAcl->acl->at(i);
+        entries.append({.title = views::TypedAcl::describe(each),
+                        .summary = toQString(tree::formatAcl({each})),
+                        .hasLineAbove = true});
+    }
+    m_aclEntries->setEntries(entries);
+    m_acl->setWrappedText(problem.isEmpty() ? tr("Who may do what with this znode") : asSentence(problem));
     refresh();
 }
 

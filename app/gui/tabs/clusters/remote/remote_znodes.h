@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "app/client/remote_client.h"
+#include "app/gui/ui/widgets/master_list.h"
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/gui/views/znodes/actions/write_batch.h"
 #include "app/model/znodes/subtree.h"
@@ -64,6 +65,7 @@ private:
 
     void selectZnode(const std::string& path);
     void loadSelected();
+    void loadAcl();
     void onDataLoaded(const client::Response& response);
     void onAclLoaded(const client::Response& response);
     void goTo(const std::string& path);
@@ -108,7 +110,7 @@ private:
     views::ZnodeEditor* m_editor;
     views::StatView* m_stat;
     ui::WrappedLabel* m_acl;
-    ui::WrappedLabel* m_aclSummary;
+    ui::MasterList* m_aclEntries;
     QAction* m_search;
     QAction* m_create;
     QAction* m_delete;

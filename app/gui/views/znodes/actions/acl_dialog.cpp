@@ -13,6 +13,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
+#include "app/gui/ui/widgets/notice.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/model/clients/gui_client.h"
@@ -39,7 +40,8 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_identities(std::move(identities)),
       m_signInStatus(ui::named(new ui::Label(this), u"aclWho"_s)),
       m_signOut(ui::named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
-      m_hint(ui::named(ui::wrappingLabel(this), u"aclHint"_s)),
+      m_summary(ui::named(new ui::WrappedLabel, u"aclSummary"_s)),
+      m_hint(new ui::Notice(u"aclHint"_s)),
       m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
     m_recursive->hide();
 
@@ -52,15 +54,13 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
 
     m_text->setFixedHeight(4 * QFontMetrics(m_text->font()).lineSpacing() + ui::scaled(12));
 
-    auto* summary = ui::named(new ui::WrappedLabel, u"aclSummary"_s);
-    const auto summarize = [this, summary] { summary->setWrappedText(typedAcl().summary()); };
-    connect(m_text, &QPlainTextEdit::textChanged, summary, summarize);
-    summarize();
-
-    auto* syntax =
-        ui::wrappingLabel(tr("One on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa."), this);
-    m_form->addRow(tr("Access"), summary);
-    m_form->addRow(tr("Entries"), ui::vbox(nullptr, ui::NoMargins, {m_text, ui::muted(syntax), m_hint, m_recursive}));
+    auto* syntax = ui::wrappingLabel(
+        tr("Enter one entry on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa."), this);
+    QLayout* entries =
+        ui::vbox(nullptr, ui::NoMargins,
+                 {ui::muted(syntax), m_text, ui::withFont(m_summary, ui::FontSize::Body), m_hint, m_recursive});
+    entries->setSpacing(8);
+    m_form->addRow(entries);
     addCredentialRows();
     m_save = addAcceptButton(u"aclSave"_s, tr("&Save"));
 
@@ -83,11 +83,13 @@ void AclDialog::addCredentialRows() {
     m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
 
     auto* unfold = ui::named(new QCheckBox(tr("Sign in, or add a user with a pass&word")), u"aclCredentials"_s);
-    m_form->addRow({}, unfold);
+    m_form->addRow(unfold);
     const int firstRow = m_form->rowCount();
     m_form->addRow(tr("&User"), m_user);
     m_form->addRow(tr("&Password"), m_password);
-    m_form->addRow(ui::hbox({{m_signInStatus, 1}, add, signIn, m_signOut}));
+    QLayout* buttons = ui::hbox({{m_signInStatus, 1}, add, signIn, m_signOut});
+    buttons->setSpacing(8);
+    m_form->addRow(buttons);
 
     const auto showRows = [this, firstRow](bool isShown) {
         for (int row = firstRow; row < m_form->rowCount(); ++row)
@@ -154,11 +156,11 @@ void AclDialog::signIn() {
     const QString user = m_user->text();
     const QString text = m_text->toPlainText();
     if (text.contains(u"digest:%1:"_s.arg(m_identities.last()))) {
-        m_hint->setText(tr("The password for %1 matches the ACL.").arg(user));
+        m_hint->setMessage(tr("The password for %1 matches the ACL.").arg(user), ui::Tone::Ok);
     } else if (text.contains(u"digest:%1:"_s.arg(user))) {
-        m_hint->setText(
-            tr("\u26a0 The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.")
-                .arg(user));
+        m_hint->setMessage(
+            tr("The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.").arg(user),
+            ui::Tone::Warning);
     }
 }
 
@@ -268,7 +270,13 @@ void AclDialog::refresh() {
     QString error = typed.error;
     if (error.isEmpty() && typed.entries.empty()) error = tr("An ACL needs at least one entry.");
     if (!m_password->text().isEmpty()) error = tr("Add this user to the ACL or sign in before saving.");
-    m_hint->setText(error.isEmpty() ? typed.warningFor(m_identities) : error);
+    if (error.isEmpty()) {
+        m_hint->setMessage(typed.warningFor(m_identities), ui::Tone::Warning);
+    } else {
+        m_hint->setMessage(error, typed.error.isEmpty() ? ui::Tone::Info : ui::Tone::Error);
+    }
+    m_summary->setWrappedText(typed.summary());
+    m_summary->setVisible(!typed.entries.empty());
 
     const bool hasEffect = tree::formatAcl(typed.entries) != m_originalAcl || isRecursive();
     m_save->setEnabled(error.isEmpty() && hasEffect);

@@ -5,6 +5,7 @@
 #include <QStringList>
 #include <string>
 
+#include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/gui/views/znodes/actions/typed_acl.h"
 
@@ -67,7 +68,8 @@ private:
     QStringList m_identities;
     QLabel* m_signInStatus;
     QPushButton* m_signOut;
-    QLabel* m_hint;
+    ui::WrappedLabel* m_summary;
+    ui::Notice* m_hint;
     QCheckBox* m_recursive;
     std::optional<int> m_descendantCount;
     QPushButton* m_save = nullptr;

@@ -56,24 +56,26 @@ QStringList userNamesOf(const QStringList& identities) {
     return out;
 }
 
-QString TypedAcl::summary() const {
-    constexpr std::size_t MaxLines = 6;
+QString TypedAcl::describe(const tree::Acl& entry) {
+    const QString id = abbreviated(toQString(entry.id));
+    QString who = entry.scheme == "ip" ? tr("Clients at %1").arg(id) : tr("User %1").arg(id.section(u':', 0, 0));
+    if (entry.scheme == "world") who = tr("Anyone");
+    if (entry.scheme == "auth") who = tr("The users you are signed in as");
+
     using enum tree::AclPermission;
     const std::pair<tree::AclPermission, QString> names[]{
         {Create, tr("create")}, {Delete, tr("delete")}, {Read, tr("read")}, {Write, tr("write")}, {Admin, tr("admin")}};
+    QStringList allowed;
+    for (const auto& [permission, name] : names)
+        if ((entry.perms & static_cast<std::int32_t>(permission)) != 0) allowed << name;
+    return tr("%1: %2").arg(who, allowed.isEmpty() ? tr("nothing") : allowed.join(tr(", ")));
+}
 
+QString TypedAcl::summary() const {
+    constexpr std::size_t MaxLines = 6;
     QStringList lines;
-    for (const tree::Acl& entry : entries | std::views::take(MaxLines)) {
-        const QString id = abbreviated(toQString(entry.id));
-        QString who = entry.scheme == "ip" ? tr("Clients at %1").arg(id) : tr("User %1").arg(id.section(u':', 0, 0));
-        if (entry.scheme == "world") who = tr("Anyone");
-        if (entry.scheme == "auth") who = tr("The users you are signed in as");
-
-        QStringList allowed;
-        for (const auto& [permission, name] : names)
-            if ((entry.perms & static_cast<std::int32_t>(permission)) != 0) allowed << name;
-        lines << tr("%1: %2").arg(who, allowed.isEmpty() ? tr("nothing") : allowed.join(tr(", ")));
-    }
+    for (const tree::Acl& entry : entries | std::views::take(MaxLines))
+        lines << describe(entry);
 
     if (entries.size() > MaxLines) lines << QStringLiteral("\u2026");
     return lines.join(u'\n');
@@ -91,7 +93,7 @@ TypedAcl parseTypedAcl(const QString& text) {
                    : TypedAcl::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa");
         if (!problem.isEmpty())
             return {.entries = {},
-                    .error = TypedAcl::tr("\u26a0 Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
+                    .error = TypedAcl::tr("Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
         out.entries.push_back(parsed->front());
     }
     return out;
@@ -104,20 +106,20 @@ bool TypedAcl::locksOut(const QStringList& identities) const {
 
 QString TypedAcl::warningFor(const QStringList& identities) const {
     if (const auto odd = std::ranges::find_if_not(entries, isStandard); odd != entries.end())
-        return tr("\u26a0 The servers may reject \"%1\". Check its scheme and its ID.")
+        return tr("The servers may reject \"%1\". Check its scheme and its ID.")
             .arg(abbreviated(toQString(tree::formatAcl({*odd}))));
 
     const bool hasAuth = hasElement(entries, "auth", &tree::Acl::scheme);
     if (hasAuth && identities.isEmpty())
-        return tr("\u26a0 Sign in first. The auth scheme refers to the users you are signed in as.");
+        return tr("Sign in first. The auth scheme refers to the users you are signed in as.");
     if (hasAuth && userNamesOf(identities).size() < identities.size())
         return tr(
-            "\u26a0 You entered several passwords for one user, and the auth scheme accepts all of them. Use "
+            "You entered several passwords for one user, and the auth scheme accepts all of them. Use "
             "\"Add to ACL\" instead.");
 
     const auto grantsAdmin = [](const tree::Acl& entry) { return grants(entry, tree::AclPermission::Admin); };
     if (std::ranges::none_of(entries, grantsAdmin))
-        return tr("\u26a0 No entry has Admin permission, so nobody will be able to change this ACL.");
+        return tr("No entry has Admin permission, so nobody will be able to change this ACL.");
 
     // An entry that grants no more than the world entry suggests that the user meant to restrict access.
     const auto world = std::ranges::find(entries, "world", &tree::Acl::scheme);
@@ -126,14 +128,14 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
     };
     if (world != entries.end() && std::ranges::any_of(entries, addsNothing))
         return tr(
-            "\u26a0 Anyone can still access this znode without a password. Remove the world entry or reduce its "
+            "Anyone can still access this znode without a password. Remove the world entry or reduce its "
             "permissions.");
 
     if (locksOut(identities))
-        return tr("\u26a0 You may lose access, because you are not signed in as a user listed in the ACL.");
+        return tr("You may lose access, because you are not signed in as a user listed in the ACL.");
     if (!grantsSession(entries, identities, tree::AclPermission::Admin))
         return tr(
-            "\u26a0 You may be unable to change this ACL again, because you are not signed in as a user with Admin "
+            "You may be unable to change this ACL again, because you are not signed in as a user with Admin "
             "permission.");
     return {};
 }

@@ -19,7 +19,9 @@ struct TypedAcl {
     bool locksOut(const QStringList& identities) const;
     /// Returns the most important warning about the access that the entries grant, or an empty string.
     QString warningFor(const QStringList& identities) const;
-    /// Returns a line for each of the first entries, such as "Anyone: read, write".
+    /// Returns a text such as "Anyone: read, write".
+    static QString describe(const tree::Acl& entry);
+    /// Describes the first entries, one on each line.
     QString summary() const;
 
     Q_DECLARE_TR_FUNCTIONS(TypedAcl)

@@ -404,7 +404,7 @@ private slots:
         selectZnode("/app");
         editAcl(u"world:anyone:r"_s);
         clickButton("aclSave");
-        EVENTUALLY_COMPARE(labelText("attachAcl"), u"world:anyone:r"_s);
+        EVENTUALLY_COMPARE(firstAclEntry(), u"world:anyone:r"_s);
         QCOMPARE(labelText("stat4"), u"world:anyone:r, version 1"_s);
     }
 
@@ -447,7 +447,7 @@ private slots:
         QVERIFY(labelText("dialogError").endsWith(u"world:anyone:cdra"_s));
 
         clickButton("aclSave");
-        EVENTUALLY_COMPARE(labelText("attachAcl"), u"world:anyone:r"_s);
+        EVENTUALLY_COMPARE(firstAclEntry(), u"world:anyone:r"_s);
     }
 
     /// A protected znode is readable only while its user is signed in.
