@@ -50,6 +50,9 @@ RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
     m_offline->hide();
 
     connect(&m_timer, &QTimer::timeout, this, &RemoteSessionPage::poll);
+    connect(&client, &client::RemoteClient::stateChanged, this, [this] {
+        if (isVisible()) poll();
+    });
     connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
     connect(m_table, &SessionTableModel::pollFinished, this, &RemoteSessionPage::onTableUpdated);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {

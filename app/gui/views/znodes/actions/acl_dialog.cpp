@@ -8,13 +8,13 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QTextBlock>
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/ui/widgets/notice.h"
-#include "app/gui/ui/widgets/wrapped_label.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/model/clients/gui_client.h"
 #include "app/model/znodes/client_text.h"
@@ -40,7 +40,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_identities(std::move(identities)),
       m_signInStatus(ui::named(new ui::Label(this), u"aclWho"_s)),
       m_signOut(ui::named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
-      m_summary(ui::named(new ui::WrappedLabel, u"aclSummary"_s)),
+      m_summary(ui::named(new ui::ElidedLabel, u"aclSummary"_s)),
       m_hint(new ui::Notice(u"aclHint"_s)),
       m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
     m_recursive->hide();
@@ -52,7 +52,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     m_text->moveCursor(QTextCursor::End);
     m_text->setFocus();
 
-    m_text->setFixedHeight(4 * QFontMetrics(m_text->font()).lineSpacing() + ui::scaled(12));
+    m_text->setFixedHeight(7 * QFontMetrics(m_text->font()).lineSpacing() + ui::scaled(12));
 
     auto* syntax = ui::wrappingLabel(
         tr("Enter one entry on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa."), this);
@@ -66,6 +66,9 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
 
     addAction(QString(), QKeySequence::Save, m_save, &QPushButton::click);
     connect(m_text, &QPlainTextEdit::textChanged, this, &AclDialog::refresh);
+    for (const auto signal : {&QPlainTextEdit::textChanged, &QPlainTextEdit::cursorPositionChanged})
+        connect(m_text, signal, this, &AclDialog::describeCurrentLine);
+    describeCurrentLine();
     connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::refresh);
     refresh();
     setMinimumWidth(ui::scaled(600));
@@ -95,7 +98,7 @@ void AclDialog::addCredentialRows() {
         for (int row = firstRow; row < m_form->rowCount(); ++row)
             m_form->setRowVisible(row, isShown);
     };
-    unfold->setChecked(!m_identities.isEmpty() || m_originalAcl.find("digest:") != std::string::npos);
+    unfold->setChecked(!m_identities.isEmpty());
     showRows(unfold->isChecked());
     connect(unfold, &QCheckBox::toggled, this, showRows);
 
@@ -121,6 +124,11 @@ void AclDialog::addCredentialRows() {
         emit signOutRequested();
         refresh();
     });
+}
+
+void AclDialog::describeCurrentLine() {
+    const TypedAcl line = parseTypedAcl(m_text->textCursor().block().text());
+    m_summary->setText(line.entries.empty() ? QString() : TypedAcl::describe(line.entries.back()));
 }
 
 TypedAcl AclDialog::typedAcl() const {
@@ -275,8 +283,6 @@ void AclDialog::refresh() {
     } else {
         m_hint->setMessage(error, typed.error.isEmpty() ? ui::Tone::Info : ui::Tone::Error);
     }
-    m_summary->setWrappedText(typed.summary());
-    m_summary->setVisible(!typed.entries.empty());
 
     const bool hasEffect = tree::formatAcl(typed.entries) != m_originalAcl || isRecursive();
     m_save->setEnabled(error.isEmpty() && hasEffect);

@@ -5,7 +5,7 @@
 #include <QStringList>
 #include <string>
 
-#include "app/gui/ui/widgets/wrapped_label.h"
+#include "app/gui/ui/widgets/elided_label.h"
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/gui/views/znodes/actions/typed_acl.h"
 
@@ -56,6 +56,7 @@ private:
     bool hasCredentials() const;
     void signIn();
     void addUser();
+    void describeCurrentLine();
     void refresh();
 
     std::string m_path;
@@ -68,7 +69,7 @@ private:
     QStringList m_identities;
     QLabel* m_signInStatus;
     QPushButton* m_signOut;
-    ui::WrappedLabel* m_summary;
+    ui::ElidedLabel* m_summary;
     ui::Notice* m_hint;
     QCheckBox* m_recursive;
     std::optional<int> m_descendantCount;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <ranges>
-
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/client_text.h"
@@ -69,16 +67,6 @@ QString TypedAcl::describe(const tree::Acl& entry) {
     for (const auto& [permission, name] : names)
         if ((entry.perms & static_cast<std::int32_t>(permission)) != 0) allowed << name;
     return tr("%1: %2").arg(who, allowed.isEmpty() ? tr("nothing") : allowed.join(tr(", ")));
-}
-
-QString TypedAcl::summary() const {
-    constexpr std::size_t MaxLines = 6;
-    QStringList lines;
-    for (const tree::Acl& entry : entries | std::views::take(MaxLines))
-        lines << describe(entry);
-
-    if (entries.size() > MaxLines) lines << QStringLiteral("\u2026");
-    return lines.join(u'\n');
 }
 
 TypedAcl parseTypedAcl(const QString& text) {

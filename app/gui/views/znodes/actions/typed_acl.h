@@ -21,8 +21,6 @@ struct TypedAcl {
     QString warningFor(const QStringList& identities) const;
     /// Returns a text such as "Anyone: read, write".
     static QString describe(const tree::Acl& entry);
-    /// Describes the first entries, one on each line.
-    QString summary() const;
 
     Q_DECLARE_TR_FUNCTIONS(TypedAcl)
 };
