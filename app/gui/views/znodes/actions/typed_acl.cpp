@@ -109,6 +109,13 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
     if (std::ranges::none_of(entries, grantsAdmin))
         return tr("No entry has Admin permission, so nobody will be able to change this ACL.");
 
+    if (locksOut(identities))
+        return tr("You may lose access, because you are not signed in as a user listed in the ACL.");
+    if (!grantsSession(entries, identities, tree::AclPermission::Admin))
+        return tr(
+            "You may be unable to change this ACL again, because you are not signed in as a user with Admin "
+            "permission.");
+
     // An entry that grants no more than the world entry suggests that the user meant to restrict access.
     const auto world = std::ranges::find(entries, "world", &tree::Acl::scheme);
     const auto addsNothing = [&world](const tree::Acl& entry) {
@@ -119,12 +126,6 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
             "Anyone can still access this znode without a password. Remove the world entry or reduce its "
             "permissions.");
 
-    if (locksOut(identities))
-        return tr("You may lose access, because you are not signed in as a user listed in the ACL.");
-    if (!grantsSession(entries, identities, tree::AclPermission::Admin))
-        return tr(
-            "You may be unable to change this ACL again, because you are not signed in as a user with Admin "
-            "permission.");
     return {};
 }
 
