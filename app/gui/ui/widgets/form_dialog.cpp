@@ -19,7 +19,7 @@ FormDialog::FormDialog(const QString& title, const QString& introduction, QWidge
     setWindowTitle(title);
 
     auto* header = new PageHeader(u"dialog"_s);
-    header->setTexts(title, introduction);
+    header->setTexts(title.simplified(), introduction);  // A path in the title may have line breaks.
     m_form->setHorizontalSpacing(16);
     m_form->setVerticalSpacing(8);
     QVBoxLayout* column = vbox(this, {24, 16, 24, 16}, {header, {m_form, 1}, m_error, m_buttons});
