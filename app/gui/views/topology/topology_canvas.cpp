@@ -251,6 +251,8 @@ void TopologyCanvas::placeMessages() {
 
     frame.obstacles = {camera().toScene(m_overlayRect), camera().toScene(m_controls.box())};
     std::ranges::copy(m_cache.labelBoxes(), std::back_inserter(frame.obstacles));
+    if (!m_scene.headline.text.isEmpty())
+        frame.obstacles.push_back(titleRowOf(currentLayout().regions.front() | currentLayout().regions.back()));
     m_messages.place(m_scene, currentLayout(), std::move(frame));
 }
 
