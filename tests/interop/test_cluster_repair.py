@@ -72,8 +72,9 @@ class Settings(ClusterCase):
     def test_ports_are_validated_together(self):
         self.cluster.ok("create", "--port", self.port)
         self.refused(2, "is used by both server", "config", "admin.serverPort=%d" % (self.port + 1))
-        self.refused(2, "is used by both server", "config", "admin.serverPort=9001", "metricsProvider.httpPort=9002")
-        self.refused(2, "twice", "create", "--set", "admin.serverPort=9001", "--set", "metricsProvider.httpPort=9001",
+        port = free_block(4, self.port + 20)
+        self.refused(2, "is used by both server", "config", "admin.serverPort=%d" % port, "metricsProvider.httpPort=%d" % (port + 1))
+        self.refused(2, "twice", "create", "--set", "admin.serverPort=%d" % port, "--set", "metricsProvider.httpPort=%d" % port,
                      cluster=Cluster(self.home, "other"))
         self.cluster.start()
 
