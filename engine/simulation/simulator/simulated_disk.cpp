@@ -73,7 +73,11 @@ std::optional<StartupState> SimulatedDisk::start(NodeId node, const tree::Tree& 
 }
 
 std::string SimulatedDisk::startupError() const {
-    return m_damaged ? m_storage->validate(m_files.readAllFiles()) : std::string();
+    if (!m_damaged) return {};
+
+    AnyStorage trial = m_storage;
+    const auto repairs = trial->read(m_files.readAllFiles(), tree::Tree());
+    return repairs ? std::string() : repairs.error().message();
 }
 
 std::uint64_t SimulatedDisk::sizeBytes() const {

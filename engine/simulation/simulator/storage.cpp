@@ -41,11 +41,6 @@ Result<storage::FileSteps> ReplicaStorage::read(const storage::FileContentMap& f
     return std::exchange(m_recovered->repairSteps, {});
 }
 
-std::string ReplicaStorage::validate(const storage::FileContentMap& files) const {
-    const auto recovered = storage::recover(files, tree::Tree());
-    return recovered ? std::string() : recovered.error().message();
-}
-
 StartupState ReplicaStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
     storage::RecoveryResult recovered = *std::exchange(m_recovered, std::nullopt);
@@ -127,13 +122,6 @@ Result<storage::FileSteps> PaxosStorage::read(const storage::FileContentMap& fil
     return storage::FileSteps{{storage::SyncDirectory{}}};
 }
 
-std::string PaxosStorage::validate(const storage::FileContentMap& files) const {
-    auto* file = findValue(files, paxos::StateFileName);
-    if (!file) return {};
-    const auto recovered = paxos::decodeState(*file);
-    return recovered ? std::string() : recovered.error().message();
-}
-
 /// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
 StartupState PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
@@ -199,12 +187,6 @@ Result<storage::FileSteps> RequestLogStorage<Consensus>::read(const storage::Fil
     QS_TRY(recovered);
     m_recovered.emplace(std::move(recovered).value());
     return std::exchange(m_recovered->repairSteps, {});
-}
-
-template <class Consensus>
-std::string RequestLogStorage<Consensus>::validate(const storage::FileContentMap& files) const {
-    const auto recovered = m_store.recover(storage::InMemoryReader(files));
-    return recovered ? std::string() : recovered.error().message();
 }
 
 /// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
@@ -279,13 +261,6 @@ Result<storage::FileSteps> EventualStorage::read(const storage::FileContentMap& 
     QS_TRY(recovered);
     m_recovered = recovered->state;
     return stepsToReopen(file->first, recovered->validBytes, file->second.size());
-}
-
-std::string EventualStorage::validate(const storage::FileContentMap& files) const {
-    auto* file = findValue(files, eventual::StoreFileName);
-    if (!file) return {};
-    const auto recovered = eventual::decodeLog(*file);
-    return recovered ? std::string() : recovered.error().message();
 }
 
 /// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.

@@ -30,8 +30,6 @@ public:
     /// Reads the files at process startup. `fresh` is the initial tree of a new disk. Returns the repairs that the
     /// caller must execute before open(), or an error if the files cannot be read.
     virtual Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) = 0;
-    /// Returns why a process cannot start from these files, or an empty string if it can.
-    virtual std::string validate(const storage::FileContentMap& files) const = 0;
     /// Opens the state that read() recovered, and emits trace records for any difference from the state recorded so
     /// far. `damaged` indicates that the disk was corrupted since the last startup (see
     /// trace::DurableStateTracker::reconcile()).
@@ -118,7 +116,6 @@ protected:
 class ReplicaStorage : public PersistQueue<zab::Persist> {
 public:
     Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
-    std::string validate(const storage::FileContentMap& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
     void reopen() override;
     void close() override;
@@ -146,7 +143,6 @@ private:
 class PaxosStorage : public PersistQueue<paxos::Persist> {
 public:
     Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
-    std::string validate(const storage::FileContentMap& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
     /// Returns the operations that rewrite the file, which makes all pending updates durable at once.
@@ -163,7 +159,6 @@ template <class Consensus>
 class RequestLogStorage : public PersistQueue<typename Consensus::Persist> {
 public:
     Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
-    std::string validate(const storage::FileContentMap& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
     trace::TxnRef predecessorOf(const tree::TxnPtr& txn, const trace::Interner& known) const override;
@@ -188,7 +183,6 @@ private:
 class EventualStorage : public PersistQueue<eventual::Persist> {
 public:
     Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
-    std::string validate(const storage::FileContentMap& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
     storage::FileSteps write(const Journal& journal) override;
