@@ -12,10 +12,6 @@ namespace {
 /// The maximum delay between the start of a session and the assignment of its client name.
 constexpr VirtualTime MaxMatchDelay = VirtualTime::ofMs(5000);
 
-bool isExternal(const ConnectionSpan* span) {
-    return span && span->isExternal;
-}
-
 }  // namespace
 
 void ExpiryTracker::apply(const trace::Record& r) {
@@ -24,9 +20,10 @@ void ExpiryTracker::apply(const trace::Record& r) {
     } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
         if (verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
-        if (m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
-            onRejected(
-                {r.seq, r.at, disconnected->session, isExternal(m_clients->connection(disconnected->connection))});
+        // A partitioned client can be rejected several times, once for each queued connection attempt.
+        const bool isFirstNotice = m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired &&
+                                   hasElement(m_unnotifiedExpiries, disconnected->session, &Event::session);
+        if (isFirstNotice) recordNotice(disconnected->session, {ExpiryNotice::Kind::Notified, r.at});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotifiedExpiries.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.
         std::erase_if(m_unnotifiedExpiries, [opened](const Event& each) { return each.session == opened->session; });
@@ -48,7 +45,7 @@ void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (hasElement(m_unnotifiedExpiries, session, &Event::session)) return;
 
     const ConnectionSpan* last = m_clients->connectionOf(session, record.at);
-    m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
+    m_unnotifiedExpiries.push_back({record.seq, record.at, session});
     m_running.push_back(m_unnotifiedExpiries.back());
 
     const bool hasDisconnected = last && last->isClosedByClient && last->closedAt <= record.at;
@@ -67,24 +64,13 @@ void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
     });
 }
 
-/// A partitioned client can be rejected several times, once for each queued connection attempt.
-void ExpiryTracker::onRejected(Event rejection) {
-    m_rejections.push_back(rejection);
-
-    const bool isFirstNotice = hasElement(m_unnotifiedExpiries, rejection.session, &Event::session);
-    if (isFirstNotice) recordNotice(rejection.session, {ExpiryNotice::Kind::Notified, rejection.at});
-}
-
 void ExpiryTracker::onNewSession(const Event& opened) {
     const auto expired = std::ranges::find_if(m_unnotifiedExpiries, [&](const Event& each) {
         return each.seq < opened.seq &&
                m_requests->clientNameOf(each.session) == m_requests->clientNameOf(opened.session);
     });
-    if (expired == m_unnotifiedExpiries.end()) return;
-
-    // In an old recording, a rejection does not name its session, so it may have been this client's.
-    if (noticeFor(expired->session, opened.at).kind == ExpiryNotice::Kind::Unknown) return;
-    recordNotice(expired->session, {ExpiryNotice::Kind::NewSession, opened.at});
+    if (expired != m_unnotifiedExpiries.end())
+        recordNotice(expired->session, {ExpiryNotice::Kind::NewSession, opened.at});
 }
 
 void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
@@ -101,14 +87,8 @@ void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
 ExpiryNotice ExpiryTracker::noticeFor(SessionId session, VirtualTime t) const {
     if (auto* known = findValue(m_notices, session)) return known->noticeTime <= t ? *known : ExpiryNotice{};
 
-    const auto expired = std::ranges::find(m_unnotifiedExpiries, session, &Event::session);
-    if (expired == m_unnotifiedExpiries.end()) return {ExpiryNotice::Kind::Unknown};
-
-    const auto later = std::ranges::upper_bound(m_rejections, expired->seq, {}, &Event::seq);
-    const bool mayBeNotified = std::any_of(later, m_rejections.end(), [&](const Event& each) {
-        return !each.session && each.at <= t && each.external == expired->external;
-    });
-    return {mayBeNotified ? ExpiryNotice::Kind::Unknown : ExpiryNotice::Kind::None};
+    const bool isAwaited = hasElement(m_unnotifiedExpiries, session, &Event::session);
+    return {isAwaited ? ExpiryNotice::Kind::None : ExpiryNotice::Kind::Unknown};
 }
 
 VirtualTime ExpiryTracker::exitTime(SessionId session) const {

@@ -1,5 +1,5 @@
 // Tracks expired sessions and when each client learned of the expiry. A client learns of it only when a server rejects
-// its reconnect attempt. In old recordings, the record of that rejection does not name the session.
+// its reconnect attempt.
 #pragma once
 
 #include <map>
@@ -14,7 +14,7 @@ namespace qs::analysis {
 struct ExpiryNotice {
     enum class Kind {
         None,     ///< The client has not been notified.
-        Unknown,  ///< A server has notified some client, but the trace does not show which one.
+        Unknown,  ///< The trace does not show the expiry, or the client has not reconnected within ReconnectTimeout.
         Notified,
         NewSession,  ///< The client restarted, or opened a new session without trying to resume the old one.
     };
@@ -46,17 +46,15 @@ public:
     VirtualTime exitTime(SessionId session) const;
 
 private:
-    /// A session expiry, a rejected reconnect, or a new session.
+    /// A session expiry or a new session.
     struct Event {
         std::uint64_t seq = 0;
         VirtualTime at;
-        SessionId session;  ///< Null for a rejection whose session is unknown.
-        bool external = false;
+        SessionId session;
     };
 
     void onExpired(const trace::Record& record, SessionId session);
     void onClientExited(SessionId session, VirtualTime at);
-    void onRejected(Event rejection);
     void onNewSession(const Event& opened);
     void recordNotice(SessionId session, ExpiryNotice notice);
 
@@ -65,10 +63,8 @@ private:
     const ClientFaultHistory* m_faults;
     const trace::Tables* m_tables;
     std::vector<Event> m_unnotifiedExpiries;  ///< Expiries whose clients have not been notified, oldest first.
-    /// Reconnect attempts that were rejected because the session had expired, oldest first.
-    std::vector<Event> m_rejections;
-    std::vector<Event> m_unnamedSessions;  ///< New sessions whose client name is not known yet.
-    std::vector<Event> m_running;          ///< Expiries whose clients are still running.
+    std::vector<Event> m_unnamedSessions;     ///< New sessions whose client name is not known yet.
+    std::vector<Event> m_running;             ///< Expiries whose clients are still running.
     std::map<SessionId, ExpiryNotice> m_notices;
     std::map<SessionId, VirtualTime> m_exitTimes;
 };

@@ -64,17 +64,6 @@ private slots:
         QVERIFY(ensemble.expiries.noticeFor(ada, VirtualTime::ofMs(1000)).kind == Kind::Notified);
     }
 
-    void rejectionWithoutSessionIsNotAttributed() {
-        ExpiringSessions ensemble;
-        const SessionId ada = ensemble.start("ada");
-        const SessionId bob = ensemble.start("bob");
-        ensemble.expire(ada);
-        ensemble.expire(bob);
-        ensemble.rejectReconnect({});
-        QVERIFY(ensemble.expiries.noticeFor(ada, End).kind == Kind::Unknown);
-        QVERIFY(ensemble.expiries.noticeFor(bob, End).kind == Kind::Unknown);
-    }
-
     void clientThatDisconnectedWithoutFaultHasExited() {
         ExpiringSessions ensemble;
         const SessionId ada = ensemble.start("ada");
