@@ -1,6 +1,7 @@
 #include "app/gui/views/znodes/editor/data_format.h"
 
 #include <QCoreApplication>
+#include <QJsonDocument>
 #include <algorithm>
 #include <cctype>
 
@@ -58,9 +59,9 @@ SyntaxError errorAt(const QString& text, qsizetype offset, const QString& messag
 
 std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
     const QByteArray bytes = text.toUtf8();
-    const auto error = findJsonError({bytes.data(), static_cast<std::size_t>(bytes.size())});
-    if (!error) return std::nullopt;
-    return errorAt(text, QString::fromUtf8(bytes.first(error->offset)).size(), error->errorString());
+    QJsonParseError error;
+    if (!QJsonDocument::fromJson(bytes, &error).isNull()) return std::nullopt;
+    return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), error.errorString());
 }
 
 }  // namespace
@@ -91,7 +92,7 @@ bool isSingleLineJson(const std::string& bytes) {
 
 DataFormat detectFormat(const std::string& bytes) {
     if (isBinary(bytes)) return DataFormat::Hex;
-    return findJsonError(bytes) ? DataFormat::Text : DataFormat::Json;
+    return QJsonDocument::fromJson(QByteArray::fromStdString(bytes)).isNull() ? DataFormat::Text : DataFormat::Json;
 }
 
 QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {

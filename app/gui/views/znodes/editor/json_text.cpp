@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cstdint>
-
-#include "engine/base/containers.h"
+#include <optional>
 
 namespace qs::views {
 
@@ -76,78 +74,6 @@ private:
     std::size_t m_end = 0;
 };
 
-bool isJsonNumber(std::string_view rest) {
-    const auto skip = [&rest](std::string_view anyOf) {
-        const bool found = !rest.empty() && hasElement(anyOf, rest.front());
-        if (found) rest.remove_prefix(1);
-        return found;
-    };
-    const auto skipDigits = [&rest] {
-        const auto count = std::ranges::find_if(rest, [](char c) { return c < '0' || c > '9'; }) - rest.begin();
-        rest.remove_prefix(static_cast<std::size_t>(count));
-        return count > 0;
-    };
-
-    skip("-");
-    if (!skip("0") && !skipDigits()) return false;
-    if (skip(".") && !skipDigits()) return false;
-    if (!skip("eE")) return rest.empty();
-    skip("+-");
-    return skipDigits() && rest.empty();
-}
-
-QJsonParseError::ParseError errorInString(std::string_view token) {
-    const auto isHex = [](char c) { return std::isxdigit(static_cast<unsigned char>(c)) != 0; };
-    for (std::size_t at = 1; at < token.size() && static_cast<unsigned char>(token[at]) >= ' '; ++at) {
-        if (token[at] == '"') return QJsonParseError::NoError;
-        if (token[at] != '\\' || ++at == token.size()) continue;
-
-        const bool isKnown = token[at] == 'u' ? std::ranges::count_if(token.substr(at + 1, 4), isHex) == 4
-                                              : std::string_view("\"\\/bfnrt").find(token[at]) != token.npos;
-        if (!isKnown) return QJsonParseError::IllegalEscapeSequence;
-    }
-    return QJsonParseError::UnterminatedString;
-}
-
-/// Validates the value at the tokenizer's position and advances past it. On error, the tokenizer is left at the error.
-QJsonParseError::ParseError errorInValue(JsonTokenizer& tokenizer, int depth) {
-    using enum JsonKind;
-    using Error = QJsonParseError;
-    constexpr int MaxDepth = 1024;
-
-    if (tokenizer.kind() == Value) {
-        const std::string_view token = tokenizer.token();
-        const bool isBare = token.front() != '"';
-        if (isBare && token != "true" && token != "false" && token != "null" && !isJsonNumber(token))
-            return Error::IllegalValue;
-        if (const auto error = isBare ? Error::NoError : errorInString(token)) return error;
-        tokenizer.step();
-        return Error::NoError;
-    }
-
-    if (tokenizer.kind() != OpenObject && tokenizer.kind() != OpenList) return Error::IllegalValue;
-    if (depth == MaxDepth) return Error::DeepNesting;
-    const bool isObject = tokenizer.kind() == OpenObject;
-    const JsonKind last = isObject ? CloseObject : CloseList;
-    tokenizer.step();
-    for (bool isFirst = true; tokenizer.kind() != last; isFirst = false) {
-        if (tokenizer.kind() == End) return isObject ? Error::UnterminatedObject : Error::UnterminatedArray;
-        if (!isFirst && tokenizer.kind() != Comma) return Error::MissingValueSeparator;
-        if (!isFirst) tokenizer.step();
-        if (isObject) {
-            if (!tokenizer.token().starts_with('"')) return Error::IllegalValue;
-            if (const auto error = errorInString(tokenizer.token())) return error;
-            tokenizer.step();
-            if (tokenizer.kind() != Colon) return Error::MissingNameSeparator;
-            tokenizer.step();
-        }
-        if (const auto error = errorInValue(tokenizer, depth + 1)) return error;
-    }
-
-    tokenizer.step();
-    return Error::NoError;
-}
-
 /// Records the whitespace that a text uses between each pair of token kinds, based on their first occurrence.
 class JsonSpacing {
 public:
@@ -175,14 +101,6 @@ private:
 };
 
 }  // namespace
-
-std::optional<QJsonParseError> findJsonError(std::string_view text) {
-    JsonTokenizer tokenizer(text);
-    auto error = tokenizer.kind() == JsonKind::Value ? QJsonParseError::IllegalValue : errorInValue(tokenizer, 0);
-    if (!error && tokenizer.kind() != JsonKind::End) error = QJsonParseError::GarbageAtEnd;
-    if (!error) return std::nullopt;
-    return QJsonParseError{static_cast<int>(tokenizer.offset()), error};
-}
 
 std::string formattedJson(std::string_view text) {
     using enum JsonKind;

@@ -113,21 +113,7 @@ private slots:
         QVERIFY(!findSyntaxError(u"{}"_s, DataFormat::Json));
     }
 
-    void jsonValidationMatchesQt() {
-        for (const char* text :
-             {"[]",         " {} ",     "[-0.5e+3,0,true,false,null,\"\\u00e9\\n\\\"\",{\"a\":{\"b\":[]}}]",
-              "",           "1",        "[",
-              "[1,]",       "[,1]",     "[1 2]",
-              "[01]",       "[-]",      "[1e]",
-              "[tru]",      "[\"a",     "[\"\\u12\"]",
-              "{\"a\"}",    "{\"a\":}", "{1:2}",
-              "{\"a\":1,}", "[}",       "[]]",
-              "[] x",       "[\"\\"})
-            QVERIFY2(QJsonDocument::fromJson(text).isNull() ==
-                         findSyntaxError(QString::fromUtf8(text), DataFormat::Json).has_value(),
-                     text);
-        QVERIFY(findSyntaxError(QString(100'000, u'['), DataFormat::Json));
-    }
+    void rejectsDeeplyNestedJson() { QVERIFY(findSyntaxError(QString(100'000, u'['), DataFormat::Json)); }
 
     void charactersAlteredByEditorAreNotEditable() {
         for (const char* bytes : {"a\u00a0", "\u2028", "\u2029", "\ufdd0", "a\r\nb\n", "a\rb\n", "a\r\r\n\n", "\ufeffa",
