@@ -54,7 +54,7 @@ qs_module(backend/local USES engine/base engine/base/io engine/base/platform eng
           engine/server/control engine/simulation/executor common/strings common common/net backend/api)
 qs_module(backend/recording_files USES engine/base engine/base/io engine/trace/* engine/invariants common/strings common
           backend/api)
-qs_module(backend/server_logs USES engine/base engine/analysis/logs common/strings)
+qs_module(backend/server_logs USES engine/base engine/analysis/logs common/strings backend/recording_files)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/zookeeper/config engine/trace/* common/strings
           common)

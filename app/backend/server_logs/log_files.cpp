@@ -7,6 +7,7 @@
 #include <QProcess>
 
 #include <QStringDecoder>
+#include "app/backend/recording_files/recording_files.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/printable.h"
@@ -126,8 +127,11 @@ bool looksLikeServerLog(const QString& path) {
 
 Result<LogHistoryPtr> readServerLogs(const QStringList& paths, const ReadProgress& progress) {
     QStringList files;
-    for (const QString& path : paths)
+    for (const QString& path : paths) {
+        if (QFileInfo(path).isFile() && isRecordedTrace(path))
+            return fileError(path, u"this is a recording, which can only be opened alone"_s);
         files << (path != u"-" && QFileInfo(path).isDir() ? filesIn(path) : QStringList{path});
+    }
     files.removeDuplicates();
 
     qint64 totalBytes = 0;
