@@ -1,15 +1,16 @@
 """Tests faults between an external client and its servers, in the simulator and in a local cluster. An unmodified kazoo
 client loses its connection or session, receives delayed responses, or is cut off."""
 
+import pathlib
 import subprocess
 import sys
+import tempfile
 import unittest
 
 from harness import OWN_NAME, Headless, main, require
 from kazoo_clients import client, found, round_trip_time, stop
 
 from kazoo.client import KazooState
-
 
 OTHER = """import sys
 from kazoo.client import KazooClient
@@ -36,8 +37,11 @@ class Programs:
 
     def another_process(self):
         """Starts a second process with the same name and waits for its session."""
-        other = subprocess.Popen([sys.executable, "-c", OTHER, self.ensemble.servers], stdin=subprocess.PIPE,
-                                 stdout=subprocess.PIPE)
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        script = pathlib.Path(folder.name, OWN_NAME)
+        script.write_text(OTHER)
+        other = subprocess.Popen([sys.executable, script, self.ensemble.servers], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.addCleanup(other.communicate)
         other.stdout.readline()
 
