@@ -170,6 +170,11 @@ zk.stop()""")
         self.assertIn("fails even without faults", self.error(HAS_ONE_LEADER, "--invariant=false", *leader))
         self.assertIn("did not finish within 10s", self.report(2, TWO, "--is-leader=sleep 600", *leader)["error"])
 
+    def test_missing_takeover_is_no_pass_in_any_shard(self):
+        for shard in ("1/2", "2/2"):
+            error = self.error(HAS_ONE_LEADER, "--faults=disconnect", "--shard=" + shard, *instances("leader", "no-watch"))
+            self.assertIn("when its leader was taken away", error)
+
     def test_port_collision_is_explained(self):
         server = python("s = socket.create_server((os.environ['QUORUMSCOPE_RUN_ADDRESS'], 8000)); connect(); time.sleep(600)")
         self.assertIn("collide on a port", self.error("--ready=true", *server))
