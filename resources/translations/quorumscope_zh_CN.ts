@@ -4,10 +4,6 @@
 <context>
     <name>AclDialog</name>
     <message>
-        <source>Sign ou&amp;t</source>
-        <translation>退出登录(&amp;T)</translation>
-    </message>
-    <message>
         <source>ACL of %1</source>
         <translation>%1 的 ACL</translation>
     </message>
@@ -22,34 +18,6 @@
     <message>
         <source>ACL entries</source>
         <translation>ACL 条目</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>用户(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>密码(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Add to A&amp;CL</source>
-        <translation>加入 ACL(&amp;C)</translation>
-    </message>
-    <message>
-        <source>The ACL stores a hash of the password</source>
-        <translation>ACL 中保存的是密码的哈希值</translation>
-    </message>
-    <message>
-        <source>S&amp;ign in</source>
-        <translation>登录(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Send your requests as this user: %1</source>
-        <translation>以该用户的身份发送请求：%1</translation>
-    </message>
-    <message>
-        <source>Close your session and delete its ephemeral znodes</source>
-        <translation>关闭当前会话，并删除会话创建的临时节点</translation>
     </message>
     <message>
         <source>Not signed in.</source>
@@ -112,10 +80,6 @@
         <translation>ACL 至少需要一个条目。</translation>
     </message>
     <message>
-        <source>Add this user to the ACL or sign in before saving.</source>
-        <translation>保存前，请先将该用户加入 ACL，或以该用户身份登录。</translation>
-    </message>
-    <message>
         <source>This replaces the ACL of all descendants, even if the existing ACL is stricter. Znodes are updated one at a time, and the operation stops at the first error. This cannot be undone.</source>
         <translation>这将替换所有后代节点的 ACL，即使现有 ACL 更严格。znode 将逐个更新，遇到第一个错误即停止。此操作无法撤销。</translation>
     </message>
@@ -132,12 +96,86 @@
         <translation>可能未保存：%1。</translation>
     </message>
     <message>
-        <source>Sign in, or add a user with a pass&amp;word</source>
-        <translation>登录，或添加带密码的用户(&amp;W)</translation>
+        <source>&amp;Add entry...</source>
+        <translation>添加条目(&amp;A)...</translation>
     </message>
     <message>
-        <source>Enter one entry on each line, such as world:anyone:r, ip:10.0.0.0/8:rw or auth::cdrwa.</source>
-        <translation>每行输入一个条目，例如 world:anyone:r、ip:10.0.0.0/8:rw 或 auth::cdrwa。</translation>
+        <source>S&amp;ign in...</source>
+        <translation>登录(&amp;I)...</translation>
+    </message>
+</context>
+<context>
+    <name>AclEntryDialog</name>
+    <message>
+        <source>Add an entry</source>
+        <translation>添加条目</translation>
+    </message>
+    <message>
+        <source>You can change its permissions in the table.</source>
+        <translation>之后可以在表格中修改它的权限。</translation>
+    </message>
+    <message>
+        <source>A user with a password (digest)</source>
+        <translation>带密码的用户（digest）</translation>
+    </message>
+    <message>
+        <source>An IP address or network (ip)</source>
+        <translation>IP 地址或网段（ip）</translation>
+    </message>
+    <message>
+        <source>Anyone (world)</source>
+        <translation>任何人（world）</translation>
+    </message>
+    <message>
+        <source>The users you are signed in as (auth)</source>
+        <translation>你已登录的用户（auth）</translation>
+    </message>
+    <message>
+        <source>Entries in the syntax of zkCli</source>
+        <translation>zkCli 语法的条目</translation>
+    </message>
+    <message>
+        <source>The ACL stores only its hash</source>
+        <translation>ACL 只保存密码的哈希值</translation>
+    </message>
+    <message>
+        <source>&amp;Who</source>
+        <translation>对象(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>A&amp;ddress</source>
+        <translation>地址(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Entries</source>
+        <translation>条目(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>添加(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Enter a password, and a user name without colons or commas.</source>
+        <translation>请输入密码，以及不含冒号和逗号的用户名。</translation>
+    </message>
+</context>
+<context>
+    <name>AclModel</name>
+    <message>
+        <source>Who</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>Remove this entry (Delete)</source>
+        <translation>移除此条目（Delete）</translation>
     </message>
 </context>
 <context>
@@ -6536,10 +6574,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>在“调试”页中可以查看程序如何使用 ZooKeeper，并向程序的连接注入故障。此功能需要 ZAB 集群。</translation>
     </message>
     <message>
-        <source>Start a 3-node ZAB ensemble</source>
-        <translation>启动 3 节点 ZAB 集群</translation>
-    </message>
-    <message>
         <source>Debug</source>
         <translation>调试</translation>
     </message>
@@ -6558,6 +6592,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Time, session ID or address</source>
         <translation>时间、会话 ID 或地址</translation>
+    </message>
+    <message>
+        <source>Start three ZAB servers</source>
+        <translation>启动三台 ZAB 服务器</translation>
     </message>
 </context>
 <context>
@@ -19902,30 +19940,6 @@ token (czxid) %4</source>
         <translation>时序图</translation>
     </message>
     <message>
-        <source>Previous or next event in the lane</source>
-        <translation>同一泳道中的上一个或下一个事件</translation>
-    </message>
-    <message>
-        <source>Ctrl+Left, Ctrl+Right</source>
-        <translation>Ctrl+Left, Ctrl+Right</translation>
-    </message>
-    <message>
-        <source>Go to the event&apos;s cause or effect</source>
-        <translation>跳转到事件的起因或结果</translation>
-    </message>
-    <message>
-        <source>Go to the event in all views</source>
-        <translation>在所有视图中跳转到该事件</translation>
-    </message>
-    <message>
-        <source>+, -, Home, End</source>
-        <translation>+, -, Home, End</translation>
-    </message>
-    <message>
-        <source>Zoom in, zoom out, go to the start, follow live</source>
-        <translation>放大、缩小、跳到开头、跟踪最新事件</translation>
-    </message>
-    <message>
         <source>Charts</source>
         <translation>图表</translation>
     </message>
@@ -19992,6 +20006,14 @@ token (czxid) %4</source>
     <message>
         <source>Go to the next phase, or take the next step</source>
         <translation>转到下一个阶段，或执行下一步</translation>
+    </message>
+    <message>
+        <source>Up, Down</source>
+        <translation>上、下</translation>
+    </message>
+    <message>
+        <source>Previous or next row</source>
+        <translation>上一行或下一行</translation>
     </message>
 </context>
 <context>
@@ -24586,32 +24608,8 @@ token (czxid) %4</source>
         <translation>服务器可能会拒绝“%1”。请检查其认证方式和 ID。</translation>
     </message>
     <message>
-        <source>You entered several passwords for one user, and the auth scheme accepts all of them. Use &quot;Add to ACL&quot; instead.</source>
-        <translation>你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。请改用“加入 ACL”。</translation>
-    </message>
-    <message>
         <source>You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
         <translation>你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
-    </message>
-    <message>
-        <source>create</source>
-        <translation>创建</translation>
-    </message>
-    <message>
-        <source>delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>读取</translation>
-    </message>
-    <message>
-        <source>write</source>
-        <translation>写入</translation>
-    </message>
-    <message>
-        <source>admin</source>
-        <translation>管理</translation>
     </message>
     <message>
         <source>Clients at %1</source>
@@ -24640,6 +24638,30 @@ token (czxid) %4</source>
     <message>
         <source>, </source>
         <translation>、</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Admin</source>
+        <translation>管理</translation>
+    </message>
+    <message>
+        <source>You entered several passwords for one user, and the auth scheme accepts all of them. Add the user with a password instead.</source>
+        <translation>你为同一个用户输入了多个密码，而 auth 方案会接受所有这些密码。请改为添加带密码的用户。</translation>
     </message>
 </context>
 <context>

@@ -16,6 +16,7 @@
 #include "app/gui/ui/widgets/master_list.h"
 #include "app/gui/views/znodes/browser/znode_tree_model.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
+#include "tests/support/acl_driver.h"
 #include "tests/support/waiting.h"
 #include "tests/support/widgets.h"
 
@@ -72,11 +73,11 @@ protected:
         part<QLineEdit>("signInPassword")->setText(password);
         QTest::keyClick(part<QLineEdit>("signInPassword"), Qt::Key_Return);
     }
-    /// Opens the ACL dialog of the selected znode, and types `acl` without saving it.
+    /// Opens the ACL dialog of the selected znode, and enters `acl` without saving it.
     void editAcl(const QString& acl) {
         EVENTUALLY_VERIFY(part<QAction>("attachChangeAcl")->isEnabled());
         triggerAction("attachChangeAcl");
-        part<QPlainTextEdit>("aclText")->setPlainText(acl);
+        replaceAcl(*part<QTableView>("aclEntries")->window(), acl);
     }
     void selectZnode(const std::string& path) {
         if (!rowOf(path).isValid()) return;

@@ -1,23 +1,16 @@
 #include "engine/zookeeper/tree/acl_text.h"
 
 #include "engine/base/format.h"
-#include "engine/zookeeper/tree/acl.h"
 
 namespace qs::tree {
 
 namespace {
 
-constexpr std::pair<char, AclPermission> Letters[] = {{'c', AclPermission::Create},
-                                                      {'d', AclPermission::Delete},
-                                                      {'r', AclPermission::Read},
-                                                      {'w', AclPermission::Write},
-                                                      {'a', AclPermission::Admin}};
-
 std::optional<std::int32_t> parsePerms(std::string_view text) {
     std::int32_t out = 0;
     for (const char c : text) {
         std::int32_t bit = 0;
-        for (const auto& [letter, perm] : Letters)
+        for (const auto& [letter, perm] : PermissionLetters)
             if (c == letter) bit = static_cast<std::int32_t>(perm);
         if (bit == 0) return std::nullopt;
         out |= bit;
@@ -48,7 +41,7 @@ std::string formatAcl(const std::vector<Acl>& acl) {
     std::string out;
     for (const Acl& a : acl) {
         out += fmt::format("{}{}:{}:", out.empty() ? "" : ",", a.scheme, a.id);
-        for (const auto& [letter, perm] : Letters)
+        for (const auto& [letter, perm] : PermissionLetters)
             if ((a.perms & static_cast<std::int32_t>(perm)) != 0) out += letter;
     }
     return out;

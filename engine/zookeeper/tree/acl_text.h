@@ -6,9 +6,16 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/zookeeper/tree/txn.h"
+#include "engine/zookeeper/tree/acl.h"
 
 namespace qs::tree {
+
+/// In the order in which the shell prints them.
+inline constexpr std::pair<char, AclPermission> PermissionLetters[] = {{'c', AclPermission::Create},
+                                                                       {'d', AclPermission::Delete},
+                                                                       {'r', AclPermission::Read},
+                                                                       {'w', AclPermission::Write},
+                                                                       {'a', AclPermission::Admin}};
 
 /// Parses a comma-separated list of SCHEME:ID:PERMS entries, where PERMS consists of the letters c, d, r, w and a.
 /// Returns nullopt if the text is malformed. Validating the scheme and ID is left to the server.

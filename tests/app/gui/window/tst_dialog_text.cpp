@@ -61,6 +61,7 @@ private:
                  return sheet;
              }},
             {"acl", [this] { return new AclDialog("/", *m_tree.find("/"), {}); }},
+            {"acl entry", [] { return new AclEntryDialog(nullptr); }},
             {"create znode", [] { return new CreateZnodeDialog("/"); }},
             {"delete", [] { return new DeleteDialog({u"/zookeeper"_s}, plan()); }},
         };
@@ -165,4 +166,5 @@ QTEST_MAIN(TestDialogText)
 
 }  // namespace tst_dialog_text
 
+#include "app/gui/views/znodes/actions/acl_entry_dialog.h"
 #include "tst_dialog_text.moc"

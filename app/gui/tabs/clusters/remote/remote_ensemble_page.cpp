@@ -17,7 +17,6 @@
 #include "app/gui/tabs/clusters/remote/remote_znodes.h"
 #include "app/gui/tabs/clusters/remote/server_charts.h"
 #include "app/gui/tabs/clusters/remote/server_table.h"
-#include "app/gui/tabs/clusters/remote/sign_in_dialog.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/elided_label.h"
 #include "app/gui/ui/widgets/notice.h"
@@ -25,6 +24,7 @@
 #include "app/gui/ui/widgets/page_header.h"
 #include "app/gui/ui/widgets/second_click.h"
 #include "app/gui/views/topology/topology_view.h"
+#include "app/gui/views/znodes/actions/sign_in_dialog.h"
 #include "app/gui/views/znodes/actions/typed_acl.h"
 
 namespace qs::tabs {
@@ -198,18 +198,18 @@ void RemoteEnsemblePage::showState() {
 
 /// The password is sent to the server with the next request and is stored only in the session.
 void RemoteEnsemblePage::showSignInDialog() {
-    auto* dialog = new SignInDialog(views::userNamesOf(m_client.identities()), m_client.isRefused(), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    using views::SignInDialog;
+    const auto sasl = m_client.isRefused() ? SignInDialog::Sasl::Suggested : SignInDialog::Sasl::Available;
+    auto* dialog = new SignInDialog(views::userNamesOf(m_client.identities()), sasl, this);
 
     connect(dialog, &SignInDialog::signOutRequested, this, [this] { m_client.signOut(); });
-    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+    ui::openDialog(dialog, [this, dialog] {
         if (dialog->usesSasl()) return m_client.signInWithSasl(dialog->user(), dialog->password());
         m_client.signIn(dialog->user(), dialog->password(), this, [this](const QString& problem) {
             showMessage(problem);
             m_znodes->reload();
         });
     });
-    dialog->open();
 }
 
 void RemoteEnsemblePage::showMessage(const QString& message) {

@@ -1,18 +1,17 @@
-// A dialog for editing a znode's ACL as text, such as "world:anyone:cdrwa". The ACL is saved only if its version has
-// not changed since it was read. The dialog can also authenticate the GUI's client.
+// A dialog for editing a znode's ACL. The ACL is saved only if its version has not changed since it was read. The
+// dialog can also authenticate the GUI's client.
 #pragma once
 
 #include <QStringList>
 #include <string>
 
-#include "app/gui/ui/widgets/elided_label.h"
+#include "app/gui/views/znodes/actions/acl_model.h"
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/gui/views/znodes/actions/typed_acl.h"
 
 class QCheckBox;
 class QLabel;
-class QLineEdit;
-class QPlainTextEdit;
+class QTableView;
 class QPushButton;
 
 namespace qs::views {
@@ -46,30 +45,18 @@ public slots:
     void accept() override;
     void reject() override;
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
-    void addCredentialRows();
-    TypedAcl typedAcl() const;
-    std::string typedCredentials() const;
-    bool hasCredentials() const;
+    QTableView* createTable();
     void signIn();
-    void addUser();
-    void describeCurrentLine();
     void refresh();
 
     std::string m_path;
     std::string m_originalAcl;
     std::int32_t m_aversion;
     Zxid m_czxid;
-    QPlainTextEdit* m_text;
-    QLineEdit* m_user;
-    QLineEdit* m_password;
+    AclModel* m_model;
     QStringList m_identities;
     QLabel* m_signInStatus;
-    QPushButton* m_signOut;
-    ui::ElidedLabel* m_summary;
     ui::Notice* m_hint;
     QCheckBox* m_recursive;
     std::optional<int> m_descendantCount;

@@ -54,19 +54,24 @@ QStringList userNamesOf(const QStringList& identities) {
     return out;
 }
 
-QString TypedAcl::describe(const tree::Acl& entry) {
+QString TypedAcl::whoIs(const tree::Acl& entry) {
     const QString id = abbreviated(toQString(entry.id));
-    QString who = entry.scheme == "ip" ? tr("Clients at %1").arg(id) : tr("User %1").arg(id.section(u':', 0, 0));
-    if (entry.scheme == "world") who = tr("Anyone");
-    if (entry.scheme == "auth") who = tr("The users you are signed in as");
+    if (entry.scheme == "world") return tr("Anyone");
+    if (entry.scheme == "auth") return tr("The users you are signed in as");
+    if (entry.scheme == "ip") return tr("Clients at %1").arg(id);
+    if (entry.scheme == "digest") return tr("User %1").arg(id.section(u':', 0, 0));
+    return abbreviated(toQString(entry.scheme + ':' + entry.id));
+}
 
-    using enum tree::AclPermission;
-    const std::pair<tree::AclPermission, QString> names[]{
-        {Create, tr("create")}, {Delete, tr("delete")}, {Read, tr("read")}, {Write, tr("write")}, {Admin, tr("admin")}};
+QStringList TypedAcl::permissionNames() {
+    return {tr("Create"), tr("Delete"), tr("Read"), tr("Write"), tr("Admin")};
+}
+
+QString TypedAcl::describe(const tree::Acl& entry) {
     QStringList allowed;
-    for (const auto& [permission, name] : names)
-        if ((entry.perms & static_cast<std::int32_t>(permission)) != 0) allowed << name;
-    return tr("%1: %2").arg(who, allowed.isEmpty() ? tr("nothing") : allowed.join(tr(", ")));
+    for (int i = 0; const QString& name : permissionNames())
+        if (grants(entry, tree::PermissionLetters[i++].second)) allowed << name;
+    return tr("%1: %2").arg(whoIs(entry), allowed.isEmpty() ? tr("nothing") : allowed.join(tr(", ")));
 }
 
 TypedAcl parseTypedAcl(const QString& text) {
@@ -80,8 +85,7 @@ TypedAcl parseTypedAcl(const QString& text) {
             parsed ? entryProblem(parsed->front())
                    : TypedAcl::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa");
         if (!problem.isEmpty())
-            return {.entries = {},
-                    .error = TypedAcl::tr("Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
+            return {.error = TypedAcl::tr("Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
         out.entries.push_back(parsed->front());
     }
     return out;
@@ -102,8 +106,8 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
         return tr("Sign in first. The auth scheme refers to the users you are signed in as.");
     if (hasAuth && userNamesOf(identities).size() < identities.size())
         return tr(
-            "You entered several passwords for one user, and the auth scheme accepts all of them. Use "
-            "\"Add to ACL\" instead.");
+            "You entered several passwords for one user, and the auth scheme accepts all of them. Add "
+            "the user with a password instead.");
 
     const auto grantsAdmin = [](const tree::Acl& entry) { return grants(entry, tree::AclPermission::Admin); };
     if (std::ranges::none_of(entries, grantsAdmin))

@@ -12,14 +12,18 @@ QStringList userNamesOf(const QStringList& identities);
 
 /// In both functions, `identities` are those of the GUI client's session.
 struct TypedAcl {
-    std::vector<tree::Acl> entries;  ///< Empty if there is an error.
-    QString error = {};              ///< A message that names the first invalid entry, or an empty string.
+    std::vector<tree::Acl> entries = {};  ///< Empty if there is an error.
+    QString error = {};                   ///< A message that names the first invalid entry, or an empty string.
 
     /// Returns true if the session may be unable both to read the znode and to change its ACL.
     bool locksOut(const QStringList& identities) const;
     /// Returns the most important warning about the access that the entries grant, or an empty string.
     QString warningFor(const QStringList& identities) const;
-    /// Returns a text such as "Anyone: read, write".
+    /// Returns a text such as "Anyone" or "User bob".
+    static QString whoIs(const tree::Acl& entry);
+    /// Returns the names in the order of tree::PermissionLetters.
+    static QStringList permissionNames();
+    /// Returns a text such as "Anyone: Read, Write".
     static QString describe(const tree::Acl& entry);
 
     Q_DECLARE_TR_FUNCTIONS(TypedAcl)

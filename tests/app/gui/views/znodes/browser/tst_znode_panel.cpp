@@ -70,15 +70,17 @@ void type(const QWidget& parent, const char* name, const QString& keys) {
     QTest::keyClicks(&child(parent, name), keys);
 }
 
-void typeAcl(const QWidget& dialog, const QString& text) {
-    child<QPlainTextEdit>(dialog, "aclText").setPlainText(text);
+void addUser(const QWidget& aclDialog, const QString& user, const QString& password) {
+    const QDialog& dialog = test::openAclEntryDialog(aclDialog);
+    child<QLineEdit>(dialog, "aclUser").setText(user);
+    test::enter(child<QLineEdit>(dialog, "aclPassword"), password);
 }
 
-/// Fills in the user and the password of the ACL dialog, and activates `button`.
-void submitUser(const QWidget& dialog, const char* button, const QString& user, const QString& password) {
-    child<QLineEdit>(dialog, "aclUser").setText(user);
-    child<QLineEdit>(dialog, "aclPassword").setText(password);
-    press(dialog, button);
+void signIn(const QWidget& aclDialog, const QString& user, const QString& password) {
+    press(aclDialog, "aclSignIn");
+    const QDialog& dialog = *aclDialog.findChildren<SignInDialog*>().last();
+    child<QLineEdit>(dialog, "signInUser").setText(user);
+    test::enter(child<QLineEdit>(dialog, "signInPassword"), password);
 }
 
 /// The panel with its editor open, on an ensemble that serves its requests.
@@ -236,7 +238,7 @@ private slots:
         znodes.createAndSelect("/a");
 
         znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
-            typeAcl(dialog, u"world:anyone:cdra"_s);
+            test::replaceAcl(dialog, u"world:anyone:cdra"_s);
             znodes.apply(tree::SetAclTxn{"/a", tree::makeAcl({{17, "world", "anyone"}}), 1});
             press(dialog, "aclSave");
         });
@@ -259,7 +261,7 @@ private slots:
         znodes.createAndSelect("/a");
 
         znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
-            typeAcl(dialog, u"world:anyone:cdra"_s);
+            test::replaceAcl(dialog, u"world:anyone:cdra"_s);
             znodes.apply(tree::SetAclTxn{"/a", tree::openAcl(), 1});  // Another client is faster.
             press(dialog, "aclSave");
         });
@@ -328,7 +330,7 @@ private slots:
         znodes.createAndSelect("/a");
 
         znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
-            typeAcl(dialog, u"world:anyone:cdra"_s);
+            test::replaceAcl(dialog, u"world:anyone:cdra"_s);
             znodes.remove("/a");
             znodes.create("/a");
             znodes.settle();
@@ -396,7 +398,7 @@ private slots:
         znodes.select("/a");
 
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
-            typeAcl(dialog, u"world:anyone:cdra"_s);
+            test::replaceAcl(dialog, u"world:anyone:cdra"_s);
             press(dialog, "aclBelow");
             press(dialog, "aclSave");
             const auto* question = dialog.findChild<QMessageBox*>();
@@ -894,23 +896,20 @@ private slots:
         QCOMPARE(*znodes.tree().find("/b")->data, bytes);
     }
 
-    void editsAclAsTextAndSavesWithVersion() {
+    void editsPermissionAndSavesAclWithVersion() {
         ShownZnodePanel znodes;
         znodes.createAndSelect("/a", "x");
 
         znodes.inDialog("znodeAcl", [&](QWidget& dialog) {
             auto& save = child<QPushButton>(dialog, "aclSave");
             QVERIFY(!save.isEnabled());
-            QTest::keyClick(dialog.focusWidget(), Qt::Key_Backspace);
+            auto& table = child<QTableView>(dialog, "aclEntries");
+            table.setCurrentIndex(table.model()->index(0, AclModel::Remove - 1));
+            QTest::keyClick(&table, Qt::Key_Space);
             QVERIFY(save.isEnabled());
             QCOMPARE(save.toolTip(), u"client you: setacl /a world:anyone:cdrw 0"_s);
-            auto& password = child<QLineEdit>(dialog, "aclPassword");
-            type(dialog, "aclUser", u"ada"_s);
-            QTest::keyClicks(&password, u"secret"_s);
-            QVERIFY(password.displayText() != u"secret"_s);
-            QTest::keyClick(&password, Qt::Key_Return);
+            signIn(dialog, u"ada"_s, u"secret"_s);
             QCOMPARE(znodes.lastCommand(), u"client you: auth digest \"ada:secret\""_s);
-            QVERIFY(password.text().isEmpty());
             click(save);
         });
         QCOMPARE(znodes.lastCommand(), u"client you: setacl /a world:anyone:cdrw 0"_s);
@@ -923,19 +922,21 @@ private slots:
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
             for (const QString& entry :
                  {u"world:anyone"_s, u"world:anyone:rx"_s, u"world:all:r"_s, u"ip::r"_s, u"digest:bob:pw:r"_s}) {
-                const QString text = u"world:anyone:a,%1\nauth::r"_s.arg(entry);
-                typeAcl(dialog, text);
-                QVERIFY2(labelText(dialog, "aclHint").contains(u"\"%1\""_s.arg(entry)), qPrintable(entry));
-                QVERIFY(!child<QPushButton>(dialog, "aclSave").isEnabled());
-                QCOMPARE(child<QPlainTextEdit>(dialog, "aclText").toPlainText(), text);
+                const QString text = u"world:anyone:a,%1,auth::r"_s.arg(entry);
+                QDialog& refused = test::addAclText(dialog, text);
+                QVERIFY2(labelText(refused, "dialogError").contains(u"\"%1\""_s.arg(entry)), qPrintable(entry));
+                QCOMPARE(child<QLineEdit>(refused, "aclText").text(), text);
+                refused.close();
             }
 
+            test::removeAclEntry(dialog, 0);
+            QVERIFY(!child<QPushButton>(dialog, "aclSave").isEnabled());
             dialog.close();
             QVERIFY(dialog.isVisible());
             child<QMessageBox>(dialog).button(QMessageBox::Cancel)->click();
 
             // A server can have a plug-in for this scheme.
-            typeAcl(dialog, u" world:anyone:ar ,\n\nwrold:anyone:r\n"_s);
+            test::addAclText(dialog, u" world:anyone:ar ,,wrold:anyone:r"_s);
             QVERIFY(labelText(dialog, "aclHint").contains(u"\"wrold:anyone:r\""_s));
             press(dialog, "aclSave");
         });
@@ -946,14 +947,13 @@ private slots:
         ShownZnodePanel znodes;
         znodes.createAndSelect("/a", "x");
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
-            submitUser(dialog, "aclAddUser", u"bob"_s, u"replaced"_s);
-            submitUser(dialog, "aclAddUser", u"bob"_s, u"pw"_s);
-            submitUser(dialog, "aclAddUser", u"bob"_s, {});
+            addUser(dialog, u"bob"_s, u"pw"_s);
+            addUser(dialog, u"bob"_s, u"pw"_s);
 
             auto& hint = child<QLabel>(dialog, "aclHint");
-            submitUser(dialog, "aclSignIn", u"bob"_s, u"wrong"_s);
+            signIn(dialog, u"bob"_s, u"wrong"_s);
             QVERIFY2(hint.text().contains(u"The password for bob does not match"_s), qPrintable(hint.text()));
-            submitUser(dialog, "aclSignIn", u"bob"_s, u"pw"_s);
+            signIn(dialog, u"bob"_s, u"pw"_s);
             QVERIFY2(hint.text().contains(u"matches the ACL"_s), qPrintable(hint.text()));
             press(dialog, "aclSave");
         });
@@ -966,11 +966,10 @@ private slots:
         znodes.createAndSelect("/a", "x");
 
         for (const QString& password : {u"wrong"_s, u"pw"_s}) {
-            znodes.inDialog("znodeAcl",
-                            [&password](QWidget& dialog) { submitUser(dialog, "aclSignIn", u"bob"_s, password); });
+            znodes.inDialog("znodeAcl", [&password](QWidget& dialog) { signIn(dialog, u"bob"_s, password); });
         }
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
-            typeAcl(dialog, u"auth::cdrwa"_s);
+            test::replaceAcl(dialog, u"auth::cdrwa"_s);
             QVERIFY(labelText(dialog, "aclHint").contains(u"several passwords"_s));
             press(dialog, "aclSave");
         });
@@ -980,15 +979,14 @@ private slots:
         ShownZnodePanel znodes;
         znodes.createAndSelect("/a", "x");
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
-            submitUser(dialog, "aclAddUser", u"bob"_s, u"pw"_s);
+            addUser(dialog, u"bob"_s, u"pw"_s);
             QVERIFY(labelText(dialog, "aclHint").contains(u"Anyone can still access"_s));
-            typeAcl(dialog, child<QPlainTextEdit>(dialog, "aclText").toPlainText().section(u'\n', 1));
+            test::removeAclEntry(dialog, 0);
             QVERIFY(labelText(dialog, "aclHint").contains(u"You may lose access"_s));
 
-            const QString onlyBob = child<QPlainTextEdit>(dialog, "aclText").toPlainText();
-            typeAcl(dialog, onlyBob + u",world:anyone:r"_s);
+            test::addAclText(dialog, u"world:anyone:r"_s);
             QVERIFY(labelText(dialog, "aclHint").contains(u"unable to change this ACL"_s));
-            typeAcl(dialog, onlyBob);
+            test::removeAclEntry(dialog, 1);
             press(dialog, "aclSave");
             QVERIFY(dialog.isVisible());
             child<QMessageBox>(dialog).button(QMessageBox::Save)->click();
@@ -1077,7 +1075,7 @@ private slots:
         ShownZnodePanel znodes;
         znodes.createAndSelect("/a", "x");
 
-        znodes.inDialog("znodeAcl", [](QWidget& dialog) { submitUser(dialog, "aclSignIn", u"ada"_s, u"pw"_s); });
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) { signIn(dialog, u"ada"_s, u"pw"_s); });
         znodes.settle();
         const auto signedInUser = [](ZnodePanel& panel) {
             menuAction(panel, "znodeAcl").trigger();
@@ -1285,4 +1283,6 @@ QTEST_MAIN(TestZnodePanel)
 
 }  // namespace tst_znode_panel
 
+#include "app/gui/views/znodes/actions/sign_in_dialog.h"
+#include "tests/support/acl_driver.h"
 #include "tst_znode_panel.moc"

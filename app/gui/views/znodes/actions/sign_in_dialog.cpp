@@ -1,4 +1,4 @@
-#include "app/gui/tabs/clusters/remote/sign_in_dialog.h"
+#include "app/gui/views/znodes/actions/sign_in_dialog.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -8,11 +8,11 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
-namespace qs::tabs {
+namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget* parent)
+SignInDialog::SignInDialog(const QStringList& users, Sasl sasl, QWidget* parent)
     : FormDialog(tr("Sign in"),
                  users.isEmpty() ? tr("Sign in to access znodes protected by an ACL.")
                                  : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))),
@@ -24,7 +24,7 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
 
     auto* note = ui::muted(new ui::WrappedLabel(this));
     m_method->addItems({tr("Digest (addauth)"), tr("SASL (DIGEST-MD5)")});
-    m_method->setCurrentIndex(suggestsSasl ? 1 : 0);
+    m_method->setCurrentIndex(sasl == Sasl::Suggested ? 1 : 0);
 
     const auto explain = [this, note] {
         note->setWrappedText(
@@ -37,6 +37,7 @@ SignInDialog::SignInDialog(const QStringList& users, bool suggestsSasl, QWidget*
 
     m_user->setFocus();
     m_form->addRow(tr("&Method"), m_method);
+    m_form->setRowVisible(m_method, sasl != Sasl::Unavailable);
     m_form->addRow(tr("&User"), m_user);
     m_form->addRow(tr("&Password"), m_password);
     m_form->addRow(note);
@@ -71,6 +72,6 @@ QString SignInDialog::password() const {
     return m_password->text();
 }
 
-}  // namespace qs::tabs
+}  // namespace qs::views
 
 #include "moc_sign_in_dialog.cpp"

@@ -6,13 +6,15 @@
 class QComboBox;
 class QLineEdit;
 
-namespace qs::tabs {
+namespace qs::views {
 
 class SignInDialog : public ui::FormDialog {
     Q_OBJECT
 public:
+    enum class Sasl { Unavailable, Available, Suggested };
+
     /// `users` lists the users that are already signed in.
-    SignInDialog(const QStringList& users, bool suggestsSasl, QWidget* parent = nullptr);
+    SignInDialog(const QStringList& users, Sasl sasl, QWidget* parent);
 
     bool usesSasl() const;
     QString user() const;
@@ -27,4 +29,4 @@ private:
     QLineEdit* m_password;
 };
 
-}  // namespace qs::tabs
+}  // namespace qs::views

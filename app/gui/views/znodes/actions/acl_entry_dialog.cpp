@@ -1,0 +1,74 @@
+#include "app/gui/views/znodes/actions/acl_entry_dialog.h"
+
+#include <QComboBox>
+#include <QLineEdit>
+
+#include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/widgets/builders.h"
+
+namespace qs::views {
+
+using namespace Qt::StringLiterals;
+
+AclEntryDialog::AclEntryDialog(QWidget* parent)
+    : FormDialog(tr("Add an entry"), tr("You can change its permissions in the table."), parent),
+      m_kind(ui::named(new QComboBox, u"aclKind"_s)),
+      m_user(ui::named(new QLineEdit, u"aclUser"_s)),
+      m_password(ui::named(new QLineEdit, u"aclPassword"_s)),
+      m_address(ui::named(new QLineEdit, u"aclAddress"_s)),
+      m_text(ui::named(new QLineEdit, u"aclText"_s)) {
+    m_kind->addItems({tr("A user with a password (digest)"), tr("An IP address or network (ip)"), tr("Anyone (world)"),
+                      tr("The users you are signed in as (auth)"), tr("Entries in the syntax of zkCli")});
+    m_password->setEchoMode(QLineEdit::Password);
+    m_password->setPlaceholderText(tr("The ACL stores only its hash"));
+    m_address->setPlaceholderText(u"10.0.0.0/8"_s);
+    m_text->setPlaceholderText(u"sasl:bob:cdrwa,world:anyone:r"_s);
+
+    m_form->addRow(tr("&Who"), m_kind);
+    m_form->addRow(tr("&User"), m_user);
+    m_form->addRow(tr("&Password"), m_password);
+    m_form->addRow(tr("A&ddress"), m_address);
+    m_form->addRow(tr("&Entries"), m_text);
+    addAcceptButton(u"aclAddEntry"_s, tr("&Add"));
+
+    const auto showFields = [this](int kind) {
+        m_form->setRowVisible(m_user, kind == User);
+        m_form->setRowVisible(m_password, kind == User);
+        m_form->setRowVisible(m_address, kind == Address);
+        m_form->setRowVisible(m_text, kind == Text);
+        setError({});
+    };
+    connect(m_kind, &QComboBox::currentIndexChanged, this, showFields);
+    showFields(User);
+    m_user->setFocus();
+}
+
+TypedAcl AclEntryDialog::typedAcl() const {
+    const QString user = m_user->text().trimmed();
+    switch (m_kind->currentIndex()) {
+        case User: {
+            if (user.isEmpty() || user.contains(u':') || user.contains(u',') || m_password->text().isEmpty())
+                return {.error = tr("Enter a password, and a user name without colons or commas.")};
+            const std::string identity = tree::digestIdentity((user + u':' + m_password->text()).toStdString());
+            return {{{tree::AllPermissions, "digest", identity}}};
+        }
+        case Address:
+            return parseTypedAcl(u"ip:%1:cdrwa"_s.arg(m_address->text().trimmed()));
+        case Anyone:
+            return parseTypedAcl(u"world:anyone:cdrwa"_s);
+        case SignedIn:
+            return parseTypedAcl(u"auth::cdrwa"_s);
+        default:
+            return parseTypedAcl(m_text->text());
+    }
+}
+
+void AclEntryDialog::accept() {
+    const QString error = typedAcl().error;
+    setError(error);
+    if (error.isEmpty()) QDialog::accept();
+}
+
+}  // namespace qs::views
+
+#include "moc_acl_entry_dialog.cpp"

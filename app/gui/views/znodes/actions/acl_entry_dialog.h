@@ -1,0 +1,31 @@
+// Asks for a new entry of an ACL. It computes the hash of a user's password, which nobody can type.
+#pragma once
+
+#include "app/gui/ui/widgets/form_dialog.h"
+#include "app/gui/views/znodes/actions/typed_acl.h"
+
+class QComboBox;
+
+namespace qs::views {
+
+class AclEntryDialog : public ui::FormDialog {
+    Q_OBJECT
+public:
+    explicit AclEntryDialog(QWidget* parent);
+
+    /// An entry has all permissions, unless it was entered as text.
+    TypedAcl typedAcl() const;
+    /// Shows an error instead of closing if the input is invalid.
+    void accept() override;
+
+private:
+    enum Kind { User, Address, Anyone, SignedIn, Text };
+
+    QComboBox* m_kind;
+    QLineEdit* m_user;
+    QLineEdit* m_password;
+    QLineEdit* m_address;
+    QLineEdit* m_text;
+};
+
+}  // namespace qs::views

@@ -1,0 +1,34 @@
+// An ACL as an editable table. Each row is an entry, with a check box for each permission and an icon that removes it.
+#pragma once
+
+#include "app/gui/ui/widgets/table_model.h"
+#include "engine/zookeeper/tree/acl.h"
+
+namespace qs::views {
+
+class AclModel : public ui::TableModel {
+    Q_OBJECT
+public:
+    enum Column { Who, FirstPermission, Remove = 6 };
+
+    AclModel(std::vector<tree::Acl> entries, QObject* parent);
+
+    const std::vector<tree::Acl>& entries() const { return m_entries; }
+    /// Appends the entry, or replaces the one that has the same scheme and ID.
+    void add(const tree::Acl& entry);
+    void remove(int row);
+
+    QVariant data(const QModelIndex& index, int role) const override;
+    bool setData(const QModelIndex& index, const QVariant& value, int role) override;
+    Qt::ItemFlags flags(const QModelIndex& index) const override;
+
+signals:
+    void edited();
+
+private:
+    std::size_t size() const override { return m_entries.size(); }
+
+    std::vector<tree::Acl> m_entries;
+};
+
+}  // namespace qs::views
