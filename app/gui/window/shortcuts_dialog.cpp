@@ -82,10 +82,7 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
                                 {tr("Enter"), tr("Open or close the sequence diagram")}});
 
     addSection(tr("Sequence diagram"),
-               {{tr("Left, Right"), tr("Previous or next event in the lane")},
-                {tr("Ctrl+Left, Ctrl+Right"), tr("Go to the event's cause or effect")},
-                {tr("Enter"), tr("Go to the event in all views")},
-                {tr("+, -, Home, End"), tr("Zoom in, zoom out, go to the start, follow live")}});
+               {{tr("Up, Down"), tr("Previous or next row")}, {tr("Home, End"), tr("Go to the start, go to live")}});
 
     addSection(tr("Charts"),
                {{tr("+, -, 0"), tr("Zoom in, zoom out, reset zoom")}, {tr("Left, Right"), tr("Pan while zoomed in")}});

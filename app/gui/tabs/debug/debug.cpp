@@ -118,7 +118,7 @@ QWidget* DebugTab::createUnavailablePage() {
     const ui::EmptyState reason{ui::Icon::Plug, tr("This ensemble has no sessions or znodes"),
                                 tr("The Debug tab shows how your program uses ZooKeeper and lets you "
                                    "inject faults into its connections. It requires a ZAB ensemble."),
-                                tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
+                                tr("Start three ZAB servers"), u"debugBegin"_s};
     return ui::makeEmptyState(reason, m_hooks.startZab);
 }
 
