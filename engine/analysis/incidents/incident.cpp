@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "engine/analysis/incidents/diagnosis.h"
+#include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 #include "engine/trace/stream/encoding.h"
 
@@ -164,22 +165,18 @@ IncidentKind kindOf(const Effect& effect) {
 }
 
 std::string_view toString(IncidentKind kind) {
-    constexpr std::array Names{"no-quorum",       "leader-changed", "no-leader",       "misconfiguration",
-                               "session-expired", "slow-requests",  "server-behind",   "herd",
-                               "growth",          "refusals",       "failed-requests", "gap"};
-    static_assert(Names.size() == static_cast<std::size_t>(IncidentKind::Gap) + 1);
-    return Names.at(static_cast<std::size_t>(kind));
+    return enumName(kind, {"no-quorum", "leader-changed", "no-leader", "misconfiguration", "session-expired",
+                           "slow-requests", "server-behind", "herd", "growth", "refusals", "failed-requests", "gap"});
 }
 
 std::string_view toString(CauseKind kind) {
-    constexpr std::array Names{
-        "crashed",           "stopped",          "not-running", "disk-full",    "out-of-memory",   "damaged-data",
-        "bad-configuration", "peer-unreachable", "stalled",     "slow-disk",    "epoch-exhausted", "slow-link",
-        "failed-link",       "connection-reset", "distance",    "unreachable",  "sync-timeout",    "join-rejected",
-        "members-changed",   "election",         "queue",       "large-writes", "client-silent",   "client-left",
-        "client-late",       "forced-expiry"};
-    static_assert(Names.size() == static_cast<std::size_t>(CauseKind::ForcedExpiry) + 1);
-    return Names.at(static_cast<std::size_t>(kind));
+    return enumName(
+        kind,
+        {"crashed",           "stopped",          "not-running", "disk-full",    "out-of-memory",   "damaged-data",
+         "bad-configuration", "peer-unreachable", "stalled",     "slow-disk",    "epoch-exhausted", "slow-link",
+         "failed-link",       "connection-reset", "distance",    "unreachable",  "sync-timeout",    "join-rejected",
+         "members-changed",   "election",         "queue",       "large-writes", "client-silent",   "client-left",
+         "client-late",       "forced-expiry"});
 }
 
 const Effect* Incident::expiryOf(SessionId session) const {
