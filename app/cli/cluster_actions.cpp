@@ -110,7 +110,7 @@ public:
         if (const auto* logs = std::get_if<ShowLogs>(&action))
             return printClusterLogs(m_cluster, m_server, logs->follows, m_options.printsJson);
         if (isOneOf<ExecuteCommand>(action)) return execute();
-        if (const auto* reads = std::get_if<RecordReads>(&action)) return recordReads(reads->isOn);
+        if (const auto* reads = std::get_if<RecordReads>(&action)) return conclude(recordReads(reads->isOn));
 
         const auto* config = std::get_if<ConfigureCluster>(&action);
         if (config && !changesSettings(*config))
@@ -145,9 +145,12 @@ private:
         }
 
         if (const auto* config = std::get_if<ConfigureCluster>(&action)) return configure(lifecycle, *config);
-        if (isOneOf<RemoveCluster>(action)) return remove(lifecycle);
-        if (isOneOf<AddServer, RemoveServer, ResizeCluster>(action)) return resize(lifecycle);
-        return stops ? stop(lifecycle) : start(lifecycle);
+        if (isOneOf<RemoveCluster>(action)) return conclude(remove(lifecycle));
+        if (isOneOf<AddServer, RemoveServer, ResizeCluster>(action)) {
+            const Result<void> resized = resize(lifecycle);
+            return resized ? printClusterAddress(m_cluster, false) : refuse(resized.error());
+        }
+        return stops ? conclude(stop(lifecycle)) : start(lifecycle);
     }
 
     static int succeed(const QString& message) {
@@ -157,6 +160,10 @@ private:
 
     static int refuse(const Error& error) { return report(error, process::ExitRefused); }
     static int refuse(const QString& message) { return process::failWith(message.toStdString(), process::ExitRefused); }
+    /// Prints the message or the error, and returns the exit code.
+    static int conclude(const Result<QString>& message) {
+        return message ? succeed(*message) : refuse(message.error());
+    }
 
     int checkServer() const {
         if (m_options.server == 0) return 0;
@@ -198,38 +205,37 @@ private:
         return printClusterAddress(m_cluster, false);
     }
 
-    int stop(ClusterLifecycle& lifecycle) const {
+    Result<QString> stop(ClusterLifecycle& lifecycle) const {
         if (m_server) {
             const auto wasUp = lifecycle.stopServer(m_server);
-            if (!wasUp) return refuse(wasUp.error());
-            return succeed((*wasUp ? tr("Stopped server %1.") : tr("Server %1 is already down.")).arg(m_server.value));
+            QS_TRY(wasUp);
+            return (*wasUp ? tr("Stopped server %1.") : tr("Server %1 is already down.")).arg(m_server.value);
         }
 
-        if (const auto error = lifecycle.stop().failure()) return refuse(*error);
-        return succeed(tr("Stopped cluster '%1'.").arg(m_cluster.name()));
+        QS_TRY(lifecycle.stop());
+        return tr("Stopped cluster '%1'.").arg(m_cluster.name());
     }
 
-    int resize(ClusterLifecycle& lifecycle) const {
+    Result<void> resize(ClusterLifecycle& lifecycle) const {
         if (const auto* add = std::get_if<AddServer>(&m_options.action)) {
             const auto added = lifecycle.addServer(add->isObserver);
-            if (!added) return refuse(added.error());
+            QS_TRY(added);
             printLine(tr("Added server %1.").arg(added->value));
         } else if (const auto* wanted = std::get_if<ResizeCluster>(&m_options.action)) {
-            if (const auto error = lifecycle.resize(wanted->voterCount).failure()) return refuse(*error);
+            QS_TRY(lifecycle.resize(wanted->voterCount));
         } else {
-            if (const auto error = lifecycle.removeServer(m_server).failure()) return refuse(*error);
+            QS_TRY(lifecycle.removeServer(m_server));
             printLine(tr("Removed server %1.").arg(m_server.value));
         }
-        return printClusterAddress(m_cluster, false);
+        return {};
     }
 
-    int remove(ClusterLifecycle& lifecycle) const {
+    Result<QString> remove(ClusterLifecycle& lifecycle) const {
         const auto kept = lifecycle.remove();
-        if (!kept) return refuse(kept.error());
+        QS_TRY(kept);
 
-        if (kept->isEmpty()) return succeed(tr("Removed cluster '%1'.").arg(m_cluster.name()));
-        return succeed(
-            tr("Removed cluster '%1'. Your own files were kept: %2").arg(m_cluster.name(), kept->join(u", ")));
+        if (kept->isEmpty()) return tr("Removed cluster '%1'.").arg(m_cluster.name());
+        return tr("Removed cluster '%1'. Your own files were kept: %2").arg(m_cluster.name(), kept->join(u", "));
     }
 
     int configure(ClusterLifecycle& lifecycle, const ConfigureCluster& config) const {
@@ -282,15 +288,16 @@ private:
         return isOk ? succeed(translated(response->summary)) : refuse(translated(response->summary));
     }
 
-    int recordReads(bool isOn) const {
+    Result<QString> recordReads(bool isOn) const {
         const auto daemon = DaemonConnection::open(m_cluster);
-        const Result<void> changed = daemon ? (*daemon)->setReadTracing(isOn) : daemon.error();
-        const auto status = changed ? (*daemon)->report() : changed.error();
-        if (!status) return refuse(status.error());
+        QS_TRY(daemon);
+        QS_TRY((*daemon)->setReadTracing(isOn));
+        const auto status = (*daemon)->report();
+        QS_TRY(status);
 
-        if (isOn) return succeed(tr("All reads are being recorded."));
-        if (status->tracesReads) return succeed(tr("All reads are recorded until the running test ends."));
-        return succeed(tr("Reads that set no watch are not being recorded."));
+        if (isOn) return tr("All reads are being recorded.");
+        if (status->tracesReads) return tr("All reads are recorded until the running test ends.");
+        return tr("Reads that set no watch are not being recorded.");
     }
 
     const Cluster m_cluster;
