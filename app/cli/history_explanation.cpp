@@ -58,6 +58,15 @@ Error locateInRun(const Error& error, const HistoryRun& run) {
     return {range.toStdString(), error.message()};
 }
 
+/// Returns the result of a search in `run`. If the search has failed, prints a warning and returns an empty value.
+template <class T>
+T valueOrWarn(const Result<T>& found, const HistoryRun& run, HistoryOutput& output) {
+    if (found) return *found;
+
+    output.warn(locateInRun(found.error(), run));
+    return {};
+}
+
 }  // namespace
 
 bool HistoryExplanation::findIncident(const HistoryRun& run, const std::string& id) {
@@ -76,11 +85,11 @@ bool HistoryExplanation::findIncident(const HistoryRun& run, const std::string& 
 
 bool HistoryExplanation::findSession(const HistoryRun& run, SessionId id) {
     const auto& logs = run.context().logs;
-    const auto found = logs ? logs->findSession(id) : analysis::findSession(run.recording(), id);
-    if (!found) m_output.warn(locateInRun(found.error(), run));
-    if (!found || !*found) return false;
+    const auto found =
+        logs ? logs->findSession(id) : valueOrWarn(analysis::findSession(run.recording(), id), run, m_output);
+    if (!found) return false;
 
-    const analysis::TracedSession& session = **found;
+    const analysis::TracedSession& session = *found;
     m_json.insert(u"type"_s, u"session"_s);
     m_json.insert(u"session"_s, sessionJson(SessionSummary::of(session, run), run.hasClockTimes()));
     addParagraph(HistoryText::session(session, run.context()));
@@ -89,11 +98,10 @@ bool HistoryExplanation::findSession(const HistoryRun& run, SessionId id) {
 }
 
 bool HistoryExplanation::findTransaction(const HistoryRun& run, Zxid zxid) {
-    const auto found = analysis::findTxn(run.recording(), zxid);
-    if (!found) m_output.warn(locateInRun(found.error(), run));
-    if (!found || !*found) return false;
+    const auto found = valueOrWarn(analysis::findTxn(run.recording(), zxid), run, m_output);
+    if (!found) return false;
 
-    const analysis::TracedTxn& traced = **found;
+    const analysis::TracedTxn& traced = *found;
     m_json.insert(u"type"_s, u"transaction"_s);
     m_json.insert(u"transaction"_s, transactionJson(*traced.txn, traced.appliedAt, run));
 
@@ -117,9 +125,8 @@ bool HistoryExplanation::findTransaction(const HistoryRun& run, Zxid zxid) {
 }
 
 bool HistoryExplanation::findLastChange(const HistoryRun& run, const std::string& path) {
-    const Result<Zxid> zxid = analysis::findLastChange(run.recording(), path);
-    if (!zxid) m_output.warn(locateInRun(zxid.error(), run));
-    if (!zxid || *zxid == Zxid{} || !findTransaction(run, *zxid)) return false;
+    const Zxid zxid = valueOrWarn(analysis::findLastChange(run.recording(), path), run, m_output);
+    if (zxid == Zxid{} || !findTransaction(run, zxid)) return false;
 
     m_lines.prepend(tr("The last recorded change of %1:").arg(HistoryText::quoted(path)));
     return true;
@@ -127,10 +134,9 @@ bool HistoryExplanation::findLastChange(const HistoryRun& run, const std::string
 
 bool HistoryExplanation::findLastSessionOf(const HistoryRun& run, const std::string& client) {
     const auto& logs = run.context().logs;
-    const Result<SessionId> session =
-        logs ? logs->findLastSessionAt(client) : analysis::findLastSessionOf(run.recording(), client);
-    if (!session) m_output.warn(locateInRun(session.error(), run));
-    return session && *session && findSession(run, *session);
+    const SessionId session = logs ? logs->findLastSessionAt(client)
+                                   : valueOrWarn(analysis::findLastSessionOf(run.recording(), client), run, m_output);
+    return session && findSession(run, session);
 }
 
 void HistoryExplanation::examine(const HistoryRun& run, Period period) {
