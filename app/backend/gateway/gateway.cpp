@@ -238,7 +238,7 @@ void Gateway::read(ConnectionId id, bool isDisconnected) {
 void Gateway::readFrom(Client& client) {
     while (client.socket->bytesAvailable() > 0 && client.logic.wantsInput() && !client.logic.isFinished()) {
         const QByteArray bytes = client.socket->read(ReadChunk);
-        client.logic.onClientBytes({bytes.constData(), static_cast<std::size_t>(bytes.size())}, m_clock.elapsed());
+        client.logic.onClientBytes(toStringView(bytes), m_clock.elapsed());
     }
 }
 
@@ -370,4 +370,5 @@ void Gateway::emitPendingSignals() {
 
 }  // namespace qs::backend
 
+#include "app/common/strings/to_qstring.h"
 #include "moc_gateway.cpp"

@@ -14,9 +14,7 @@ control::SetClientFault clientFaultCommand(NodeId server, SessionId session, con
 }  // namespace
 
 ClientFault LocalClientFaults::faultOf(const std::string& client) const {
-    auto* found = findValue(m_faults, client);
-    if (!found) return {};
-    return *found;
+    return valueOr(m_faults, client);
 }
 
 std::vector<Fault> LocalClientFaults::all() const {

@@ -106,8 +106,7 @@ void SimulatorRun::checkScenarioEnd() {
     if (!m_runner) return;
 
     logScenarioCommands();
-    auto responses = m_runner->takeResponses();
-    appendAll(m_responses, responses);
+    appendAll(m_responses, m_runner->takeResponses());
 
     if (!m_runner->finished()) return;
     if (m_mode != Mode::OpenEnded) return releaseRunner();
@@ -289,10 +288,7 @@ trace::Batch SimulatorRun::takeBatch() {
 std::vector<client::ResponseWithClientName> SimulatorRun::takeResponses() {
     checkScenarioEnd();
     auto out = std::exchange(m_responses, {});
-    if (!m_simulator) return out;
-
-    auto more = m_simulator->takeClientResponses();
-    out.insert(out.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
+    if (m_simulator) appendAll(out, m_simulator->takeClientResponses());
     return out;
 }
 
