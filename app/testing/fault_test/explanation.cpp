@@ -374,8 +374,7 @@ QString Explainer::describeBlocker() const {
 /// Returns an empty string unless the service lacks a watch, or has another number of ephemeral znodes.
 QString Explainer::describeFootprint() const {
     if (const auto* step = m_run.failedCondition(Condition::Watchers)) {
-        auto* found = findValue(m_history.watchers, step->path);
-        const auto count = static_cast<int>(!found ? 0 : found->size());
+        const auto count = static_cast<int>(valueOr(m_history.watchers, step->path).size());
         return tr("At the time limit, %n session(s) watched %1, and %2 without faults. If the service reads it again "
                   "when "
                   "it is next used, add a workload, or ignore that path.",

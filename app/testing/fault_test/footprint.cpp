@@ -4,6 +4,7 @@
 
 #include "app/testing/fault_test/fault_plan.h"
 #include "app/testing/test_run/value_pattern.h"
+#include "engine/base/containers.h"
 
 namespace qs::testing {
 
@@ -123,7 +124,7 @@ std::vector<ExpectProgram> footprintOf(const Baseline& baseline, const std::opti
         if (handover && !handover->watchers.contains(path)) continue;
 
         const auto watchersIn = [&path](const ProgramHistory& run) {
-            return Amount{.count = run.watchers.contains(path) ? run.watchers.at(path).size() : 0, .mayGrow = true};
+            return Amount{.count = valueOr(run.watchers, path).size(), .mayGrow = true};
         };
         out.push_back(rangeOf({.condition = Condition::Watchers, .path = path}, baseline, watchersIn));
     }

@@ -433,11 +433,9 @@ bool RunResult::hasCheckFailed() const {
 }
 
 QString RunResult::messageOf(Probe probe) const {
-    auto* found = findValue(failedProbes, probe);
-    if (!found) return {};
-
-    const QString line = errorLineOf(*found);
-    return line.isEmpty() ? lastMessageOf(*found) : line;
+    const QString output = valueOr(failedProbes, probe);
+    const QString line = errorLineOf(output);
+    return line.isEmpty() ? lastMessageOf(output) : line;
 }
 
 std::optional<RunResult::Ending> endingOf(const RunOutcome& outcome) {

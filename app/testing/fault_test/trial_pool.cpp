@@ -7,6 +7,7 @@
 #include <set>
 
 #include "app/common/strings/plain_error.h"
+#include "engine/base/containers.h"
 
 namespace qs::testing {
 
@@ -48,7 +49,7 @@ VirtualTime TrialPool::forecast(const std::vector<Task>& tasks, int jobs,
         }
     };
     const auto corrected = [&](const Task& task) {
-        const Totals& totals = byKind.contains(task.kind) ? byKind.at(task.kind) : ofAll;
+        const Totals totals = valueOr(byKind, task.kind, ofAll);
         return VirtualTime{
             static_cast<std::int64_t>(static_cast<double>(task.estimate.us) * totals.measured / totals.estimated)};
     };
