@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/backend/recording_files/recording_files.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/overload.h"
 #include "engine/invariants/checker.h"
 
@@ -31,9 +32,8 @@ bool isRoutine(const trace::Record& r) {
 }  // namespace
 
 QStringList historyFiles(const QString& directory) {
-    QStringList out;
-    for (const QFileInfo& file : QDir(directory).entryInfoList({u"[0-9]*-*.qsrec"_s}, QDir::Files | QDir::NoSymLinks))
-        out << file.filePath();
+    const QFileInfoList files = QDir(directory).entryInfoList({u"[0-9]*-*.qsrec"_s}, QDir::Files | QDir::NoSymLinks);
+    QStringList out = toStringList(files, &QFileInfo::filePath);
     std::ranges::stable_sort(out, {}, numberOf);
     return out;
 }

@@ -36,12 +36,8 @@ QString quorumLines(const Membership& members) {
     if (groups.empty() && !members.weights.empty()) groups = {members.voters};
 
     int number = 0;
-    for (const NodeSet& group : groups) {
-        QStringList ids;
-        for (const NodeId each : group.nodes())
-            ids << QString::number(each.value);
-        out += u"group.%1=%2\n"_s.arg(++number).arg(ids.join(u':'));
-    }
+    for (const NodeSet& group : groups)
+        out += u"group.%1=%2\n"_s.arg(++number).arg(toStringList(group.nodes()).join(u':'));
 
     for (const auto& [server, weight] : members.weights)
         out += u"weight.%1=%2\n"_s.arg(server.value).arg(weight);
@@ -92,7 +88,7 @@ Result<QString> zooConfigText(NodeId server, const QString& dataDir, const Serve
 
     out += u"clientPortAddress=%1\n"_s.arg(clientHostOf(plan));
     out += QString::fromLatin1(CommonSettings);
-    if (plan.protocol != DefaultProtocol) out += u"consensus=%1\n"_s.arg(QString::fromUtf8(toString(plan.protocol)));
+    if (plan.protocol != DefaultProtocol) out += u"consensus=%1\n"_s.arg(toQString(plan.protocol));
     out += u"dataDir=%1\nclientPort=%2\n"_s.arg(toQString(config::escapedProperty(dataDir.toStdString())),
                                                 QString::number(plan.ports.at(server.value - 1U).clientPort));
 
@@ -126,7 +122,8 @@ Result<void> writeServerFiles(const QString& directory, const ServerFilesConfig&
     for (const NodeId server : plan.membership.allMembers().nodes()) {
         const QString own = QDir(directory).absoluteFilePath(QString::number(server.value));
         const auto text = zooConfigText(server, own + u"/data"_s, plan);
-        QS_TRY(text ? writeServer(own, server, text->toStdString()) : text.error());
+        QS_TRY(text);
+        QS_TRY(writeServer(own, server, text->toStdString()));
     }
     return {};
 }
