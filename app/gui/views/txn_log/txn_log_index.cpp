@@ -19,9 +19,8 @@ std::uint64_t ifReached(std::uint64_t eventSeq, std::uint64_t seq) {
 
 }  // namespace
 
-TxnLogIndex::TxnLogIndex(const model::RecordStore& records, const model::IntervalIndex& intervals,
-                         const Membership& membership)
-    : m_records(records), m_intervals(intervals), m_replicas(membership.allMembers().nodes()) {
+TxnLogIndex::TxnLogIndex(const model::RecordStore& records, const Membership& membership)
+    : m_records(records), m_replicas(membership.allMembers().nodes()) {
     m_rows.resize(m_replicas.size());
 }
 
@@ -311,14 +310,6 @@ TxnLogIndex::Lifetime TxnLogIndex::lifetimeAt(const Replica& row, TxnRef txn, st
             ifReached(lifetime.removed, seq)};
 }
 
-/// Returns true if the replica committed the transaction as leader and has not crashed since.
-bool TxnLogIndex::hasCommitted(std::size_t row, TxnRef txn, std::uint64_t seq) const {
-    const std::uint64_t committed = commitRecordSeqOf(txn, seq);
-    if (committed == 0 || m_records.at(committed).node != m_replicas[row]) return false;
-    const model::FaultSpan* crash = m_intervals.lastFault(FaultKind::Dead, m_replicas[row], {}, seq);
-    return !crash || crash->beginSeq < committed;
-}
-
 /// After a gap in the trace, a replica's history is not linked to the earlier transactions. It includes those that are
 /// committed, and those of the same epoch.
 bool TxnLogIndex::wasAppliedInGap(const CursorState& state, std::size_t row, TxnRef txn) const {
@@ -337,9 +328,7 @@ EntryStatus TxnLogIndex::entryStatus(const CursorState& state, std::size_t row, 
     if (wasAppliedInGap(state, row, txn)) return {EntryStage::Applied, true};
     if (lifetime.removed != 0) return {EntryStage::Removed, false};
     if (lifetime.begin() == 0) return {};
-    if (!durable) return {EntryStage::Logged, false};
-    if (hasCommitted(row, txn, state.seq)) return {EntryStage::Committed, true};
-    return {lifetime.acked != 0 ? EntryStage::Acked : EntryStage::Durable, true};
+    return {durable ? EntryStage::Durable : EntryStage::Logged, durable};
 }
 
 /// Returns the sequence number of the record that added the transaction to the replica's tree as of `seq`: either the

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "app/gui/views/txn_log/history_branches.h"
-#include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
+#include "engine/analysis/projection.h"
 #include "engine/base/membership.h"
 
 namespace qs::views {
@@ -21,10 +21,6 @@ enum class EntryStage : std::uint8_t {
     Absent,
     Logged,   ///< Appended to the log but not yet durable.
     Durable,  ///< Synced to disk, or included in a snapshot.
-    Acked,    ///< Durable, and the leader has counted the ACK.
-    /// Durable on the leader that committed the transaction. Followers and observers skip this stage, because they
-    /// apply a transaction as soon as they learn of the commit.
-    Committed,
     Applied,  ///< Applied to the in-memory data tree.
     Removed,  ///< Removed by a truncation, a snapshot, a crash or a disk failure.
 };
@@ -48,7 +44,7 @@ struct EntryHistory {
 
 class TxnLogIndex final : private analysis::Projection {
 public:
-    TxnLogIndex(const model::RecordStore& records, const model::IntervalIndex& intervals, const Membership& membership);
+    TxnLogIndex(const model::RecordStore& records, const Membership& membership);
 
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();
@@ -128,13 +124,11 @@ private:
     bool isBefore(trace::TxnRef a, trace::TxnRef b) const;
     trace::TxnRef proposalOf(NodeId leader, Zxid zxid) const;
     Replica* replica(NodeId id);
-    bool hasCommitted(std::size_t row, trace::TxnRef txn, std::uint64_t seq) const;
     bool wasAppliedInGap(const CursorState& state, std::size_t row, trace::TxnRef txn) const;
     Lifetime lifetimeAt(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
     std::uint64_t appliedSince(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
 
     const model::RecordStore& m_records;
-    const model::IntervalIndex& m_intervals;
     HistoryBranches m_branches;
     std::vector<NodeId> m_replicas;
     std::vector<Replica> m_rows;

@@ -9,7 +9,7 @@ class ZabLogContent final : public LogContent {
     Q_DECLARE_TR_FUNCTIONS(ZabLogContent)
 public:
     explicit ZabLogContent(const model::TraceIndex& index)
-        : m_index(index), m_records(index.records()), m_logIndex(m_records, index.intervals(), index.membership()) {}
+        : m_index(index), m_records(index.records()), m_logIndex(m_records, index.membership()) {}
 
     bool readNewRecords() override { return m_logIndex.readNewRecords(); }
     std::uint64_t lastActivitySeq() const override { return m_logIndex.lastActivitySeq(); }

@@ -276,7 +276,7 @@ private:
     void checkFrames(Run& run, QSize size, const QString& name) {
         constexpr std::uint64_t MaxRecords = 5000;
         TraceIndex& index = run.index;
-        TxnLogIndex logIndex(index.records(), index.intervals(), index.settings().membership);
+        TxnLogIndex logIndex(index.records(), index.settings().membership);
         while (!logIndex.readNewRecords()) {
         }
         Canvas canvas(run, size);

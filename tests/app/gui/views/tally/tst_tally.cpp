@@ -224,7 +224,7 @@ private slots:
             test::ViewedRun viewed(played.settings);
             viewed.run.append(played.batch);
             TraceIndex& index = viewed.index;
-            TxnLogIndex logIndex(index.records(), index.intervals(), played.settings.membership);
+            TxnLogIndex logIndex(index.records(), played.settings.membership);
             while (!logIndex.readNewRecords()) {
             }
 

@@ -26,7 +26,7 @@ private slots:
     /// The old leader logs a write that no follower receives, and truncates it when it rejoins.
     void showsEveryStateOfAWrite() {
         test::SimulatedRun ensemble;
-        TxnLogIndex logIndex(ensemble.index.records(), ensemble.index.intervals(), ensemble.index.membership());
+        TxnLogIndex logIndex(ensemble.index.records(), ensemble.index.membership());
         // Returns the successive states of the newest transaction of epoch 1 in a row, and that row's status texts.
         const auto play = [&](std::size_t row, const std::vector<std::string>& commands, Time span) {
             ensemble.executeEach(commands);

@@ -20,8 +20,7 @@ namespace {
 /// The records are too incomplete for a TraceIndex, so they go to a bare store.
 struct IndexedLog : test::HandwrittenTrace {
     RecordStore store;
-    IntervalIndex intervals{store, Membership::ofSize(3, 0)};
-    TxnLogIndex logIndex{store, intervals, Membership::ofSize(3, 0)};
+    TxnLogIndex logIndex{store, Membership::ofSize(3, 0)};
 
     Zxid zxid(TxnRef txn) { return tables().zxid(txn); }
     TxnRef create(std::uint32_t epoch, std::uint32_t counter) {
@@ -32,9 +31,7 @@ struct IndexedLog : test::HandwrittenTrace {
         pass(1ms);
         const std::uint64_t seq = HandwrittenTrace::add(node, event);
 
-        const trace::Batch batch = takeBatch();
-        store.append(batch);
-        intervals.apply(batch.records.back());
+        store.append(takeBatch());
         while (!logIndex.readNewRecords()) {
         }
         return seq;
@@ -76,8 +73,7 @@ private slots:
         QCOMPARE(replicas.stage(proposed, 2, txn), EntryStage::Absent);
         QCOMPARE(replicas.stage(written, 2, txn), EntryStage::Logged);
         QCOMPARE(replicas.stage(durable, 2, txn), EntryStage::Durable);
-        QCOMPARE(replicas.stage(acked, 2, txn), EntryStage::Acked);
-        QCOMPARE(replicas.stage(committed, 2, txn), EntryStage::Acked);  // node 2 has not received the COMMIT yet
+        QCOMPARE(replicas.stage(committed, 2, txn), EntryStage::Durable);  // node 2 has not received the COMMIT yet
         QCOMPARE(replicas.stage(applied, 2, txn), EntryStage::Applied);
         QCOMPARE(replicas.stage(applied, 3, txn), EntryStage::Absent);
 
@@ -88,26 +84,6 @@ private slots:
         QCOMPARE(info.committedSeq, committed);
         QCOMPARE(info.appliedSeq, applied);
         QCOMPARE(replicas.history(acked, 2, txn).appliedSeq, std::uint64_t{0});
-    }
-
-    /// A crashed leader forgets what it committed, and an isolated node never receives the COMMIT.
-    void commitIsKnownOnlyWhereCommittedOrApplied() {
-        IndexedLog replicas;
-        const TxnRef txn = replicas.create(1, 1);
-        replicas.propose(1, txn);
-        for (const int node : {1, 2, 3}) {
-            replicas.log(node, txn);
-            replicas.persist(node, txn);
-        }
-        const auto committed = replicas.commit(1, txn);
-        QCOMPARE(replicas.stage(committed, 1, txn), EntryStage::Committed);
-
-        const auto killed = replicas.add(1, trace::NodeKilled{1});
-        const auto started = replicas.add(1, trace::NodeStarted{2});
-        QCOMPARE(replicas.stage(committed, 1, txn), EntryStage::Committed);
-        QCOMPARE(replicas.stage(killed, 1, txn), EntryStage::Durable);
-        QCOMPARE(replicas.stage(started, 1, txn), EntryStage::Durable);
-        QCOMPARE(replicas.stage(started, 3, txn), EntryStage::Durable);
     }
 
     void tracksEntryLoggedAgainAfterTruncation() {
@@ -243,7 +219,6 @@ private slots:
         const auto established = replicas.add(1, trace::EpochEstablished{Epoch{2}, two, 0});
         QCOMPARE(replicas.logIndex.commitRecordSeqOf(one, before), std::uint64_t{0});
         QCOMPARE(replicas.logIndex.commitRecordSeqOf(one, established), established);
-        QCOMPARE(replicas.stage(established, 1, two), EntryStage::Committed);
     }
 
     void matchesAcksToProposingLeader() {
@@ -253,9 +228,9 @@ private slots:
         replicas.log(2, txn);
         replicas.persist(2, txn);
         const auto foreign = replicas.ack(3, 2, txn);
-        QCOMPARE(replicas.stage(foreign, 2, txn), EntryStage::Durable);
+        QCOMPARE(replicas.history(foreign, 2, txn).ackedSeq, std::uint64_t{0});
         const auto own = replicas.ack(1, 2, txn);
-        QCOMPARE(replicas.stage(own, 2, txn), EntryStage::Acked);
+        QCOMPARE(replicas.history(own, 2, txn).ackedSeq, own);
     }
 
     void insertsLateTransactionsInZxidOrder() {
