@@ -63,24 +63,23 @@ void TxnLogIndex::restore(const trace::Checkpoint& checkpoint) {
 }
 
 TxnLogIndex::Replica* TxnLogIndex::replica(NodeId id) {
-    const auto it = std::find(m_replicas.begin(), m_replicas.end(), id);
+    const auto it = std::ranges::find(m_replicas, id);
     return it == m_replicas.end() ? nullptr : &m_rows[static_cast<std::size_t>(it - m_replicas.begin())];
 }
 
 // --- Columns -------------------------------------------------------------------------------------------------------
 
-bool TxnLogIndex::isBefore(TxnRef a, TxnRef b) const {
-    const Zxid left = m_records.tables().zxid(a);
-    const Zxid right = m_records.tables().zxid(b);
-    return left == right ? a < b : left < right;
+/// Returns a comparator for the order of the columns.
+static auto columnOrder(const trace::Tables& tables) {
+    return [&tables](TxnRef a, TxnRef b) { return std::pair(tables.zxid(a), a) < std::pair(tables.zxid(b), b); };
 }
 
 void TxnLogIndex::addColumn(TxnRef txn, std::uint64_t seq) {
     if (!txn || m_seen[txn.index] != 0) return;
     m_seen[txn.index] = seq;
-    const auto before = [this](TxnRef a, TxnRef b) { return isBefore(a, b); };
+    const auto isBefore = columnOrder(m_records.tables());
     const bool last = m_columns.empty() || isBefore(m_columns.back(), txn);
-    m_columns.insert(last ? m_columns.end() : std::upper_bound(m_columns.begin(), m_columns.end(), txn, before), txn);
+    m_columns.insert(last ? m_columns.end() : std::ranges::upper_bound(m_columns, txn, isBefore), txn);
 }
 
 /// Adds columns for the transactions in (after, upTo]. Uses a single merge, because each individual insertion would
@@ -94,26 +93,23 @@ void TxnLogIndex::addHistory(TxnRef after, TxnRef upTo, std::uint64_t seq) {
     }
     const auto known = static_cast<std::ptrdiff_t>(m_columns.size());
     m_columns.insert(m_columns.end(), fresh.rbegin(), fresh.rend());
-    std::inplace_merge(m_columns.begin(), m_columns.begin() + known, m_columns.end(),
-                       [this](TxnRef a, TxnRef b) { return isBefore(a, b); });
+    std::ranges::inplace_merge(m_columns, m_columns.begin() + known, columnOrder(m_records.tables()));
 }
 
 std::optional<std::size_t> TxnLogIndex::columnOf(TxnRef txn) const {
     if (txn.index >= m_seen.size() || m_seen[txn.index] == 0) return std::nullopt;
-    const auto it = std::lower_bound(m_columns.begin(), m_columns.end(), txn,
-                                     [this](TxnRef a, TxnRef b) { return isBefore(a, b); });
+    const auto it = std::ranges::lower_bound(m_columns, txn, columnOrder(m_records.tables()));
     return static_cast<std::size_t>(it - m_columns.begin());
 }
 
 std::size_t TxnLogIndex::columnCountAt(std::uint64_t seq) const {
-    const auto after =
-        std::partition_point(m_columns.begin(), m_columns.end(), [&](TxnRef txn) { return isKnownAt(txn, seq); });
+    const auto after = std::ranges::partition_point(m_columns, [&](TxnRef txn) { return isKnownAt(txn, seq); });
     return static_cast<std::size_t>(after - m_columns.begin());
 }
 
 TxnRef TxnLogIndex::proposalOf(NodeId leader, Zxid zxid) const {
-    const auto first = std::partition_point(m_columns.begin(), m_columns.end(),
-                                            [&](TxnRef txn) { return m_records.tables().zxid(txn) < zxid; });
+    const auto first =
+        std::ranges::partition_point(m_columns, [&](TxnRef txn) { return m_records.tables().zxid(txn) < zxid; });
     for (auto it = first; it != m_columns.end() && m_records.tables().zxid(*it) == zxid; ++it) {
         const std::uint64_t proposed = m_records.proposalSeqOf(*it);
         if (proposed != 0 && m_records.at(proposed).node == leader) return *it;
@@ -123,17 +119,12 @@ TxnRef TxnLogIndex::proposalOf(NodeId leader, Zxid zxid) const {
 
 TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
     return std::visit(overload{
-                          [](const trace::TxnLogged& e) { return e.txn; },
-                          [](const trace::Persisted& e) { return e.txn; },
-                          [](const trace::Proposed& e) { return e.txn; },
-                          [](const trace::Committed& e) { return e.txn; },
-                          [](const trace::Applied& e) { return e.txn; },
+                          [](const OneOf<trace::TxnLogged, trace::Persisted, trace::Proposed, trace::Committed,
+                                         trace::Applied> auto& e) { return e.txn; },
                           // SnapshotStarted, TreeReset, ServingStarted and ServingStopped refer to a whole history, not
                           // to a single transaction.
-                          [](const trace::SnapshotStarted&) { return TxnRef{}; },
-                          [](const trace::TreeReset&) { return TxnRef{}; },
-                          [](const trace::ServingStarted&) { return TxnRef{}; },
-                          [](const trace::ServingStopped&) { return TxnRef{}; },
+                          [](const OneOf<trace::SnapshotStarted, trace::TreeReset, trace::ServingStarted,
+                                         trace::ServingStopped> auto&) { return TxnRef{}; },
                           [&](const trace::ProposalAcked& e) { return proposalOf(r.node, e.zxid); },
                           [](const trace::InFamily<trace::ZabEvents> auto&) { return TxnRef{}; },
                           [](const trace::InFamily<trace::PaxosEvents> auto&) { return TxnRef{}; },
@@ -226,8 +217,7 @@ void TxnLogIndex::write(Replica& row, TxnRef txn, std::uint64_t seq) {
 void TxnLogIndex::persist(Replica& row, TxnRef txn, std::uint64_t seq) {
     Lifetime& lifetime = currentLifetime(row, txn, seq);
     if (lifetime.durable == 0) lifetime.durable = seq;
-    const auto it = std::find(row.unsynced.begin(), row.unsynced.end(), txn);
-    if (it != row.unsynced.end()) row.unsynced.erase(it);
+    std::erase(row.unsynced, txn);
 }
 
 void TxnLogIndex::truncate(Replica& row, Zxid to, std::uint64_t seq) {
@@ -337,7 +327,7 @@ std::uint64_t TxnLogIndex::appliedSince(const Replica& row, TxnRef txn, std::uin
     const auto after = std::ranges::upper_bound(row.tree, seq, {}, &Position::seq);
     if (after == row.tree.begin() || !m_branches.contains(std::prev(after)->txn, txn)) return 0;
     const auto last = static_cast<std::size_t>(after - row.tree.begin()) - 1;
-    const auto jump = std::upper_bound(row.jumps.begin(), row.jumps.end(), last);
+    const auto jump = std::ranges::upper_bound(row.jumps, last);
     const auto from = row.tree.begin() + static_cast<std::ptrdiff_t>(jump == row.jumps.begin() ? 0 : *std::prev(jump));
     return std::partition_point(from, after, [&](const Position& p) { return !m_branches.contains(p.txn, txn); })->seq;
 }

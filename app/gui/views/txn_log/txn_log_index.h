@@ -121,7 +121,6 @@ private:
     void addColumn(trace::TxnRef txn, std::uint64_t seq);
     void addHistory(trace::TxnRef after, trace::TxnRef upTo, std::uint64_t seq);
     Lifetime& currentLifetime(Replica& replica, trace::TxnRef txn, std::uint64_t seq);
-    bool isBefore(trace::TxnRef a, trace::TxnRef b) const;
     trace::TxnRef proposalOf(NodeId leader, Zxid zxid) const;
     Replica* replica(NodeId id);
     bool wasAppliedInGap(const CursorState& state, std::size_t row, trace::TxnRef txn) const;
