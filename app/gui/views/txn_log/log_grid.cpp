@@ -129,11 +129,6 @@ void LogGrid::paintEvent(QPaintEvent*) {
 // --- Scrolling -----------------------------------------------------------------------------------------------------
 
 void LogGrid::updateMetrics() {
-    updateScrollBars();
-    viewport()->update();
-}
-
-void LogGrid::updateScrollBars() {
     m_layout.updateMetrics();  // The width of the cells can depend on their number.
     m_layout.findSessionColumns();
     const GridGeometry grid = gridGeometry();
@@ -141,6 +136,7 @@ void LogGrid::updateScrollBars() {
     horizontalScrollBar()->setPageStep(std::max(1, grid.bodyRect().width()));
     horizontalScrollBar()->setSingleStep(std::max(16, grid.metrics.cellWidth));
     if (m_follow) followLatest();
+    viewport()->update();
 }
 
 std::optional<std::size_t> LogGrid::subjectColumn() const {
@@ -189,8 +185,7 @@ void LogGrid::onUpdated() {
     const std::uint64_t before = m_content->lastActivitySeq();
     if (!m_content->readNewRecords()) m_catchUpTimer.start();
     if (m_content->lastActivitySeq() == before && !std::exchange(m_showsPlaceholder, false)) return;
-    updateScrollBars();
-    viewport()->update();
+    updateMetrics();
 }
 
 void LogGrid::onCursorMoved() {
@@ -209,7 +204,7 @@ void LogGrid::syncSelection() {
     if (!column) return;
     const auto* acked = trace::as<trace::ProposalAcked>(record);
     const auto& replicas = m_content->replicas();
-    const auto row = std::find(replicas.begin(), replicas.end(), acked ? acked->by : record.node);
+    const auto row = std::ranges::find(replicas, acked ? acked->by : record.node);
     if (row == replicas.end()) return;
     const GridCell cell{static_cast<std::size_t>(row - replicas.begin()), *column};
     if (cell != currentCell()) setCurrent(cell);

@@ -56,7 +56,6 @@ private:
     void onCursorMoved();
     void syncSelection();
     void updateMetrics();
-    void updateScrollBars();
     /// Returns the scroll position that shows the latest transactions, but does not hide the subject.
     int followedScrollX() const;
     void followLatest();

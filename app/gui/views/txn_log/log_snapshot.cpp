@@ -14,14 +14,14 @@ LogSnapshot::LogSnapshot(const model::TraceIndex& index, const TxnLogIndex& logI
         const trace::MessageSent& message = flight.message;
         const MessageKind kind = message.kind;
         const NodeId follower = kind == Ack ? flight.from : message.to;
-        if (!index.node(follower).isAlive) continue;
+        const model::NodeState& replica = index.node(follower);
+        if (!replica.isAlive) continue;
         if ((kind == Proposal || kind == Inform) && !flight.isBlocked) m_inFlight.emplace(follower, message.txn());
         Traffic& traffic = m_traffic[follower];
-        const bool isAwaited = index.node(follower).leader == flight.from && !index.node(follower).isServing;
+        const bool isAwaited = replica.leader == flight.from && !replica.isServing;
         if (!traffic.synchronization && isAwaited && (kind == Diff || kind == Trunc || kind == Snap))
             traffic.synchronization = &flight;
         // A message may stay blocked after the follower has left that leader or caught up by other means.
-        const model::NodeState& replica = index.node(follower);
         const bool isObsolete = replica.leader != (kind == Ack ? message.to : flight.from) ||
                                 (kind != Ack && message.zxid() <= index.tables().zxid(replica.lastCommittedTxn));
         const bool isBroadcast = kind == Proposal || kind == Inform || kind == Ack || kind == Commit;
@@ -73,8 +73,7 @@ QString LogSnapshot::statusText(std::size_t row) const {
     const auto describe = [](const model::InFlightMessage& flight) {
         return (flight.isBlocked ? tr("%1 is blocked") : tr("%1 in flight")).arg(messageLabel(flight.message));
     };
-    auto* found = findValue(m_traffic, replica.id);
-    const Traffic traffic = found ? *found : Traffic();
+    const Traffic traffic = valueOr(m_traffic, replica.id);
     if (traffic.synchronization) return describe(*traffic.synchronization);
     const QString last = toQString(m_index.tables().zxid(replica.lastLoggedTxn));
     const CellState tail = cellState(row, replica.lastLoggedTxn);

@@ -76,9 +76,8 @@ std::uint64_t VersionLogContent::keyOf(const trace::Record& record) const {
 }
 
 std::uint64_t VersionLogContent::storeSeqOf(const Write& write, NodeId node) const {
-    auto* found = findValue(write.storeSeqs, node);
-    const bool isStored = found && *found <= m_index.shownState().seq();
-    return isStored ? *found : 0;
+    const std::uint64_t seq = valueOr(write.storeSeqs, node);
+    return seq <= m_index.shownState().seq() ? seq : 0;
 }
 
 CellState VersionLogContent::stateOf(const Write& write, NodeId node) const {

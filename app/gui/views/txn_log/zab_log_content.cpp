@@ -111,8 +111,8 @@ LogCellDetails ZabLogContent::details(GridCell cell) const {
     if (model::opensSession(txn, m_records.tables()))
         lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
     const QList<LogHistoryLine> events = history(seqs, txn);
-    const bool here = std::any_of(events.begin(), events.end(),
-                                  [&](const LogHistoryLine& line) { return line.seq != seqs.committedSeq; });
+    const bool here =
+        std::ranges::any_of(events, [&](const LogHistoryLine& line) { return line.seq != seqs.committedSeq; });
     if (here) {
         lines << tr("On node %1:").arg(node);
     } else if (m_logIndex.entryStatus(m_logIndex.stateAt(shownSeq()), cell.row, txn).stage == EntryStage::Applied) {
