@@ -145,7 +145,7 @@ void TopologyCommands::fillItemMenu(QMenu& menu, const StageItem& item) const {
     if (const std::optional<Site> site = siteOf(item)) {
         fillSiteMenu(menu, *site);
     } else if (const std::optional<MainAction> heal = mainActionOf(item)) {
-        addCommand(menu, heal->text, heal->command, true);
+        addCommand(menu, heal->text, heal->command);
     }
     menu.addSeparator();
     addEnsembleItems(menu);
@@ -185,15 +185,15 @@ void TopologyCommands::fillNodeMenu(QMenu& menu, const model::NodeState& node) c
     addSiteItems(menu, node.id);
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
     if (!m_index.traits().hasReconfiguration) return;
-    addCommand(menu, tr("Remove from ensemble"), command::RemoveServer{command::selectNode(node.id)}, true);
+    addCommand(menu, tr("Remove from ensemble"), command::RemoveServer{command::selectNode(node.id)});
 }
 
 void TopologyCommands::addEnsembleItems(QMenu& menu) const {
     if (m_index.traits().hasRoles) return;
 
     if (m_index.traits().hasReconfiguration) {
-        addCommand(menu, tr("Add voter"), command::AddServer{false}, true);
-        addCommand(menu, tr("Add observer"), command::AddServer{true}, true);
+        addCommand(menu, tr("Add voter"), command::AddServer{false});
+        addCommand(menu, tr("Add observer"), command::AddServer{true});
     }
 
     QAction* sites =
@@ -213,7 +213,7 @@ void TopologyCommands::addSiteItems(QMenu& menu, NodeId node) const {
         if (other == sites.siteOf(node)) continue;
 
         addCommand(menu, tr("Move to %1").arg(model::siteName(sites.list[other])),
-                   command::SetSites{sites.withNodeIn(node, other)}, true);
+                   command::SetSites{sites.withNodeIn(node, other)});
     }
     fillSiteMenu(*menu.addMenu(tr("Site %1").arg(model::siteName(site))), site);
 }
@@ -228,7 +228,7 @@ void TopologyCommands::fillSiteMenu(QMenu& menu, const Site& site) const {
     const bool hasOuterLinks = !nodes.empty() && nodes.size() < m_index.nodes().size();
     if (model::isCutOff(site, m_index.shownState())) {
         addCommand(menu, tr("Reconnect site"),
-                   command::clear(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true), true);
+                   command::clear(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true));
     } else {
         addCommand(menu, tr("Cut off site"),
                    command::inject(FaultKind::Cut, selectionOf(site), {NodeSelector::all()}, true), hasOuterLinks);
@@ -247,9 +247,9 @@ void TopologyCommands::fillMessageMenu(QMenu& menu, const model::InFlightMessage
     addMenuTitle(menu, u"%1, %2 → %3"_s.arg(messageLabel(message.message), m_index.nameOf(message.from),
                                             m_index.nameOf(message.message.to)));
     const command::Deliver arrival = model::deliverCommand(message.from, message.message, message.sentSeq);
-    addCommand(menu, tr("Deliver"), arrival, true);
-    addCommand(menu, tr("Drop"), command::Drop{arrival.messages}, true);
-    addCommand(menu, tr("Duplicate"), command::Duplicate{arrival.messages}, true);
+    addCommand(menu, tr("Deliver"), arrival);
+    addCommand(menu, tr("Drop"), command::Drop{arrival.messages});
+    addCommand(menu, tr("Duplicate"), command::Duplicate{arrival.messages});
 }
 
 void TopologyCommands::fillMoreFaults(QMenu& menu, const model::NodeState& node) const {
@@ -259,16 +259,16 @@ void TopologyCommands::fillMoreFaults(QMenu& menu, const model::NodeState& node)
     addCommand(menu, tr("Power off"), command::PowerOff{it}, node.isAlive);
     fillDiskMenu(*menu.addMenu(tr("Disk")), node);
     menu.addSeparator();
-    const auto& cuts = m_index.cutLinks();
-    const bool cut = std::any_of(cuts.begin(), cuts.end(),
-                                 [&](const auto& link) { return link.first == node.id || link.second == node.id; });
+
+    const bool cut = std::ranges::any_of(
+        m_index.cutLinks(), [&](const auto& link) { return link.first == node.id || link.second == node.id; });
     addCommand(menu, tr("Heal this node's links"), healCommand({node.id, {}}), cut);
 }
 
 void TopologyCommands::addCutsAndDelays(QMenu& menu, DirectedLink link) const {
     const DirectedLink directions[] = {link, {link.second, link.first}};
     const auto add = [&](const QString& text, DirectedLink ends, const command::Command& command) {
-        addCommand(menu, text.arg(m_index.nameOf(ends.first), m_index.nameOf(ends.second)), command, true);
+        addCommand(menu, text.arg(m_index.nameOf(ends.first), m_index.nameOf(ends.second)), command);
     };
     const auto isCut = [this](DirectedLink each) { return m_index.isLinkCut(each.first, each.second); };
 
@@ -303,7 +303,7 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
         fillMessagesMenu(*menu.addMenu(tr("Messages from %1 to %2").arg(m_index.nameOf(from), m_index.nameOf(to))),
                          {from, to});
     addCommand(menu, tr("Break connection"),
-               command::Reset{command::selectNode(link.first), command::selectNode(link.second), true}, true);
+               command::Reset{command::selectNode(link.first), command::selectNode(link.second), true});
 }
 
 void TopologyCommands::fillMessagesMenu(QMenu& menu, DirectedLink link) const {
@@ -328,8 +328,7 @@ void TopologyCommands::fillMessagesMenu(QMenu& menu, DirectedLink link) const {
     addCommand(menu, tr("Deliver next held message"), deliver, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
     addCommand(menu, tr("Stall for 2 s"),
-               command::inject(FaultKind::Clog, messages.from, messages.to).withAmount(VirtualTime::ofMs(2000).us),
-               true);
+               command::inject(FaultKind::Clog, messages.from, messages.to).withAmount(VirtualTime::ofMs(2000).us));
 }
 
 void TopologyCommands::fillDiskMenu(QMenu& menu, const model::NodeState& node) const {

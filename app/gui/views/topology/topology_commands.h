@@ -72,7 +72,7 @@ private:
     void addCutsAndDelays(QMenu& menu, DirectedLink link) const;
     void fillMessagesMenu(QMenu& menu, DirectedLink link) const;
     void fillDiskMenu(QMenu& menu, const model::NodeState& node) const;
-    QAction* addCommand(QMenu& menu, const QString& text, const command::Command& command, bool enabled) const;
+    QAction* addCommand(QMenu& menu, const QString& text, const command::Command& command, bool enabled = true) const;
 
     const model::TraceIndex& m_index;
     model::ViewState& m_state;
