@@ -9,6 +9,7 @@
 #include "app/model/store/command_sink.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
+#include "engine/base/containers.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::views {
@@ -65,7 +66,7 @@ bool isReplayed(const model::PlacedClient& client, const ChipContext& context) {
 }
 
 ClientFlight flightOf(const model::PlacedClient& client, const ChipContext& context) {
-    if (context.replayed) return isReplayed(client, context) ? context.replayed->at(client.connection) : ClientFlight();
+    if (context.replayed) return valueOr(*context.replayed, client.connection);
     if (!client.connection || context.now >= lastActivityTime(client) + ClientLatency) return ClientFlight::None;
     if (wasNotified(client)) return ClientFlight::Notification;
     return client.hasResponseInFlight ? ClientFlight::Response : ClientFlight::None;

@@ -81,9 +81,9 @@ std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point) {
     return std::nullopt;
 }
 
-std::optional<std::size_t> regionAt(const TopologyLayout& layout, QPointF point) {
-    for (std::size_t region = 0; region < layout.regions.size(); ++region)
-        if (layout.regions[region].contains(point)) return region;
+std::optional<std::size_t> indexOfBoxAt(std::span<const QRectF> boxes, QPointF point) {
+    for (std::size_t i = 0; i < boxes.size(); ++i)
+        if (boxes[i].contains(point)) return i;
     return std::nullopt;
 }
 

@@ -5,6 +5,7 @@
 #include <QLineF>
 #include <QTransform>
 #include <optional>
+#include <span>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -76,7 +77,7 @@ bool overlapsAny(const QRectF& box, const std::vector<QRectF>& others);
 bool overlapsAnyCard(const TopologyLayout& layout, const QRectF& box);
 /// Returns the node whose card contains the point, if any.
 std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point);
-/// Returns the region that contains the point, if any.
-std::optional<std::size_t> regionAt(const TopologyLayout& layout, QPointF point);
+/// Returns the index of the first box that contains the point, or nullopt if there is none.
+std::optional<std::size_t> indexOfBoxAt(std::span<const QRectF> boxes, QPointF point);
 
 }  // namespace qs::views

@@ -107,9 +107,8 @@ bool MessageLayer::isMoving(const model::InFlightMessage& flight) const {
 }
 
 const model::InFlightMessage* MessageLayer::findMessage(std::uint64_t sent) const {
-    for (const auto* all : {&m_index.inFlightMessages(), &m_arrived})
-        if (const auto found = all->find(sent); found != all->end()) return &found->second;
-    return nullptr;
+    const model::InFlightMessage* flight = findValue(m_index.inFlightMessages(), sent);
+    return flight ? flight : findValue(m_arrived, sent);
 }
 
 std::vector<MessageLayer::Stack> MessageLayer::stackMessages(const TopologyScene& scene) {

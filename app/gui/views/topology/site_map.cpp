@@ -22,12 +22,6 @@ constexpr int MapTitleHeight = 22;
 constexpr int MaxNodePitch = 46;
 constexpr QSize RoundTripLabelSize(72, 22);
 
-std::optional<std::size_t> indexOfBoxAt(std::span<const QRectF> boxes, QPointF point) {
-    for (std::size_t i = 0; i < boxes.size(); ++i)
-        if (boxes[i].contains(point)) return i;
-    return std::nullopt;
-}
-
 /// Returns the part of a site below its title.
 QRectF nodeAreaOf(const QRectF& site) {
     return site.adjusted(ui::scaled(MapSitePadding), ui::scaled(MapTitleHeight), -ui::scaled(MapSitePadding), -2);

@@ -48,7 +48,7 @@ std::vector<TimerBar> timerBars(const model::NodeState& node, VirtualTime now) {
         const double remaining = static_cast<double>((timer.dueAt - now).us) / static_cast<double>(whole);
         bars.push_back({kind, std::clamp(remaining, 0.0, 1.0), timer.dueAt});
     }
-    std::sort(bars.begin(), bars.end(), [](const TimerBar& a, const TimerBar& b) { return a.deadline < b.deadline; });
+    std::ranges::sort(bars, {}, &TimerBar::deadline);
     if (bars.size() > MaxTimerBars) bars.resize(MaxTimerBars);
     return bars;
 }

@@ -13,6 +13,7 @@
 #include "app/gui/views/topology/timer_bars.h"
 #include "app/gui/views/topology/topology_text.h"
 #include "app/model/run/manual_delivery.h"
+#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -250,7 +251,7 @@ void TopologyCanvas::placeMessages() {
             frame.highlighted = next->sentSeq;
 
     frame.obstacles = {camera().toScene(m_overlayRect), camera().toScene(m_controls.box())};
-    std::ranges::copy(m_cache.labelBoxes(), std::back_inserter(frame.obstacles));
+    appendAll(frame.obstacles, m_cache.labelBoxes());
     if (!m_scene.headline.text.isEmpty())
         frame.obstacles.push_back(titleRowOf(currentLayout().regions.front() | currentLayout().regions.back()));
     m_messages.place(m_scene, currentLayout(), std::move(frame));
@@ -323,7 +324,7 @@ StageItem TopologyCanvas::itemAt(QPointF scene) const {
     if (const std::optional<NodeId> node = nodeAt(layout, scene)) return *node;
 
     // The title of a site has its buttons, even where a link crosses it.
-    const std::optional<std::size_t> site = m_scene.sites.empty() ? std::nullopt : regionAt(layout, scene);
+    const std::optional<std::size_t> site = m_scene.sites.empty() ? std::nullopt : indexOfBoxAt(layout.regions, scene);
     if (site && titleRowOf(layout.regions[*site]).contains(scene)) return SiteIndex{*site};
     if (const std::optional<DirectedLink> link = linkAt(m_scene, layout, scene)) return *link;
     if (site) return SiteIndex{*site};

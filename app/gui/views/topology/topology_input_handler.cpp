@@ -188,7 +188,8 @@ void TopologyInputHandler::mouseMove(QPointF position) {
 
 void TopologyInputHandler::dragNodeTo(QPointF position) {
     const std::vector<RegionItem>& sites = m_canvas.scene().sites;
-    std::optional<std::size_t> site = regionAt(m_canvas.currentLayout(), m_canvas.camera().toScene(position));
+    std::optional<std::size_t> site =
+        indexOfBoxAt(m_canvas.currentLayout().regions, m_canvas.camera().toScene(position));
     if (site && (*site >= sites.size() || sites[*site].nodes.contains(m_drag->node))) site.reset();
 
     m_canvas.setCursor(Qt::ClosedHandCursor);

@@ -48,7 +48,7 @@ QString TopologyText::toolTip(const model::NodeState& n, const model::TraceIndex
         const VirtualTime remaining = std::max(VirtualTime{}, timer.deadline - now);
         lines << tr("In %1: %2").arg(durationText(remaining), describeTimer(timer.kind));
     }
-    return lines.join(QLatin1Char('\n'));
+    return lines.join(u'\n');
 }
 
 QString TopologyText::toolTip(const model::InFlightMessage& f, const model::TraceIndex& index, VirtualTime now,
@@ -66,7 +66,7 @@ QString TopologyText::toolTip(const model::InFlightMessage& f, const model::Trac
         const VirtualTime remaining = std::max(VirtualTime{}, f.endAt - now);
         lines << tr("Arrives in %1.").arg(durationText(remaining));
     }
-    return lines.join(QLatin1Char('\n'));
+    return lines.join(u'\n');
 }
 
 QString TopologyText::toolTip(const model::ProposalState& p, const model::TraceIndex& index) {
@@ -85,7 +85,7 @@ QString TopologyText::toolTip(const model::ProposalState& p, const model::TraceI
     } else {
         lines << tr("No quorum yet. The proposal can still be discarded.");
     }
-    return lines.join(QLatin1Char('\n'));
+    return lines.join(u'\n');
 }
 
 QString TopologyText::toolTip(const model::ClientConnectionState& c, const analysis::RequestTracker& requests) {
@@ -94,7 +94,7 @@ QString TopologyText::toolTip(const model::ClientConnectionState& c, const analy
     if (model::isGuiClient(requests.builtInClientNameOf(c.session))) lines << tr("The Write button uses this client.");
     if (c.isExternal) lines << tr("This is an external client.");
     lines << tr("Session %1, timeout %2.").arg(toQString(c.session), durationText(VirtualTime::ofMs(c.timeoutMs)));
-    return lines.join(QLatin1Char('\n'));
+    return lines.join(u'\n');
 }
 
 QString TopologyText::toolTip(model::SideStatus state) {
