@@ -35,9 +35,6 @@ HistoryBar::HistoryBar(const model::TraceIndex& index, model::ViewState& state, 
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setAccessibleName(tr("Whole history"));
     setAccessibleDescription(tr("Use the arrow keys to move through the whole history, and End to go to its end."));
-    m_repaintTimer.setSingleShot(true);
-    m_repaintTimer.setInterval(HistoryRepaintMs);
-    connect(&m_repaintTimer, &QTimer::timeout, this, qOverload<>(&QWidget::update));
     connect(&index, &model::TraceIndex::updated, this, &HistoryBar::refresh);
     connect(&index, &model::TraceIndex::cursorChanged, this, qOverload<>(&QWidget::update));
     hide();
@@ -53,7 +50,7 @@ void HistoryBar::refresh() {
     const bool isNeeded = m_index.records().firstSeq() > 1 || m_index.extent().isIncomplete ||
                           (m_index.hasLaterHistory() && m_index.extent().firstSeq > 1);
     if (isHidden() && isNeeded) show();
-    if (!isHidden() && !m_repaintTimer.isActive()) m_repaintTimer.start();
+    if (!isHidden()) m_repaintTimer.startIfIdle(HistoryRepaintMs);
 }
 
 QString HistoryBar::startLabel() const {

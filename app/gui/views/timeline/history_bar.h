@@ -3,9 +3,8 @@
 // show. Clicking or dragging moves the cursor.
 #pragma once
 
-#include <QTimer>
-
 #include "app/gui/ui/style/theme.h"
+#include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/gui/ui/widgets/time_strip.h"
 #include "app/gui/views/timeline/time_axis.h"
 #include "app/model/index/trace_index.h"
@@ -40,7 +39,7 @@ private:
 
     const model::TraceIndex& m_index;
     model::ViewState& m_state;
-    QTimer m_repaintTimer;  ///< Limits the repaints while the history grows.
+    ui::SingleShotTimer m_repaintTimer{this, [this] { update(); }};  ///< Limits the repaints while the history grows.
 };
 
 }  // namespace qs::views

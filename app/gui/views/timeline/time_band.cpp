@@ -44,9 +44,6 @@ TimeBand::TimeBand(const model::TraceIndex& index, model::ViewState& state)
     m_resetZoom->setAutoFillBackground(true);
     m_resetZoom->hide();
 
-    m_idleRepaintTimer.setSingleShot(true);
-    m_idleRepaintTimer.setInterval(IdleRepaintMs);
-    connect(&m_idleRepaintTimer, &QTimer::timeout, this, qOverload<>(&QWidget::update));
     connect(m_resetZoom, &QToolButton::clicked, this, &TimeBand::resetZoom);
     connect(&index, &model::TraceIndex::restarted, this, [this] {
         m_band = TimeBandIndex(m_index.records(), m_index.intervals(), m_index.settings().membership);
@@ -126,7 +123,7 @@ void TimeBand::refresh() {
 
     const bool mayBeIdle = m_runKind == RunKind::Free && m_index.isLive();
     if (!mayBeIdle) return update();
-    if (!m_idleRepaintTimer.isActive()) m_idleRepaintTimer.start();
+    m_idleRepaintTimer.startIfIdle(IdleRepaintMs);
 }
 
 void TimeBand::focusInEvent(QFocusEvent* event) {

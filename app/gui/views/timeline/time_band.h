@@ -3,11 +3,11 @@
 // zooms, and the arrow keys move between marks. Double-clicking or pressing Enter requests the sequence diagram.
 #pragma once
 
-#include <QTimer>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/gui/ui/widgets/time_strip.h"
 #include "app/gui/views/timeline/holder_bars.h"
 #include "app/gui/views/timeline/time_band_geometry.h"
@@ -101,7 +101,7 @@ private:
     Period m_whole;                      ///< The axis without zoom. It contains the records in memory.
     Period m_shown = m_whole;            ///< The visible part of m_whole.
     std::pair<int, int> m_movingPixels;  ///< Where refresh() last found the playhead and the end of the run.
-    QTimer m_idleRepaintTimer;
+    ui::SingleShotTimer m_idleRepaintTimer{this, [this] { update(); }};
     const model::ClientInfo* m_clients = nullptr;  ///< Provides the names of clients. May be null.
     const model::BranchState* m_branches = nullptr;
     bool m_showsHolders = false;
