@@ -64,8 +64,7 @@ void ClusterLauncher::openCluster(const QString& name, const QString& tab, IfSto
 
     const QStringList command =
         ifStopped == IfStopped::Start ? tabs::clusterStartArguments(name) + languageArguments() : QStringList();
-    m_files.confirmEndRun([this, request = ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command},
-                                                          tab}] { emit m_files.openRequested(request); });
+    m_files.requestOpen(ClusterRequest{cluster::DaemonBackendOptions{*cluster, *servers, command}, tab});
 }
 
 void ClusterLauncher::confirmQuit(const QString& shownCluster, const std::function<void()>& onConfirmed) {

@@ -361,9 +361,7 @@ void LiveSession::connectWindowSignals() {
     });
 
     // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
-    connect(
-        &files, &RunFiles::openRequested, this, [this](const OpenRequest& request) { m_reopen(request); },
-        Qt::QueuedConnection);
+    connect(&files, &RunFiles::openRequested, this, m_reopen, Qt::QueuedConnection);
 }
 
 void LiveSession::handleGoalReached(quint64 record) {

@@ -44,23 +44,27 @@ RunFiles::RunFiles(model::Run& run, Preferences& preferences, QWidget& window)
 }
 
 void RunFiles::createNewActions() {
-    auto* simulator = new QAction(tr("&New ensemble..."), this);
-    simulator->setShortcut(QKeySequence(u"Ctrl+Shift+E"_s));
-    simulator->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
-    connect(simulator, &QAction::triggered, this, &RunFiles::promptForNewEnsemble);
+    const auto makeAction = [this](const QString& text, const QKeySequence& keys, const QString& toolTip, auto slot) {
+        auto* action = new QAction(text, this);
+        action->setShortcut(keys);
+        action->setToolTip(toolTip);
+        connect(action, &QAction::triggered, this, slot);
+        return action;
+    };
 
-    auto* servers = new QAction(tr("New &local cluster..."), this);
-    servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
-    servers->setToolTip(tr("Create a named cluster of server processes on this machine"));
-    connect(servers, &QAction::triggered, this, &RunFiles::newClusterRequested);
-
-    auto* window = new QAction(tr("New &window"), this);
-    window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
-    connect(window, &QAction::triggered, this, &RunFiles::newWindowRequested);
-
-    auto* state = ui::named(new QAction(tr("Set &up a state..."), this), u"setUpState"_s);
-    state->setToolTip(tr("Start from given logs, votes or ballots, as in a homework question"));
-    connect(state, &QAction::triggered, this, &RunFiles::promptForGivenState);
+    QAction* simulator =
+        makeAction(tr("&New ensemble..."), u"Ctrl+Shift+E"_s,
+                   tr("Choose the nodes, seed and timing of a simulated ensemble"), &RunFiles::promptForNewEnsemble);
+    QAction* servers =
+        makeAction(tr("New &local cluster..."), u"Ctrl+Alt+N"_s,
+                   tr("Create a named cluster of server processes on this machine"), &RunFiles::newClusterRequested);
+    QAction* window =
+        makeAction(tr("New &window"), {}, tr("Start another ensemble in a new window while this one keeps running"),
+                   &RunFiles::newWindowRequested);
+    QAction* state = makeAction(tr("Set &up a state..."), {},
+                                tr("Start from given logs, votes or ballots, as in a homework question"),
+                                &RunFiles::promptForGivenState);
+    state->setObjectName(u"setUpState"_s);
 
     m_newActions = {simulator, state};
     if (platform::HasLocalClusters) m_newActions << servers << window;
@@ -201,7 +205,7 @@ void RunFiles::promptForNewEnsemble() {
         tabs::saveEnsembleOptions(settings, chosen);
         if (chosen.clientPort != 0 && chosen.clientPort != defaultPort())
             m_preferences.setClientPort(chosen.clientPort);
-        confirmEndRun([this, chosen] { emit openRequested(chosen); });
+        requestOpen(chosen);
     });
 }
 
@@ -224,11 +228,15 @@ std::set<quint16> RunFiles::simulatorPorts() const {
 void RunFiles::startSimulator(const simulator::SimulatorConfig& config) {
     tabs::EnsembleOptions wanted{config, defaultPort()};
     if (!traitsOf(config.protocol).hasZnodes) wanted.clientPort = 0;
-    confirmEndRun([this, wanted] { emit openRequested(wanted); });
+    requestOpen(wanted);
+}
+
+void RunFiles::requestOpen(const OpenRequest& request) {
+    confirmEndRun([this, request] { emit openRequested(request); });
 }
 
 void RunFiles::openScenario(const ScenarioFile& file) {
-    confirmEndRun([this, file] { emit openRequested(file); });
+    requestOpen(file);
 }
 
 void RunFiles::promptForFile() {
@@ -272,7 +280,7 @@ void RunFiles::openServerLogs([[maybe_unused]] const QStringList& files) {
         const auto recording = std::make_shared<trace::Recording>(analysis::traceOf(**logs));
         const backend::FileBackendOptions request{files.first(), recording->header(), *logs, recording,
                                                   files.size() - 1};
-        return [this, request] { confirmEndRun([this, request] { emit openRequested(request); }); };
+        return [this, request] { requestOpen(request); };
     };
 
     delete m_loader;
@@ -321,7 +329,7 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
 void RunFiles::openRecording(const QString& file) {
     const auto options = backend::readFileBackendOptions(file);
     if (!options) return ui::showWarning(&m_window, tr("Cannot open recording"), translated(options.error()));
-    confirmEndRun([this, request = *options] { emit openRequested(request); });
+    requestOpen(*options);
 }
 
 void RunFiles::continueRun(const scenario::Scenario& run) {

@@ -61,6 +61,8 @@ public:
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
     /// the recent files. The user is asked only before unsaved znode edits are discarded.
     void confirmEndRun(std::function<void()> onConfirmed);
+    /// Emits openRequested() once the current run may end.
+    void requestOpen(const OpenRequest& request);
     /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
     /// to the folder of recent runs instead.
     void save(const QString& text);
