@@ -217,10 +217,6 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
     });
 
     // Painting the states that a short replay passes through would flicker, and would triple the replay's duration.
-    constexpr int MaxUnpaintedMs = 400;
-    m_paintDelay.setSingleShot(true);
-    m_paintDelay.setInterval(MaxUnpaintedMs);
-    connect(&m_paintDelay, &QTimer::timeout, this, [this] { setPainting(true); });
     connect(&m_state, &model::BranchState::changed, this, [this] {
         if (m_state.mode() != BranchMode::Replaying) setPainting(true);
     });
@@ -235,10 +231,11 @@ BranchController::~BranchController() {
 }
 
 void BranchController::setPainting(bool on) {
+    constexpr int MaxUnpaintedMs = 400;
     if (m_window.updatesEnabled() == on) return;
 
     m_window.setUpdatesEnabled(on);
-    if (!on) return m_paintDelay.start();
+    if (!on) return m_paintDelay.start(MaxUnpaintedMs);
 
     m_paintDelay.stop();
     // If Qt has dropped an update request in the meantime, it posts no other one until the window is repainted.

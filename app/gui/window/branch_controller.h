@@ -9,11 +9,11 @@
 #pragma once
 
 #include <QObject>
-#include <QTimer>
 #include <variant>
 
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/recording_files/history_pager.h"
+#include "app/gui/ui/widgets/single_shot_timer.h"
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 
@@ -90,7 +90,7 @@ private:
     std::optional<Change> m_change;  ///< The change that is in progress.
     bool m_isAwaitingName = false;   ///< The current branch is new, and will be named after its first command.
     std::unique_ptr<ComparedRun> m_compared;
-    QTimer m_paintDelay;  ///< Active while the window is not painted.
+    ui::SingleShotTimer m_paintDelay{this, [this] { setPainting(true); }};  ///< Active while the window is not painted.
 };
 
 }  // namespace qs::window
