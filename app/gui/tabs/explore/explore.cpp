@@ -23,32 +23,27 @@ struct Explore {
 ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteController& writer,
                    views::ProposalController& proposing, const ExploreExtras& extras) {
     ui::Tab out{.name = u"explore"_s, .title = Explore::tr("Explore"), .shortcutDigit = 3};
-    const auto createView = [context, extras] {
-        return new ExploreView(context, extras.createHeader ? extras.createHeader() : nullptr,
-                               extras.recipes.createView);
+    const bool hasRoles = context.run.index.traits().hasRoles;
+    out.createView = [context, extras, hasRoles, &writer, &proposing] {
+        auto* view =
+            new ExploreView(context, extras.createHeader ? extras.createHeader() : nullptr, extras.recipes.createView);
+        views::TopologyCanvas& topology = view->topology();
+        if (hasRoles) {
+            topology.setNodeMenuCallback([context, &proposing](QMenu& menu, NodeId node) {
+                if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
+            });
+        } else {
+            topology.setNodeMenuCallback(std::bind_front(&views::QuickWriteController::fillNodeMenu, &writer));
+            topology.setClientMenuCallback(std::bind_front(&views::QuickWriteController::fillClientMenu, &writer));
+        }
+        return view;
     };
     ExploreBarParts bar = extras.bar;
     bar.createRecipeButtons = extras.recipes.createButtonRow;
 
-    if (context.run.index.traits().hasRoles) {
-        const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
-            if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
-        };
-        out.createView = [createView, fillMenu] {
-            ExploreView* view = createView();
-            view->topology().setNodeMenuCallback(fillMenu);
-            return view;
-        };
+    if (hasRoles) {
         bar.createEnsembleButtons = [context, &proposing] { return new PaxosButtonRow(context, proposing); };
     } else {
-        const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillNodeMenu(menu, node); };
-        out.createView = [createView, fillMenu, &writer] {
-            ExploreView* view = createView();
-            view->topology().setNodeMenuCallback(fillMenu);
-            view->topology().setClientMenuCallback(
-                [&writer](QMenu& menu, const model::SelectedClient& client) { writer.fillClientMenu(menu, client); });
-            return view;
-        };
         bar.createEnsembleButtons = [context, &writer] { return new ZabButtonRow(context, writer); };
     }
 

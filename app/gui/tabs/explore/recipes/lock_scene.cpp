@@ -283,10 +283,10 @@ private:
 
             const qreal x = from.center().x();
             const qreal end = to.right() - 28 * m_dimensions.scale;
-            m_out.arrows.push_back({RecipeArrow::Style::Herd, {x, from.top(), x, watchLineY()}, {}, {}});
-            m_out.arrows.push_back({RecipeArrow::Style::Herd, {x, watchLineY(), end, watchLineY()}, {}, {}});
+            m_out.arrows.push_back({RecipeArrow::Style::Herd, {x, from.top(), x, watchLineY()}});
+            m_out.arrows.push_back({RecipeArrow::Style::Herd, {x, watchLineY(), end, watchLineY()}});
             if (cardsWithArrowhead.insert(watchedCard).second)
-                m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, watchLineY(), end, to.top()}, {}, {}});
+                m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, watchLineY(), end, to.top()}});
         }
     }
 
@@ -295,9 +295,9 @@ private:
         const qreal y = m_out.cards.front().box.bottom() + 16 * m_dimensions.scale;
         const qreal start = from.center().x();
         const qreal end = to.center().x();
-        m_out.arrows.push_back({RecipeArrow::Style::Herd, {start, from.bottom(), start, y}, {}, {}});
+        m_out.arrows.push_back({RecipeArrow::Style::Herd, {start, from.bottom(), start, y}});
         m_out.arrows.push_back({RecipeArrow::Style::Herd, {start, y, end, y}, {}, tr("watches")});
-        m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, y, end, to.bottom()}, {}, {}});
+        m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, y, end, to.bottom()}});
     }
 
     /// Returns the y coordinate of the horizontal line that carries watch arrows above the cards.
@@ -357,8 +357,7 @@ private:
         const qreal x = card.center().x();
         const bool labelFits = resource.box.top() - card.bottom() > ArrowLabelHeight * m_dimensions.scale;
         const QString label = labelFits ? tr("write, token %1").arg(tokenText(builtIn->token)) : QString();
-        m_out.arrows.push_back(
-            {RecipeArrow::Style::AcceptedWrite, {x, card.bottom(), x, resource.box.top()}, label, {}});
+        m_out.arrows.push_back({RecipeArrow::Style::AcceptedWrite, {x, card.bottom(), x, resource.box.top()}, label});
     }
 
     void addFormerHolderCard(const QRectF& box, const QString& who, Zxid token, const QString& state) {

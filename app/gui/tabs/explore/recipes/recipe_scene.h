@@ -49,8 +49,8 @@ struct RecipeArrow {
     /// The arrow's geometry, with the arrowhead at the end point. A line with the Herd style has no arrowhead and joins
     /// the horizontal watch line above the cards.
     QLineF line;
-    QString boxedLabel;  ///< Text in a box next to the arrow. May be empty.
-    QString label;       ///< Text below a horizontal arrow or beside a vertical one. May be empty.
+    QString boxedLabel = {};  ///< Text in a box next to the arrow. May be empty.
+    QString label = {};       ///< Text below a horizontal arrow or beside a vertical one. May be empty.
     /// The bottom left corner of `boxedLabel`, if the arrow is too short to carry it.
     std::optional<QPointF> boxedLabelCorner = {};
     bool operator==(const RecipeArrow&) const = default;
