@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 std::string nextAlphabeticValue(const std::string& value) {
     const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
     constexpr std::size_t MaxLength = 4;
-    if (value.empty() || value.size() > MaxLength || !std::all_of(value.begin(), value.end(), isLetter)) return "a";
+    if (value.empty() || value.size() > MaxLength || !std::ranges::all_of(value, isLetter)) return "a";
     std::string out = value;
     for (auto c = out.rbegin(); c != out.rend(); ++c) {
         if (*c != 'z') {
@@ -271,7 +271,6 @@ void QuickWriteController::fillClientMenu(QMenu& menu, const model::SelectedClie
 
 void QuickWriteController::showWriteDialog(NodeId at) {
     auto* dialog = ui::named(new QDialog(&m_window), u"write"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Write"));
     auto* path = new QLineEdit(QString::fromLatin1(DefaultPath), dialog);
     auto* data = new QLineEdit(toQString(nextValue()), dialog);
@@ -289,12 +288,11 @@ void QuickWriteController::showWriteDialog(NodeId at) {
     form->addRow(buttons);
     connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    connect(dialog, &QDialog::accepted, this, [this, path, data, node] {
+    ui::openDialog(dialog, [this, path, data, node] {
         const WriteRequest request{path->text().trimmed().toStdString(), data->text().toStdString(),
                                    NodeId::fromByte(static_cast<std::uint8_t>(node->currentData().toUInt()))};
         m_context.sink.whenLive([this, request] { write(request); });
     });
-    dialog->open();
     data->setFocus();
     data->selectAll();
 }
