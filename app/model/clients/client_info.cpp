@@ -141,10 +141,8 @@ NodeId replicaToShow(const TraceIndex& index, NodeId previous) {
     auto* before = findValue(index.nodes(), previous);
     if (before && before->isAlive) return previous;
 
-    const auto isBehind = [](const auto& a, const auto& b) {
-        return a.second.lastAppliedZxid < b.second.lastAppliedZxid;
-    };
-    const auto newest = std::ranges::max_element(index.nodes(), isBehind);
+    const auto newest =
+        std::ranges::max_element(index.nodes(), {}, [](const auto& each) { return each.second.lastAppliedZxid; });
     const bool isNewestAlive = newest != index.nodes().end() && newest->second.isAlive;
     return isNewestAlive ? newest->first : previous;
 }

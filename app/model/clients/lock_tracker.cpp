@@ -283,7 +283,7 @@ void LockTracker::dequeue(const std::string& znode, Deletion how) {
     // Clients of other libraries may have been waiting for this znode.
     for (Queue* other : foreignQueues(found->first)) {
         const LockHold& first = other->first();
-        if (other->foreignWaits.contains(first.token) && other->foreignWaits.at(first.token) == znode) beginHold(first);
+        if (valueOr(other->foreignWaits, first.token) == znode) beginHold(first);
         std::erase_if(other->foreignWaits, [&](const auto& wait) { return wait.second == znode; });
     }
 

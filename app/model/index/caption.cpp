@@ -503,8 +503,7 @@ private:
 
     /// Returns the acceptors that have promised or accepted the ballot, including the record's node.
     NodeSet acceptors(Ballot ballot, NodeSet BallotState::*step) const {
-        auto* known = findValue(m_paxos.ballots(), ballot);
-        NodeSet out = known ? known->*step : NodeSet();
+        NodeSet out = valueOr(m_paxos.ballots(), ballot).*step;
         out.insert(m_node);
         return out;
     }

@@ -349,10 +349,7 @@ void ClusterState::applyEvent(const trace::Record& r, NodeState& node) {
                    [&](const trace::MessageReleased& e) { release(e, r.at); },
                    [&](const trace::MessageReceived& e) { receive(r, e, node); },
                    [&](const trace::MessageDropped& e) { m_inFlightMessages.erase(e.sent); },
-                   [&](const trace::ClientCall& e) {
-                       trackClients(r);
-                       noteRequest(e, node);
-                   },
+                   [&](const trace::ClientCall& e) { noteRequest(e, node); },
                    [&](const trace::InFamily<trace::ClientEvents> auto&) { trackClients(r); },
                    [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
 

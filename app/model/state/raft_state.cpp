@@ -5,8 +5,7 @@
 namespace qs::model {
 
 trace::FollowerProgressed RaftNodeState::progressOf(NodeId follower) const {
-    auto* found = findValue(progress, follower);
-    return found ? *found : trace::FollowerProgressed{follower, noOpIndex, 0};
+    return valueOr(progress, follower, {follower, noOpIndex, 0});
 }
 
 void RaftState::apply(const trace::Record& r) {

@@ -148,24 +148,21 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
     using namespace trace;
     std::visit(overload{
                    [](const UnhandledEvent auto&) {},
+                   [](const OneOf<SnapshotStarted, ServingStarted, ServingStopped, EpochProposed, EpochEstablished,
+                                  PacketRejected> auto&) {},
                    [&](const TxnLogged& e) {
                        if (ProposalState* p = proposal(e.txn)) p->loggedBy.insert(r.node);
                    },
                    [&](const Persisted& e) { onPersisted(node, e); },
-                   [](const SnapshotStarted&) {},
                    [&](const Proposed& e) { onProposed(e, r, tables); },
                    [&](const Committed& e) { onCommitted(e, r.at); },
                    [&](const Applied& e) { applyTxn(node, e.txn, tables, treeCache); },
                    [&](const TreeReset& e) { node.tree = treeCache.treeAfter(e.txn, tables); },
-                   [](const ServingStarted&) {},
-                   [](const ServingStopped&) {},
                    [&](const RoleChanged& e) { changeRole(node, e); },
                    [&](const VoteChanged& e) {
                        node.zab.vote = {e.voteFor, e.zxid, e.round, e.peerEpoch};
                        if (e.voteFor == node.id) node.zab.candidacy = node.zab.vote;
                    },
-                   [](const EpochProposed&) {},
-                   [](const EpochEstablished&) {},
                    [&](const SyncChosen& e) {
                        for (ProposalState& p : m_proposals)
                            if (p.isCommitted) p.syncedLate.insert(e.learner);
@@ -173,7 +170,6 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [&](const ProposalAcked& e) {
                        if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);
                    },
-                   [](const PacketRejected&) {},
                    [&](const ReadOnlyChanged& e) { node.isReadOnly = e.on; },
                },
                r.event);
