@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
@@ -370,5 +371,4 @@ void Gateway::emitPendingSignals() {
 
 }  // namespace qs::backend
 
-#include "app/common/strings/to_qstring.h"
 #include "moc_gateway.cpp"
