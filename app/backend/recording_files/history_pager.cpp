@@ -2,6 +2,7 @@
 
 #include "app/backend/recording_files/recording_files.h"
 #include "app/common/monotonic_clock.h"
+#include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 
 namespace qs::backend {
@@ -304,5 +305,4 @@ HistoryExtent HistoryPager::currentExtent() {
 
 }  // namespace qs::backend
 
-#include "app/common/strings/to_qstring.h"
 #include "moc_history_pager.cpp"

@@ -17,6 +17,7 @@
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/background_task.h"
 #include "app/gui/ui/widgets/builders.h"
+#include "app/gui/views/znodes/actions/subtree_actions.h"
 #include "app/gui/views/znodes/browser/history_model.h"
 #include "app/gui/views/znodes/browser/path_bar.h"
 #include "app/gui/views/znodes/browser/stat_view.h"
@@ -194,5 +195,4 @@ void HistoricalTreeView::showDetails() {
 
 }  // namespace qs::tabs
 
-#include "app/gui/views/znodes/actions/subtree_actions.h"
 #include "moc_historical_tree_view.cpp"

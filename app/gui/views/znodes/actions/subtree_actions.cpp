@@ -11,6 +11,7 @@
 #include "app/common/strings/translation.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
+#include "app/gui/views/znodes/actions/delete_dialog.h"
 #include "app/gui/views/znodes/editor/data_format.h"
 #include "app/gui/views/znodes/editor/run_with_progress.h"
 #include "app/model/znodes/subtree_import.h"
@@ -361,5 +362,4 @@ void SubtreeActions::exportTo(const QString& file) {
 
 }  // namespace qs::views
 
-#include "app/gui/views/znodes/actions/delete_dialog.h"
 #include "moc_subtree_actions.cpp"
