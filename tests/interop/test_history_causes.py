@@ -184,6 +184,17 @@ class Clients(Case):
         transaction.delete("/keep", version=9)
         transaction.commit()
         require(lambda: [each["result"] for each in self.listed("requests", "--failed")] == ["BadVersion"], "the history lists the failure")
+        self.assertIn("failed multi, none applied", self.history("explain", hex(zk.last_zxid)).stdout)
+
+    def test_multi_that_keeps_failing_is_an_incident(self):
+        zk = self.connect(self.create())
+
+        def fail_again():
+            transaction = zk.transaction()
+            transaction.delete("/missing")
+            transaction.commit()
+            return self.effects("failed-requests")
+        self.assertIn("NoNode", self.text_of(require(fail_again, "the failures are an incident", every=0.2)[0]))
 
     def test_healthy_idioms_are_no_failures(self):
         address = self.create()

@@ -333,7 +333,8 @@ private:
         if (m_before.recipes().clientOf(txn.session)) return {};
 
         const NodeSet ackedBy{e.acks};
-        return caption::Committed{ackedBy, isQuorum(ackedBy), isBuiltIn(txn.session)};
+        return caption::Committed{ackedBy, isQuorum(ackedBy), isBuiltIn(txn.session),
+                                  isErrorTxn(e.txn, m_tables) ? 1 : 0};
     }
 
     /// A reconfiguration is captioned by its ConfigurationChanged records.

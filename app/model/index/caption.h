@@ -77,6 +77,7 @@ struct Committed {
     NodeSet ackedBy;  ///< The voters whose ACKs committed the last write that the caption covers.
     bool hasQuorum;
     bool isFromBuiltInClient;
+    int failedCount = 0;  ///< How many of the writes that the caption covers have failed.
 };
 /// The node responded to a read from a built-in client.
 struct ReadServed {

@@ -175,6 +175,7 @@ void absorbDetails(Kind& newer, const Kind& older) {
     if constexpr (requires { newer.sessions; }) newer.sessions.insert(older.sessions.begin(), older.sessions.end());
     if constexpr (requires { newer.learners; }) newer.learners = newer.learners.unite(older.learners);
     if constexpr (requires { newer.pendingWriteCount; }) newer.pendingWriteCount += older.pendingWriteCount;
+    if constexpr (requires { newer.failedCount; }) newer.failedCount += older.failedCount;
     if constexpr (requires { newer.previousServer; }) newer.previousServer = older.previousServer;
     if constexpr (std::is_same_v<Kind, caption::SessionClosed>)
         if (newer.expiry) newer.expiry->session = std::min(newer.expiry->session, older.expiry->session);

@@ -45,12 +45,15 @@ public:
         const QString where = ackSummary(e.txn, committed.ackedBy);
         const QString why = guarantee(
             tr("Every future leader will have write %1 unless these disks lose data.").arg(toQString(e.zxid)));
+        const QString inOrder = tr("A failed write changes nothing, but is still ordered with all other writes.");
+        if (m_caption.recordCount > 1 && committed.failedCount > 0)
+            return {tr("%1 of %n write(s) failed", nullptr, m_caption.recordCount).arg(committed.failedCount),
+                    tr("Latest write: %1; %2.").arg(toQString(e.zxid), where), inOrder};
         if (m_caption.recordCount > 1)
             return {tr("%n write(s) committed", nullptr, m_caption.recordCount),
                     tr("Latest write: %1; %2.").arg(toQString(e.zxid), where), why};
 
         const tree::TxnBody& body = m_tables.txn(e.txn)->body;
-        const QString inOrder = tr("A failed write changes nothing, but is still ordered with all other writes.");
         if (const auto* error = std::get_if<tree::ErrorTxn>(&body))
             return {tr("Write failed"), errorText(error->code), inOrder};
         if (const auto* multi = std::get_if<tree::MultiTxn>(&body); multi && multi->hasFailed())

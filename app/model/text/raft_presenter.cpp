@@ -297,7 +297,7 @@ private:
     /// Returns nullopt for a failed write, which is described as for ZAB.
     std::optional<CaptionText> committed(NodeSet ackedBy) const {
         const auto& e = event<trace::Committed>();
-        if (isErrorTxn(e.txn, m_tables) && m_caption.recordCount == 1) return std::nullopt;
+        if (m_caption.as<caption::Committed>()->failedCount > 0) return std::nullopt;
 
         // The replies that arrived after the commit are included, as in the tally.
         const NodeSet holders = ackedBy.unite(knownHolders(m_node, e.zxid.value, m_index));

@@ -115,7 +115,7 @@ private:
     std::optional<CaptionText> chosen(NodeSet acceptors) const {
         const auto& e = event<trace::Committed>();
         const tree::TxnBody& body = m_tables.txn(e.txn)->body;
-        if (isErrorTxn(e.txn, m_tables) && m_caption.recordCount == 1) return std::nullopt;
+        if (m_caption.as<caption::Committed>()->failedCount > 0) return std::nullopt;
 
         // The votes that arrived after the decision are included, as in the tally.
         const SlotProposal* vote = m_log.voteOf(m_node, e.zxid.value);

@@ -120,13 +120,16 @@ void FailureMonitor::onResponse(const trace::Record& record, const trace::Client
 
     const auto describe = [&] { return describeEnded(*m_pending.answered(), record, m_sessions, tables); };
     if (response.oversizedBytes != 0) m_dropped.add(response.connection, describe());
-    if (response.error == tree::ErrorCode::Ok && !m_streaks.empty())
-        m_streaks.erase(m_sessions.ownerOf(response.session).key());
+
+    const bool isMulti = response.opcode == static_cast<std::int32_t>(codec::Opcode::Multi);
+    const bool hasOkHeader = response.error == tree::ErrorCode::Ok;
+    const tree::ErrorCode error = isMulti && hasOkHeader ? m_sessions.errorOfWrite(response.zxid) : response.error;
+    if (error == tree::ErrorCode::Ok && !m_streaks.empty()) m_streaks.erase(m_sessions.ownerOf(response.session).key());
     // A standby gets NodeExists for as long as it polls for the leader's znode.
-    if (!codec::isFailure(response.opcode, response.error) || response.error == tree::ErrorCode::NodeExists) return;
+    if (!codec::isFailure(response.opcode, error) || error == tree::ErrorCode::NodeExists) return;
 
     const TracedRequest request = describe();
-    if (!isRoutine(response.error)) return addFailures(request, record.at, 1);
+    if (!isRoutine(error)) return addFailures(request, record.at, 1);
 
     Streak& streak = m_streaks.try_emplace(request.client.key(), Streak{record.at}).first->second;
     streak.end = record.at;

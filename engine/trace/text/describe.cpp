@@ -42,6 +42,7 @@ struct TxnDescriber {
             if (!list.arguments.empty()) list.arguments.push_back(tr("; "));
             list.arguments.push_back(std::visit(*this, part));
         }
+        if (txn.hasFailed()) return tr("failed multi, none applied [%1]", std::move(list));
         return tr("multi [%1]", std::move(list));
     }
     Description operator()(const tree::CreateSessionTxn& txn) const {

@@ -644,6 +644,13 @@ private slots:
         QCOMPARE(ensemble.causeOf(ensemble.last()), expired);
     }
 
+    void failedWritesAreNotCountedAsCommitted() {
+        ServingRun ensemble;
+        ensemble.commit(ensemble.write(tree::ErrorTxn{tree::ErrorCode::NoNode}), {2, 3});
+        ensemble.commit(ensemble.write(), {2, 3});
+        QCOMPARE(ensemble.title(), u"1 of 2 writes failed"_s);
+    }
+
     void watchEventCarriesNoData() {
         ServingRun ensemble;
         const auto path = ensemble.text("/config");
