@@ -1,31 +1,60 @@
 #include "app/gui/window/shortcuts_dialog.h"
 
-#include <QGridLayout>
+#include <QHeaderView>
+#include <QLineEdit>
 #include <QMenu>
 #include <QRegularExpression>
-#include <QVBoxLayout>
+#include <QTreeWidget>
 
 #include "app/gui/ui/widgets/builders.h"
-#include "app/gui/ui/widgets/label.h"
-#include "app/gui/ui/widgets/stable_scroll_area.h"
 #include "app/gui/window/presenter_mode.h"
 
 namespace qs::window {
 
-ShortcutsDialog::ShortcutsDialog(QWidget* parent) : FormDialog(tr("Keyboard shortcuts"), {}, parent) {
-    auto* body = new QWidget;
-    m_column = new QVBoxLayout(body);
-    m_column->setSpacing(4);
+using namespace Qt::StringLiterals;
 
-    auto* scroll = new ui::StableScrollArea(this);
-    scroll->setWidget(body);
-    scroll->setFocusPolicy(Qt::StrongFocus);  // Accept keyboard focus so that the arrow keys scroll the list.
-    scroll->setFocus();
+namespace {
 
-    m_form->addRow(scroll);
+/// Removes the mnemonic: the ampersand or, in a title like "简体中文(&C)", the parenthesized suffix.
+QString plainTextOf(const QAction& action) {
+    return action.text().remove(QRegularExpression(uR"(\(&\w\)|&|\.\.\.$)"_s));
+}
 
-    const int em = fontMetrics().height();
-    setInitialSize({em * 36, em * 36});
+}  // namespace
+
+ShortcutsDialog::ShortcutsDialog(QWidget* parent)
+    : FormDialog(tr("Keyboard shortcuts"), {}, parent), m_list(ui::named(new QTreeWidget, u"shortcutList"_s)) {
+    auto* search = ui::named(new QLineEdit, u"shortcutSearch"_s);
+    ui::setUpFilterField(*search, tr("Search for a command or a key"));
+    connect(search, &QLineEdit::textChanged, this, &ShortcutsDialog::filter);
+
+    m_list->setAccessibleName(windowTitle());
+    m_list->setColumnCount(2);
+    m_list->setHeaderHidden(true);
+    m_list->setAlternatingRowColors(true);
+    m_list->setIndentation(ui::scaled(14));
+    m_list->header()->setStretchLastSection(false);
+    m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+
+    m_form->addRow(search);
+    m_form->addRow(m_list);
+    search->setFocus();
+    setInitialSize({ui::scaled(660), ui::scaled(640)});
+}
+
+/// A section whose title matches is shown completely.
+void ShortcutsDialog::filter(const QString& text) {
+    for (int i = 0; i < m_list->topLevelItemCount(); ++i) {
+        QTreeWidgetItem* section = m_list->topLevelItem(i);
+        section->setHidden(true);
+        for (int row = 0; row < section->childCount(); ++row) {
+            QTreeWidgetItem* item = section->child(row);
+            const QStringList texts{section->text(0), item->text(0), item->text(1)};
+            item->setHidden(texts.filter(text.trimmed(), Qt::CaseInsensitive).isEmpty());
+            if (!item->isHidden()) section->setHidden(false);
+        }
+    }
 }
 
 void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys) {
@@ -33,10 +62,8 @@ void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys
         if (action->menu()) {
             collect(action->menu()->actions(), keys);
         } else if (!action->shortcut().isEmpty()) {
-            // Remove the mnemonic: the ampersand or, in a title like "简体中文(&C)", the parenthesized suffix.
-            QString text = action->text();
-            text.remove(QRegularExpression(QStringLiteral("\\(&\\w\\)"))).remove(u'&');
-            keys.append({QKeySequence::listToString(action->shortcuts().mid(0, 2), QKeySequence::NativeText), text});
+            keys.append({QKeySequence::listToString(action->shortcuts().mid(0, 2), QKeySequence::NativeText),
+                         plainTextOf(*action)});
         }
     }
 }
@@ -51,9 +78,22 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
     // The presenter's keys come first while they are in use, and otherwise last.
     if (presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
 
-    ShortcutList menuKeys;
-    collect(actions, menuKeys);
-    addSection(tr("Window"), menuKeys);
+    QList<QAction*> menus;
+    ShortcutList windowKeys;
+    for (QAction* action : actions) {
+        if (action->menu()) {
+            menus << action;
+        } else {
+            collect({action}, windowKeys);
+        }
+    }
+    addSection(tr("Window"), windowKeys);
+
+    for (QAction* menu : std::as_const(menus)) {
+        ShortcutList keys;
+        collect({menu}, keys);
+        addSection(plainTextOf(*menu), keys);
+    }
 
     addSection(tr("Topology view"),
                {{tr("Arrow keys"), tr("Select a node or link")},
@@ -94,25 +134,11 @@ void ShortcutsDialog::addAllSections(const QList<QAction*>& actions, const Prese
 }
 
 void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys) {
-    auto* heading = new ui::Label(title, this);
-    QFont bold = heading->font();
-    bold.setBold(true);
-    heading->setFont(bold);
-    heading->setContentsMargins(0, 8, 0, 2);
-    m_column->addWidget(heading);
-
-    auto* grid = new QGridLayout;
-    grid->setHorizontalSpacing(20);
-    grid->setColumnMinimumWidth(0, fontMetrics().horizontalAdvance(QStringLiteral("Ctrl+Left, Ctrl+Right")));
-    grid->setColumnStretch(1, 1);
-
-    for (const auto& [key, meaning] : keys) {
-        const int row = grid->rowCount();
-        ui::Label* what = ui::wrappingLabel(meaning, this);
-        grid->addWidget(new ui::Label(key, this), row, 0, Qt::AlignTop);
-        grid->addWidget(what, row, 1);
-    }
-    m_column->addLayout(grid);
+    auto* section = new QTreeWidgetItem(m_list, {title});
+    section->setFont(0, ui::uiFont(ui::FontSize::Body, true));
+    for (const auto& [key, meaning] : keys)
+        section->addChild(new QTreeWidgetItem({meaning, key}));
+    section->setExpanded(true);
 }
 
 }  // namespace qs::window

@@ -4,7 +4,7 @@
 
 #include "app/gui/ui/widgets/form_dialog.h"
 
-class QVBoxLayout;
+class QTreeWidget;
 
 namespace qs::window {
 
@@ -23,8 +23,9 @@ public:
 
 private:
     static void collect(const QList<QAction*>& actions, ShortcutList& keys);
+    void filter(const QString& text);
 
-    QVBoxLayout* m_column;
+    QTreeWidget* m_list;
 };
 
 }  // namespace qs::window

@@ -8,6 +8,7 @@
 #include <QScreen>
 #include <QTabWidget>
 #include <QTest>
+#include <QTreeWidget>
 #include <functional>
 
 #include "app/common/strings/language_manager.h"
@@ -141,6 +142,19 @@ private slots:
         const ShortcutsDialog keys(nullptr);
         QApplication::setFont(usual);
         QVERIFY(keys.height() < keys.screen()->availableSize().height());
+    }
+
+    void filtersShortcuts() {
+        ShortcutsDialog sheet(nullptr);
+        sheet.addSection(u"Charts"_s, {{u"+"_s, u"Zoom in"_s}, {u"Left"_s, u"Pan"_s}});
+        sheet.addSection(u"Lessons"_s, {{u"1"_s, u"Select an answer"_s}});
+        sheet.findChild<QLineEdit*>(u"shortcutSearch"_s)->setText(u"zoom"_s);
+
+        const auto* list = sheet.findChild<QTreeWidget*>();
+        QVERIFY(!list->topLevelItem(0)->isHidden());
+        QVERIFY(!list->topLevelItem(0)->child(0)->isHidden());
+        QVERIFY(list->topLevelItem(0)->child(1)->isHidden());
+        QVERIFY(list->topLevelItem(1)->isHidden());
     }
 
     void newEnsembleDialogFitsSmallScreen_data() {
