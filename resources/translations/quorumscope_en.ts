@@ -232,6 +232,13 @@ The current branch is kept, with everything that the clients have done.</numerus
             <numerusform>Notified %n clients (%1).</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %n write(s) failed</source>
+        <translation>
+            <numerusform>%1 of %n write failed</numerusform>
+            <numerusform>%1 of %n writes failed</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>CauseText</name>

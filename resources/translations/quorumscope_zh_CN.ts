@@ -103,16 +103,20 @@
         <source>S&amp;ign in...</source>
         <translation>登录(&amp;I)...</translation>
     </message>
+    <message>
+        <source>S&amp;ign in or out...</source>
+        <translation>登录或退出(&amp;I)...</translation>
+    </message>
+    <message>
+        <source>To change this ACL, sign in with the correct password of a user who has Admin permission.</source>
+        <translation>要修改此 ACL，请以拥有管理权限的用户身份登录，并输入正确的密码。</translation>
+    </message>
 </context>
 <context>
     <name>AclEntryDialog</name>
     <message>
         <source>Add an entry</source>
         <translation>添加条目</translation>
-    </message>
-    <message>
-        <source>You can change its permissions in the table.</source>
-        <translation>之后可以在表格中修改它的权限。</translation>
     </message>
     <message>
         <source>A user with a password (digest)</source>
@@ -165,6 +169,10 @@
     <message>
         <source>Enter a password, and a user name without colons or commas.</source>
         <translation>请输入密码，以及不含冒号和逗号的用户名。</translation>
+    </message>
+    <message>
+        <source>A user starts with all permissions, and an address or anyone with Read. You can change them in the table.</source>
+        <translation>用户最初拥有全部权限，地址和任何人最初只能读取。之后可以在表格中修改。</translation>
     </message>
 </context>
 <context>
@@ -2671,6 +2679,12 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>The rule &quot;%1&quot; would have made it wait for ACKs from a quorum.</source>
         <translation>规则“%1”本会让它等待多数派的 ACK。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n write(s) failed</source>
+        <translation>
+            <numerusform>%n 次写入中有 %1 次失败</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20015,6 +20029,10 @@ token (czxid) %4</source>
         <source>Previous or next row</source>
         <translation>上一行或下一行</translation>
     </message>
+    <message>
+        <source>Search for a command or a key</source>
+        <translation>搜索命令或按键</translation>
+    </message>
 </context>
 <context>
     <name>SideBySide</name>
@@ -24361,6 +24379,10 @@ token (czxid) %4</source>
         <source>A leader steps down when no majority replies. A node that hears from a leader refuses to vote, even in a higher term.</source>
         <translation>没有多数派回复时，Leader 退位。能收到 Leader 消息的节点拒绝投票，即使对方的任期更高。</translation>
     </message>
+    <message>
+        <source>failed multi, none applied [%1]</source>
+        <translation>失败的 multi，未应用任何操作 [%1]</translation>
+    </message>
 </context>
 <context>
     <name>TraceZnodeSource</name>
@@ -24576,10 +24598,6 @@ token (czxid) %4</source>
         <translation>没有条目具有管理权限，保存后将无人能修改此 ACL。</translation>
     </message>
     <message>
-        <source>Anyone can still access this znode without a password. Remove the world entry or reduce its permissions.</source>
-        <translation>任何人仍可免密访问该 znode。请删除 world 条目或收紧该条目的权限。</translation>
-    </message>
-    <message>
         <source>You may lose access, because you are not signed in as a user listed in the ACL.</source>
         <translation>你可能会失去访问权限，因为当前登录的用户不在 ACL 中。</translation>
     </message>
@@ -24662,6 +24680,14 @@ token (czxid) %4</source>
     <message>
         <source>You entered several passwords for one user, and the auth scheme accepts all of them. Add the user with a password instead.</source>
         <translation>你为同一个用户输入了多个密码，而 auth 方案会接受所有这些密码。请改为添加带密码的用户。</translation>
+    </message>
+    <message>
+        <source>expected an address such as 10.0.0.1 or 10.0.0.0/8</source>
+        <translation>应为 10.0.0.1 或 10.0.0.0/8 这样的地址</translation>
+    </message>
+    <message>
+        <source>Anyone can still access this znode without a password. Remove the entry &quot;Anyone&quot; or reduce its permissions.</source>
+        <translation>任何人仍可免密访问该 znode。请移除“任何人”条目或收紧其权限。</translation>
     </message>
 </context>
 <context>

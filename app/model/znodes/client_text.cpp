@@ -21,6 +21,10 @@ QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode e
     return QCoreApplication::translate("Rejection", "the parent %1 does not exist").arg(toQString(parent));
 }
 
+bool isMaskedEntry(const tree::Acl& entry) {
+    return entry.scheme == "digest" && entry.id.ends_with(":x");
+}
+
 bool hasPlainPassword(const tree::Acl& entry) {
     if (entry.scheme != "digest") return false;
 

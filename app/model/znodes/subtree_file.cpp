@@ -11,6 +11,7 @@
 #include "app/common/save_file.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/model/znodes/client_text.h"
 #include "engine/base/containers.h"
 #include "engine/base/io/output_file.h"
 #include "engine/zookeeper/tree/acl_text.h"
@@ -30,11 +31,6 @@ constexpr std::pair<tree::ZnodeKind, const char*> Kinds[] = {{tree::ZnodeKind::P
 struct ExportText {
     Q_DECLARE_TR_FUNCTIONS(ExportText)
 };
-
-/// Without the admin permission, a server replaces each password hash with "x". A copy would lock those users out.
-bool isMaskedEntry(const tree::Acl& entry) {
-    return entry.scheme == "digest" && entry.id.ends_with(":x");
-}
 
 /// Returns a sequence counter that is higher than the numbers of the children in `tree`. A client reads a znode's stat
 /// before its children, so the stat does not count the children that were created in between.

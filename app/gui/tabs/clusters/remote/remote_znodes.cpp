@@ -325,7 +325,11 @@ void RemoteZnodePanel::onDataLoaded(const client::Response& response) {
 void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
     const QString problem = client::failureReason(response);
     m_withAcl = client::znodeWithAcl(response);
-    if (m_withAcl) m_editor->recordAcl(m_path, m_withAcl->acl);
+    if (m_withAcl) {
+        m_editor->recordAcl(m_path, m_withAcl->acl);
+        for (views::AclDialog* dialog : findChildren<views::AclDialog*>())
+            dialog->updateStoredAcl(m_path, *m_withAcl);
+    }
 
     // Combine the earlier getData response, which contains no ACL, with the ACL from the getACL response.
     std::optional<tree::Znode> shown = m_znode;
@@ -515,6 +519,7 @@ void RemoteZnodePanel::showAclDialog() {
         const QString login = toQString(credentials);  // user:password
         m_client.signIn(login.section(u':', 0, 0), login.section(u':', 1), this, [this](const QString& problem) {
             if (!problem.isEmpty()) emit statusMessageChanged(problem);
+            reload();
         });
     });
     connect(dialog, &views::AclDialog::signOutRequested, this, [this] { m_client.signOut(); });

@@ -8,6 +8,7 @@
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
@@ -25,6 +26,8 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
+constexpr int AclRowHeight = 36;
+
 AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
     : RequestDialog(tr("ACL of %1").arg(abbreviated(toQString(path))),
                     tr("An ACL applies only to this znode and is not inherited. Deleting this znode requires the "
@@ -37,6 +40,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_model(new AclModel(*znode.acl, this)),
       m_identities(std::move(identities)),
       m_signInStatus(ui::named(ui::muted(ui::wrappingLabel(this)), u"aclWho"_s)),
+      m_signIn(ui::named(new QPushButton(this), u"aclSignIn"_s)),
       m_hint(new ui::Notice(u"aclHint"_s)),
       m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
     m_recursive->hide();
@@ -53,13 +57,12 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
         });
     });
 
-    auto* signInButton = ui::named(new QPushButton(tr("S&ign in...")), u"aclSignIn"_s);
-    signInButton->setAutoDefault(false);
-    connect(signInButton, &QPushButton::clicked, this, &AclDialog::signIn);
+    m_signIn->setAutoDefault(false);
+    connect(m_signIn, &QPushButton::clicked, this, &AclDialog::signIn);
     m_signInStatus->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
 
-    QLayout* buttons = ui::hbox({add, {m_signInStatus, 1}, signInButton});
-    QLayout* column = ui::vbox(nullptr, ui::NoMargins, {table, buttons, m_recursive, m_hint});
+    QLayout* buttons = ui::hbox({add, {m_signInStatus, 1}, m_signIn});
+    QLayout* column = ui::vbox(nullptr, ui::NoMargins, {{table, 1}, m_hint, buttons, m_recursive});
     column->setSpacing(12);
     m_form->addRow(column);
     m_save = addAcceptButton(u"aclSave"_s, tr("&Save"));
@@ -69,22 +72,32 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     connect(m_model, &AclModel::edited, this, &AclDialog::refresh);
     connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::refresh);
     refresh();
-    setMinimumWidth(ui::scaled(680));
+
+    // The table gives way to the notices, so that the buttons stay in place.
+    const int rows = std::clamp(m_model->rowCount() + 3, 5, 10);
+    setMinimumWidth(ui::scaled(640));
+    setInitialSize({ui::scaled(720), ui::scaled(240 + rows * AclRowHeight)});
 }
 
 QTableView* AclDialog::createTable() {
     auto* table = ui::named(new QTableView, u"aclEntries"_s);
     table->setAccessibleName(tr("ACL entries"));
     table->setModel(m_model);
-    ui::setUpSummaryTable(*table);
-    table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    table->horizontalHeader()->setSectionResizeMode(AclModel::Who, QHeaderView::Stretch);
+    ui::setUpPlainTable(*table, QAbstractItemView::SingleSelection);
+    table->setProperty(ui::RuledProperty, true);
+    table->verticalHeader()->setDefaultSectionSize(ui::scaled(AclRowHeight));
+
+    QHeaderView* header = table->horizontalHeader();
+    header->setDefaultSectionSize(ui::scaled(68));
+    header->setSectionResizeMode(QHeaderView::Fixed);
+    header->setSectionResizeMode(AclModel::Who, QHeaderView::Stretch);
+    header->setSectionResizeMode(AclModel::Remove, QHeaderView::ResizeToContents);
 
     connect(table, &QTableView::clicked, this, [this](const QModelIndex& cell) {
         if (cell.column() == AclModel::Remove) m_model->remove(cell.row());
     });
     QAction* remove = table->addAction(QString(), QKeySequence::Delete, this, [this, table] {
-        if (table->currentIndex().isValid()) m_model->remove(table->currentIndex().row());
+        if (table->selectionModel()->hasSelection()) m_model->remove(table->currentIndex().row());
     });
     remove->setShortcutContext(Qt::WidgetShortcut);
     return table;
@@ -107,6 +120,7 @@ void AclDialog::signIn() {
         model::addIdentity(m_identities, credentials);
         refresh();
 
+        if (std::ranges::any_of(m_model->entries(), model::isMaskedEntry)) return;
         if (hasElement(m_model->entries(), tree::digestIdentity(credentials), &tree::Acl::id)) {
             m_hint->setMessage(tr("The password for %1 matches the ACL.").arg(user), ui::Tone::Ok);
         } else if (toQString(acl()).contains(u"digest:%1:"_s.arg(user))) {
@@ -183,6 +197,14 @@ QString AclDialog::znodeMismatchError(const tree::Znode* current) const {
     return current && current->czxid != m_czxid ? tr("the znode has since been deleted and recreated") : QString();
 }
 
+void AclDialog::updateStoredAcl(const std::string& path, const tree::Znode& znode) {
+    if (path != m_path || std::ranges::none_of(m_model->entries(), model::isMaskedEntry)) return;
+
+    if (znode.aversion == m_aversion) m_originalAcl = tree::formatAcl(*znode.acl);
+    m_model->revealHashes(*znode.acl);
+    refresh();
+}
+
 void AclDialog::enableRecursiveOption(std::optional<int> count) {
     m_descendantCount = count;
     m_recursive->setText(!count ? tr("Apply to the whole su&btree")
@@ -198,14 +220,17 @@ void AclDialog::refresh() {
     m_signInStatus->setText(m_identities.isEmpty()
                                 ? tr("Not signed in.")
                                 : tr("You are signed in as %1.").arg(userNamesOf(m_identities).join(u", "_s)));
+    m_signIn->setText(m_identities.isEmpty() ? tr("S&ign in...") : tr("S&ign in or out..."));
 
     const TypedAcl edited{m_model->entries()};
-    const bool isEmpty = edited.entries.empty();
-    m_hint->setMessage(isEmpty ? tr("An ACL needs at least one entry.") : edited.warningFor(m_identities),
-                       ui::Tone::Warning);
+    QString obstacle;
+    if (edited.entries.empty()) obstacle = tr("An ACL needs at least one entry.");
+    if (std::ranges::any_of(edited.entries, model::isMaskedEntry))
+        obstacle = tr("To change this ACL, sign in with the correct password of a user who has Admin permission.");
+    m_hint->setMessage(obstacle.isEmpty() ? edited.warningFor(m_identities) : obstacle, ui::Tone::Warning);
 
-    m_save->setEnabled(!isEmpty && (acl() != m_originalAcl || isRecursive()));
-    m_save->setToolTip(isEmpty ? QString() : model::GuiClient::requestPreviewText(request()));
+    m_save->setEnabled(obstacle.isEmpty() && (acl() != m_originalAcl || isRecursive()));
+    m_save->setToolTip(obstacle.isEmpty() ? model::GuiClient::requestPreviewText(request()) : QString());
 }
 
 }  // namespace qs::views

@@ -30,6 +30,8 @@ public:
     /// Returns an error if `current` is not the znode whose ACL was read, or an empty string otherwise. The servers
     /// compare only the ACL version, which a recreated znode may share.
     QString znodeMismatchError(const tree::Znode* current) const;
+    /// Call this when the ACL of `path` has been read again. After a sign-in, the servers may reveal password hashes.
+    void updateStoredAcl(const std::string& path, const tree::Znode& znode);
     /// Shows an option to apply the same ACL to the znode's descendants. `count` is their number, if it is known.
     void enableRecursiveOption(std::optional<int> count);
     bool isRecursive() const;
@@ -57,6 +59,7 @@ private:
     AclModel* m_model;
     QStringList m_identities;
     QLabel* m_signInStatus;
+    QPushButton* m_signIn;
     ui::Notice* m_hint;
     QCheckBox* m_recursive;
     std::optional<int> m_descendantCount;

@@ -11,7 +11,10 @@ namespace qs::views {
 using namespace Qt::StringLiterals;
 
 AclEntryDialog::AclEntryDialog(QWidget* parent)
-    : FormDialog(tr("Add an entry"), tr("You can change its permissions in the table."), parent),
+    : FormDialog(tr("Add an entry"),
+                 tr("A user starts with all permissions, and an address or anyone with Read. You can change them in "
+                    "the table."),
+                 parent),
       m_kind(ui::named(new QComboBox, u"aclKind"_s)),
       m_user(ui::named(new QLineEdit, u"aclUser"_s)),
       m_password(ui::named(new QLineEdit, u"aclPassword"_s)),
@@ -39,6 +42,8 @@ AclEntryDialog::AclEntryDialog(QWidget* parent)
         setError({});
     };
     connect(m_kind, &QComboBox::currentIndexChanged, this, showFields);
+    for (const QLineEdit* field : {m_user, m_password, m_address, m_text})
+        connect(field, &QLineEdit::textEdited, this, [this] { setError({}); });
     showFields(User);
     m_user->setFocus();
 }
@@ -53,9 +58,9 @@ TypedAcl AclEntryDialog::typedAcl() const {
             return {{{tree::AllPermissions, "digest", identity}}};
         }
         case Address:
-            return parseTypedAcl(u"ip:%1:cdrwa"_s.arg(m_address->text().trimmed()));
+            return parseTypedAcl(u"ip:%1:r"_s.arg(m_address->text().trimmed()));
         case Anyone:
-            return parseTypedAcl(u"world:anyone:cdrwa"_s);
+            return parseTypedAcl(u"world:anyone:r"_s);
         case SignedIn:
             return parseTypedAcl(u"auth::cdrwa"_s);
         default:

@@ -13,7 +13,6 @@ class AclEntryDialog : public ui::FormDialog {
 public:
     explicit AclEntryDialog(QWidget* parent);
 
-    /// An entry has all permissions, unless it was entered as text.
     TypedAcl typedAcl() const;
     /// Shows an error instead of closing if the input is invalid.
     void accept() override;

@@ -1,8 +1,11 @@
 #include "app/gui/views/znodes/actions/acl_model.h"
 
+#include <ranges>
+
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/views/znodes/actions/typed_acl.h"
+#include "app/model/znodes/client_text.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -39,6 +42,18 @@ void AclModel::remove(int row) {
     emit edited();
 }
 
+void AclModel::revealHashes(std::vector<tree::Acl> stored) {
+    for (tree::Acl& entry : m_entries | std::views::filter(model::isMaskedEntry)) {
+        const std::string user = entry.id.substr(0, entry.id.size() - 1);
+        const auto found = std::ranges::find_if(
+            stored, [&](const tree::Acl& each) { return each.scheme == entry.scheme && each.id.starts_with(user); });
+        if (found == stored.end()) continue;
+
+        entry.id = found->id;
+        stored.erase(found);  // A user can be listed with several passwords.
+    }
+}
+
 QVariant AclModel::data(const QModelIndex& index, int role) const {
     const tree::Acl& entry = m_entries.at(static_cast<std::size_t>(index.row()));
     if (const std::int32_t permission = permissionIn(index.column())) {
@@ -68,7 +83,7 @@ bool AclModel::setData(const QModelIndex& index, const QVariant& value, int /*ro
 }
 
 Qt::ItemFlags AclModel::flags(const QModelIndex& index) const {
-    return Qt::ItemFlags(Qt::ItemIsEnabled).setFlag(Qt::ItemIsUserCheckable, permissionIn(index.column()) != 0);
+    return TableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, permissionIn(index.column()) != 0);
 }
 
 }  // namespace qs::views

@@ -17,6 +17,8 @@ public:
     /// Appends the entry, or replaces the one that has the same scheme and ID.
     void add(const tree::Acl& entry);
     void remove(int row);
+    /// Gives each masked entry the hash that its user has in `stored`.
+    void revealHashes(std::vector<tree::Acl> stored);
 
     QVariant data(const QModelIndex& index, int role) const override;
     bool setData(const QModelIndex& index, const QVariant& value, int role) override;

@@ -12,23 +12,27 @@ namespace qs::views {
 
 namespace {
 
-/// Returns what is wrong with the entry as a clause, or an empty string. Servers can have plug-ins for other schemes.
-QString entryProblem(const tree::Acl& entry) {
-    if (entry.scheme == "world" && entry.id != "anyone")
-        return TypedAcl::tr("the only ID of the world scheme is anyone");
-    if (entry.scheme != "auth" && entry.id.empty()) return TypedAcl::tr("the ID is missing");
-
-    if (model::hasPlainPassword(entry))
-        return TypedAcl::tr("a digest ID is USER:HASH, with the hash of the password and not the password itself");
-    return {};
-}
-
 /// Returns false if the scheme is not built into ZooKeeper, or if an address is not valid in IPv4.
 bool isStandard(const tree::Acl& entry) {
     if (entry.scheme == "auth" || entry.scheme == "sasl" || entry.scheme == "x509") return true;
 
     std::size_t expansionBudget = 0;
     return tree::resolveAcl({entry}, {}, expansionBudget).has_value();
+}
+
+/// Returns what is wrong with the entry as a clause, or an empty string. Servers can have plug-ins for other schemes.
+QString entryProblem(const tree::Acl& entry) {
+    if (entry.scheme == "world" && entry.id != "anyone")
+        return TypedAcl::tr("the only ID of the world scheme is anyone");
+    if (entry.scheme != "auth" && entry.id.empty()) return TypedAcl::tr("the ID is missing");
+
+    // Only some versions of ZooKeeper support IPv6.
+    const bool isIpv4 = entry.scheme == "ip" && !hasElement(entry.id, ':');
+    if (isIpv4 && !isStandard(entry)) return TypedAcl::tr("expected an address such as 10.0.0.1 or 10.0.0.0/8");
+
+    if (model::hasPlainPassword(entry))
+        return TypedAcl::tr("a digest ID is USER:HASH, with the hash of the password and not the password itself");
+    return {};
 }
 
 bool grants(const tree::Acl& entry, tree::AclPermission perm) {
@@ -55,12 +59,12 @@ QStringList userNamesOf(const QStringList& identities) {
 }
 
 QString TypedAcl::whoIs(const tree::Acl& entry) {
-    const QString id = abbreviated(toQString(entry.id));
+    const QString id = abbreviated(toQString(entry.id), 200);
     if (entry.scheme == "world") return tr("Anyone");
     if (entry.scheme == "auth") return tr("The users you are signed in as");
     if (entry.scheme == "ip") return tr("Clients at %1").arg(id);
     if (entry.scheme == "digest") return tr("User %1").arg(id.section(u':', 0, 0));
-    return abbreviated(toQString(entry.scheme + ':' + entry.id));
+    return abbreviated(toQString(entry.scheme)) + u':' + id;
 }
 
 QStringList TypedAcl::permissionNames() {
@@ -127,7 +131,7 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
     };
     if (world != entries.end() && std::ranges::any_of(entries, addsNothing))
         return tr(
-            "Anyone can still access this znode without a password. Remove the world entry or reduce its "
+            "Anyone can still access this znode without a password. Remove the entry \"Anyone\" or reduce its "
             "permissions.");
 
     return {};

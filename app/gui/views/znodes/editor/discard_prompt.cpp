@@ -10,8 +10,8 @@ namespace qs::views {
 
 void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
                   const std::function<void()>& discard) {
-    auto* box =
-        new QMessageBox(QMessageBox::Question, question, question, QMessageBox::Discard | QMessageBox::Cancel, &dialog);
+    auto* box = new QMessageBox(QMessageBox::Question, dialog.window()->windowTitle(), question,
+                                QMessageBox::Discard | QMessageBox::Cancel, &dialog);
     box->setInformativeText(details);
     // Remove the mnemonic from Discard. In a message box, typing a mnemonic letter triggers the button, even if the
     // keystroke was meant for the editor.

@@ -408,6 +408,23 @@ private slots:
         QCOMPARE(labelText("stat4"), u"world:anyone:r, version 1"_s);
     }
 
+    void neverSavesMaskedPasswordHash() {
+        const QString bob = u"digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa"_s;
+        execute(qPrintable(u"client ada: setacl /app %1,world:anyone:r"_s.arg(bob)));
+        allowChanges();
+        selectZnode("/app");
+        EVENTUALLY_COMPARE(firstAclEntry(), u"digest:bob:x:cdrwa"_s);
+        triggerAction("attachChangeAcl");
+        test::removeAclEntry(*part<AclDialog>(), 1);
+        QVERIFY(!part<QAbstractButton>("aclSave")->isEnabled());
+
+        clickButton("aclSignIn");
+        part<QLineEdit>("signInUser")->setText(u"bob"_s);
+        test::enter(*part<QLineEdit>("signInPassword"), u"pw"_s);
+        EVENTUALLY_VERIFY(part<QAbstractButton>("aclSave")->isEnabled());
+        QCOMPARE(part<AclDialog>()->acl(), bob.toStdString());
+    }
+
     void lateCreateDoesNotInterruptEditing() {
         allowChanges();
         selectZnode("/app");

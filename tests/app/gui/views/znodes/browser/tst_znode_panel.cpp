@@ -920,8 +920,8 @@ private slots:
         znodes.settle();
         znodes.select("/");
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
-            for (const QString& entry :
-                 {u"world:anyone"_s, u"world:anyone:rx"_s, u"world:all:r"_s, u"ip::r"_s, u"digest:bob:pw:r"_s}) {
+            for (const QString& entry : {u"world:anyone"_s, u"world:anyone:rx"_s, u"world:all:r"_s, u"ip::r"_s,
+                                         u"ip:10.0.0.0/99:r"_s, u"digest:bob:pw:r"_s}) {
                 const QString text = u"world:anyone:a,%1,auth::r"_s.arg(entry);
                 QDialog& refused = test::addAclText(dialog, text);
                 QVERIFY2(labelText(refused, "dialogError").contains(u"\"%1\""_s.arg(entry)), qPrintable(entry));
