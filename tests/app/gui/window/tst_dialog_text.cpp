@@ -17,6 +17,7 @@
 #include "app/gui/tabs/start/new_ensemble_dialog.h"
 #include "app/gui/views/playback/run_until_dialog.h"
 #include "app/gui/views/znodes/actions/acl_dialog.h"
+#include "app/gui/views/znodes/actions/acl_entry_dialog.h"
 #include "app/gui/views/znodes/actions/create_znode_dialog.h"
 #include "app/gui/views/znodes/actions/delete_dialog.h"
 #include "app/gui/window/preferences.h"
@@ -180,5 +181,4 @@ QTEST_MAIN(TestDialogText)
 
 }  // namespace tst_dialog_text
 
-#include "app/gui/views/znodes/actions/acl_entry_dialog.h"
 #include "tst_dialog_text.moc"

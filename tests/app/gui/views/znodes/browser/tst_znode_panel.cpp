@@ -18,11 +18,13 @@
 #include <QToolButton>
 #include <QTreeView>
 
+#include "app/gui/views/znodes/actions/sign_in_dialog.h"
 #include "app/gui/views/znodes/actions/znode_actions.h"
 #include "app/gui/views/znodes/browser/history_model.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "app/gui/views/znodes/browser/znode_tree_model.h"
 #include "app/model/znodes/client_text.h"
+#include "tests/support/acl_driver.h"
 #include "tests/support/scripted_run.h"
 #include "tests/support/temporary_settings.h"
 #include "tests/support/widgets.h"
@@ -1283,6 +1285,4 @@ QTEST_MAIN(TestZnodePanel)
 
 }  // namespace tst_znode_panel
 
-#include "app/gui/views/znodes/actions/sign_in_dialog.h"
-#include "tests/support/acl_driver.h"
 #include "tst_znode_panel.moc"
