@@ -171,8 +171,8 @@
         <translation>请输入密码，以及不含冒号和逗号的用户名。</translation>
     </message>
     <message>
-        <source>A user starts with all permissions, and an address or anyone with Read. You can change them in the table.</source>
-        <translation>用户最初拥有全部权限，地址和任何人最初只能读取。之后可以在表格中修改。</translation>
+        <source>New users get all permissions, and other clients get Read. To change a password, add its user again.</source>
+        <translation>新用户获得全部权限，其他客户端只能读取。要修改密码，请再次添加该用户。</translation>
     </message>
 </context>
 <context>
@@ -24626,10 +24626,6 @@ token (czxid) %4</source>
         <translation>服务器可能会拒绝“%1”。请检查其认证方式和 ID。</translation>
     </message>
     <message>
-        <source>You may be unable to change this ACL again, because you are not signed in as a user with Admin permission.</source>
-        <translation>你尚未以拥有管理权限的用户登录，之后可能无法再修改此 ACL。</translation>
-    </message>
-    <message>
         <source>Clients at %1</source>
         <translation>位于 %1 的客户端</translation>
     </message>
@@ -24686,8 +24682,12 @@ token (czxid) %4</source>
         <translation>应为 10.0.0.1 或 10.0.0.0/8 这样的地址</translation>
     </message>
     <message>
-        <source>Anyone can still access this znode without a password. Remove the entry &quot;Anyone&quot; or reduce its permissions.</source>
-        <translation>任何人仍可免密访问该 znode。请移除“任何人”条目或收紧其权限。</translation>
+        <source>You are not signed in as a user with Admin permission, so you may be unable to change this ACL.</source>
+        <translation>你没有以拥有管理权限的用户身份登录，因此可能无法修改此 ACL。</translation>
+    </message>
+    <message>
+        <source>Anyone can still access this znode, so another entry adds nothing. To restrict access, remove &quot;Anyone&quot; or reduce its permissions.</source>
+        <translation>任何人仍可访问该 znode，因此另有条目不起作用。要限制访问，请移除“任何人”或收紧其权限。</translation>
     </message>
 </context>
 <context>

@@ -35,7 +35,7 @@ ShortcutsDialog::ShortcutsDialog(QWidget* parent)
     m_list->setIndentation(ui::scaled(14));
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+    m_list->header()->resizeSection(1, ui::scaled(220));
 
     m_form->addRow(search);
     m_form->addRow(m_list);

@@ -52,8 +52,8 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
         auto* dialog = new AclEntryDialog(this);
         ui::openDialog(dialog, [this, dialog, table] {
             for (const tree::Acl& entry : dialog->typedAcl().entries)
-                m_model->add(entry);
-            table->scrollToBottom();
+                table->setCurrentIndex(m_model->index(m_model->add(entry, dialog->hasPassword()), AclModel::Who));
+            table->setFocus();
         });
     });
 
@@ -73,10 +73,13 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::refresh);
     refresh();
 
+    table->setCurrentIndex(m_model->index(0, AclModel::Who));
+    table->setFocus();
+
     // The table gives way to the notices, so that the buttons stay in place.
-    const int rows = std::clamp(m_model->rowCount() + 3, 5, 10);
+    const int rows = std::clamp(m_model->rowCount() + 3, 4, 10);
     setMinimumWidth(ui::scaled(640));
-    setInitialSize({ui::scaled(720), ui::scaled(240 + rows * AclRowHeight)});
+    setInitialSize({ui::scaled(rows < 8 ? 720 : 860), ui::scaled(240 + rows * AclRowHeight)});
 }
 
 QTableView* AclDialog::createTable() {
@@ -84,6 +87,7 @@ QTableView* AclDialog::createTable() {
     table->setAccessibleName(tr("ACL entries"));
     table->setModel(m_model);
     ui::setUpPlainTable(*table, QAbstractItemView::SingleSelection);
+    table->setTextElideMode(Qt::ElideMiddle);
     table->setProperty(ui::RuledProperty, true);
     table->verticalHeader()->setDefaultSectionSize(ui::scaled(AclRowHeight));
 

@@ -11,10 +11,10 @@ namespace qs::views {
 using namespace Qt::StringLiterals;
 
 AclEntryDialog::AclEntryDialog(QWidget* parent)
-    : FormDialog(tr("Add an entry"),
-                 tr("A user starts with all permissions, and an address or anyone with Read. You can change them in "
-                    "the table."),
-                 parent),
+    : FormDialog(
+          tr("Add an entry"),
+          tr("New users get all permissions, and other clients get Read. To change a password, add its user again."),
+          parent),
       m_kind(ui::named(new QComboBox, u"aclKind"_s)),
       m_user(ui::named(new QLineEdit, u"aclUser"_s)),
       m_password(ui::named(new QLineEdit, u"aclPassword"_s)),
@@ -66,6 +66,10 @@ TypedAcl AclEntryDialog::typedAcl() const {
         default:
             return parseTypedAcl(m_text->text());
     }
+}
+
+bool AclEntryDialog::hasPassword() const {
+    return m_kind->currentIndex() == User;
 }
 
 void AclEntryDialog::accept() {

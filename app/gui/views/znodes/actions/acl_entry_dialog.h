@@ -14,6 +14,7 @@ public:
     explicit AclEntryDialog(QWidget* parent);
 
     TypedAcl typedAcl() const;
+    bool hasPassword() const;
     /// Shows an error instead of closing if the input is invalid.
     void accept() override;
 

@@ -24,15 +24,23 @@ AclModel::AclModel(std::vector<tree::Acl> entries, QObject* parent)
     : TableModel(QStringList(tr("Who")) + TypedAcl::permissionNames() << QString(), parent),
       m_entries(std::move(entries)) {}
 
-void AclModel::add(const tree::Acl& entry) {
-    const auto listed = std::ranges::find_if(
-        m_entries, [&entry](const tree::Acl& each) { return each.scheme == entry.scheme && each.id == entry.id; });
+int AclModel::add(tree::Acl entry, bool isNewPassword) {
+    const auto nameOf = [=](const tree::Acl& each) {
+        return std::pair(each.scheme, isNewPassword ? each.id.substr(0, each.id.find(':')) : each.id);
+    };
+    auto listed = std::ranges::find(m_entries, nameOf(entry), nameOf);
 
     beginResetModel();
-    if (listed != m_entries.end()) m_entries.erase(listed);
-    m_entries.push_back(entry);
+    if (listed == m_entries.end()) {
+        listed = m_entries.insert(listed, entry);
+    } else {
+        if (isNewPassword) entry.perms = listed->perms;
+        *listed = entry;
+    }
     endResetModel();
+
     emit edited();
+    return static_cast<int>(listed - m_entries.begin());
 }
 
 void AclModel::remove(int row) {

@@ -120,9 +120,7 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
     if (locksOut(identities))
         return tr("You may lose access, because you are not signed in as a user listed in the ACL.");
     if (!grantsSession(entries, identities, tree::AclPermission::Admin))
-        return tr(
-            "You may be unable to change this ACL again, because you are not signed in as a user with Admin "
-            "permission.");
+        return tr("You are not signed in as a user with Admin permission, so you may be unable to change this ACL.");
 
     // An entry that grants no more than the world entry suggests that the user meant to restrict access.
     const auto world = std::ranges::find(entries, "world", &tree::Acl::scheme);
@@ -131,8 +129,8 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
     };
     if (world != entries.end() && std::ranges::any_of(entries, addsNothing))
         return tr(
-            "Anyone can still access this znode without a password. Remove the entry \"Anyone\" or reduce its "
-            "permissions.");
+            "Anyone can still access this znode, so another entry adds nothing. To restrict access, remove \"Anyone\" "
+            "or reduce its permissions.");
 
     return {};
 }

@@ -411,6 +411,9 @@ private slots:
     void neverSavesMaskedPasswordHash() {
         const QString bob = u"digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa"_s;
         execute(qPrintable(u"client ada: setacl /app %1,world:anyone:r"_s.arg(bob)));
+        execute("client ada: create /done \"\"");
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"done"_s));
+
         allowChanges();
         selectZnode("/app");
         EVENTUALLY_COMPARE(firstAclEntry(), u"digest:bob:x:cdrwa"_s);

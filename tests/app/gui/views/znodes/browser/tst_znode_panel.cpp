@@ -949,7 +949,7 @@ private slots:
         ShownZnodePanel znodes;
         znodes.createAndSelect("/a", "x");
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
-            addUser(dialog, u"bob"_s, u"pw"_s);
+            addUser(dialog, u"bob"_s, u"replaced"_s);
             addUser(dialog, u"bob"_s, u"pw"_s);
 
             auto& hint = child<QLabel>(dialog, "aclHint");
