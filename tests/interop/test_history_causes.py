@@ -13,7 +13,7 @@ from curator import java
 from deployed_cluster import place, write_times
 from harness import DEADLINE, OWN_NAME, main, require
 from history_queries import HistoryQueries, causes_of, has_cause
-from kazoo.exceptions import KazooException, NoAuthError, NodeExistsError
+from kazoo.exceptions import BadVersionError, KazooException, NoAuthError, NodeExistsError
 from kazoo.security import make_digest_acl
 from named_cluster import ClusterCase
 
@@ -21,7 +21,6 @@ SASL_CLIENT = """
 import sys
 from kazoo.client import KazooClient
 from kazoo.protocol.serialization import SASL
-from kazoo.exceptions import KazooException
 
 for _ in range(3):
     zk = KazooClient(sys.argv[1])
@@ -189,12 +188,18 @@ class Clients(Case):
     def test_multi_that_keeps_failing_is_an_incident(self):
         zk = self.connect(self.create())
 
+        self.assertRaises(BadVersionError, zk.set, "/", b"", version=9)
+        attempts = []
+
         def fail_again():
+            attempts.append(None)
             transaction = zk.transaction()
             transaction.delete("/missing")
             transaction.commit()
             return self.effects("failed-requests")
         self.assertIn("NoNode", self.text_of(require(fail_again, "the failures are an incident", every=0.2)[0]))
+        self.cluster.ok("stop")
+        self.assertEqual([each["count"] for each in self.effects("failed-requests")], [len(attempts)])
 
     def test_healthy_idioms_are_no_failures(self):
         address = self.create()

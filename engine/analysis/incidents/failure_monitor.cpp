@@ -133,10 +133,11 @@ void FailureMonitor::onResponse(const trace::Record& record, const trace::Client
 
     Streak& streak = m_streaks.try_emplace(request.client.key(), Streak{record.at}).first->second;
     streak.end = record.at;
+    const std::uint64_t unreported = ++streak.unreportedCounts[error];
     if (++streak.count < MinStreakLength || streak.end - streak.start < MinStreakTime) return;
 
-    addFailures(request, streak.reportedCount == 0 ? streak.start : record.at, streak.count - streak.reportedCount);
-    streak.reportedCount = streak.count;
+    addFailures(request, unreported > 1 ? streak.start : record.at, unreported);
+    streak.unreportedCounts.erase(error);
 }
 
 void FailureMonitor::onDisconnected(const trace::Record& record, const trace::ClientDisconnected& gone,

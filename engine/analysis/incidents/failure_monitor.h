@@ -23,7 +23,7 @@ private:
         VirtualTime start;
         VirtualTime end = {};
         std::uint64_t count = 0;
-        std::uint64_t reportedCount = 0;
+        std::map<tree::ErrorCode, std::uint64_t> unreportedCounts = {};
     };
 
     /// The last client that an Apache server has disconnected. Only the server's log has the reason.

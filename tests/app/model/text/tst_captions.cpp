@@ -648,7 +648,7 @@ private slots:
         ServingRun ensemble;
         ensemble.commit(ensemble.write(tree::ErrorTxn{tree::ErrorCode::NoNode}), {2, 3});
         ensemble.commit(ensemble.write(), {2, 3});
-        QCOMPARE(ensemble.title(), u"1 of 2 writes failed"_s);
+        QCOMPARE(ensemble.title(), u"1 of 2 write(s) failed"_s);
     }
 
     void watchEventCarriesNoData() {
