@@ -46,7 +46,7 @@ qs_module(common/theme LINKS Qt6::Gui fmt::fmt)
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
 qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command common/net
-          backend/api)
+          backend/api common/strings)
 qs_module(backend/simulator USES engine/base engine/base/io engine/trace/* engine/simulation/simulator
           engine/simulation/scenario common/strings common common/net backend/api backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
@@ -118,7 +118,7 @@ qs_module(gui/views/topology USES engine/base engine/trace/command engine/analys
 qs_module(gui/views/znodes/editor USES engine/base engine/zookeeper/tree engine/zookeeper/codec common/strings common
           model/* gui/ui/style gui/ui/widgets)
 qs_module(gui/views/znodes/actions USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command
-          engine/analysis engine/client/session common/strings common model/* gui/ui/widgets gui/views/znodes/editor)
+          engine/analysis engine/client/session common/strings common model/* gui/ui/* gui/views/znodes/editor)
 qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common/strings common model/*
           gui/ui/* gui/views/znodes/editor gui/views/znodes/actions)
 qs_module(gui/views/sessions USES engine/base engine/analysis engine/analysis/history common/strings model/*
@@ -135,7 +135,7 @@ qs_module(gui/views/sequence USES engine/base engine/trace/record engine/analysi
 qs_module(gui/views/timeline USES engine/base engine/trace/command engine/trace/record engine/analysis common/strings
           model/* gui/ui/* gui/views/common gui/views/charts)
 qs_module(gui/views/txn_log USES engine/base engine/trace/record common/strings common model/* gui/ui/*
-          gui/views/common)
+          gui/views/common engine/analysis)
 qs_module(gui/views/tally USES engine/base common/strings model/* gui/ui/* gui/views/topology)
 qs_module(gui/views/rules USES engine/base engine/trace/record common/strings common model/* gui/ui/*)
 qs_module(gui/views/run_pane USES common/strings model/* gui/ui/* gui/views/topology gui/views/playback
