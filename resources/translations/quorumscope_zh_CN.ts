@@ -111,6 +111,10 @@
         <source>To change this ACL, sign in with the correct password of a user who has Admin permission.</source>
         <translation>要修改此 ACL，请以拥有管理权限的用户身份登录，并输入正确的密码。</translation>
     </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation>修改密码(&amp;P)...</translation>
+    </message>
 </context>
 <context>
     <name>AclEntryDialog</name>
@@ -171,8 +175,20 @@
         <translation>请输入密码，以及不含冒号和逗号的用户名。</translation>
     </message>
     <message>
-        <source>New users get all permissions, and other clients get Read. To change a password, add its user again.</source>
-        <translation>新用户获得全部权限，其他客户端只能读取。要修改密码，请再次添加该用户。</translation>
+        <source>Change a password</source>
+        <translation>修改密码</translation>
+    </message>
+    <message>
+        <source>A new user gets all permissions, and other clients get Read.</source>
+        <translation>新用户获得全部权限，其他客户端只能读取。</translation>
+    </message>
+    <message>
+        <source>The user keeps the same permissions.</source>
+        <translation>该用户的权限保持不变。</translation>
+    </message>
+    <message>
+        <source>&amp;Change</source>
+        <translation>修改(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -24599,7 +24615,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>You may lose access, because you are not signed in as a user listed in the ACL.</source>
-        <translation>你可能会失去访问权限，因为当前登录的用户不在 ACL 中。</translation>
+        <translation>你可能会失去访问权限，因为你没有以 ACL 中的用户身份登录。</translation>
     </message>
     <message>
         <source>the only ID of the world scheme is anyone</source>
@@ -24686,8 +24702,8 @@ token (czxid) %4</source>
         <translation>你没有以拥有管理权限的用户身份登录，因此可能无法修改此 ACL。</translation>
     </message>
     <message>
-        <source>Anyone can still access this znode, so another entry adds nothing. To restrict access, remove &quot;Anyone&quot; or reduce its permissions.</source>
-        <translation>任何人仍可访问该 znode，因此另有条目不起作用。要限制访问，请移除“任何人”或收紧其权限。</translation>
+        <source>&quot;%1&quot; adds nothing to what anyone may do. To restrict access, remove &quot;Anyone&quot; or reduce its permissions.</source>
+        <translation>“%1”的权限没有超出任何人已有的权限。要限制访问，请移除“任何人”或收紧其权限。</translation>
     </message>
 </context>
 <context>

@@ -38,31 +38,33 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_aversion(znode.aversion),
       m_czxid(znode.czxid),
       m_model(new AclModel(*znode.acl, this)),
+      m_table(ui::named(new QTableView, u"aclEntries"_s)),
       m_identities(std::move(identities)),
       m_signInStatus(ui::named(ui::muted(ui::wrappingLabel(this)), u"aclWho"_s)),
       m_signIn(ui::named(new QPushButton(this), u"aclSignIn"_s)),
       m_hint(new ui::Notice(u"aclHint"_s)),
       m_recursive(ui::named(new QCheckBox(this), u"aclBelow"_s)) {
     m_recursive->hide();
-    QTableView* table = createTable();
+    setUpTable();
 
     auto* add = ui::named(new QPushButton(ui::lineIcon(ui::Icon::Add), tr("&Add entry...")), u"aclAdd"_s);
     add->setAutoDefault(false);
-    connect(add, &QPushButton::clicked, this, [this, table] {
-        auto* dialog = new AclEntryDialog(this);
-        ui::openDialog(dialog, [this, dialog, table] {
-            for (const tree::Acl& entry : dialog->typedAcl().entries)
-                table->setCurrentIndex(m_model->index(m_model->add(entry, dialog->hasPassword()), AclModel::Who));
-            table->setFocus();
-        });
-    });
+    connect(add, &QPushButton::clicked, this, [this] { promptForEntry({}); });
+
+    auto* changePassword = ui::named(new QPushButton(tr("Change &password...")), u"aclChangePassword"_s);
+    changePassword->setAutoDefault(false);
+    const auto selectedUser = [this] { return m_table->currentIndex().data(AclModel::UserRole).toString(); };
+    connect(changePassword, &QPushButton::clicked, this, [=, this] { promptForEntry(selectedUser()); });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            [=] { changePassword->setEnabled(!selectedUser().isEmpty()); });
 
     m_signIn->setAutoDefault(false);
     connect(m_signIn, &QPushButton::clicked, this, &AclDialog::signIn);
     m_signInStatus->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
 
-    QLayout* buttons = ui::hbox({add, {m_signInStatus, 1}, m_signIn});
-    QLayout* column = ui::vbox(nullptr, ui::NoMargins, {{table, 1}, m_hint, buttons, m_recursive});
+    QLayout* buttons = ui::hbox({add, changePassword, {m_signInStatus, 1}, m_signIn});
+    buttons->setSpacing(8);
+    QLayout* column = ui::vbox(nullptr, ui::NoMargins, {{m_table, 1}, m_hint, buttons, m_recursive});
     column->setSpacing(12);
     m_form->addRow(column);
     m_save = addAcceptButton(u"aclSave"_s, tr("&Save"));
@@ -73,38 +75,45 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::refresh);
     refresh();
 
-    table->setCurrentIndex(m_model->index(0, AclModel::Who));
-    table->setFocus();
+    m_table->setCurrentIndex(m_model->index(0, AclModel::Who));
+    m_table->setFocus();
 
     // The table gives way to the notices, so that the buttons stay in place.
-    const int rows = std::clamp(m_model->rowCount() + 3, 4, 10);
+    const int rows = std::clamp(m_model->rowCount() + 3, 4, 18);
     setMinimumWidth(ui::scaled(640));
-    setInitialSize({ui::scaled(rows < 8 ? 720 : 860), ui::scaled(240 + rows * AclRowHeight)});
+    setInitialSize({ui::scaled(rows < 8 ? 720 : 960), ui::scaled(240 + rows * AclRowHeight)});
 }
 
-QTableView* AclDialog::createTable() {
-    auto* table = ui::named(new QTableView, u"aclEntries"_s);
-    table->setAccessibleName(tr("ACL entries"));
-    table->setModel(m_model);
-    ui::setUpPlainTable(*table, QAbstractItemView::SingleSelection);
-    table->setTextElideMode(Qt::ElideMiddle);
-    table->setProperty(ui::RuledProperty, true);
-    table->verticalHeader()->setDefaultSectionSize(ui::scaled(AclRowHeight));
+void AclDialog::setUpTable() {
+    m_table->setAccessibleName(tr("ACL entries"));
+    m_table->setModel(m_model);
+    ui::setUpPlainTable(*m_table, QAbstractItemView::SingleSelection);
+    m_table->setTextElideMode(Qt::ElideMiddle);
+    m_table->setProperty(ui::RuledProperty, true);
+    m_table->verticalHeader()->setDefaultSectionSize(ui::scaled(AclRowHeight));
 
-    QHeaderView* header = table->horizontalHeader();
+    QHeaderView* header = m_table->horizontalHeader();
     header->setDefaultSectionSize(ui::scaled(68));
     header->setSectionResizeMode(QHeaderView::Fixed);
     header->setSectionResizeMode(AclModel::Who, QHeaderView::Stretch);
     header->setSectionResizeMode(AclModel::Remove, QHeaderView::ResizeToContents);
 
-    connect(table, &QTableView::clicked, this, [this](const QModelIndex& cell) {
+    connect(m_table, &QTableView::clicked, this, [this](const QModelIndex& cell) {
         if (cell.column() == AclModel::Remove) m_model->remove(cell.row());
     });
-    QAction* remove = table->addAction(QString(), QKeySequence::Delete, this, [this, table] {
-        if (table->selectionModel()->hasSelection()) m_model->remove(table->currentIndex().row());
+    QAction* remove = m_table->addAction(QString(), QKeySequence::Delete, this, [this] {
+        if (m_table->selectionModel()->hasSelection()) m_model->remove(m_table->currentIndex().row());
     });
     remove->setShortcutContext(Qt::WidgetShortcut);
-    return table;
+}
+
+void AclDialog::promptForEntry(const QString& user) {
+    auto* dialog = new AclEntryDialog(this, user);
+    ui::openDialog(dialog, [this, dialog] {
+        for (const tree::Acl& entry : dialog->typedAcl().entries)
+            m_table->setCurrentIndex(m_model->index(m_model->add(entry, dialog->hasPassword()), AclModel::Who));
+        m_table->setFocus();
+    });
 }
 
 /// Reports whether the password matches the ACL. The dialog checks this itself, because a server accepts any password

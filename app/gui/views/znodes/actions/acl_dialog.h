@@ -48,7 +48,9 @@ public slots:
     void reject() override;
 
 private:
-    QTableView* createTable();
+    void setUpTable();
+    /// With a `user`, changes the password of that user.
+    void promptForEntry(const QString& user);
     void signIn();
     void refresh();
 
@@ -57,6 +59,7 @@ private:
     std::int32_t m_aversion;
     Zxid m_czxid;
     AclModel* m_model;
+    QTableView* m_table;
     QStringList m_identities;
     QLabel* m_signInStatus;
     QPushButton* m_signIn;

@@ -10,13 +10,13 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
-AclEntryDialog::AclEntryDialog(QWidget* parent)
-    : FormDialog(
-          tr("Add an entry"),
-          tr("New users get all permissions, and other clients get Read. To change a password, add its user again."),
-          parent),
+AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
+    : FormDialog(user.isEmpty() ? tr("Add an entry") : tr("Change a password"),
+                 user.isEmpty() ? tr("A new user gets all permissions, and other clients get Read.")
+                                : tr("The user keeps the same permissions."),
+                 parent),
       m_kind(ui::named(new QComboBox, u"aclKind"_s)),
-      m_user(ui::named(new QLineEdit, u"aclUser"_s)),
+      m_user(ui::named(new QLineEdit(user), u"aclUser"_s)),
       m_password(ui::named(new QLineEdit, u"aclPassword"_s)),
       m_address(ui::named(new QLineEdit, u"aclAddress"_s)),
       m_text(ui::named(new QLineEdit, u"aclText"_s)) {
@@ -32,7 +32,7 @@ AclEntryDialog::AclEntryDialog(QWidget* parent)
     m_form->addRow(tr("&Password"), m_password);
     m_form->addRow(tr("A&ddress"), m_address);
     m_form->addRow(tr("&Entries"), m_text);
-    addAcceptButton(u"aclAddEntry"_s, tr("&Add"));
+    addAcceptButton(u"aclAddEntry"_s, user.isEmpty() ? tr("&Add") : tr("&Change"));
 
     const auto showFields = [this](int kind) {
         m_form->setRowVisible(m_user, kind == User);
@@ -45,7 +45,10 @@ AclEntryDialog::AclEntryDialog(QWidget* parent)
     for (const QLineEdit* field : {m_user, m_password, m_address, m_text})
         connect(field, &QLineEdit::textEdited, this, [this] { setError({}); });
     showFields(User);
-    m_user->setFocus();
+
+    m_form->setRowVisible(m_kind, user.isEmpty());
+    m_user->setEnabled(user.isEmpty());
+    (user.isEmpty() ? m_user : m_password)->setFocus();
 }
 
 TypedAcl AclEntryDialog::typedAcl() const {

@@ -11,7 +11,8 @@ namespace qs::views {
 class AclEntryDialog : public ui::FormDialog {
     Q_OBJECT
 public:
-    explicit AclEntryDialog(QWidget* parent);
+    /// With a `user`, the dialog asks only for a new password.
+    explicit AclEntryDialog(QWidget* parent, const QString& user = {});
 
     TypedAcl typedAcl() const;
     bool hasPassword() const;

@@ -64,6 +64,8 @@ void AclModel::revealHashes(std::vector<tree::Acl> stored) {
 
 QVariant AclModel::data(const QModelIndex& index, int role) const {
     const tree::Acl& entry = m_entries.at(static_cast<std::size_t>(index.row()));
+    if (role == UserRole) return entry.scheme == "digest" ? toQString(entry.id).section(u':', 0, 0) : QString();
+
     if (const std::int32_t permission = permissionIn(index.column())) {
         if (role != Qt::CheckStateRole) return {};
         return (entry.perms & permission) != 0 ? Qt::Checked : Qt::Unchecked;

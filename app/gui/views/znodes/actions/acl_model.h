@@ -11,6 +11,8 @@ class AclModel : public ui::TableModel {
 public:
     enum Column { Who, FirstPermission, Remove = 6 };
 
+    static constexpr int UserRole = Qt::UserRole;  ///< The name of the user, if the row has a password.
+
     AclModel(std::vector<tree::Acl> entries, QObject* parent);
 
     const std::vector<tree::Acl>& entries() const { return m_entries; }

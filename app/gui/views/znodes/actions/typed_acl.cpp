@@ -127,10 +127,11 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
     const auto addsNothing = [&world](const tree::Acl& entry) {
         return entry.scheme != "world" && (entry.perms & ~world->perms) == 0;
     };
-    if (world != entries.end() && std::ranges::any_of(entries, addsNothing))
-        return tr(
-            "Anyone can still access this znode, so another entry adds nothing. To restrict access, remove \"Anyone\" "
-            "or reduce its permissions.");
+    const auto idle = world == entries.end() ? world : std::ranges::find_if(entries, addsNothing);
+    if (idle != entries.end())
+        return tr("\"%1\" adds nothing to what anyone may do. To restrict access, remove \"Anyone\" or reduce its "
+                  "permissions.")
+            .arg(abbreviated(whoIs(*idle)));
 
     return {};
 }

@@ -950,7 +950,8 @@ private slots:
         znodes.createAndSelect("/a", "x");
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
             addUser(dialog, u"bob"_s, u"replaced"_s);
-            addUser(dialog, u"bob"_s, u"pw"_s);
+            press(dialog, "aclChangePassword");
+            test::enter(*dialog.findChildren<QLineEdit*>(u"aclPassword"_s).last(), u"pw"_s);
 
             auto& hint = child<QLabel>(dialog, "aclHint");
             signIn(dialog, u"bob"_s, u"wrong"_s);
@@ -982,7 +983,7 @@ private slots:
         znodes.createAndSelect("/a", "x");
         znodes.inDialog("znodeAcl", [](QWidget& dialog) {
             addUser(dialog, u"bob"_s, u"pw"_s);
-            QVERIFY(labelText(dialog, "aclHint").contains(u"Anyone can still access"_s));
+            QVERIFY(labelText(dialog, "aclHint").contains(u"\"User bob\" adds nothing"_s));
             test::removeAclEntry(dialog, 0);
             QVERIFY(labelText(dialog, "aclHint").contains(u"You may lose access"_s));
 
