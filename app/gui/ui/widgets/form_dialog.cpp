@@ -65,11 +65,13 @@ QLayout* FormDialog::addPathRow(QFormLayout& form, const QString& label, QLineEd
 
 /// The height follows the rows that are shown, and the buttons stay on the screen.
 bool FormDialog::event(QEvent* event) {
+    // Any other event may delete the dialog.
+    const bool changesLayout = event->type() == QEvent::Show || event->type() == QEvent::LayoutRequest;
+    if (!changesLayout || !m_fitsRows) return QDialog::event(event);
+
     const bool result = QDialog::event(event);
-    if (m_fitsRows && (event->type() == QEvent::Show || event->type() == QEvent::LayoutRequest)) {
-        resize(width(), std::min(layout()->totalHeightForWidth(width()), maxSizeOnScreen(*this).height()));
-        if (isVisible()) ensureOnScreen(*this);
-    }
+    resize(width(), std::min(layout()->totalHeightForWidth(width()), maxSizeOnScreen(*this).height()));
+    if (isVisible()) ensureOnScreen(*this);
     return result;
 }
 
