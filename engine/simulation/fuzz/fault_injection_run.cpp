@@ -5,6 +5,22 @@
 
 namespace qs::fuzz {
 
+simulator::SimulatorConfig drawBaseConfig(Protocol protocol, const SeedOptions& options, Rng& rng) {
+    static constexpr std::int64_t LatenciesMs[] = {2, 5, 10, 20};
+    simulator::SimulatorConfig config;
+    config.protocol = protocol;
+    config.voterCount = options.replicaCount;
+    config.seed = options.seed;
+    config.latency = VirtualTime::ofMs(LatenciesMs[rng.uniformBelow(4)]);
+    return config;
+}
+
+void FaultInjectionRun::clearFaults() {
+    for (const std::string& text :
+         withTableRecoveries({"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"}))
+        execute(text);
+}
+
 std::string FaultInjectionRun::randomNodeOf(const NodeSet& nodes) {
     const std::vector<NodeId> all = nodes.nodes();
     return toString(all[m_rng.uniformBelow(all.size())]);

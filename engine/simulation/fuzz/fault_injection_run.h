@@ -8,6 +8,9 @@
 
 namespace qs::fuzz {
 
+/// Returns the settings that all of these runs share: the protocol, the size, the seed and a random latency.
+simulator::SimulatorConfig drawBaseConfig(Protocol protocol, const SeedOptions& options, Rng& rng);
+
 class FaultInjectionRun : protected FuzzRun {
 protected:
     static constexpr VirtualTime StepDuration = VirtualTime::ofMs(10);
@@ -23,6 +26,8 @@ protected:
     /// Returns a random command that injects or clears a fault. `kinds` lists the message kinds that a fault may
     /// target; an empty string means all kinds.
     std::string drawFaultCommand(const std::vector<std::string>& kinds);
+    /// Clears all faults except crashes.
+    void clearFaults();
 
     // The fault types that this run injects in addition to crashes and freezes. Each is enabled at random.
     const bool m_usesDiskFaults = m_rng.withProbability(1, 2);

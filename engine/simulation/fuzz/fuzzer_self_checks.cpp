@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/base/rng.h"
 #include "engine/invariants/checker.h"
 #include "engine/simulation/fuzz/shrink.h"
@@ -12,30 +11,6 @@ namespace qs::fuzz {
 namespace {
 
 constexpr std::uint64_t SelfTestBudget = 60'000;  ///< The maximum number of trace records to simulate.
-
-/// Runs a scenario's commands and returns true if the check reports a violation. As in shrinkScenario(), an assertion
-/// failure in the engine does not count.
-bool violatesCheck(const scenario::Scenario& s, const std::string& check) try {
-    simulator::Simulator simulator(s.config);
-    invariants::CheckerSuite suite(simulator.ensembleSettings());
-    const auto playUntil = [&](VirtualTime until) {
-        simulator.runUntil(until);
-        trace::Batch batch = simulator.takeBatch();
-        suite.observe(batch, simulator.tables());
-        return hasElement(batch.violations, check, &trace::Violation::checkerId);
-    };
-    for (const scenario::ScenarioStep& step : s.steps) {
-        if (const auto* delay = std::get_if<scenario::DelayStep>(&step.action)) {
-            if (playUntil(delay->time)) return true;
-        } else if (const auto* what = std::get_if<scenario::RunCommand>(&step.action)) {
-            const auto command = command::parse(what->text);
-            if (command) (void)simulator.execute(*command, trace::CommandSource::Campaign).ok();
-        }
-    }
-    return playUntil(simulator.now());
-} catch (const CheckFailed&) {
-    return false;
-}
 
 struct ScheduledCommand {
     std::int64_t ms;

@@ -13,11 +13,7 @@ namespace {
 const std::vector<std::string> Kinds{"", "PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "REJECT"};
 
 simulator::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
-    static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    simulator::SimulatorConfig c;
-    c.protocol = Protocol::Paxos;
-    c.seed = options.seed;
-    c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
+    simulator::SimulatorConfig c = drawBaseConfig(Protocol::Paxos, options, rng);
     c.paxosSettings.retryInterval = VirtualTime::ofMs(rng.uniformBetween(50, 300));
     c.paxosSettings.backoff = static_cast<BackoffPolicy>(rng.uniformBelow(3));
     const int proposers = static_cast<int>(rng.uniformBetween(2, 3));
@@ -97,9 +93,7 @@ private:
 
     void runRecoveryPhase() {
         if (hasFailed()) return;
-        for (const std::string& text :
-             withTableRecoveries({"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"}))
-            execute(text);
+        clearFaults();
         // Restarting the proposers makes them forget their values.
         const NodeSet& proposers = m_config.paxosSettings.rules.proposers;
         for (const NodeId n : proposers.nodes())

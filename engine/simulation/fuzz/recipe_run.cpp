@@ -22,12 +22,7 @@ constexpr const char* ClientNames[] = {"ada",      "bob",      "cem", "web-1", "
                                        "ida",      "jan",      "kim", "leo",   "mia",   "ada2"};
 
 simulator::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
-    static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    simulator::SimulatorConfig c;
-    c.protocol = options.protocol;
-    c.voterCount = options.replicaCount;
-    c.seed = options.seed;
-    c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
+    simulator::SimulatorConfig c = drawBaseConfig(options.protocol, options, rng);
     c.snapCount = static_cast<std::size_t>(rng.uniformBetween(20, 400));
     drawServerSettings(c, options, rng);
     return c;
@@ -133,9 +128,8 @@ private:
 
     void runRecoveryPhase() {
         if (hasFailed()) return;
-        for (const std::string& text :
-             withTableRecoveries({"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all",
-                                  "recipe names /names each=8", "recipe config /config value=end"}))
+        clearFaults();
+        for (const char* text : {"restart all", "recipe names /names each=8", "recipe config /config value=end"})
             execute(text);
         for (const char* client : ClientNames)
             execute(std::string("thaw client ") + client);

@@ -28,8 +28,10 @@ public:
         }
     }
 
+    bool fails() { return reproduces(m_items, m_scenario.config.seed); }
+
     scenario::Scenario run() {
-        if (!reproduces(m_items, m_scenario.config.seed)) return m_scenario;
+        if (!fails()) return m_scenario;
         for (m_otherSeeds = 2; m_otherSeeds <= 32 && m_spent <= m_budget; m_otherSeeds *= 4)
             reduce();
         return buildScenario();
@@ -58,7 +60,7 @@ private:
             trace::Batch batch = simulator.takeBatch();
             suite.observe(batch, simulator.tables());
             m_spent += batch.records.size();
-            const auto violation = QS_MUTANT(ShrinksToAnything)
+            const auto violation = QS_MUTANT(ShrinksToAnything) && m_otherSeeds != 0
                                        ? batch.violations.begin()
                                        : std::ranges::find(batch.violations, m_check, &trace::Violation::checkerId);
             if (violation == batch.violations.end()) return false;
@@ -122,12 +124,16 @@ private:
     std::string m_check;
     std::uint64_t m_budget;
     std::uint64_t m_spent = 0;
-    std::uint64_t m_otherSeeds = 0;
+    std::uint64_t m_otherSeeds = 0;  ///< 0 until the search begins.
     VirtualTime m_until;
     Items m_items;
 };
 
 }  // namespace
+
+bool violatesCheck(const scenario::Scenario& scenario, const std::string& check) {
+    return Shrinker(scenario, check, ShrinkRecordBudget).fails();
+}
 
 scenario::Scenario shrinkScenario(const scenario::Scenario& failing, const std::string& check, std::uint64_t budget) {
     return Shrinker(failing, check, budget).run();

@@ -13,6 +13,10 @@ namespace qs::fuzz {
 /// time limit, a record limit gives the same result on every machine.
 inline constexpr std::uint64_t ShrinkRecordBudget = 25'000'000;
 
+/// Runs the commands of a scenario, which must have absolute times, and returns true if the check reports a violation.
+/// An assertion failure in the engine does not count.
+bool violatesCheck(const scenario::Scenario& scenario, const std::string& check);
+
 /// Returns a scenario that violates the same check with as few commands as the search can find within `budget`. The
 /// commands in `failing` must have absolute times, as the fuzzer writes them; other steps are dropped. A scenario that
 /// does not violate `check` is returned unchanged.

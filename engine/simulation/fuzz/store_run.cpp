@@ -9,12 +9,7 @@ namespace {
 const std::vector<std::string> StoreKinds{"", "WRITE", "KEPT", "READ", "DIGEST", "LIST"};
 
 simulator::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
-    static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    simulator::SimulatorConfig c;
-    c.protocol = Protocol::Eventual;
-    c.voterCount = options.replicaCount;
-    c.seed = options.seed;
-    c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
+    simulator::SimulatorConfig c = drawBaseConfig(Protocol::Eventual, options, rng);
     c.eventualSettings.antiEntropyInterval = VirtualTime::ofMs(rng.uniformBetween(200, 1000));
     c.eventualSettings.hintedHandoff = rng.withProbability(3, 4);
     c.snapCount = static_cast<std::size_t>(rng.uniformBetween(5, 100));
@@ -104,9 +99,8 @@ private:
     /// reports a violation before the run times out.
     void runRecoveryPhase() {
         if (hasFailed()) return;
-        for (const std::string& text : withTableRecoveries(
-                 {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"}))
-            execute(text);
+        clearFaults();
+        execute("restart all");
         const TimeLimits limits = m_simulator.timeLimits();
         const VirtualTime end = m_simulator.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};
         while (!hasFailed() && m_simulator.now() < end)
