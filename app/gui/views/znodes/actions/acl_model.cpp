@@ -14,7 +14,7 @@ namespace {
 
 /// Returns the permission's bit, or 0 if the column shows no permission.
 std::int32_t permissionIn(int column) {
-    if (column == AclModel::Who || column == AclModel::Remove) return 0;
+    if (column < AclModel::FirstPermission || column >= AclModel::Remove) return 0;
     return static_cast<std::int32_t>(tree::PermissionLetters[column - AclModel::FirstPermission].second);
 }
 
