@@ -110,14 +110,12 @@ void HistoryBar::paintActivity(QPainter& p, const Theme& theme) const {
         const double width = std::max(whole.pixelOf(segment.endTime) - left, 1.0);
         p.fillRect(QRectF(left, bar.bottom() - height, width, height), theme.controlBorder);
 
-        // An old recording has only the counts.
-        const auto add = [&](ui::Icon icon, std::uint32_t count, const std::vector<VirtualTime>& times) {
-            if (count > 0 && times.empty()) symbols[segment.startTime] = icon;
+        const auto add = [&](ui::Icon icon, const std::vector<VirtualTime>& times) {
             for (const VirtualTime time : times)
                 symbols[time] = icon;
         };
-        add(ui::Icon::Topology, segment.electionCount, segment.electionTimes);
-        add(ui::Icon::Fault, segment.faultCount, segment.faultTimes);
+        add(ui::Icon::Topology, segment.electionTimes);
+        add(ui::Icon::Fault, segment.faultTimes);
     }
 
     const double size = ui::scaled(12);
