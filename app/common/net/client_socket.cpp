@@ -75,10 +75,8 @@ void ClientSocket::applyEffects(const client::Effects& effects) {
                        },
                        [&](const client::Close&) { closeGracefully(); },
                        [&](const client::SetTimer& e) { armTimer(e.due); },
-                       [](const client::Response&) {},
-                       [](const client::WatchEvent&) {},
-                       [](const client::SessionEstablished&) {},
-                       [](const client::SessionExpired&) {},
+                       [](const OneOf<client::Response, client::WatchEvent, client::SessionEstablished,
+                                      client::SessionExpired> auto&) {},
                    },
                    effect);
     }

@@ -126,8 +126,7 @@ void appendPacket(const QuorumPacket& packet, StateEncoding& out) {
             [&](const AckEpoch& m) {
                 out.add(m.lastZxid, m.currentEpoch.has_value(), m.currentEpoch.value_or(Epoch{}));
             },
-            [&](const Diff& m) { out.add(m.zxid); },
-            [&](const Trunc& m) { out.add(m.zxid); },
+            [&](const OneOf<Diff, Trunc, Ack, Commit> auto& m) { out.add(m.zxid); },
             [&](const Snap& m) {
                 appendState(m.snapshot->lastTxn, out);
                 appendState(m.snapshot->tree, out);
@@ -135,10 +134,8 @@ void appendPacket(const QuorumPacket& packet, StateEncoding& out) {
             },
             [&](const SnapData& m) { out.add(m.zxid, m.pieceNumber); },
             [&](const NewLeader& m) { out.add(m.epoch); },
-            [&](const Ack& m) { out.add(m.zxid); },
             [](const UpToDate&) {},
             [&](const Proposal& m) { appendState(m.txn, out); },
-            [&](const Commit& m) { out.add(m.zxid); },
             [&](const Inform& m) { appendState(m.txn, out); },
             [&](const Request& m) { out.add(m.session, m.cxid); },
             [&](const Ping& m) { out.add(m.zxid, m.touchedSessions.size()); },

@@ -110,8 +110,7 @@ std::string text(const StepAction& action, const std::string& indent) {
             [](const ShowExplanation& s) {
                 return "explain " + formatQuotedText(s.text) + (s.showsQuorums ? " with quorums" : "");
             },
-            [](const WaitForEvent& s) { return text(s); },
-            [](const ExpectLeader& s) { return text(s); },
+            [](const OneOf<WaitForEvent, ExpectLeader, ReachGoal> auto& s) { return text(s); },
             [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.timeout); },
             [](const ExpectResponse& s) {
                 return "expect response " + s.client + " " + s.expectedResult + data(s.data) + path(s.path) +
@@ -169,7 +168,6 @@ std::string text(const StepAction& action, const std::string& indent) {
             [](const ExpectStaleRead& s) { return "expect stale read" + within(s.timeout); },
             [](const ExpectHolderCount& s) { return "expect holders " + std::to_string(s.count) + within(s.timeout); },
             [](const ExpectSiteTolerance& s) { return "expect tolerates site failure" + within(s.timeout); },
-            [](const ReachGoal& s) { return text(s); },
             [](const WaitForClient& s) { return "wait client " + s.client + within(s.timeout); },
             [](const VerifyInvariants& s) {
                 return fmt::format("verify{}{}", s.checkIds.empty() ? "" : " ", fmt::join(s.checkIds, " "));

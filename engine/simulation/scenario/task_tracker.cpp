@@ -107,12 +107,12 @@ std::set<Change> changesOf(const command::Command& command) {
     };
     std::visit(
         overload{
-            [&](const command::Kill& c) { nodes(command.index(), c.nodes); },
+            [&](const OneOf<command::Kill, command::RemoveServer, command::Restart> auto& c) {
+                nodes(command.index(), c.nodes);
+            },
             [&](const command::PowerOff& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
             [&](const command::Stop& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
             [&](const command::AddServer& c) { out.emplace(command.index(), NodeId{c.isObserver}, NodeId(), true); },
-            [&](const command::RemoveServer& c) { nodes(command.index(), c.nodes); },
-            [&](const command::Restart& c) { nodes(command.index(), c.nodes); },
             [&](const command::SetFault& c) {
                 if (c.fault.kind == FaultKind::Frozen) nodes(command.index(), c.from, c.fault.on);
                 if (c.fault.kind == FaultKind::Cut) links(c);

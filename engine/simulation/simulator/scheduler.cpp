@@ -35,44 +35,38 @@ void Scheduler::deliver(const ScheduledEvent& event) {
 }
 
 void Scheduler::dispatch(const ScheduledEvent& event) {
-    std::visit(overload{
-                   [&](const MessageArrival& e) { m_sim->peerConnections.handle(e); },
-                   [&](const DialArrival& e) { m_sim->peerConnections.handle(e); },
-                   [&](const TimerDue& e) { m_sim->nodes.handle(e); },
-                   [&](const DiskSyncCompleted& e) { m_sim->nodes.handle(e); },
-                   [&](const NodeReady& e) { m_sim->nodes.handle(e); },
-                   [&](const SliceDue& e) { m_sim->nodes.handle(e); },
-                   [&](const ClientToNodeDelivery& e) { m_sim->clientNetwork.handle(e); },
-                   [&](const NodeToClientDelivery& e) { m_sim->clientNetwork.handle(e); },
-                   [&](const ClientTimerDue& e) { m_sim->clients.handle(e); },
-                   [&](const LockWriteDue& e) { m_sim->clients.handle(e); },
-                   [&](const GateReached& e) { askInjector(*m_sim, e); },
-                   [&](const InjectorTimerDue&) { fireInjectorTimer(*m_sim); },
-               },
-               event);
+    std::visit(
+        overload{
+            [&](const MessageArrival& e) { m_sim->peerConnections.handle(e); },
+            [&](const DialArrival& e) { m_sim->peerConnections.handle(e); },
+            [&](const OneOf<TimerDue, DiskSyncCompleted, NodeReady, SliceDue> auto& e) { m_sim->nodes.handle(e); },
+            [&](const ClientToNodeDelivery& e) { m_sim->clientNetwork.handle(e); },
+            [&](const NodeToClientDelivery& e) { m_sim->clientNetwork.handle(e); },
+            [&](const ClientTimerDue& e) { m_sim->clients.handle(e); },
+            [&](const LockWriteDue& e) { m_sim->clients.handle(e); },
+            [&](const GateReached& e) { askInjector(*m_sim, e); },
+            [&](const InjectorTimerDue&) { fireInjectorTimer(*m_sim); },
+        },
+        event);
 }
 
 /// Returns the node whose process handles the event, if any. NodeReady events have no receiver, so that they are never
 /// added to a node's backlog.
 NodeId Scheduler::receiverOf(const ScheduledEvent& event) const {
-    return std::visit(overload{
-                          [&](const MessageArrival& e) { return m_sim->network.receiver(e); },
-                          [&](const DialArrival& e) { return m_sim->peerConnections.receiver(e); },
-                          [](const TimerDue& e) { return e.node; },
-                          [](const DiskSyncCompleted& e) { return e.node; },
-                          [](const SliceDue& e) { return e.node; },
-                          [](const GateReached& e) { return e.node; },
-                          [&](const ClientToNodeDelivery& e) {
-                              const ClientLink* link = m_sim->clientNetwork.find(e.connection);
-                              return link ? link->node : NodeId{};
-                          },
-                          [](const NodeToClientDelivery&) { return NodeId{}; },
-                          [](const ClientTimerDue&) { return NodeId{}; },
-                          [](const LockWriteDue&) { return NodeId{}; },
-                          [](const NodeReady&) { return NodeId{}; },
-                          [](const InjectorTimerDue&) { return NodeId{}; },
-                      },
-                      event);
+    return std::visit(
+        overload{
+            [&](const MessageArrival& e) { return m_sim->network.receiver(e); },
+            [&](const DialArrival& e) { return m_sim->peerConnections.receiver(e); },
+            [](const OneOf<TimerDue, DiskSyncCompleted, SliceDue, GateReached> auto& e) { return e.node; },
+            [&](const ClientToNodeDelivery& e) {
+                const ClientLink* link = m_sim->clientNetwork.find(e.connection);
+                return link ? link->node : NodeId{};
+            },
+            [](const OneOf<NodeToClientDelivery, ClientTimerDue, LockWriteDue, NodeReady, InjectorTimerDue> auto&) {
+                return NodeId{};
+            },
+        },
+        event);
 }
 
 bool Scheduler::needsNoTime(const ScheduledEvent& event) const {

@@ -187,9 +187,7 @@ void SimClients::apply(const std::string& name, const client::Effects& effects) 
                     m_scheduler->scheduleAt(e.due, ClientTimerDue{name, ++c.timerGeneration, m_journal->cause()});
                 },
                 [&](const client::Response& e) { onResponse(c, e); },
-                [](const client::WatchEvent&) {},
-                [](const client::SessionEstablished&) {},
-                [](const client::SessionExpired&) {},
+                [](const OneOf<client::WatchEvent, client::SessionEstablished, client::SessionExpired> auto&) {},
             },
             effect);
         m_recipes.step(name, effect, recipeEffects);

@@ -162,29 +162,25 @@ bool isValidMembershipEvent(const Event& event, Protocol protocol) {
 
 /// Whether the event requires a transaction but has none.
 bool lacksTxn(const Event& event) {
-    return std::visit(overload{
-                          [](const TxnLogged& e) { return !e.txn; },
-                          [](const Proposed& e) { return !e.txn; },
-                          [](const Committed& e) { return !e.txn; },
-                          [](const Applied& e) { return !e.txn; },
-                          [](const Persisted& e) { return e.what == PersistedKind::Txn && !e.txn; },
-                          [](const TreeReset&) { return false; },
-                          [](const SnapshotStarted&) { return false; },
-                          [](const ServingStarted&) { return false; },
-                          [](const ServingStopped&) { return false; },
-                          [](const InFamily<DriverEvents> auto&) { return false; },
-                          [](const InFamily<ClientEvents> auto&) { return false; },
-                          [](const InFamily<ZabEvents> auto&) { return false; },
-                          [](const InFamily<PaxosEvents> auto&) { return false; },
-                          [](const InFamily<SlotEvents> auto&) { return false; },
-                          [](const InFamily<RecipeEvents> auto&) { return false; },
-                          [](const RuleApplied&) { return false; },
-                          [](const VersionStored& e) { return !e.txn; },
-                          [](const TombstonePurged& e) { return !e.txn; },
-                          [](const InFamily<StoreEvents> auto&) { return false; },
-                          [](const InFamily<MembershipEvents> auto&) { return false; },
-                      },
-                      event);
+    return std::visit(
+        overload{
+            [](const OneOf<TxnLogged, Proposed, Committed, Applied> auto& e) { return !e.txn; },
+            [](const Persisted& e) { return e.what == PersistedKind::Txn && !e.txn; },
+            [](const OneOf<TreeReset, SnapshotStarted, ServingStarted, ServingStopped, RuleApplied> auto&) {
+                return false;
+            },
+            [](const InFamily<DriverEvents> auto&) { return false; },
+            [](const InFamily<ClientEvents> auto&) { return false; },
+            [](const InFamily<ZabEvents> auto&) { return false; },
+            [](const InFamily<PaxosEvents> auto&) { return false; },
+            [](const InFamily<SlotEvents> auto&) { return false; },
+            [](const InFamily<RecipeEvents> auto&) { return false; },
+            [](const VersionStored& e) { return !e.txn; },
+            [](const TombstonePurged& e) { return !e.txn; },
+            [](const InFamily<StoreEvents> auto&) { return false; },
+            [](const InFamily<MembershipEvents> auto&) { return false; },
+        },
+        event);
 }
 
 void readMembership(Decoder& c, Membership& members) {

@@ -26,9 +26,7 @@ void GhostState::reportViolation(const char* check, std::string text) {
 void GhostState::observe(NodeId node, const NodeOutput& output, const std::vector<const DurableLog*>& disks,
                          const Membership& membership, const HistoryGraph& histories) {
     std::visit(overload{
-                   [](const SentMessage&) {},
-                   [](const ClosedConnection&) {},
-                   [](const DialedPeer&) {},
+                   [](const OneOf<SentMessage, ClosedConnection, DialedPeer> auto&) {},
                    [&](const EpochStarted& e) {
                        onEpochStarted(node, e, histories);
                        checkDurable(node, e.historyHash, disks, membership, histories);

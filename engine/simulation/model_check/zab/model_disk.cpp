@@ -12,7 +12,7 @@ namespace {
 void appendOp(const storage::FileOp& op, StateEncoding& out) {
     out.add(op.index());
     std::visit(overload{
-                   [&](const storage::Create& o) { out.addText(o.name); },
+                   [&](const OneOf<storage::Create, storage::Fsync, storage::Remove> auto& o) { out.addText(o.name); },
                    [&](const storage::Append& o) {
                        out.addText(o.name);
                        out.addText(o.bytes);
@@ -21,12 +21,10 @@ void appendOp(const storage::FileOp& op, StateEncoding& out) {
                        out.addText(o.name);
                        out.add(o.size);
                    },
-                   [&](const storage::Fsync& o) { out.addText(o.name); },
                    [&](const storage::Rename& o) {
                        out.addText(o.from);
                        out.addText(o.to);
                    },
-                   [&](const storage::Remove& o) { out.addText(o.name); },
                    [](const storage::SyncDirectory&) {},
                },
                op);
