@@ -323,6 +323,7 @@ void ComparePage::showHistory(const HistoryCursor& moment, const QString& event)
     m_eventAt = moment.time;
     m_event = event;
     m_session.thread.requestState(moment);
+    refresh();  // The next key may arrive before the state does.
 }
 
 void ComparePage::goToNextMoment() {
