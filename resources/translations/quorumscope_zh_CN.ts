@@ -155,10 +155,6 @@
         <translation>用户(&amp;U)</translation>
     </message>
     <message>
-        <source>&amp;Password</source>
-        <translation>密码(&amp;P)</translation>
-    </message>
-    <message>
         <source>A&amp;ddress</source>
         <translation>地址(&amp;D)</translation>
     </message>
@@ -171,10 +167,6 @@
         <translation>添加(&amp;A)</translation>
     </message>
     <message>
-        <source>Enter a password, and a user name without colons or commas.</source>
-        <translation>请输入密码，以及不含冒号和逗号的用户名。</translation>
-    </message>
-    <message>
         <source>Change a password</source>
         <translation>修改密码</translation>
     </message>
@@ -183,12 +175,32 @@
         <translation>新用户获得全部权限，其他客户端只能读取。</translation>
     </message>
     <message>
-        <source>The user keeps the same permissions.</source>
-        <translation>该用户的权限保持不变。</translation>
-    </message>
-    <message>
         <source>&amp;Change</source>
         <translation>修改(&amp;C)</translation>
+    </message>
+    <message>
+        <source>%1 gets the new password for this znode when you save the ACL. The permissions stay the same.</source>
+        <translation>保存 ACL 后，%1 在此 znode 上的密码才会更改。其权限保持不变。</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>显示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation>新密码</translation>
+    </message>
+    <message>
+        <source>Enter a user name without colons or commas.</source>
+        <translation>请输入不含冒号和逗号的用户名。</translation>
+    </message>
+    <message>
+        <source>Enter a password.</source>
+        <translation>请输入密码。</translation>
     </message>
 </context>
 <context>

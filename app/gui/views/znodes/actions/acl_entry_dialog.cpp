@@ -1,20 +1,26 @@
 #include "app/gui/views/znodes/actions/acl_entry_dialog.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
 
-#include "app/common/strings/to_qstring.h"
+#include "app/common/strings/plain_text.h"
 #include "app/gui/ui/widgets/builders.h"
 
 namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
+constexpr qsizetype MaxUserLength = 200;
+
 AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
-    : FormDialog(user.isEmpty() ? tr("Add an entry") : tr("Change a password"),
-                 user.isEmpty() ? tr("A new user gets all permissions, and other clients get Read.")
-                                : tr("The user keeps the same permissions."),
-                 parent),
+    : FormDialog(
+          user.isEmpty() ? tr("Add an entry") : tr("Change a password"),
+          user.isEmpty()
+              ? tr("A new user gets all permissions, and other clients get Read.")
+              : tr("%1 gets the new password for this znode when you save the ACL. The permissions stay the same.")
+                    .arg(abbreviated(user, MaxUserLength)),
+          parent),
       m_kind(ui::named(new QComboBox, u"aclKind"_s)),
       m_user(ui::named(new QLineEdit(user), u"aclUser"_s)),
       m_password(ui::named(new QLineEdit, u"aclPassword"_s)),
@@ -29,14 +35,19 @@ AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
 
     m_form->addRow(tr("&Who"), m_kind);
     m_form->addRow(tr("&User"), m_user);
-    m_form->addRow(tr("&Password"), m_password);
+    auto* reveal = new QCheckBox(tr("&Show"));
+    connect(reveal, &QCheckBox::toggled, this,
+            [this](bool isOn) { m_password->setEchoMode(isOn ? QLineEdit::Normal : QLineEdit::Password); });
+    QLayout* passwordRow = ui::hbox({{m_password, 1}, reveal});
+    m_form->addRow(user.isEmpty() ? tr("Password") : tr("New password"), passwordRow);
+    m_password->setAccessibleName(tr("Password"));
     m_form->addRow(tr("A&ddress"), m_address);
     m_form->addRow(tr("&Entries"), m_text);
     addAcceptButton(u"aclAddEntry"_s, user.isEmpty() ? tr("&Add") : tr("&Change"));
 
-    const auto showFields = [this](int kind) {
-        m_form->setRowVisible(m_user, kind == User);
-        m_form->setRowVisible(m_password, kind == User);
+    const auto showFields = [=, this](int kind) {
+        m_form->setRowVisible(m_user, kind == User && user.isEmpty());
+        m_form->setRowVisible(passwordRow, kind == User);
         m_form->setRowVisible(m_address, kind == Address);
         m_form->setRowVisible(m_text, kind == Text);
         setError({});
@@ -47,7 +58,7 @@ AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
     showFields(User);
 
     m_form->setRowVisible(m_kind, user.isEmpty());
-    m_user->setEnabled(user.isEmpty());
+    setMinimumWidth(ui::scaled(560));
     (user.isEmpty() ? m_user : m_password)->setFocus();
 }
 
@@ -55,8 +66,10 @@ TypedAcl AclEntryDialog::typedAcl() const {
     const QString user = m_user->text().trimmed();
     switch (m_kind->currentIndex()) {
         case User: {
-            if (user.isEmpty() || user.contains(u':') || user.contains(u',') || m_password->text().isEmpty())
-                return {.error = tr("Enter a password, and a user name without colons or commas.")};
+            if (user.isEmpty() || user.contains(u':') || user.contains(u','))
+                return {.error = tr("Enter a user name without colons or commas.")};
+            if (m_password->text().isEmpty()) return {.error = tr("Enter a password.")};
+
             const std::string identity = tree::digestIdentity((user + u':' + m_password->text()).toStdString());
             return {{{tree::AllPermissions, "digest", identity}}};
         }
