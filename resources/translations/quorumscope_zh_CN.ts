@@ -171,10 +171,6 @@
         <translation>修改密码</translation>
     </message>
     <message>
-        <source>A new user gets all permissions, and other clients get Read.</source>
-        <translation>新用户获得全部权限，其他客户端只能读取。</translation>
-    </message>
-    <message>
         <source>&amp;Change</source>
         <translation>修改(&amp;C)</translation>
     </message>
@@ -187,20 +183,24 @@
         <translation>显示(&amp;S)</translation>
     </message>
     <message>
-        <source>Password</source>
-        <translation>密码</translation>
-    </message>
-    <message>
-        <source>New password</source>
-        <translation>新密码</translation>
-    </message>
-    <message>
         <source>Enter a user name without colons or commas.</source>
         <translation>请输入不含冒号和逗号的用户名。</translation>
     </message>
     <message>
         <source>Enter a password.</source>
         <translation>请输入密码。</translation>
+    </message>
+    <message>
+        <source>You can choose its permissions in the table afterward.</source>
+        <translation>添加后可以在表格中选择它的权限。</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>New &amp;password</source>
+        <translation>新密码(&amp;P)</translation>
     </message>
 </context>
 <context>

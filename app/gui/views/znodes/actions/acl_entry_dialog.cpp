@@ -17,7 +17,7 @@ AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
     : FormDialog(
           user.isEmpty() ? tr("Add an entry") : tr("Change a password"),
           user.isEmpty()
-              ? tr("A new user gets all permissions, and other clients get Read.")
+              ? tr("You can choose its permissions in the table afterward.")
               : tr("%1 gets the new password for this znode when you save the ACL. The permissions stay the same.")
                     .arg(abbreviated(user, MaxUserLength)),
           parent),
@@ -34,13 +34,17 @@ AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
     m_text->setPlaceholderText(u"sasl:bob:cdrwa,world:anyone:r"_s);
 
     m_form->addRow(tr("&Who"), m_kind);
+    m_form->labelForField(m_kind)->setMinimumWidth(ui::scaled(80));  // The fields stay in place for every kind.
     m_form->addRow(tr("&User"), m_user);
     auto* reveal = new QCheckBox(tr("&Show"));
     connect(reveal, &QCheckBox::toggled, this,
             [this](bool isOn) { m_password->setEchoMode(isOn ? QLineEdit::Normal : QLineEdit::Password); });
     QLayout* passwordRow = ui::hbox({{m_password, 1}, reveal});
-    m_form->addRow(user.isEmpty() ? tr("Password") : tr("New password"), passwordRow);
-    m_password->setAccessibleName(tr("Password"));
+    passwordRow->setSpacing(12);
+    auto* passwordLabel = new QLabel(user.isEmpty() ? tr("&Password") : tr("New &password"));
+    passwordLabel->setBuddy(m_password);
+    passwordLabel->setMinimumHeight(m_password->sizeHint().height());
+    m_form->addRow(passwordLabel, passwordRow);
     m_form->addRow(tr("A&ddress"), m_address);
     m_form->addRow(tr("&Entries"), m_text);
     addAcceptButton(u"aclAddEntry"_s, user.isEmpty() ? tr("&Add") : tr("&Change"));
@@ -91,7 +95,10 @@ bool AclEntryDialog::hasPassword() const {
 void AclEntryDialog::accept() {
     const QString error = typedAcl().error;
     setError(error);
-    if (error.isEmpty()) QDialog::accept();
+    if (error.isEmpty()) return QDialog::accept();
+
+    // Otherwise, the password would be typed into the user's name.
+    if (hasPassword() && !m_user->text().isEmpty() && m_password->text().isEmpty()) m_password->setFocus();
 }
 
 }  // namespace qs::views
