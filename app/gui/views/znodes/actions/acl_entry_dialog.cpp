@@ -41,7 +41,7 @@ AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
             [this](bool isOn) { m_password->setEchoMode(isOn ? QLineEdit::Normal : QLineEdit::Password); });
     QLayout* passwordRow = ui::hbox({{m_password, 1}, reveal});
     passwordRow->setSpacing(12);
-    auto* passwordLabel = new QLabel(user.isEmpty() ? tr("&Password") : tr("New &password"));
+    auto* passwordLabel = new ui::Label(user.isEmpty() ? tr("&Password") : tr("New &password"));
     passwordLabel->setBuddy(m_password);
     passwordLabel->setMinimumHeight(m_password->sizeHint().height());
     m_form->addRow(passwordLabel, passwordRow);
