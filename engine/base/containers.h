@@ -15,7 +15,7 @@ auto* findValue(Map& map, const Key& key) {
 
 /// Returns a copy of the value of `key` in `map`, or `fallback` if it has none.
 template <class Map, class Key = typename Map::key_type>
-typename Map::mapped_type valueOr(const Map& map, const Key& key, typename Map::mapped_type fallback = {}) {
+typename Map::mapped_type valueOr(const Map& map, const Key& key, const typename Map::mapped_type& fallback = {}) {
     const auto* value = findValue(map, key);
     return value ? *value : fallback;
 }
