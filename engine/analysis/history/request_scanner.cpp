@@ -33,12 +33,9 @@ TracedRequest describeEnded(const ReceivedRequest& request, const trace::Record&
 
     if (const auto* response = trace::as<trace::ClientReturn>(end)) {
         out.end = RequestEnd::Answered;
-        out.error = response->error;
+        out.error = sessions.errorOfResponse(*response);
         out.oversizedBytes = response->oversizedBytes;
         if (codec::isWriteOpcode(request.opcode)) out.zxid = response->zxid;
-
-        const bool isMulti = request.opcode == static_cast<std::int32_t>(codec::Opcode::Multi);
-        if (isMulti && out.error == tree::ErrorCode::Ok) out.error = sessions.errorOfWrite(out.zxid);
     }
     return out;
 }

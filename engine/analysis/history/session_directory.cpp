@@ -5,6 +5,7 @@
 #include "engine/analysis/commit_tracker.h"
 #include "engine/base/containers.h"
 #include "engine/trace/command/command.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::analysis {
 
@@ -143,8 +144,10 @@ void SessionDirectory::onCall(const trace::Record& record, const trace::ClientCa
     if (requester && owner.name.empty()) owner = {*requester};
 }
 
-tree::ErrorCode SessionDirectory::errorOfWrite(Zxid zxid) const {
-    return valueOr(m_failedWrites, zxid, tree::ErrorCode::Ok);
+tree::ErrorCode SessionDirectory::errorOfResponse(const trace::ClientReturn& response) const {
+    const bool isMulti = response.opcode == static_cast<std::int32_t>(codec::Opcode::Multi);
+    return isMulti && response.error == tree::ErrorCode::Ok ? valueOr(m_failedWrites, response.zxid, response.error)
+                                                            : response.error;
 }
 
 void SessionDirectory::onApplied(const trace::Record& record, const tree::Txn& txn) {

@@ -94,8 +94,8 @@ public:
     const Connection& closedConnection() const { return m_closed; }
     /// Returns the highest zxid that any server has applied.
     Zxid lastZxid() const { return m_lastZxid; }
-    /// Returns the error of a recently applied write, or Ok if it succeeded or has been forgotten.
-    tree::ErrorCode errorOfWrite(Zxid zxid) const;
+    /// Returns the error of a recent response. The header of a failed multi says Ok, so its transaction is consulted.
+    tree::ErrorCode errorOfResponse(const trace::ClientReturn& response) const;
 
 private:
     void onCommand(const trace::Record& record, const command::Command& command);

@@ -121,9 +121,7 @@ void FailureMonitor::onResponse(const trace::Record& record, const trace::Client
     const auto describe = [&] { return describeEnded(*m_pending.answered(), record, m_sessions, tables); };
     if (response.oversizedBytes != 0) m_dropped.add(response.connection, describe());
 
-    const bool isMulti = response.opcode == static_cast<std::int32_t>(codec::Opcode::Multi);
-    const bool hasOkHeader = response.error == tree::ErrorCode::Ok;
-    const tree::ErrorCode error = isMulti && hasOkHeader ? m_sessions.errorOfWrite(response.zxid) : response.error;
+    const tree::ErrorCode error = m_sessions.errorOfResponse(response);
     if (error == tree::ErrorCode::Ok && !m_streaks.empty()) m_streaks.erase(m_sessions.ownerOf(response.session).key());
     // A standby gets NodeExists for as long as it polls for the leader's znode.
     if (!codec::isFailure(response.opcode, error) || error == tree::ErrorCode::NodeExists) return;
