@@ -201,7 +201,7 @@ void LiveSession::startLesson(const backend::SimulatorBackendOptions& simulator)
     });
 
     connect(&*m_lesson, &LessonController::restartRequested, this,
-            [this](const ScenarioFile& file) { m_window->runFiles().openScenario(file); });
+            [this](const ScenarioFile& file) { m_window->runFiles().requestOpen(file); });
 }
 
 void LiveSession::showFirstLessonPage(const backend::SimulatorBackendOptions& simulator) {

@@ -38,7 +38,7 @@ bool openExerciseOf(MainWindow& window, Rule rule) {
     if (file.isEmpty()) return false;
 
     const std::vector<Rule> alreadyOff = window.context().run.index.settings().variant.disabledRules();
-    window.runFiles().openScenario({withMoreRulesOff(backend::readScenario(file).value(), alreadyOff)});
+    window.runFiles().requestOpen(ScenarioFile{withMoreRulesOff(backend::readScenario(file).value(), alreadyOff)});
     return true;
 }
 

@@ -235,10 +235,6 @@ void RunFiles::requestOpen(const OpenRequest& request) {
     confirmEndRun([this, request] { emit openRequested(request); });
 }
 
-void RunFiles::openScenario(const ScenarioFile& file) {
-    requestOpen(file);
-}
-
 void RunFiles::promptForFile() {
     const QString filter =
         tr("Scenarios, recordings, server logs and data (*.scenario *.qsrec *.log *.log.* *.out *.txt "
@@ -300,7 +296,7 @@ void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t pa
         const bool isSavedRun = !isLesson && (replay || (scenario->view && !isBuiltIn));
 
         const auto open = [this, file = *scenario, isSavedRun, page](std::size_t branch) {
-            openScenario({file, isSavedRun, page, branch});
+            requestOpen(ScenarioFile{file, isSavedRun, page, branch});
         };
         if (isLesson || scenario->branches.empty()) return open(0);
         if (scenario->view) return open(scenario->view->branch);
@@ -333,7 +329,7 @@ void RunFiles::openRecording(const QString& file) {
 }
 
 void RunFiles::continueRun(const scenario::Scenario& run) {
-    openScenario({.scenario = run, .shouldReplay = true});
+    requestOpen(ScenarioFile{.scenario = run, .shouldReplay = true});
 }
 
 void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {

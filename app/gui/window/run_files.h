@@ -85,7 +85,6 @@ public:
     void openFiles(const QStringList& files);
     void openRecentFile(const RecentFile& file);
     void startSimulator(const simulator::SimulatorConfig& config);
-    void openScenario(const ScenarioFile& file);
 
     /// Sets whether saving is disabled. If it is, the run is not kept when it ends. Saving is disabled for a local
     /// cluster, which cannot be replayed. It is also disabled after an internal error, when the commands have already
