@@ -8,10 +8,12 @@
 namespace qs::ui {
 
 void refreshToolTip(QWidget& widget) {
-    if (!QToolTip::isVisible() || QApplication::widgetAt(QCursor::pos()) != &widget) return;
+    if (!QToolTip::isVisible()) return;
+    QWidget* hovered = QApplication::widgetAt(QCursor::pos());
+    if (!widget.isAncestorOf(hovered)) return;
 
-    QHelpEvent again(QEvent::ToolTip, widget.mapFromGlobal(QCursor::pos()), QCursor::pos());
-    QApplication::sendEvent(&widget, &again);
+    QHelpEvent again(QEvent::ToolTip, hovered->mapFromGlobal(QCursor::pos()), QCursor::pos());
+    QApplication::sendEvent(hovered, &again);
 }
 
 }  // namespace qs::ui
