@@ -13,6 +13,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/ui/widgets/notice.h"
+#include "app/gui/ui/widgets/second_click.h"
 #include "app/gui/views/znodes/actions/acl_entry_dialog.h"
 #include "app/gui/views/znodes/actions/sign_in_dialog.h"
 #include "app/gui/views/znodes/editor/discard_prompt.h"
@@ -99,7 +100,9 @@ void AclDialog::setUpTable() {
     header->setSectionResizeMode(AclModel::Remove, QHeaderView::ResizeToContents);
 
     connect(m_table, &QTableView::clicked, this, [this](const QModelIndex& cell) {
-        if (cell.column() == AclModel::Remove) m_model->remove(cell.row());
+        if (cell.column() != AclModel::Remove) return;
+        ui::ignoreSecondClick();
+        m_model->remove(cell.row());
     });
     QAction* remove = m_table->addAction(QString(), QKeySequence::Delete, this, [this] {
         if (m_table->selectionModel()->hasSelection()) m_model->remove(m_table->currentIndex().row());
@@ -109,9 +112,14 @@ void AclDialog::setUpTable() {
 
 void AclDialog::promptForEntry(const QString& user) {
     auto* dialog = new AclEntryDialog(this, user);
-    ui::openDialog(dialog, [this, dialog] {
-        for (const tree::Acl& entry : dialog->typedAcl().entries)
-            m_table->setCurrentIndex(m_model->index(m_model->add(entry, dialog->hasPassword()), AclModel::Who));
+    ui::openDialog(dialog, [=, this] {
+        for (const tree::Acl& entry : dialog->typedAcl().entries) {
+            if (user.isEmpty()) {
+                m_table->setCurrentIndex(m_model->index(m_model->add(entry, dialog->hasPermissions()), AclModel::Who));
+            } else {
+                m_model->setId(m_table->currentIndex().row(), entry.id);
+            }
+        }
         m_table->setFocus();
     });
 }

@@ -49,7 +49,7 @@ public slots:
 
 private:
     void setUpTable();
-    /// With a `user`, changes the password of that user.
+    /// With a `user`, changes the password in the selected row.
     void promptForEntry(const QString& user);
     void signIn();
     void refresh();

@@ -88,8 +88,8 @@ TypedAcl AclEntryDialog::typedAcl() const {
     }
 }
 
-bool AclEntryDialog::hasPassword() const {
-    return m_kind->currentIndex() == User;
+bool AclEntryDialog::hasPermissions() const {
+    return m_kind->currentIndex() == Text;
 }
 
 void AclEntryDialog::accept() {
@@ -98,7 +98,7 @@ void AclEntryDialog::accept() {
     if (error.isEmpty()) return QDialog::accept();
 
     // Otherwise, the password would be typed into the user's name.
-    if (hasPassword() && !m_user->text().isEmpty() && m_password->text().isEmpty()) m_password->setFocus();
+    if (m_password->isVisible() && !m_user->text().isEmpty() && m_password->text().isEmpty()) m_password->setFocus();
 }
 
 }  // namespace qs::views

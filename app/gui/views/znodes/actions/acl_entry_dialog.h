@@ -15,7 +15,8 @@ public:
     explicit AclEntryDialog(QWidget* parent, const QString& user = {});
 
     TypedAcl typedAcl() const;
-    bool hasPassword() const;
+    /// Returns true if the permissions were typed. Otherwise, they are defaults.
+    bool hasPermissions() const;
     /// Shows an error instead of closing if the input is invalid.
     void accept() override;
 

@@ -24,23 +24,23 @@ AclModel::AclModel(std::vector<tree::Acl> entries, QObject* parent)
     : TableModel(QStringList(tr("Who")) + TypedAcl::permissionNames() << QString(), parent),
       m_entries(std::move(entries)) {}
 
-int AclModel::add(tree::Acl entry, bool isNewPassword) {
-    const auto nameOf = [=](const tree::Acl& each) {
-        return std::pair(each.scheme, isNewPassword ? each.id.substr(0, each.id.find(':')) : each.id);
-    };
-    auto listed = std::ranges::find(m_entries, nameOf(entry), nameOf);
+int AclModel::add(const tree::Acl& entry, bool replacesPermissions) {
+    auto listed = std::ranges::find_if(
+        m_entries, [&](const tree::Acl& each) { return each.scheme == entry.scheme && each.id == entry.id; });
 
     beginResetModel();
-    if (listed == m_entries.end()) {
-        listed = m_entries.insert(listed, entry);
-    } else {
-        if (isNewPassword) entry.perms = listed->perms;
-        *listed = entry;
-    }
+    if (listed == m_entries.end()) listed = m_entries.insert(listed, entry);
+    if (replacesPermissions) *listed = entry;
     endResetModel();
 
     emit edited();
     return static_cast<int>(listed - m_entries.begin());
+}
+
+void AclModel::setId(int row, const std::string& id) {
+    m_entries.at(static_cast<std::size_t>(row)).id = id;
+    emit dataChanged(index(row, Who), index(row, Who));
+    emit edited();
 }
 
 void AclModel::remove(int row) {

@@ -16,9 +16,10 @@ public:
     AclModel(std::vector<tree::Acl> entries, QObject* parent);
 
     const std::vector<tree::Acl>& entries() const { return m_entries; }
-    /// Appends the entry, or replaces the one that has the same scheme and ID. With `isNewPassword`, a user who is
-    /// listed already gets the entry's hash, and keeps the permissions. Returns the row.
-    int add(tree::Acl entry, bool isNewPassword);
+    /// Appends the entry, unless one with the same scheme and ID is listed. That one gets the entry's permissions only
+    /// with `replacesPermissions`. Returns the row.
+    int add(const tree::Acl& entry, bool replacesPermissions);
+    void setId(int row, const std::string& id);
     void remove(int row);
     /// Gives each masked entry the hash that its user has in `stored`.
     void revealHashes(std::vector<tree::Acl> stored);

@@ -27,6 +27,7 @@
 #include "tests/support/acl_driver.h"
 #include "tests/support/scripted_run.h"
 #include "tests/support/temporary_settings.h"
+#include "tests/support/waiting.h"
 #include "tests/support/widgets.h"
 
 namespace tst_znode_panel {
@@ -958,6 +959,33 @@ private slots:
             QVERIFY2(hint.text().contains(u"The password for bob does not match"_s), qPrintable(hint.text()));
             signIn(dialog, u"bob"_s, u"pw"_s);
             QVERIFY2(hint.text().contains(u"matches the ACL"_s), qPrintable(hint.text()));
+            press(dialog, "aclSave");
+        });
+        QCOMPARE(znodes.lastCommand(),
+                 u"client you: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
+    }
+
+    void editsOnlyTheChosenAclEntry() {
+        ShownZnodePanel znodes;
+        znodes.createAndSelect("/a");
+        znodes.inDialog("znodeAcl", [](QWidget& dialog) {
+            addUser(dialog, u"bob"_s, u"removed"_s);
+            addUser(dialog, u"bob"_s, u"replaced"_s);
+            press(dialog, "aclChangePassword");
+            test::enter(*dialog.findChildren<QLineEdit*>(u"aclPassword"_s).last(), u"pw"_s);
+
+            // Anyone is listed already, and keeps all permissions.
+            const QDialog& entry = test::openAclEntryDialog(dialog);
+            child<QComboBox>(entry, "aclKind").setCurrentText(u"Anyone (world)"_s);
+            press(entry, "aclAddEntry");
+
+            auto& table = child<QTableView>(dialog, "aclEntries");
+            const QPoint remove = table.visualRect(table.model()->index(1, AclModel::Remove)).center();
+            QCursor::setPos(table.viewport()->mapToGlobal(remove));
+            QTest::mouseDClick(dialog.windowHandle(), Qt::LeftButton, {}, table.viewport()->mapTo(&dialog, remove));
+            QCursor::setPos({});
+            const QPointer clickFilter = qApp->children().last();  // It would swallow the clicks of the next test.
+            EVENTUALLY_VERIFY(!clickFilter);
             press(dialog, "aclSave");
         });
         QCOMPARE(znodes.lastCommand(),
