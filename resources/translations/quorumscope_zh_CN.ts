@@ -6468,6 +6468,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>not a hex digit (0-9, a-f)</source>
         <translation>不是十六进制数字（0-9、a-f）</translation>
     </message>
+    <message>
+        <source>JSON does not allow this character here</source>
+        <translation>JSON 不允许在此处使用该字符</translation>
+    </message>
 </context>
 <context>
     <name>DataPane</name>
@@ -25820,6 +25824,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Another client saved version %1 while you were editing version %2.</source>
         <translation>你编辑版本 %2 期间，另一个客户端保存了版本 %1。</translation>
+    </message>
+    <message>
+        <source>It cannot be recreated here, because the server hid the password hashes in its ACL.</source>
+        <translation>服务器隐藏了其 ACL 中的密码哈希，因此无法在此重新创建。</translation>
     </message>
 </context>
 <context>

@@ -303,6 +303,7 @@ void RemoteZnodePanel::onDataLoaded(const client::Response& response) {
     if (problem.isEmpty()) {
         m_znode = client::znodeOf(response.stat);
         m_znode->data = tree::Data(response.data);
+        m_znode->acl = {};  // Only getACL tells.
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
 
@@ -333,7 +334,7 @@ void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
 
     // Combine the earlier getData response, which contains no ACL, with the ACL from the getACL response.
     std::optional<tree::Znode> shown = m_znode;
-    if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
+    if (shown && m_withAcl) shown->acl = m_withAcl->acl;
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
 
     constexpr std::size_t MaxListedEntries = 1000;

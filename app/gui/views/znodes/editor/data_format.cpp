@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <algorithm>
 #include <cctype>
 
@@ -60,8 +61,17 @@ SyntaxError errorAt(const QString& text, qsizetype offset, const QString& messag
 std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
     const QByteArray bytes = text.toUtf8();
     QJsonParseError error;
-    if (!QJsonDocument::fromJson(bytes, &error).isNull()) return std::nullopt;
-    return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), error.errorString());
+    if (QJsonDocument::fromJson(bytes, &error).isNull())
+        return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), error.errorString());
+
+    // Qt accepts what RFC 8259 forbids: a control character or an unknown escape in a string, and ".5" or "5.". The
+    // first alternative skips a valid string, or else matches where it stops being valid.
+    static const QRegularExpression Forbidden(
+        uR"re("(?:[^"\\\x00-\x1f]++|\\["\\/bfnrtu])*+(?:"(*SKIP)(*FAIL)|\K.)|(?<!\d)\.|\.(?!\d))re"_s,
+        QRegularExpression::DotMatchesEverythingOption);
+    const qsizetype offset = text.indexOf(Forbidden);
+    if (offset < 0) return std::nullopt;
+    return errorAt(text, offset, FormatText::tr("JSON does not allow this character here"));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/gui/views/znodes/editor/side_by_side.h"
 #include "app/model/clients/gui_client.h"
+#include "app/model/znodes/client_text.h"
 #include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -194,12 +195,20 @@ void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
     refreshState();
 }
 
+ZnodeEditor::Offer ZnodeEditor::offerAfterDeletion() const {
+    return std::ranges::any_of(*valueOr(m_acls, path(), tree::openAcl()), model::isMaskedEntry) ? Offer::Discard
+                                                                                                : Offer::Create;
+}
+
 void ZnodeEditor::showDeleted() {
     m_document.markDeleted();
     if (isDirty()) {
-        const QString acl = m_acls.contains(path()) ? tr("The znode can be recreated with its last known ACL.")
-                                                    : tr("The znode can be recreated with the open ACL.");
-        m_notice->showMessage(tr("This znode was deleted. Your changes have been kept. %1").arg(acl), Offer::Create);
+        const Offer offer = offerAfterDeletion();
+        QString acl = m_acls.contains(path()) ? tr("The znode can be recreated with its last known ACL.")
+                                              : tr("The znode can be recreated with the open ACL.");
+        if (offer != Offer::Create)
+            acl = tr("It cannot be recreated here, because the server hid the password hashes in its ACL.");
+        m_notice->showMessage(tr("This znode was deleted. Your changes have been kept. %1").arg(acl), offer);
     } else if (m_isHistorical) {
         m_notice->showMessage(tr("This znode does not exist at this point in the history."));
     } else {
@@ -336,7 +345,7 @@ void ZnodeEditor::handleResponse(const std::string& path, const std::string& byt
     m_document.abandonSave(isOutcomeKnown);
     Offer offer = Offer::None;
     if (!m_document.latestZnode()) {
-        offer = Offer::Create;
+        offer = offerAfterDeletion();
     } else if (m_document.hasConflict()) {
         offer = Offer::Resolve;
     }

@@ -88,6 +88,8 @@ private:
     void reload();
     void load(const tree::Znode& znode);
     void applyUpdate(const tree::Znode& znode);
+    /// A znode is not recreated with a masked ACL, which would lock its users out.
+    Offer offerAfterDeletion() const;
     void showDeleted();
     void showConflict();
     void onTextChanged();

@@ -428,6 +428,22 @@ private slots:
         QCOMPARE(part<AclDialog>()->acl(), bob.toStdString());
     }
 
+    void neverRecreatesZnodeWithMaskedPasswordHash() {
+        execute("client ada: setacl /app/child digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa,world:anyone:rw");
+        execute("client ada: create /done \"\"");
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"done"_s));
+
+        allowChanges();
+        goTo("/app/child");
+        EVENTUALLY_COMPARE(firstAclEntry(), u"digest:bob:x:cdrwa"_s);
+        QTest::keyClicks(dataField(), u"my "_s);
+
+        execute("client ada: delete /app/child");
+        EVENTUALLY_VERIFY(part<QAbstractButton>("znodeDiscard")->isVisible());
+        QVERIFY(!part<QAbstractButton>("znodeCreateAgain")->isVisible());
+        QCOMPARE(dataField()->toPlainText(), u"my two"_s);
+    }
+
     void lateCreateDoesNotInterruptEditing() {
         allowChanges();
         selectZnode("/app");

@@ -113,6 +113,19 @@ private slots:
         QVERIFY(!findSyntaxError(u"{}"_s, DataFormat::Json));
     }
 
+    void rejectsJsonThatOnlyQtAccepts() {
+        for (const QString& text : {u"[\"a\nb\"]"_s, u"[\"a\tb\"]"_s, u"[\"a\\d\"]"_s, u"[1, .5]"_s, u"[1,5.]"_s}) {
+            const auto error = findSyntaxError(text, DataFormat::Json);
+            QVERIFY2(error && error->position >= 3, qPrintable(text));
+        }
+
+        const QString valid = u"{\"a.\": [\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e9\", \"\\\\\", \".\", -0.5e+3],"_s;
+        QVERIFY(!findSyntaxError(valid + u"\n\t\"b\": 1}"_s, DataFormat::Json));
+        const QString longString = u"[\""_s + u"a\\n"_s.repeated(300'000);
+        QVERIFY(!findSyntaxError(longString + u"\"]"_s, DataFormat::Json));
+        QVERIFY(findSyntaxError(longString + u"\\d\"]"_s, DataFormat::Json));
+    }
+
     void rejectsDeeplyNestedJson() { QVERIFY(findSyntaxError(QString(100'000, u'['), DataFormat::Json)); }
 
     void charactersAlteredByEditorAreNotEditable() {
