@@ -50,6 +50,8 @@ string(JOIN "|" longest_tests mutants_killed interop_apache_scenarios random_eve
 # The tests of `installer/bootstrap test`, besides the engine's unit tests. None of them needs Java.
 string(JOIN "|" quick_tests tst_scenarios fuzz_5 "fuzz_(paxos|multipaxos|raft|eventual)_5" tst_main_window
        "interop_(kills|znode)")
+# This unit test of the engine is left to `test --all`, because it is a campaign of thousands of random runs.
+set(engine_campaign tst_blind_diagnosis)
 
 # The tests of the sanitizer stages: the unit tests, and suites that start servers, daemons and the gateway.
 string(JOIN "|" sanitized_tests "tst_.+"
@@ -86,6 +88,8 @@ function(qs_add_test name labels)
   endif()
   if(name MATCHES "^(${quick_tests})$")
     list(APPEND labels quick)
+  elseif(name STREQUAL engine_campaign)
+    list(REMOVE_ITEM labels quick)
   endif()
   if(QS_SANITIZE AND name MATCHES "^(${sanitized_tests})$")
     list(APPEND labels sanitized)
