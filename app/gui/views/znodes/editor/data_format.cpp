@@ -66,10 +66,10 @@ std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
 
     // Qt accepts what RFC 8259 forbids: a control character or an unknown escape in a string, and ".5" or "5.". The
     // first alternative skips a valid string, or else matches where it stops being valid.
-    static const QRegularExpression Forbidden(
+    static const QRegularExpression forbidden(
         uR"re("(?:[^"\\\x00-\x1f]++|\\["\\/bfnrtu])*+(?:"(*SKIP)(*FAIL)|\K.)|(?<!\d)\.|\.(?!\d))re"_s,
         QRegularExpression::DotMatchesEverythingOption);
-    const qsizetype offset = text.indexOf(Forbidden);
+    const qsizetype offset = text.indexOf(forbidden);
     if (offset < 0) return std::nullopt;
     return errorAt(text, offset, FormatText::tr("JSON does not allow this character here"));
 }
