@@ -36,7 +36,7 @@ endif()
 qs_precompile(std HEADERS <fmt/format.h>)
 qs_precompile(trace HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
-# These targets use -O1, which compiles much faster than -O2. GCC 13 and later require separate precompiled headers for
+# These targets use -O1, which compiles much faster than -O2. GCC requires separate precompiled headers for
 # each optimization level. The first group mostly parses and formats text. The second is not on the server's hot paths.
 set(cold_targets engine_base_cli engine_zookeeper_config engine_trace_command engine_trace_text
                  engine_simulation_scenario engine_simulation_cli quorumscope-sim)

@@ -15,7 +15,6 @@
 #include "app/common/strings/translation.h"
 #include "app/model/store/znode_text.h"
 #include "app/testing/test_run/statement_reader.h"
-#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -37,7 +36,7 @@ int report(const Error& error, int exitCode = process::ExitBadInput) {
 int exitCodeOfRefusal(const Text& refusal) {
     constexpr std::array Unknown{Phrase::NoSuchNode, Phrase::NoSuchSite, Phrase::NoSuchClient,
                                  Phrase::NoSuchClientAmong, Phrase::NoSuchSession};
-    return hasElement(Unknown, refusal.phrase) ? process::ExitBadInput : process::ExitRefused;
+    return std::ranges::contains(Unknown, refusal.phrase) ? process::ExitBadInput : process::ExitRefused;
 }
 
 /// Returns true if every server that the selection may mean is running, or with `isRunning` false, is down.
@@ -85,7 +84,7 @@ bool alreadyHolds(const command::Command& command, const Text& refusal, DaemonCo
     const FaultResponses& own = change->fault.type().responses;
     const std::array unchanged{own.alreadyActive, own.notActive, Phrase::AlreadyInEffect, Phrase::LacksFault,
                                Phrase::FaultNotActive};
-    return hasElement(unchanged, reason);
+    return std::ranges::contains(unchanged, reason);
 }
 
 bool changesSettings(const ConfigureCluster& config) {

@@ -5,6 +5,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QThread>
+#include <algorithm>
 #include <cstdio>
 
 #include "app/cli/history_actions.h"
@@ -14,7 +15,6 @@
 #include "app/common/process/diagnostic.h"
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
-#include "engine/base/containers.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/phrases.h"
 #include "engine/base/printable.h"
@@ -293,7 +293,7 @@ int printClusterConfig(const Cluster& cluster, const QStringList& keys, bool asJ
     if (!all) return failWith(all.error());
 
     for (const QString& key : keys)
-        if (!hasElement(*all, key, &cluster::ConfigEntry::key))
+        if (!std::ranges::contains(*all, key, &cluster::ConfigEntry::key))
             return failWith(key.toStdString() + " is not set", process::ExitRefused);
 
     QJsonArray json;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "app/cli/history_coverage.h"
 #include "app/cli/history_json.h"
@@ -189,7 +190,7 @@ private:
             print({.receivedAt = session.endedAt,
                    .session = session.id,
                    .client = session.client,
-                   .opcode = static_cast<std::int32_t>(codec::Opcode::Delete),
+                   .opcode = std::to_underlying(codec::Opcode::Delete),
                    .path = std::string(path),
                    .end = analysis::RequestEnd::Answered,
                    .zxid = session.closeZxid,

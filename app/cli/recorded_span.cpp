@@ -5,7 +5,6 @@
 #include "app/cli/history_coverage.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/strings/plain_error.h"
-#include "engine/base/containers.h"
 
 namespace qs::cli {
 
@@ -95,7 +94,7 @@ Result<RecordedSpan> findTimes(HistorySource& source, const ExportOptions& optio
 
 Result<RecordedSpan> findRunOfIncident(HistorySource& source, const std::string& id) {
     const auto hasId = [&id](const analysis::Incident& incident) {
-        return hasElement(incident.effects, id, &analysis::Effect::id);
+        return std::ranges::contains(incident.effects, id, &analysis::Effect::id);
     };
 
     Result<RecordedSpan> out = Error{id, "no such incident; 'quorumscope history incidents' lists them"};

@@ -24,7 +24,6 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree_import.h"
 #include "app/model/znodes/subtree_sizes.h"
-#include "engine/base/containers.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/overload.h"
 #include "engine/client/session/command_adapter.h"
@@ -114,12 +113,12 @@ Result<void> readCredentials(const QString& file, ZnodeInput& out) {
     QS_TRY(text);
 
     out.credentials.push_back(text->substr(0, text->find_first_of("\r\n")));
-    if (out.credentials.back().find(':') != std::string::npos) return {};
+    if (out.credentials.back().contains(':')) return {};
     return fileError(file, u"expected USER:PASSWORD"_s);
 }
 
 Result<void> readData(const DataArgument& data, ZnodeInput& out) {
-    constexpr std::size_t MaxDataBytes = std::size_t{16} << 20U;
+    constexpr std::size_t MaxDataBytes = 16UZ << 20U;
     const Result<std::string> bytes =
         data.file.isEmpty() ? data.text.toStdString() : readInput(data.file, MaxDataBytes);
     QS_TRY(bytes);
@@ -217,7 +216,7 @@ private:
     Result<client::Response> send(const ClientRequest& request, std::initializer_list<ErrorCode> tolerated = {}) {
         client::Response out = exchange(client::requestOf(request));
         QString problem = client::failureReason(out, request);
-        if (problem.isEmpty() || hasElement(tolerated, out.error)) return out;
+        if (problem.isEmpty() || std::ranges::contains(tolerated, out.error)) return out;
 
         if (m_client.isRefused()) {
             problem += u"; only the window supports SASL, so use 'quorumscope connect ADDRESS'"_s;

@@ -36,7 +36,7 @@ ClientConfig configFor(const ConnectString& ensemble, const std::optional<SaslCr
 /// Sorts the names and removes duplicates and invalid child names.
 void sanitizeChildren(std::vector<std::string>& names) {
     std::erase_if(names, [](const std::string& name) {
-        return name.empty() || name == "." || name == ".." || name.find('/') != name.npos;
+        return name.empty() || name == "." || name == ".." || name.contains('/');
     });
     std::ranges::sort(names);
     names.erase(std::unique(names.begin(), names.end()), names.end());

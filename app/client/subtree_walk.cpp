@@ -27,7 +27,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t MaxDataBytes = std::size_t{256} << 20U;
+    static constexpr std::size_t MaxDataBytes = 256UZ << 20U;
 
     bool readsEverything() const { return m_query.detail == model::TreeDetail::Everything; }
 

@@ -28,7 +28,7 @@ public:
     static constexpr int MaxInFlight = 16;
     /// The walk fails if the paths found so far use more memory than this. A malicious server could report an endless
     /// tree.
-    static constexpr std::size_t MaxPathBytes = std::size_t{256} << 20U;
+    static constexpr std::size_t MaxPathBytes = 256UZ << 20U;
 
     struct WalkOptions {
         bool fetchesData = false;

@@ -45,7 +45,7 @@ private:
     }
 
     QByteArray contentOf(const QString& name) {
-        constexpr std::size_t MaxBytes = std::size_t{4} << 20U;
+        constexpr std::size_t MaxBytes = 4UZ << 20U;
         const auto content = io::readFile(name.toStdString(), MaxBytes);
         if (!content) setError(name, toQString(content.error().text.english));
         return content ? QByteArray::fromStdString(*content) : QByteArray();

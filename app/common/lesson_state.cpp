@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
-
 namespace qs {
 
 using Attempt = LessonPosition::Attempt;
@@ -128,7 +126,7 @@ void LessonState::showSolution() {
 void LessonState::replayWith(const std::vector<Rule>& rules, VirtualTime now) {
     AttemptStart next = nextAttempt(AttemptStart::Kind::Replay);
     next.restoredRules = m_start.restoredRules;
-    appendAll(next.restoredRules, rules);
+    next.restoredRules.append_range(rules);
     next.usesSolution = m_start.usesSolution;
 
     next.moves = m_position.moves;

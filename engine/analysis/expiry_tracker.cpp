@@ -22,7 +22,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
         // A partitioned client can be rejected several times, once for each queued connection attempt.
         const bool isFirstNotice = m_tables->translatableText(disconnected->reason).phrase == Phrase::SessionExpired &&
-                                   hasElement(m_unnotifiedExpiries, disconnected->session, &Event::session);
+                                   std::ranges::contains(m_unnotifiedExpiries, disconnected->session, &Event::session);
         if (isFirstNotice) recordNotice(disconnected->session, {ExpiryNotice::Kind::Notified, r.at});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotifiedExpiries.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.
@@ -42,7 +42,7 @@ void ExpiryTracker::advance(VirtualTime now) {
 }
 
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
-    if (hasElement(m_unnotifiedExpiries, session, &Event::session)) return;
+    if (std::ranges::contains(m_unnotifiedExpiries, session, &Event::session)) return;
 
     const ConnectionSpan* last = m_clients->connectionOf(session, record.at);
     m_unnotifiedExpiries.push_back({record.seq, record.at, session});
@@ -87,7 +87,7 @@ void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
 ExpiryNotice ExpiryTracker::noticeFor(SessionId session, VirtualTime t) const {
     if (auto* known = findValue(m_notices, session)) return known->noticeTime <= t ? *known : ExpiryNotice{};
 
-    const bool isAwaited = hasElement(m_unnotifiedExpiries, session, &Event::session);
+    const bool isAwaited = std::ranges::contains(m_unnotifiedExpiries, session, &Event::session);
     return {isAwaited ? ExpiryNotice::Kind::None : ExpiryNotice::Kind::Unknown};
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <span>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 
@@ -144,7 +143,7 @@ const ProgramSession* FaultAudit::findOpenSession(SessionId id) const {
 }
 
 bool FaultAudit::isPending(Need need) const {
-    return hasElement(m_pending, need, &PendingFault::need);
+    return std::ranges::contains(m_pending, need, &PendingFault::need);
 }
 
 // --- Faults

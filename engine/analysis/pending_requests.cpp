@@ -1,6 +1,7 @@
 #include "engine/analysis/pending_requests.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/base/containers.h"
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -10,7 +11,7 @@ namespace qs::analysis {
 namespace {
 
 bool changesZnodes(std::int32_t opcode) {
-    return codec::isWriteOpcode(opcode) && opcode != static_cast<std::int32_t>(codec::Opcode::CloseSession);
+    return codec::isWriteOpcode(opcode) && opcode != std::to_underlying(codec::Opcode::CloseSession);
 }
 
 }  // namespace

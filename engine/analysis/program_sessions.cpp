@@ -62,7 +62,7 @@ ProgramSessions::Changes ProgramSessions::observeWith(const trace::Record& recor
 
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
         if (ProgramSession* session = findMutable(call->session))
-            session->isClosing = call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
+            session->isClosing = call->opcode == std::to_underlying(codec::Opcode::CloseSession);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         for (auto& [client, expiry] : m_expiries)
             if (record.cause == expiry.commandSeq) expiry.session = expired->session;

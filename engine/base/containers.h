@@ -1,8 +1,5 @@
-// Lookups that the standard library of C++20 offers only through iterators.
+// Lookups that the standard library offers only through iterators.
 #pragma once
-
-#include <algorithm>
-#include <functional>
 
 namespace qs {
 
@@ -18,17 +15,6 @@ template <class Map, class Key = typename Map::key_type>
 typename Map::mapped_type valueOr(const Map& map, const Key& key, const typename Map::mapped_type& fallback = {}) {
     const auto* value = findValue(map, key);
     return value ? *value : fallback;
-}
-
-/// As std::ranges::contains() of C++23.
-template <class Range, class Value, class Projection = std::identity>
-bool hasElement(Range&& range, const Value& value, Projection projection = {}) {
-    return std::ranges::find(range, value, projection) != std::ranges::end(range);
-}
-
-template <class List, class Range>
-void appendAll(List& list, const Range& elements) {
-    list.insert(list.end(), elements.begin(), elements.end());
 }
 
 }  // namespace qs

@@ -10,7 +10,7 @@ namespace qs {
 
 /// Converts between the native byte order and little-endian, in either direction.
 constexpr std::uint64_t toLittleEndian(std::uint64_t value) {
-    return std::endian::native == std::endian::little ? value : __builtin_bswap64(value);
+    return std::endian::native == std::endian::little ? value : std::byteswap(value);
 }
 
 template <class Integer>

@@ -11,8 +11,6 @@ template <class... Fs>
 struct overload : Fs... {
     using Fs::operator()...;
 };
-template <class... Fs>
-overload(Fs...) -> overload<Fs...>;  // Clang 14 needs this deduction guide.
 
 /// Lets one overload of a visitor handle several alternatives without being a catch-all.
 template <class T, class... Alternatives>

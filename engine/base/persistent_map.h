@@ -183,7 +183,7 @@ private:
         static Ptr make(Key key, V value) {
             Ptr out;
             if constexpr (HasInlineKey) {
-                QS_CHECK(key.size() < (std::size_t{1} << 26));
+                QS_CHECK(key.size() < (1UZ << 26));
                 out.m_node = new (::operator new(sizeof(Node) + key.size())) Node(std::move(value), {});
                 out.m_node->keySize = static_cast<std::uint32_t>(key.size()) & 0x3ffffff;
                 if (!key.empty()) std::memcpy(out.m_node->inlineKeyData(), key.data(), key.size());

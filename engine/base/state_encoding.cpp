@@ -2,8 +2,6 @@
 
 #include <cstring>
 
-#include "engine/base/containers.h"
-
 namespace qs {
 
 namespace {
@@ -40,7 +38,7 @@ Fingerprint fingerprintOf(std::span<const std::uint64_t> words) {
 }
 
 void StateEncoding::append(const StateEncoding& other) {
-    appendAll(m_words, other.m_words);
+    m_words.append_range(other.m_words);
 }
 
 }  // namespace qs

@@ -26,7 +26,7 @@ void DurableVersions::erase(DurableServerState& server, const std::string& path,
 
 void DurableVersions::insert(DurableServerState& server, const std::string& path, const Version& version) {
     Versions& versions = server.znodes[path];
-    if (hasElement(versions, version.zxid, &Version::zxid)) return;
+    if (std::ranges::contains(versions, version.zxid, &Version::zxid)) return;
     const auto later = std::ranges::find_if(versions, [&](const Version& each) { return version.isBefore(each); });
     versions.insert(later, version);
     server.digest += version.hash;
@@ -78,7 +78,7 @@ const DurableVersions::Version* DurableVersions::purgedTombstone(NodeId node, st
 bool DurableVersions::isOnAnyServer(std::string_view path, Zxid version) const {
     return std::ranges::any_of(m_servers, [&](const auto& server) {
         auto* found = findValue(server.second.znodes, path);
-        return found && std::ranges::find(*found, version, &Version::zxid) != found->end();
+        return found && std::ranges::contains(*found, version, &Version::zxid);
     });
 }
 

@@ -20,7 +20,7 @@ const IdentityHashes& ConnectionIdentities::identitiesOf(ConnectionId connection
 
 std::optional<bool> aclPermits(const tree::AclList& acl, tree::AclPermission perm, const IdentityHashes& identities) {
     if (acl->empty()) return true;
-    const auto hasIdentity = [&](std::uint64_t identity) { return hasElement(identities, identity); };
+    const auto hasIdentity = [&](std::uint64_t identity) { return std::ranges::contains(identities, identity); };
     bool byAddress = false;
     for (const tree::Acl& a : *acl) {
         if ((a.perms & static_cast<std::int32_t>(perm)) == 0) continue;

@@ -213,7 +213,7 @@ private:
     static bool mayBeInvalid(MessageKind kind) {
         constexpr std::array Kinds{MessageKind::Trunc,        MessageKind::Diff,         MessageKind::Snap,
                                    MessageKind::Notification, MessageKind::FollowerInfo, MessageKind::ObserverInfo};
-        return hasElement(Kinds, kind);
+        return std::ranges::contains(Kinds, kind);
     }
 
     /// Checks the message that the node has finished handling.

@@ -210,7 +210,7 @@ int countLeaderLines(const ManagedCluster& cluster) {
         if (file.path().filename() != "log") continue;
         std::ifstream log(file.path());
         for (std::string line; std::getline(log, line);)
-            out += line.find("LEADING") != std::string::npos ? 1 : 0;
+            out += line.contains("LEADING") ? 1 : 0;
     }
     return out;
 }

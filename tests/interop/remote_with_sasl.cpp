@@ -60,7 +60,7 @@ private slots:
 
     void drawsOneLeaderAndItsFollowers() {
         const auto* topology = part<TopologyView>();
-        EVENTUALLY_COMPARE(topology->scene().links.size(), std::size_t{2});
+        EVENTUALLY_COMPARE(topology->scene().links.size(), 2UZ);
         QCOMPARE(std::ranges::count(topology->scene().nodes, trace::Role::Leading, &NodeItem::role), 1);
         EVENTUALLY_COMPARE(columnOf("attachServers", ServerTableModel::Lag).count(u"0"_s), 2);
     }

@@ -47,7 +47,7 @@ void ClientVisibleHistory::recordAllCommitted(const tree::Tree& tree) {
 
 void ClientVisibleHistory::checkServerList(const FileServer& s, std::string_view text) {
     markExercised(OperatorInvariant::OwnMembers);
-    if (text.find(ForeignHost) != std::string_view::npos)
+    if (text.contains(ForeignHost))
         reportViolation(OperatorInvariant::OwnMembers,
                         fmt::format("server {} has the server list of another ensemble", s.id()));
 }

@@ -73,8 +73,7 @@ void OperatorActions::whenIdle(std::function<void()> onDone) {
 }
 
 void OperatorActions::onMembershipChanged(const Membership& membership) {
-    if (std::ranges::find(m_configurations, membership) == m_configurations.end())
-        m_configurations.push_back(membership);
+    if (!std::ranges::contains(m_configurations, membership)) m_configurations.push_back(membership);
 }
 
 // --- Standalone servers --------------------------------------------------------------------------------------------
@@ -104,7 +103,7 @@ void OperatorActions::runStandaloneAndRejoin(NodeId id, std::function<void()> on
     const auto rejoin = [this, &s, before, mayRefuse = mayWrite || !wasMember, onDone = std::move(onDone)] {
         m_standalone.erase(s.id());
         if (const std::string problem = s.tryStart(FileServer::Mode::Member); !problem.empty()) {
-            if (!mayRefuse || problem.find("written in standalone mode") == std::string::npos)
+            if (!mayRefuse || !problem.contains("written in standalone mode"))
                 m_history.reportViolation(OperatorInvariant::Startup, m_cluster.withRelativePaths(problem));
             m_cluster.recordEvent(OperatorEvent::StandaloneWritesRefused,
                                   fmt::format("server {} refused its standalone writes", s.id()));

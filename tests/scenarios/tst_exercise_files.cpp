@@ -228,7 +228,7 @@ private slots:
             QVERIFY2(std::ranges::any_of(checks, isProtected), typeOf(rule).text);
 
             const std::string row = fmt::format("{{\"{}\",", typeOf(rule).mutant);
-            const bool isMutantKnown = readText(Source + "/engine/base/mutant.cpp").find(row) != std::string::npos;
+            const bool isMutantKnown = readText(Source + "/engine/base/mutant.cpp").contains(row);
             QVERIFY2(typeOf(rule).mutant.empty() || isMutantKnown, row.c_str());
         }
     }
@@ -245,7 +245,7 @@ private slots:
                 applied.insert(event->rule());
                 QVERIFY(typeOf(event->rule()).protocol == runner.scenario().config.protocol);
                 const std::string text = trace::describe(record, runner.simulator().tables()).english();
-                QVERIFY2(text.find('%') == std::string::npos, text.c_str());
+                QVERIFY2(!text.contains('%'), text.c_str());
             }
         }
 

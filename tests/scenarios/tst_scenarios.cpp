@@ -226,7 +226,7 @@ private slots:
             const LessonPosition position = runner.lessonPosition();
             const bool hasGoal = position.attempt != LessonPosition::Attempt::None;
             const bool offersChoice = std::ranges::any_of(
-                position.taskCommands, [](const std::string& text) { return text.find(" any ") != std::string::npos; });
+                position.taskCommands, [](const std::string& text) { return text.contains(" any "); });
             if (position.stage == Stage::Question || position.stage == Stage::Explanation) {
                 runner.continueLesson();
             } else if (position.stage == Stage::Playing || position.pageNumber == attemptedPage) {
@@ -343,8 +343,8 @@ private slots:
             QVERIFY2(!QString::fromStdString(each.text + each.chinese).contains(invariantId), each.text.c_str());
         }
         if (s.config.protocol == Protocol::Paxos) {  // so that a search for "Paxos" on the Learn tab finds it
-            QVERIFY((s.name.text + s.question.text).find("Paxos") != std::string::npos);
-            QVERIFY((s.name.chinese + s.question.chinese).find("Paxos") != std::string::npos);
+            QVERIFY((s.name.text + s.question.text).contains("Paxos"));
+            QVERIFY((s.name.chinese + s.question.chinese).contains("Paxos"));
         }
         const bool verified = std::any_of(s.steps.begin(), s.steps.end(), [](const auto& step) {
             return std::holds_alternative<scenario::VerifyInvariants>(step.action);

@@ -32,8 +32,7 @@ const std::string& pingFrame() {
 }
 
 std::string pingReply(Zxid zxid) {
-    return codec::encodeReply({codec::XidPing, zxid, tree::ErrorCode::Ok},
-                              static_cast<std::int32_t>(codec::Opcode::Ping), {});
+    return codec::encodeReply({codec::XidPing, zxid, tree::ErrorCode::Ok}, std::to_underlying(codec::Opcode::Ping), {});
 }
 
 /// Applies the mask to the password of a connect request or response, or removes it again.

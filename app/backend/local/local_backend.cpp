@@ -26,7 +26,7 @@ constexpr std::chrono::seconds ControlAckTimeout{3};
 /// Maximum delay before a server's trace record reaches this process. All older records are assumed to have arrived.
 constexpr VirtualTime MaxReportDelay = VirtualTime::ofMs(20);
 /// The trace that may wait for the consumer. The daemon's consumer pauses while it writes a checkpoint of a large tree.
-constexpr std::size_t MaxUnackedBytes = std::size_t{64} << 20U;
+constexpr std::size_t MaxUnackedBytes = 64UZ << 20U;
 /// The session timeout of built-in clients, in ticks. The simulator uses the same value.
 constexpr int SessionTicks = 8;
 

@@ -2,7 +2,6 @@
 
 #include "app/backend/local/unsupported_commands.h"
 #include "app/common/strings/to_qstring.h"
-#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/executor/executor.h"
 
@@ -189,7 +188,7 @@ Result<void> LocalFaultTarget::start(NodeId id) {
 
     for (const NodeId peer : m_servers.serverIds())
         if (const control::DelayLink link = delayOf(peer, id); link.delay != VirtualTime()) faults.push_back(link);
-    appendAll(faults, m_clientFaults.startupCommands(id));
+    faults.append_range(m_clientFaults.startupCommands(id));
 
     return m_servers.start(id, faults);
 }

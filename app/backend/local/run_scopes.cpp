@@ -80,7 +80,7 @@ Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
         if (!clientsBefore.contains(name)) run.builtInClients.insert(name);
     const std::vector<command::Command> own = std::exchange(run.recoveries, {});
     for (const command::Command& each : m_target.recoveryCommands())
-        if (hasElement(own, each) || !hasElement(before, each)) run.recoveries.push_back(each);
+        if (std::ranges::contains(own, each) || !std::ranges::contains(before, each)) run.recoveries.push_back(each);
     return response;
 }
 
@@ -89,7 +89,7 @@ Text RunScopes::end(qint64 id) {
         run->cleanupDeadline.emplace(CleanupTimeout);
         m_servers.catchUp();
         for (const command::Command& each : m_target.recoveryCommands())
-            if (hasElement(run->recoveries, each)) (void)m_target.execute(each, trace::CommandSource::User);
+            if (std::ranges::contains(run->recoveries, each)) (void)m_target.execute(each, trace::CommandSource::User);
         if (const std::optional<Sites>& sites = run->earlierSites) {
             const command::SetSites restore{sites->forMembers(m_servers.membership().allMembers())};
             (void)m_target.execute(restore, trace::CommandSource::User);

@@ -290,7 +290,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const QString& apache
                              u"cannot display server %1: only IDs from 1 to %2 are supported"_s.arg(id.value).arg(
                                  NodeId::MaxTraceableId));
         }
-        if (!hasElement(all, id, &ParsedServer::id))
+        if (!std::ranges::contains(all, id, &ParsedServer::id))
             return fileError(directory, u"no configuration file found for server %1"_s.arg(id.value));
     }
 

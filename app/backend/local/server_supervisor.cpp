@@ -372,7 +372,7 @@ void ServerSupervisor::catchUp() {
 }
 
 bool ServerSupervisor::publishTrace(VirtualTime upTo) {
-    constexpr std::size_t BytesPerRead = std::size_t{2} << 20U;
+    constexpr std::size_t BytesPerRead = 2UZ << 20U;
     detectStopSignals();
 
     bool hasUnread = false;

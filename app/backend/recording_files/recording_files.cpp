@@ -58,7 +58,7 @@ public:
 private:
     /// A history shares its disk with the servers. If the kernel wrote hundreds of megabytes back at once, their fsyncs
     /// would have to wait.
-    static constexpr std::size_t SyncIntervalBytes = std::size_t{2} << 20U;
+    static constexpr std::size_t SyncIntervalBytes = 2UZ << 20U;
 
     Result<void> write(std::string_view bytes) {
         const auto length = static_cast<qint64>(bytes.size());

@@ -5,7 +5,7 @@ namespace qs::backend {
 namespace {
 
 constexpr std::size_t MaxCheckpoints = 16;
-constexpr std::size_t MaxTotalBytes = std::size_t{32} << 20U;
+constexpr std::size_t MaxTotalBytes = 32UZ << 20U;
 /// The memory that a node and the checkers need for a transaction, without its path and data.
 constexpr std::size_t BytesPerTxn = 256;
 /// Larger checkpoints are further apart, so that copying takes only a small share of the simulation's time.

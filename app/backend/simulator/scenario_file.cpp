@@ -71,7 +71,7 @@ bool isLesson(const scenario::Scenario& scenario) {
 
 Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipes,
                                         const std::function<bool(int percent)>& onProgress) {
-    constexpr std::size_t ChunkBytes = std::size_t{1} << 18U;
+    constexpr std::size_t ChunkBytes = 1UZ << 18U;
     const auto text = readText(file, pipes);
     QS_TRY(text);
 

@@ -5,7 +5,6 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -106,7 +105,7 @@ void SimulatorRun::checkScenarioEnd() {
     if (!m_runner) return;
 
     logScenarioCommands();
-    appendAll(m_responses, m_runner->takeResponses());
+    m_responses.append_range(m_runner->takeResponses());
 
     if (!m_runner->finished()) return;
     if (m_mode != Mode::OpenEnded) return releaseRunner();
@@ -288,7 +287,7 @@ trace::Batch SimulatorRun::takeBatch() {
 std::vector<client::ResponseWithClientName> SimulatorRun::takeResponses() {
     checkScenarioEnd();
     auto out = std::exchange(m_responses, {});
-    if (m_simulator) appendAll(out, m_simulator->takeClientResponses());
+    if (m_simulator) out.append_range(m_simulator->takeClientResponses());
     return out;
 }
 

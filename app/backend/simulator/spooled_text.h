@@ -14,7 +14,7 @@ class SpooledText {
 public:
     /// The tail is moved to the file once it reaches this size. If the file cannot be written, the text stays in
     /// memory.
-    static constexpr std::size_t MaxInMemoryBytes = std::size_t{256} << 10U;
+    static constexpr std::size_t MaxInMemoryBytes = 256UZ << 10U;
 
     std::size_t size() const { return m_spooledBytes + m_tail.size(); }
     void append(std::string_view text);

@@ -11,7 +11,6 @@
 #include "app/common/save_file.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
-#include "engine/base/containers.h"
 #include "engine/base/io/output_file.h"
 #include "engine/server/control/apache_installation.h"
 #include "engine/zookeeper/config/properties.h"
@@ -79,7 +78,7 @@ Result<void> checkEdit(const QString& before, const QString& after, bool isApach
     if (isApache) return {};  // The warnings describe quorumscope-replica.
 
     for (const config::ConfigWarning& warning : edited->warnings) {
-        const bool isNew = !old || !hasElement(old->warnings, warning.text, &config::ConfigWarning::text);
+        const bool isNew = !old || !std::ranges::contains(old->warnings, warning.text, &config::ConfigWarning::text);
         if (isNew) return plainError(ClusterConfig::tr("the setting was not saved: %1").arg(toQString(warning.text)));
     }
     return {};
@@ -301,7 +300,7 @@ Result<QList<ConfigEntry>> readConfigEntries(const backend::ServerSet& set) {
 
 bool isEditableKey(const QString& key) {
     const std::string bare = bareKey(key.toStdString()).toStdString();
-    return !config::ServerList::isServerListKey(bare) && !hasElement(FixedKeys, bare);
+    return !config::ServerList::isServerListKey(bare) && !std::ranges::contains(FixedKeys, bare);
 }
 
 bool isSecretSetting(const QString& setting) {

@@ -16,7 +16,6 @@
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
-#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::cluster {
@@ -325,7 +324,7 @@ Result<void> ClusterLifecycle::removeServer(NodeId server) {
         const auto now = report();
         if (!now) return withLoggedErrors(now.error());
 
-        const bool isRemoved = !hasElement(now->servers, server, &ServerStatus::id);
+        const bool isRemoved = !std::ranges::contains(now->servers, server, &ServerStatus::id);
         const bool haveOthersSettled = std::ranges::none_of(now->servers, isRejoining) || rejoinDeadline.hasExpired();
         if (isRemoved && std::ranges::any_of(now->servers, isLeader) && haveOthersSettled) return {};
     }
@@ -412,7 +411,7 @@ Result<void> ClusterLifecycle::waitUntilServing(NodeSet servers,
         if (!now) return withLoggedErrors(now.error());
 
         for (const NodeId server : servers.nodes())
-            if (!hasElement(now->servers, server, &ServerStatus::id))
+            if (!std::ranges::contains(now->servers, server, &ServerStatus::id))
                 return plainError(tr("another command has removed server %1").arg(server.value));
 
         bool isDone = true;

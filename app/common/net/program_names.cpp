@@ -147,7 +147,7 @@ std::string ProgramNames::reusableName(const PeerProgram& program, const NameSta
 }
 
 bool ProgramNames::isReserved(const std::string& name) const {
-    return hasElement(m_holders, name, &Holder::name);
+    return std::ranges::contains(m_holders, name, &Holder::name);
 }
 
 command::NameClient namingCommand(ConnectionId connection, const std::string& name, const PeerProgram& program) {

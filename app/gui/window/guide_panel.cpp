@@ -4,13 +4,13 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QRegularExpression>
+#include <algorithm>
 #include <map>
 
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/icon_button.h"
 #include "app/gui/ui/widgets/search_field.h"
 #include "app/gui/window/guide_page.h"
-#include "engine/base/containers.h"
 
 namespace qs::window {
 
@@ -174,7 +174,7 @@ void GuidePanel::search(const QString& question) {
     QList<ui::MasterList::Entry> entries{
         {.title = ranked.empty() ? tr("No section has these words.") : tr("Search results"), .isHeading = true}};
     for (const auto& [score, entry] : ranked) {
-        const bool isSectionListed = hasElement(entries, entry.title, &ui::MasterList::Entry::title);
+        const bool isSectionListed = std::ranges::contains(entries, entry.title, &ui::MasterList::Entry::title);
         if (entries.size() <= MaxResults && !isSectionListed) entries << entry;
     }
     m_list->setEntries(entries);

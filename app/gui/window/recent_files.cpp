@@ -7,8 +7,6 @@
 #include <QStandardPaths>
 #include <algorithm>
 
-#include "engine/base/containers.h"
-
 namespace qs::window {
 
 using namespace Qt::StringLiterals;
@@ -64,7 +62,7 @@ void RecentFiles::pruneKeptRuns() const {
         QDir(keptRunsFolder())
             .entryInfoList({u"*-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]-*.scenario"_s}, QDir::Files, QDir::Time);
     for (const QFileInfo& file : newestFirst.mid(qsizetype{2} * MaxRecentFiles))
-        if (!hasElement(m_files, file.absoluteFilePath(), &RecentFile::path)) QFile::remove(file.filePath());
+        if (!std::ranges::contains(m_files, file.absoluteFilePath(), &RecentFile::path)) QFile::remove(file.filePath());
 }
 
 QString keptRunsFolder() {

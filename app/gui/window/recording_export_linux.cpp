@@ -12,7 +12,7 @@ namespace {
 
 /// Reads the segments from `from` to `to`, and the one before them for context.
 Result<HistoryUpdate> readSpan(trace::Recording& recording, VirtualTime from, VirtualTime to) {
-    constexpr std::size_t MaxBytes = std::size_t{1} << 30U;
+    constexpr std::size_t MaxBytes = 1UZ << 30U;
     const std::size_t first = std::max(recording.segmentAt(from), recording.firstSegment() + 1) - 1;
     const std::size_t last = recording.segmentAt(to);
 

@@ -5,7 +5,6 @@
 #include "app/common/strings/translation.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
-#include "engine/base/containers.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
 namespace qs::window {
@@ -68,7 +67,7 @@ void switchRule(MainWindow& window, Rule rule, bool isOn) {
     if (lesson && lesson->hasAttempt() && kind != RuleKind::Availability) {
         if (isOn) return lesson->replayWith({rule}, window.context().run.index.liveState().now());
 
-        const bool isOwnRule = hasElement(lesson->attempt().restoredRules, rule);
+        const bool isOwnRule = std::ranges::contains(lesson->attempt().restoredRules, rule);
         if (isOwnRule) return lesson->startOver();
     }
 

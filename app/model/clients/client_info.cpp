@@ -80,7 +80,7 @@ void ClientInfo::apply(const trace::Record& record) {
 
     if (record.seq > m_newestSeq) {
         m_newestSeq = record.seq;
-        appendAll(m_responses, requests.responses());
+        m_responses.append_range(requests.responses());
     } else {
         m_reportedWatches = sessions.watchEvents().size();
     }

@@ -16,7 +16,7 @@ SemaphorePaths kazooPaths(const std::string& path) {
 }
 
 bool isCuratorLease(std::string_view name) {
-    return name.find("-lease-") != std::string_view::npos;
+    return name.contains("-lease-");
 }
 
 /// Curator creates the parent of the leases as a container, and it is empty while nobody holds the semaphore.

@@ -160,11 +160,10 @@ QString CauseText::ofServerInBrief(const Cause& cause) const {
         case OutOfMemory:
             return tr("%1 ran out of memory.").arg(server);
         case DamagedData:
-            if (cause.error.find("poch") != std::string::npos)
-                return tr("%1 could not start because of a bad epoch file.").arg(server);
+            if (cause.error.contains("poch")) return tr("%1 could not start because of a bad epoch file.").arg(server);
             return tr("%1 could not load its snapshot or transaction log.").arg(server);
         case BadConfiguration:
-            if (cause.error.find("peer list") != std::string::npos)
+            if (cause.error.contains("peer list"))
                 return tr("%1 has a myid that is not in its list of servers.").arg(server);
             return tr("%1 could not use its configuration, addresses or directories.").arg(server);
         case PeerUnreachable:

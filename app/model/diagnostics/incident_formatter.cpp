@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "app/common/strings/formatting.h"
-#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -27,7 +26,7 @@ QString IncidentFormatter::marksOf(const std::vector<analysis::Citation>& citati
                                    const std::vector<analysis::Citation>& all) {
     QStringList numbers;
     for (std::size_t i = 0; i < all.size(); ++i)
-        if (hasElement(citations, all[i])) numbers << QString::number(i + 1);
+        if (std::ranges::contains(citations, all[i])) numbers << QString::number(i + 1);
     return numbers.isEmpty() ? QString() : u'[' + numbers.join(QStringLiteral(", ")) + u']';
 }
 

@@ -7,7 +7,6 @@
 #include "app/model/diagnostics/advice_text.h"
 #include "app/model/diagnostics/cause_text.h"
 #include "app/model/diagnostics/request_text.h"
-#include "engine/base/containers.h"
 #include "engine/zookeeper/codec/frame.h"
 
 namespace qs::model {
@@ -561,7 +560,7 @@ std::vector<const Effect*> IncidentText::describedConsequences() const {
             others.push_back(&effect);
         }
     }
-    appendAll(out, others);
+    out.append_range(others);
     return out;
 }
 
@@ -570,7 +569,7 @@ std::vector<Citation> IncidentText::citations(const Effect* effect) const {
     std::vector<Citation> out;
     const auto add = [&out](const std::vector<Citation>& more) {
         for (const Citation& each : more)
-            if (!hasElement(out, each)) out.push_back(each);
+            if (!std::ranges::contains(out, each)) out.push_back(each);
     };
 
     add(main.symptom.citations);
@@ -593,7 +592,7 @@ QStringList IncidentText::paragraphs() const {
     int expiryCount = 0;
     int otherCount = 0;
     for (const Effect& effect : std::span(m_incident.effects).subspan(1)) {
-        if (hasElement(described, &effect) || restatesCause(effect, m_incident.mainEffect())) continue;
+        if (std::ranges::contains(described, &effect) || restatesCause(effect, m_incident.mainEffect())) continue;
         ++(effect.symptom.as<Expiry>() ? expiryCount : otherCount);
     }
     if (expiryCount > 0) consequences << tr("%n more session(s) expired.", nullptr, expiryCount);

@@ -4,7 +4,6 @@
 #include <iterator>
 
 #include "app/model/index/cause_index.h"
-#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -39,7 +38,7 @@ bool bringsAbout(const Caption& fault, const analysis::Cause& cause) {
     if (cause.peer) {
         const Links links =
             fault.is<caption::LinksCut, caption::HoldStarted, caption::FaultInjected>() ? linksOf(fault) : Links();
-        return isAtSuspect || hasElement(links, Link{cause.node, cause.peer});
+        return isAtSuspect || std::ranges::contains(links, Link{cause.node, cause.peer});
     }
 
     const bool isDelay = cause.kind == analysis::CauseKind::Stalled || cause.kind == analysis::CauseKind::SlowDisk;
@@ -216,7 +215,7 @@ private:
             if (it->record.at < sentAt) break;
 
             const auto* healed = it->as<caption::LinksHealed>();
-            if (healed && hasElement(healed->links, Link{received.from, r.node})) return it->record.seq;
+            if (healed && std::ranges::contains(healed->links, Link{received.from, r.node})) return it->record.seq;
         }
         return 0;
     }

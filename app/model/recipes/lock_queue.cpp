@@ -173,7 +173,7 @@ private:
     /// Counts the client if the deletion of the first entry would notify it. Requires: decideState() has been called.
     void countWakeup(std::size_t position, const QueueWatches& watches) {
         const LockEntry& entry = m_lock.queue[position];
-        const bool watchesFirstEntry = watches.coversWholeQueue || entry.watchedEntryIndex == std::size_t{0};
+        const bool watchesFirstEntry = watches.coversWholeQueue || entry.watchedEntryIndex == 0UZ;
         if (position == 0 || !watchesFirstEntry) return;
 
         // Waking further readers is not wasteful, because they can share the lock.

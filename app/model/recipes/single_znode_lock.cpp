@@ -8,7 +8,6 @@
 #include "app/model/recipes/lock_text.h"
 #include "app/model/recipes/watched_reads.h"
 #include "engine/analysis/program_name.h"
-#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -34,7 +33,7 @@ bool isContended(const std::string& path, const TraceIndex& index, const ClientI
         return rival.second <= index.now() && std::ranges::any_of(owners, isOther);
     };
     const auto isConsumer = [&](const WatchedRead& read) {
-        return !rivals.contains(read.session) && !hasElement(owners, read.session, &LockHold::session);
+        return !rivals.contains(read.session) && !std::ranges::contains(owners, read.session, &LockHold::session);
     };
 
     const std::string parent(tree::parentPath(path));

@@ -81,7 +81,7 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
 
         // The trace does not show which operations of a multiRead succeeded.
         const bool isMultiRead = static_cast<codec::Opcode>(request->opcode) == codec::Opcode::MultiRead;
-        if (isMultiRead && target.find(path) != std::string::npos) out.isComplete = false;
+        if (isMultiRead && target.contains(path)) out.isComplete = false;
 
         if (analysis::verbForOpcode(request->opcode) != verb || target != path) continue;
         const auto* response = trace::as<trace::ClientReturn>(index.records().at(call->endSeq));

@@ -8,7 +8,6 @@
 #include "app/model/store/time_slice.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/record_text.h"
-#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/text/transcript.h"
 
@@ -107,7 +106,7 @@ void EventLogModel::readWhile(Predicate shouldContinue) {
 
     const int firstRow = static_cast<int>(m_listedSeqs.size());
     beginInsertRows({}, firstRow, firstRow + static_cast<int>(newSeqs.size()) - 1);
-    appendAll(m_listedSeqs, newSeqs);
+    m_listedSeqs.append_range(newSeqs);
     endInsertRows();
 }
 

@@ -1,5 +1,6 @@
 #include "app/model/state/paxos_state.h"
 
+#include <algorithm>
 #include <limits>
 
 #include "engine/base/containers.h"
@@ -13,7 +14,7 @@ PaxosState::PaxosState(const PaxosRules& rules) : m_rules(rules) {
 }
 
 void PaxosState::addValue(trace::TextRef value) {
-    if (!hasElement(m_values, value)) m_values.push_back(value);
+    if (!std::ranges::contains(m_values, value)) m_values.push_back(value);
 }
 
 int PaxosState::indexOf(trace::TextRef value) const {
@@ -160,7 +161,9 @@ void PaxosState::evictBallot() {
     const auto isObsolete = [lowest](const auto& each) {
         return each.first < lowest && each.second.acceptedBy.empty();
     };
-    const auto isOpen = [this](const auto& each) { return !hasElement(m_chosen, each.first, &ChosenValue::ballot); };
+    const auto isOpen = [this](const auto& each) {
+        return !std::ranges::contains(m_chosen, each.first, &ChosenValue::ballot);
+    };
 
     auto victim = std::ranges::find_if(m_ballots, isObsolete);
     m_hasEvicted = true;

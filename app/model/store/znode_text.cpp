@@ -70,7 +70,7 @@ QString contentPreview(const tree::Data& data) {
     if (data.size() == 0) return {};
     if (!isPlainText(*data)) return ZnodeText::tr("%n byte(s)", nullptr, int(data.size()));
 
-    const QString begin = QString::fromUtf8((*data).substr(0, PreviewLength * std::size_t{4})).left(PreviewLength);
+    const QString begin = QString::fromUtf8((*data).substr(0, PreviewLength * 4UZ)).left(PreviewLength);
     const std::string_view rest = (*data).substr(static_cast<std::size_t>(begin.toUtf8().size()));
     const bool isAll = rest.find_first_not_of(" \t\n") == std::string_view::npos;
     return isAll ? begin.simplified() : begin.simplified() + u"…"_s;

@@ -260,7 +260,7 @@ private:
 
     QString acceptProgress(const trace::ValueAccepted& e, int acceptorsNeeded) const {
         if (acceptorsNeeded == 0) return status();
-        if (hasElement(m_paxos.chosenValues(), e.value, &ChosenValue::value))
+        if (std::ranges::contains(m_paxos.chosenValues(), e.value, &ChosenValue::value))
             return tr("The value is already chosen. This ballot only repeats it.");
         if (const QString obstacle = obstacleText(e.ballot); !obstacle.isEmpty()) return obstacle;
         return tr("The value is chosen once %n more acceptor(s) accept this ballot.", nullptr, acceptorsNeeded);

@@ -6,7 +6,6 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
-#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl.h"
 
 namespace qs::model {
@@ -31,7 +30,7 @@ bool hasPlainPassword(const tree::Acl& entry) {
     const QByteArray hash = toQString(entry.id).section(u':', 1).toUtf8();
     const auto bytes = QByteArray::fromBase64Encoding(hash, QByteArray::AbortOnBase64DecodingErrors);
     constexpr std::array Lengths{20, 32, 64};  // The digest lengths in bytes of SHA-1, SHA-256 and SHA-512.
-    return !bytes || !hasElement(Lengths, bytes.decoded.size());
+    return !bytes || !std::ranges::contains(Lengths, bytes.decoded.size());
 }
 
 void addIdentity(QStringList& identities, const std::string& userAndPassword) {

@@ -6,7 +6,6 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/model/store/znode_text.h"
-#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -41,7 +40,7 @@ bool isCertain(const CopyDifference& difference) {
     using enum CopyDifference::Cause;
     constexpr std::array Uncertain{NotExported, UnreadableDestination, HiddenAcl, HiddenKind,
                                    Oversized,   OutcomeUnknown};
-    return !hasElement(Uncertain, difference.cause);
+    return !std::ranges::contains(Uncertain, difference.cause);
 }
 
 const char* aspectKey(CopyDifference::Aspect aspect) {

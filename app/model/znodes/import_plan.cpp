@@ -5,8 +5,6 @@
 #include <tuple>
 #include <unordered_map>
 
-#include "engine/base/containers.h"
-
 namespace qs::model {
 
 namespace {
@@ -142,7 +140,7 @@ private:
         znode.isOversized = source.data.size() + znode.path.size() > MaxCreateBytes;
 
         // An interrupted import has left this znode half written, so there is nothing to preserve.
-        const bool isUnfinished = hasElement(*existing.acl, unfinishedImportMarker());
+        const bool isUnfinished = std::ranges::contains(*existing.acl, unfinishedImportMarker());
         const bool overwrites = m_options.overwrites || isUnfinished;
 
         const bool isSameData = existing.data == source.data;

@@ -5,6 +5,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
+#include <algorithm>
 #include <charconv>
 #include <map>
 
@@ -12,7 +13,6 @@
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/client_text.h"
-#include "engine/base/containers.h"
 #include "engine/base/io/output_file.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -155,7 +155,7 @@ private:
             return tree::openAcl();
         }
         // A server never stores this scheme. It would grant access to whoever imports the file.
-        if (hasElement(*parsed, "auth", &tree::Acl::scheme))
+        if (std::ranges::contains(*parsed, "auth", &tree::Acl::scheme))
             fail("the ACL scheme \"auth\" names no user; use an entry such as digest:USER:HASH:cdrwa");
         return tree::makeAcl(std::move(*parsed));
     }

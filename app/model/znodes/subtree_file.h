@@ -12,7 +12,7 @@
 
 namespace qs::model {
 
-inline constexpr std::size_t MaxSubtreeFileBytes = std::size_t{256} << 20U;
+inline constexpr std::size_t MaxSubtreeFileBytes = 256UZ << 20U;
 
 struct SubtreeFile {
     std::string rootPath;              ///< The path from which the subtree was exported.

@@ -70,7 +70,7 @@ Baseline Baseline::withVariableSequenceNumbers() const {
 // --- Learning
 
 void Baseline::learn(const std::string& role) {
-    const bool hasRandomName = tree::baseName(role).find('*') != std::string_view::npos;
+    const bool hasRandomName = tree::baseName(role).contains('*');
     if (!learnCount(role, role, std::nullopt)) {
         m_variablePaths.insert(role);
 
@@ -231,7 +231,7 @@ std::optional<DataDifference> Baseline::findLostUpdate(const ProgramHistory& run
     if (!isUpdate || !znode || !m_variablePaths.contains(role)) return std::nullopt;
 
     const auto writesZnode = [&request](const ProgramEvent& each) {
-        return each.write && hasElement(tree::pathsOf(each.write->body), request.path);
+        return each.write && std::ranges::contains(tree::pathsOf(each.write->body), request.path);
     };
     if (std::ranges::any_of(run.eventsAfterFault(), writesZnode)) return std::nullopt;
 

@@ -4,6 +4,7 @@
 
 #include <QThread>
 
+#include <algorithm>
 #include <ranges>
 #include "app/common/net/peer_program.h"
 #include "app/common/process/cleanup_process.h"
@@ -22,7 +23,6 @@
 #include "app/testing/fault_test/trial_steps.h"
 #include "app/testing/test_run/headless.h"
 #include "app/testing/test_run/report_output.h"
-#include "engine/base/containers.h"
 
 namespace qs::testing {
 
@@ -433,7 +433,7 @@ Result<void> Campaign::repeatStaleFootprints() {
     Runs failed;
     VirtualTime longest;
     for (FaultRun& run : m_report.runs) {
-        if (!hasElement(Symptoms, run.judgment.symptom)) continue;
+        if (!std::ranges::contains(Symptoms, run.judgment.symptom)) continue;
         failed.push_back(&run);
         longest = std::max(longest, steps().estimateFor(run.plan.inject.fault));
     }

@@ -31,7 +31,7 @@ bool isTested(const ProgramEvent& event, const FaultTestOptions& options) {
     const bool isHousekeeping = request.operation == "closeSession" || isSystemPath(request.path);
     if (isHousekeeping && !options.includesHousekeeping) return false;
 
-    const bool isSelectable = hasElement(SelectableOperations, request.operation);
+    const bool isSelectable = std::ranges::contains(SelectableOperations, request.operation);
     const bool hasValidPath = request.path.starts_with('/') && request.path.size() <= RequestPattern::MaxPathBytes;
     return isSelectable && hasValidPath;
 }

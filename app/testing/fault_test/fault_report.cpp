@@ -7,7 +7,6 @@
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
-#include "engine/base/containers.h"
 #include "engine/base/junit_xml.h"
 #include "engine/trace/command/tokens.h"
 
@@ -124,7 +123,7 @@ std::vector<FaultReport::Finding> FaultReport::findings() const {
         const auto sharesCause = [&run](const FaultRun* other) { return haveSameCause(run, *other); };
         for (Finding& finding : out) {
             if (std::ranges::none_of(finding, sharesCause)) continue;
-            appendAll(merged, finding);
+            merged.append_range(finding);
             finding.clear();
         }
 

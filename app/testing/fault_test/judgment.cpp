@@ -55,7 +55,7 @@ const ProgramEvent* findLast(const ProgramHistory& history, Predicate accepts) {
 
 bool isWrite(const RequestPattern& request) {
     constexpr std::array<std::string_view, 4> Writes{"create", "delete", "setData", "multi"};
-    return hasElement(Writes, request.operation);
+    return std::ranges::contains(Writes, request.operation);
 }
 
 /// Recognizes a retry that has tripped over the program's own write, whose response the fault had hidden.

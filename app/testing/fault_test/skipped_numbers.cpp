@@ -3,8 +3,6 @@
 #include <QRegularExpression>
 #include <algorithm>
 
-#include "engine/base/containers.h"
-
 namespace qs::testing {
 
 using namespace Qt::StringLiterals;
@@ -90,7 +88,7 @@ std::optional<Differences> compareWithSkippedNumbers(const ProgramHistory& run, 
     if (const tree::CreateTxn* create = request ? sequentialCreateOf(*request) : nullptr) {
         // Whoever lists these znodes treats them as items, even if they are empty.
         const RequestPattern listing{"getChildren", std::string(tree::parentPath(create->path))};
-        if (hasElement(run.events, listing, &ProgramEvent::request)) return std::nullopt;
+        if (std::ranges::contains(run.events, listing, &ProgramEvent::request)) return std::nullopt;
         if (drawsNumber(*request, run)) excused.data.erase(create->path);
     }
 

@@ -6,7 +6,6 @@
 #include <array>
 
 #include "app/common/strings/to_qstring.h"
-#include "engine/base/containers.h"
 #include "engine/base/enum_names.h"
 
 namespace qs::testing {
@@ -64,8 +63,9 @@ std::string_view toString(LaneSpan::Kind kind) {
 }
 
 bool Lanes::hasLeader() const {
-    return std::ranges::any_of(
-        lanes, [](const Lane& lane) { return hasElement(lane.spans, LaneSpan::Kind::Leading, &LaneSpan::kind); });
+    return std::ranges::any_of(lanes, [](const Lane& lane) {
+        return std::ranges::contains(lane.spans, LaneSpan::Kind::Leading, &LaneSpan::kind);
+    });
 }
 
 const LaneSpan* Lanes::spanAtEnd(std::size_t instance, LaneSpan::Row row) const {

@@ -5,7 +5,6 @@
 
 #include "app/backend/local/unsupported_commands.h"
 #include "app/common/monotonic_clock.h"
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/trace/command/select.h"
 
@@ -24,7 +23,7 @@ constexpr std::chrono::seconds BarrierTimeout{60};
 /// A trigger is armed this long before a preceding delay ends. An armed trigger can slow the servers down.
 constexpr VirtualTime TriggerLead = VirtualTime::ofMs(500);
 constexpr VirtualTime PauseTimeout = VirtualTime::ofMs(2000);
-constexpr std::size_t MaxModelBytes = std::size_t{32} << 20U;
+constexpr std::size_t MaxModelBytes = 32UZ << 20U;
 
 /// Returns true if a command follows the `on` step at `index` before any time passes.
 bool precedesCommand(const StepList& steps, std::size_t index) {
@@ -209,7 +208,7 @@ public:
     }
     bool hasClient(const std::string& name) const override {
         const Result<std::string> client = m_runner.m_program.resolveName(name);
-        return client && hasElement(clientNames(), *client);
+        return client && std::ranges::contains(clientNames(), *client);
     }
     std::vector<std::string> clientNames() const override {
         std::vector<std::string> out;
@@ -370,7 +369,7 @@ void LocalScenarioRunner::readUpTo(std::size_t segment) {
         m_model->requests.apply(record);
     }
 
-    appendAll(m_queued, batch.records);
+    m_queued.append_range(batch.records);
     m_receivedUpTo = std::max(m_receivedUpTo, batch.endTime);
     proceed();
 }

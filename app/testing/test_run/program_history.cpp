@@ -377,7 +377,7 @@ void HistoryReader::keepEphemerals(SessionId id, SessionLog& log) {
 /// Returns true if the program has given up this session after the fault, and has continued in a new one.
 bool HistoryReader::hasStartedOver(const SessionLog& log) const {
     if (!m_out.fault || !log.wasCutOff) return false;
-    if (!hasElement(m_out.eventsAfterFault(), Kind::NewSession, &ProgramEvent::kind)) return false;
+    if (!std::ranges::contains(m_out.eventsAfterFault(), Kind::NewSession, &ProgramEvent::kind)) return false;
 
     const bool wasNeverResumed = log.cutOffAt.has_value();
     const auto eventsAfterEnd = std::span(m_out.events).subspan(std::min(log.end, m_out.events.size()));
@@ -545,12 +545,12 @@ std::size_t ProgramHistory::faultedInstance() const {
 
 bool ProgramHistory::hasDroppedFaultedRequest() const {
     if (!fault || !faultedRequest || events[*faultedRequest].response) return false;
-    return !hasElement(eventsAfterFault(), events[*faultedRequest].request, &ProgramEvent::request);
+    return !std::ranges::contains(eventsAfterFault(), events[*faultedRequest].request, &ProgramEvent::request);
 }
 
 Result<ProgramHistory> readProgramHistory(trace::Recording& recording) {
     constexpr std::size_t RecordsPerRead = 10'000;
-    constexpr std::size_t MaxBytes = std::size_t{1} << 30U;
+    constexpr std::size_t MaxBytes = 1UZ << 30U;
     trace::TraceWindow window(recording, recording.firstSegment());
     HistoryReader reader;
     do {

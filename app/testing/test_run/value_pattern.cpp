@@ -16,7 +16,7 @@ constexpr std::size_t MinHexLength = 8;
 
 /// Returns true for the characters that end a <value>.
 bool isValueSeparator(char c) {
-    return std::string_view("\"',; \t\n").find(c) != std::string_view::npos;
+    return std::string_view("\"',; \t\n").contains(c);
 }
 
 /// Removes the wildcard at the start of `text`, if there is one. # is the short form of <number>.
@@ -97,8 +97,7 @@ bool ValuePattern::accepts(Wildcard wildcard, char c) const {
 
     if (wildcard == Wildcard::Hex) return std::isxdigit(byte) != 0 || c == 'x';
     // A random token may or may not contain the punctuation of Base64.
-    if (wildcard == Wildcard::Word)
-        return std::isalnum(byte) != 0 || std::string_view("-_+/").find(c) != std::string_view::npos;
+    if (wildcard == Wildcard::Word) return std::isalnum(byte) != 0 || std::string_view("-_+/").contains(c);
     if (wildcard == Wildcard::Text || (wildcard == Wildcard::Any && isPath)) return true;
     return !isValueSeparator(c);
 }

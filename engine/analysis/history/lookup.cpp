@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
-
 namespace qs::analysis {
 
 namespace {
@@ -78,7 +76,7 @@ public:
     void apply(const trace::Record& record, TableView tables) override {
         const auto* applied = trace::as<trace::Applied>(record);
         const tree::Txn* txn = applied && applied->zxid > m_last ? tables.txn(applied->txn) : nullptr;
-        if (txn && hasElement(tree::pathsOf(txn->body), m_path)) m_last = applied->zxid;
+        if (txn && std::ranges::contains(tree::pathsOf(txn->body), m_path)) m_last = applied->zxid;
     }
 
     Zxid last() const { return m_last; }

@@ -1,6 +1,7 @@
 #include "engine/analysis/history/session_directory.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/analysis/commit_tracker.h"
 #include "engine/base/containers.h"
@@ -145,7 +146,7 @@ void SessionDirectory::onCall(const trace::Record& record, const trace::ClientCa
 }
 
 tree::ErrorCode SessionDirectory::errorOfResponse(const trace::ClientReturn& response) const {
-    const bool isMulti = response.opcode == static_cast<std::int32_t>(codec::Opcode::Multi);
+    const bool isMulti = response.opcode == std::to_underlying(codec::Opcode::Multi);
     return isMulti && response.error == tree::ErrorCode::Ok ? valueOr(m_failedWrites, response.zxid, response.error)
                                                             : response.error;
 }

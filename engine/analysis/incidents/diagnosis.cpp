@@ -107,7 +107,7 @@ Diagnosis::Diagnosis(std::span<const Symptom> symptoms, const trace::EnsembleSet
 
 std::vector<Effect> Diagnosis::effects() const {
     std::vector<Effect> out = m_outages;
-    appendAll(out, m_lags);
+    out.append_range(m_lags);
 
     for (const Symptom& symptom : m_symptoms) {
         if (isRepeatedFailure(symptom) || isOneOf<Misconfiguration, Herd, Growth, Gap>(symptom.detail)) {

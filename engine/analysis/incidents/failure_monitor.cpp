@@ -1,5 +1,7 @@
 #include "engine/analysis/incidents/failure_monitor.h"
 
+#include <utility>
+
 #include "engine/base/parse_integer.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -113,7 +115,7 @@ void FailureMonitor::apply(const trace::Record& record, TableView tables) {
 }
 
 void FailureMonitor::onResponse(const trace::Record& record, const trace::ClientReturn& response, TableView tables) {
-    const bool isSasl = response.opcode == static_cast<std::int32_t>(codec::Opcode::Sasl);
+    const bool isSasl = response.opcode == std::to_underlying(codec::Opcode::Sasl);
     if (isSasl && m_settings.coverage.isComplete())
         return addRefusal(record, makeText<Phrase::SaslUnsupported>(), m_sessions.ownerOf(response.session));
     if (!m_pending.answered() || isHousekeeping(response.opcode)) return;

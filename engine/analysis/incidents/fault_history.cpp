@@ -29,7 +29,7 @@ CauseKind causeOf(const Downtime& downtime) {
     switch (downtime.exit) {
         case Downtime::Exit::Crash:
             for (const auto& [text, kind] : FatalErrors)
-                if (downtime.error.find(text) != std::string::npos) return kind;
+                if (downtime.error.contains(text)) return kind;
             return CauseKind::Crashed;
         case Downtime::Exit::Unreachable:
             return CauseKind::PeerUnreachable;

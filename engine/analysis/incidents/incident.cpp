@@ -141,8 +141,7 @@ void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& in
 }  // namespace
 
 bool isUnresolved(const Cause& cause) {
-    return cause.error.find("UnknownHost") != std::string::npos ||
-           cause.error.find("UnresolvedAddress") != std::string::npos;
+    return cause.error.contains("UnknownHost") || cause.error.contains("UnresolvedAddress");
 }
 
 IncidentKind kindOf(const Effect& effect) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
@@ -179,7 +178,7 @@ void ProcessMonitor::onKilled(const trace::Record& record, trace::ExitKind how, 
     Downtime downtime = std::move(process.nextDowntime);
     if (downtime.exit == Downtime::Exit::Unknown) {
         downtime.exit = how == trace::ExitKind::Shutdown ? Downtime::Exit::Shutdown : Downtime::Exit::Crash;
-        downtime.isCommanded = hasElement(m_faultCommands, record.cause);
+        downtime.isCommanded = std::ranges::contains(m_faultCommands, record.cause);
     }
     process = {};
     m_sink.begin(process.downtime, record.node, record.at, std::move(downtime));

@@ -1,6 +1,7 @@
 #include "engine/analysis/incidents/request_monitor.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/zookeeper/codec/client_protocol.h"
 
@@ -66,7 +67,7 @@ void RequestMonitor::growRing() {
 
 /// A program that ends after a slow request closes its session about as slowly. That says nothing new.
 bool RequestMonitor::isSideEffect(const ReceivedRequest& request, VirtualTime latency, const SlowRequests& slow) {
-    const bool closesSession = request.opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
+    const bool closesSession = request.opcode == std::to_underlying(codec::Opcode::CloseSession);
     return closesSession && slow.slowest.end == RequestEnd::Answered && latency.us < 2 * slow.slowest.latency.us;
 }
 

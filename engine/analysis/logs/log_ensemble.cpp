@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
-
 namespace qs::analysis {
 
 namespace {
@@ -47,7 +45,7 @@ void LogEnsemble::assumeInitialRoles() {
         const bool isOfLeader = first->meaning == LearnerLost || first->meaning == LeadershipEnded ||
                                 first->meaning == EpochExhausted ||
                                 (first->meaning == Expiring && m_settings.membership.voters.size() > 1);
-        const bool isNamed = !hasElement(m_logs.anonymous, node, &Citation::server);
+        const bool isNamed = !std::ranges::contains(m_logs.anonymous, node, &Citation::server);
         if (isOfLeader && isNamed && (!m_leader || first->at < firstRoleEntries[m_leader]->at)) m_leader = node;
         if (first->meaning != LeaderLost) continue;
 

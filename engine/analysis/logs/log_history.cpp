@@ -6,7 +6,6 @@
 #include <ranges>
 #include "engine/analysis/logs/line_symptoms.h"
 #include "engine/analysis/logs/log_ensemble.h"
-#include "engine/base/containers.h"
 
 namespace qs::analysis {
 
@@ -29,7 +28,7 @@ void findSettings(LogHistory& out) {
         const bool namesPeer = entry.meaning == Meaning::Vote || entry.meaning == Meaning::PeerUnreachable;
         if (namesPeer && entry.node(0)) members.insert(entry.node(0));
         const bool hasRole = entry.isAboutRole() && entry.meaning != Meaning::Started;
-        const bool isNamed = hasRole && !hasElement(out.logs.anonymous, entry.server, &Citation::server);
+        const bool isNamed = hasRole && !std::ranges::contains(out.logs.anonymous, entry.server, &Citation::server);
         if (isNamed || entry.meaning == Meaning::Looking) members.insert(entry.server);
         if (entry.meaning == Meaning::Observing) observers.insert(entry.server);
     }

@@ -156,8 +156,7 @@ void LogReader::readLine(std::string_view text) {
 
     if (line.isWarning) {
         origin.warning = cite(origin, line.message);
-        stream.isOfServer = stream.isOfServer || text.find("zookeeper.server.") != std::string_view::npos ||
-                            text.find("o.a.z.s.") != std::string_view::npos;
+        stream.isOfServer = stream.isOfServer || text.contains("zookeeper.server.") || text.contains("o.a.z.s.");
     } else if (message) {
         const bool isNeeded = message->meaning != Meaning::Routine || !message->values[0].empty();
         addEntry(origin, isNeeded ? cite(origin, line.message) : Citation(), *message);
@@ -178,7 +177,7 @@ void LogReader::readContinuation(Origin& origin, std::string_view text) {
     }
 
     const bool isCause = text.starts_with(CausedBy);
-    const bool isFromJvm = !isCause && text.find(" java.lang.OutOfMemoryError") != std::string_view::npos;
+    const bool isFromJvm = !isCause && text.contains(" java.lang.OutOfMemoryError");
     if (isFromJvm) {
         endWarning(origin);
         if (!origin.stream) chooseStream(origin, {}, {});

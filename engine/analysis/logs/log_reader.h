@@ -29,7 +29,7 @@ struct LogEntry : Citation {
     std::string host(std::size_t index) const;
     /// Returns what the repetitions of a message have in common.
     std::string subject() const { return meaning == Meaning::NewerZxid ? host(0) + ' ' + values[1] : host(0); }
-    bool mentions(std::string_view part) const { return text.find(part) != std::string::npos; }
+    bool mentions(std::string_view part) const { return text.contains(part); }
     bool isAboutRole() const { return meaning >= Meaning::Started && meaning <= Meaning::EpochRejected; }
 };
 

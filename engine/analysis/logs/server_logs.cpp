@@ -17,7 +17,7 @@ constexpr VirtualTime MaxClockOffset = VirtualTime::ofMs(14 * 3'600'000LL);
 using Streams = std::vector<LogStream>;
 
 bool has(const LogStream& stream, Meaning meaning) {
-    return hasElement(stream.entries, meaning, &LogEntry::meaning);
+    return std::ranges::contains(stream.entries, meaning, &LogEntry::meaning);
 }
 
 void shift(LogStream& stream, VirtualTime offset) {

@@ -2,12 +2,12 @@
 
 #include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstring>
 #include <filesystem>
 #include <iostream>
 
 #include "engine/base/cli/spelling.h"
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
 #include "engine/base/printable.h"
@@ -52,8 +52,7 @@ const CLI::Option* describedBy(const std::string& word, const CLI::App& command)
         // The default value does not say what the option is.
         const std::string& help = option->get_description();
         const std::string subject = " " + CLI::detail::to_lower(help.substr(0, help.find("(default"))) + " ";
-        const bool isMentioned =
-            subject.find(" " + word + " ") != std::string::npos || subject.starts_with(" " + word + ",");
+        const bool isMentioned = subject.contains(" " + word + " ") || subject.starts_with(" " + word + ",");
         return !option->get_group().empty() && (option->check_lname(word) || isMentioned);
     });
     return found.size() == 1 ? found.front() : nullptr;
@@ -84,7 +83,7 @@ OptionValue appendedTo(std::vector<std::string>& out) {
 }
 
 OptionValue oneOf(std::string& out, const std::vector<std::string>& choices) {
-    return {[&out, choices](const std::string& text) { return hasElement(choices, out = text); },
+    return {[&out, choices](const std::string& text) { return std::ranges::contains(choices, out = text); },
             fmt::format("{}", fmt::join(choices, " or "))};
 }
 

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
-
 namespace qs::cli {
 
 namespace {
@@ -38,7 +36,7 @@ std::size_t editDistance(std::string_view a, std::string_view b) {
 
 std::optional<std::string> similarWord(std::string_view typed, const std::vector<std::string>& words) {
     if (typed.size() > MaxTypedLength) return std::nullopt;
-    if (hasElement(words, typed)) return std::string(typed);
+    if (std::ranges::contains(words, typed)) return std::string(typed);
 
     std::optional<std::string> out;
     std::size_t fewest = typed.size() / CharactersPerTypo + 1;

@@ -45,7 +45,7 @@ OutputFile::~OutputFile() {
 }
 
 Result<void> OutputFile::write(std::string_view bytes) {
-    constexpr std::size_t MaxWriteBytes = std::size_t{1} << 30U;
+    constexpr std::size_t MaxWriteBytes = 1UZ << 30U;
     while (!bytes.empty()) {
         const ssize_t count = ::write(m_fd, bytes.data(), static_cast<unsigned>(std::min(bytes.size(), MaxWriteBytes)));
         if (count < 0 && errno == EPIPE && isOutputClosed()) break;  // The file is /dev/stdout.

@@ -9,7 +9,7 @@
 namespace qs::io {
 
 /// The size limit for configuration files, such as zoo.cfg and myid.
-inline constexpr std::size_t MaxConfigBytes = std::size_t{1} << 20U;
+inline constexpr std::size_t MaxConfigBytes = 1UZ << 20U;
 
 /// Whether readFile() accepts a pipe. Allow pipes only for paths given on the command line, because reading a pipe
 /// blocks until the writer closes it.

@@ -97,8 +97,7 @@ void Lock::onChildren(const std::vector<std::string>& names, Actions& out) {
     std::vector<std::pair<std::int64_t, std::string_view>> queue;
     for (const std::string& name : names) {
         const auto contender = parseContender(name);
-        if (contender && name.find(CommonMarker) != std::string::npos)
-            queue.emplace_back(contender->sequenceNumber, name);
+        if (contender && name.contains(CommonMarker)) queue.emplace_back(contender->sequenceNumber, name);
     }
     std::ranges::sort(queue);
     const std::string own = clientName() + std::string(KazooLockMarker);

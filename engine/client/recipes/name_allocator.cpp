@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/containers.h"
 #include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -42,8 +41,9 @@ void NameAllocator::onResponse(const client::Response& response, Actions& out) {
         return createPath(out);
     }
     if (!response.path.empty()) addName(std::string(tree::baseName(response.path)), out);
-    const auto found = std::ranges::find_if(
-        response.children, [this](const std::string& name) { return isOwn(name) && !hasElement(m_names, name); });
+    const auto found = std::ranges::find_if(response.children, [this](const std::string& name) {
+        return isOwn(name) && !std::ranges::contains(m_names, name);
+    });
     if (found != response.children.end()) addName(*found, out);
     requestName(out);
 }

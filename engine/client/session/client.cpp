@@ -14,7 +14,7 @@ namespace {
 
 /// Maximum reply size. The client drops the connection if a frame is larger, as the Java client does with
 /// jute.maxbuffer.
-constexpr std::size_t MaxReplyBytes = std::size_t{64} << 20U;
+constexpr std::size_t MaxReplyBytes = 64UZ << 20U;
 
 /// The server echoes this xid. No other request is outstanding during authentication.
 constexpr std::int32_t SaslXid = 0;
@@ -425,7 +425,7 @@ void Client::onFrame(const std::string& payload, Effects& out) {
     }
     if (m_stage == Stage::Authenticating) {
         if (header->error != tree::ErrorCode::Ok) return refuse(tree::ErrorCode::AuthFailed, out);
-        const auto body = codec::decodeReplyBody(payload, static_cast<std::int32_t>(codec::Opcode::Sasl));
+        const auto body = codec::decodeReplyBody(payload, std::to_underlying(codec::Opcode::Sasl));
         if (!body) return drop(out);
         // A server without a SASL configuration sends no token.
         if (body->data.size() == 0) return refuse(tree::ErrorCode::Unimplemented, out);

@@ -14,7 +14,7 @@ namespace qs::client {
 class WatchRegistry {
 public:
     /// Maximum total size of the paths in one setWatches request, so that it fits in a frame.
-    static constexpr std::size_t MaxPathBytes = std::size_t{128} * 1024;
+    static constexpr std::size_t MaxPathBytes = 128UZ * 1024;
 
     /// Adds a watch that a server has registered. An ExistsWatch is a watch on a missing znode.
     void add(tree::WatchKind kind, const std::string& path);

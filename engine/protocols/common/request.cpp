@@ -1,5 +1,7 @@
 #include "engine/protocols/common/request.h"
 
+#include <utility>
+
 #include "engine/base/overload.h"
 
 namespace qs::protocols {
@@ -50,7 +52,7 @@ void writeForwardedOp(codec::JuteWriter& w, const ForwardedOp& op) {
         // reason. A create without a body is malformed, and deleteContainer on the root is a bad argument.
         [&](const tree::RejectedRequest& r) {
             if (r.code == tree::ErrorCode::BadArguments) return asClient(tree::DeleteContainerRequest{"/"});
-            w.writeInt32(static_cast<std::int32_t>(codec::Opcode::Create));
+            w.writeInt32(std::to_underlying(codec::Opcode::Create));
         },
         [&](const auto& r) { asClient(r); },
     };

@@ -2,8 +2,6 @@
 
 #include <optional>
 
-#include "engine/base/containers.h"
-
 namespace qs::eventual {
 
 namespace {
@@ -65,7 +63,7 @@ std::vector<tree::TxnPtr> Versions::purgeTombstones(const Timestamp& upTo) {
         if (tombstones.empty()) continue;
 
         removeTombstones(path, tombstones);
-        appendAll(purged, tombstones);
+        purged.append_range(tombstones);
     }
     return purged;
 }

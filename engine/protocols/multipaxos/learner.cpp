@@ -8,7 +8,7 @@ namespace {
 
 /// A large entry counts as several, which bounds the memory of the retained entries.
 std::size_t retentionCost(const Entry& entry) {
-    constexpr std::size_t BytesPerUnit = std::size_t{64} << 10U;
+    constexpr std::size_t BytesPerUnit = 64UZ << 10U;
     return 1 + entry.size() / BytesPerUnit;
 }
 
@@ -60,7 +60,7 @@ Message Learner::respondTo(const Ask& ask) const {
     if (missingCount > m_retained.size()) return Snapshot{std::make_shared<const ReplicatedState>(m_state)};
 
     // The replica asks again after each response, so catching up never fills the link.
-    constexpr std::size_t TargetBytes = std::size_t{256} << 10U;
+    constexpr std::size_t TargetBytes = 256UZ << 10U;
     Entries response{.first = ask.firstOpen, .entries = {}};
     std::size_t bytes = 0;
     for (std::size_t i = m_retained.size() - missingCount; i < m_retained.size(); ++i) {

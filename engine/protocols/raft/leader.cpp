@@ -119,7 +119,7 @@ bool Leader::canPipeline(const Progress& follower, const Log& log, VirtualTime n
     if (isNextDiscarded) return false;
 
     // Many small batches cost more than they gain. The minimum is 34 entries with the default window of 1 MiB.
-    constexpr std::size_t WindowBytesPerEntry = std::size_t{32} << 10U;
+    constexpr std::size_t WindowBytesPerEntry = 32UZ << 10U;
     const Index minEntries = 2 + m_config.windowBytes / WindowBytesPerEntry;
     return follower.lastInFlight() + minEntries <= log.lastIndex();
 }

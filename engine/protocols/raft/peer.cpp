@@ -199,7 +199,7 @@ void Peer::discardOldEntries(VirtualTime now) {
         m_log.discardFirst();
 
     // The memory limit overrides that, but an entry that has not been applied always stays.
-    constexpr std::size_t MaxLogBytes = std::size_t{64} << 20U;
+    constexpr std::size_t MaxLogBytes = 64UZ << 20U;
     while (m_log.bytes() > MaxLogBytes && m_log.baseIndex() < lastApplied)
         m_log.discardFirst();
 }

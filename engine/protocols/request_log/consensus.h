@@ -25,7 +25,7 @@ struct Config {
     ProtocolVariant variant = {};
     /// A leader stops proposing while its unchosen entries have this size, and a replica stops forwarding while its
     /// unexecuted requests have it. This bounds the data that a heartbeat or a response can be queued behind.
-    std::size_t windowBytes = std::size_t{1} << 20U;
+    std::size_t windowBytes = 1UZ << 20U;
     std::uint64_t randomSeed = 0;  ///< Differs between servers, and between the starts of one server.
     /// Whether to use the shortcuts of a server process that are not in the protocol's paper.
     bool isProduction = false;

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t MaxHelloBytes = 16'384;
 /// A message can hold all entries since the sender's snapshot. Memory is allocated only as the bytes arrive.
-constexpr std::size_t MaxPayloadBytes = std::size_t{2} << 30U;
+constexpr std::size_t MaxPayloadBytes = 2UZ << 30U;
 
 }  // namespace
 

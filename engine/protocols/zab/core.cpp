@@ -38,7 +38,7 @@ EnsemblePtr ensembleStoredIn(const tree::Tree& tree) {
 /// Returns the number of commit log slots that the transaction uses. Large transactions use several slots, which bounds
 /// the memory used by the history.
 std::size_t slotCount(const tree::Txn& txn) {
-    constexpr std::size_t SlotBytes = std::size_t{64} << 10U;
+    constexpr std::size_t SlotBytes = 64UZ << 10U;
     return 1 + tree::heapSize(txn.body) / SlotBytes;
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/containers.h"
 #include "engine/protocols/zab/core.h"
 
 namespace qs::zab {
@@ -33,7 +32,7 @@ void MutantState::dropLastTxnFromHistory(Core& core) {
 }
 
 bool MutantState::isInCommitLog(Zxid zxid) const {
-    return !hasElement(m_omittedFromCommitLog, zxid);
+    return !std::ranges::contains(m_omittedFromCommitLog, zxid);
 }
 
 void MutantState::appendState(StateEncoding& out) const {

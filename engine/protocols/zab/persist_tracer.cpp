@@ -72,7 +72,7 @@ void PersistTracer::switchJournal(trace::Journal& to, const trace::Tables& from,
     QS_CHECK(isIdle());
     // A leader that has lost its quorum proposes far fewer transactions than this.
     constexpr std::size_t MaxCopiedTxns = 4096;
-    constexpr std::size_t MaxCopiedBytes = std::size_t{1} << 20U;
+    constexpr std::size_t MaxCopiedBytes = 1UZ << 20U;
 
     std::vector<tree::TxnPtr> copied;  // newest first
     std::size_t bytes = 0;

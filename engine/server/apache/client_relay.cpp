@@ -1,6 +1,7 @@
 #include "engine/server/apache/client_relay.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/base/containers.h"
 #include "engine/base/phrases.h"
@@ -291,7 +292,7 @@ void ClientRelay::onReturn(const Call& call, const codec::ReplyHeader& header, s
     if (call.removedWatches && isOk) record(trace::WatchRemoved{m_id, m_session, *call.removedWatches, {}}, call.path);
     record(trace::ClientReturn{m_id, m_session, call.xid, call.opcode, header.error, header.zxid, content,
                                replica::oversizedBytesOf(size)});
-    if (call.opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession))
+    if (call.opcode == std::to_underlying(codec::Opcode::CloseSession))
         m_closeReason = makeText<Phrase::SessionEnded>();
 }
 

@@ -116,7 +116,7 @@ namespace {
 
 wire::QuorumPacketDecoder decoderFor(bool fromLeader, const config::ZooConfig& config) {
     // A proposal can be much larger than the request (zookeeper-protocol.md 9.22).
-    constexpr std::size_t ExtraBytes = std::size_t{64} << 20U;
+    constexpr std::size_t ExtraBytes = 64UZ << 20U;
     return {fromLeader, config.maxBufferBytes + ExtraBytes, config.extendedTypesEnabled};
 }
 

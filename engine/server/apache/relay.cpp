@@ -76,7 +76,7 @@ void Relay::setRemoteHeld(bool on) {
 
 /// Stops reading while the other side is far behind, so that the sender's own flow control takes effect.
 void Relay::updateReading(Side side) {
-    constexpr std::size_t MaxUnsentBytes = std::size_t{1} << 20U;
+    constexpr std::size_t MaxUnsentBytes = 1UZ << 20U;
     stream(side).setReadPaused((side == Remote && m_isRemoteHeld) ||
                                stream(opposite(side)).unsentBytes() > MaxUnsentBytes);
 }

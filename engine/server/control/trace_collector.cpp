@@ -104,7 +104,7 @@ Result<void> TraceCollector::readInto(Run& run) {
         }
         for (const Text& text : read->texts)
             run.texts.emplace_back(text, m_journal.internText(text));
-        appendAll(run.entries, read->txns);
+        run.entries.append_range(read->txns);
         internComplete(run);
         if (read->records.empty()) return {};
 

@@ -16,10 +16,10 @@ namespace {
 
 using FrameLength = std::uint64_t;
 
-constexpr std::size_t ChunkBytes = std::size_t{64} << 10U;
+constexpr std::size_t ChunkBytes = 64UZ << 10U;
 /// Freeing memory locks the file, so it happens only after this much has been read.
 constexpr std::uint64_t FreeIntervalBytes = std::uint64_t{1} << 20U;
-constexpr std::size_t MaxIdleBufferBytes = std::size_t{4} << 20U;
+constexpr std::size_t MaxIdleBufferBytes = 4UZ << 20U;
 
 std::uint64_t sizeOfFile(int descriptor) {
     struct stat status {};

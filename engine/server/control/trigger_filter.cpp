@@ -35,8 +35,7 @@ bool TriggerFilter::matches(const trace::Record& record, const trace::Tables& ta
     }
     const auto kind = messageKindOf(record);
     if (kind && !m_trigger.messageKind.empty() && fmt::format("{}", *kind) != m_trigger.messageKind) return false;
-    return fmt::format(",{},", m_trigger.events).find(fmt::format(",{},", trace::eventName(record.event))) !=
-           std::string::npos;
+    return fmt::format(",{},", m_trigger.events).contains(fmt::format(",{},", trace::eventName(record.event)));
 }
 
 }  // namespace qs::control

@@ -13,7 +13,6 @@
 #include <thread>
 #include <utility>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
@@ -305,7 +304,7 @@ Result<std::vector<std::string>> DataDirectory::fileNames() const {
         for (const auto& entry : fs::directory_iterator(directory, error)) {
             const std::string name = entry.path().filename().string();
             if (!entry.is_regular_file() || !belongsToStore(name)) continue;
-            if (hasElement(m_open->staleMarkers, name)) continue;
+            if (std::ranges::contains(m_open->staleMarkers, name)) continue;
             if (m_open->logs != m_open->data && isLog(name) != logs) {
                 return Error{entry.path().string(),
                              logs ? "unexpected snapshot or epoch file in the transaction log directory"

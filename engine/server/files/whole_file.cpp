@@ -11,7 +11,7 @@ namespace qs::server {
 namespace fs = std::filesystem;
 
 std::string readFileOrEmpty(const fs::path& path) {
-    constexpr std::size_t MaxBytes = std::size_t{256} << 20U;
+    constexpr std::size_t MaxBytes = 256UZ << 20U;
     auto text = io::readFile(path.string(), MaxBytes);
     return text ? std::move(text).value() : std::string();
 }

@@ -20,23 +20,23 @@ constexpr std::chrono::seconds IdleCheckInterval{1};
 constexpr std::uint64_t MaxReportedRefusals = 10;  ///< per IdleCheckInterval
 constexpr rlim_t ReservedDescriptors = 64;         ///< file descriptors reserved for the server itself
 /// Maximum unsent response bytes per client. Above this, the client is throttled until it has read all its responses.
-constexpr std::size_t MaxUnsentBytes = std::size_t{4} << 20U;
+constexpr std::size_t MaxUnsentBytes = 4UZ << 20U;
 /// Maximum unsent response bytes per client while the total for all clients exceeds SoftBacklogLimit.
-constexpr std::size_t MaxUnsentBytesUnderLoad = std::size_t{64} << 10U;
-constexpr std::size_t SoftBacklogLimit = std::size_t{32} << 20U;
+constexpr std::size_t MaxUnsentBytesUnderLoad = 64UZ << 10U;
+constexpr std::size_t SoftBacklogLimit = 32UZ << 20U;
 /// Maximum watch event bytes queued for a slow client. Above this, the connection is closed, but the session survives.
-constexpr std::size_t MaxEventBytes = std::size_t{8} << 20U;
+constexpr std::size_t MaxEventBytes = 8UZ << 20U;
 /// Maximum total unsent response bytes for all clients. Above this limit, connections with more than ToleratedBacklog
 /// unsent bytes are closed. Connections with less stay open, so that any number of clients can read the largest znode
 /// at once.
-constexpr std::size_t HardBacklogLimit = std::size_t{128} << 20U;
-constexpr std::size_t ToleratedBacklog = std::size_t{2} << 20U;
+constexpr std::size_t HardBacklogLimit = 128UZ << 20U;
+constexpr std::size_t ToleratedBacklog = 2UZ << 20U;
 /// Maximum total size of outstanding requests. Above this, the server is overloaded regardless of
 /// globalOutstandingLimit.
-constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
+constexpr std::size_t MaxOutstandingBytes = 16UZ << 20U;
 /// Maximum request bytes to buffer for one client or to receive before its session is established. Above this, the
 /// server stops reading from the client.
-constexpr std::size_t MaxBufferedInput = std::size_t{64} << 10U;
+constexpr std::size_t MaxBufferedInput = 64UZ << 10U;
 /// The input that a client may pass in one turn while the recorder is behind, unless a request is larger.
 constexpr std::size_t MaxSlowedInput = 1024;
 /// The cost charged to a client for one time slice is clamped, because the measured time is unreliable if the process
@@ -165,7 +165,7 @@ void ClientConnectionManager::setFault(const control::SetClientFault& command) {
     const std::vector<StreamPtr> affected = m_faults.set(command, currentStream);
 
     for (auto& [id, link] : m_links) {
-        if (!hasElement(affected, link.stream)) continue;
+        if (!std::ranges::contains(affected, link.stream)) continue;
 
         link.isCut = command.isCut;
         resumeLater(id);

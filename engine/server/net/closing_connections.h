@@ -24,7 +24,7 @@ public:
     void enforceCountLimit();
 
 private:
-    static constexpr std::size_t MaxUnsentBytes = std::size_t{32} << 20U;
+    static constexpr std::size_t MaxUnsentBytes = 32UZ << 20U;
     static constexpr std::size_t MaxCount = 256;
 
     std::deque<std::weak_ptr<Stream>> m_streams;  ///< Oldest first.

@@ -17,9 +17,9 @@ constexpr std::chrono::milliseconds MaxRedialDelay{100};
 constexpr std::size_t MaxUnidentifiedLinks = 64;
 constexpr std::size_t MaxLoggedRefusals = 256;
 /// A connection with more unsent bytes is congested. It is closed without sending them.
-constexpr std::size_t CongestionBytes = std::size_t{4} << 20U;
+constexpr std::size_t CongestionBytes = 4UZ << 20U;
 /// A connection with more unsent bytes is closed. Its peer catches up when it reconnects.
-constexpr std::size_t MaxBacklogBytes = std::size_t{256} << 20U;
+constexpr std::size_t MaxBacklogBytes = 256UZ << 20U;
 
 }  // namespace
 

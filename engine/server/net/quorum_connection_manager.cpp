@@ -14,7 +14,7 @@ namespace {
 constexpr std::chrono::milliseconds LeaderListenGrace{80};  ///< time allowed for a new leader to start listening
 constexpr std::size_t MaxLinks = 256;
 /// Maximum number of bytes that an up-to-date learner may lag. Beyond this, it must resynchronize.
-constexpr std::size_t MaxLagBytes = std::size_t{256} << 20U;
+constexpr std::size_t MaxLagBytes = 256UZ << 20U;
 
 void warnAbout(const Stream& stream, std::string_view text) {
     logLine(LogLevel::Warn, fmt::format("quorum connection with {}: {}", stream.peerAddress(), text));

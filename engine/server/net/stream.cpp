@@ -23,14 +23,14 @@ using asio::ip::tcp;
 
 namespace {
 
-constexpr std::size_t MaxRetainedBytes = std::size_t{64} << 10U;
+constexpr std::size_t MaxRetainedBytes = 64UZ << 10U;
 constexpr std::chrono::seconds LingerTimeout{
     5};  ///< time allowed after closeGracefully() for the peer to accept more data
 /// Delay after a failed accept, for example for lack of file descriptors.
 constexpr std::chrono::milliseconds AcceptRetryDelay{50};
 /// A stream stops reading while this much received data waits for its delay, as a full TCP window would.
-constexpr std::size_t MaxDelayedBytes = std::size_t{16} << 20U;
-constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
+constexpr std::size_t MaxDelayedBytes = 16UZ << 20U;
+constexpr std::size_t ReadBytes = 64UZ * 1024;
 
 /// Formats an address as ZooKeeper does, including in `ip` identities. IPv4-mapped addresses are written as IPv4, and
 /// IPv6 addresses are not abbreviated.

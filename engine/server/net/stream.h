@@ -20,7 +20,7 @@ namespace qs::server {
 class Stream final : public Connection, public ReadPoller::Reader, public std::enable_shared_from_this<Stream> {
 public:
     /// Maximum size of a send buffer chunk in bytes. Larger buffers are not grown, because growing copies them.
-    static constexpr std::size_t ChunkBytes = std::size_t{1} << 20U;
+    static constexpr std::size_t ChunkBytes = 1UZ << 20U;
 
     explicit Stream(asio::ip::tcp::socket socket);
 
@@ -32,7 +32,7 @@ public:
     }
     /// Like write(), but avoids copying a large buffer if nothing else is buffered.
     void writeOwned(std::string&& bytes) {
-        constexpr std::size_t MinMoveBytes = std::size_t{64} * 1024;
+        constexpr std::size_t MinMoveBytes = 64UZ * 1024;
         if (m_buffered.empty() && bytes.size() > MinMoveBytes) {
             m_buffered = std::move(bytes);
         } else {

@@ -77,7 +77,7 @@ void ExpiryLog::onClosed(const tree::Txn& txn) {
 
 std::string ExpiryLog::describe(const Session& session) const {
     const Client& client = session.connection ? m_clients.at(session.connection.value) : session.departed;
-    const bool isIpv6 = client.address.find(':') != std::string::npos;
+    const bool isIpv6 = client.address.contains(':');
     const std::string host = isIpv6 ? '[' + client.address + ']' : client.address;
 
     std::string connection = "connection still open";

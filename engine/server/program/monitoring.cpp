@@ -235,7 +235,7 @@ bool isCounter(std::string_view key) {
     constexpr std::string_view Counters[] = {
         "packets_received", "packets_sent",        "stale_sessions_expired",         "response_bytes",
         "watch_bytes",      "connection_rejected", "sessionless_connections_expired"};
-    return key.ends_with("_count") ? !hasElement(Gauges, key) : hasElement(Counters, key);
+    return key.ends_with("_count") ? !std::ranges::contains(Gauges, key) : std::ranges::contains(Counters, key);
 }
 
 }  // namespace

@@ -9,9 +9,9 @@ namespace qs::server {
 namespace {
 
 /// While more bytes than this wait for the disk, the server reads nothing from its peers.
-constexpr std::size_t MaxUnsyncedBytes = std::size_t{64} << 20U;
+constexpr std::size_t MaxUnsyncedBytes = 64UZ << 20U;
 /// A log of this size is compacted even before snapCount is reached. Recovery reads the whole log into memory.
-constexpr std::size_t MaxLogBytes = std::size_t{64} << 20U;
+constexpr std::size_t MaxLogBytes = 64UZ << 20U;
 /// After a server has fetched entries, recovery cannot execute its later entries, so it needs a snapshot this many
 /// times sooner.
 constexpr std::size_t UrgencyAfterFetch = 64;

@@ -10,7 +10,7 @@ using trace::Channel;
 using trace::Event;
 
 void shortenLogForTracing(zab::DurableState& state) {
-    constexpr std::size_t MaxTracedLogBytes = std::size_t{8} << 20U;
+    constexpr std::size_t MaxTracedLogBytes = 8UZ << 20U;
     const PersistentVector<tree::TxnPtr>& log = state.history.log();
     std::size_t folded = log.size();
     for (std::size_t bytes = 0; folded > 0 && bytes < MaxTracedLogBytes; --folded)
@@ -203,7 +203,7 @@ void TraceRecorder::onFailed(const Text& reason) {
 }
 
 const std::string& TraceRecorder::takeSections() {
-    constexpr std::size_t MaxRetainedBytes = std::size_t{1} << 20U;
+    constexpr std::size_t MaxRetainedBytes = 1UZ << 20U;
     if (m_filter.isArmed()) {
         for (const trace::Record& record : m_journal.pendingRecords())
             m_hasMatch = m_filter.matches(record, m_journal.tables()) || m_hasMatch;

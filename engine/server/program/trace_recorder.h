@@ -26,8 +26,7 @@ class TraceRecorder {
 public:
     /// Records the start of the process. The recorder starts a new trace stream once the current stream exceeds
     /// `maxStreamBytes` and no disk write or vote is pending. This allows the old stream's transactions to be freed.
-    TraceRecorder(NodeId self, const trace::EnsembleSettings& setting,
-                  std::size_t maxStreamBytes = std::size_t{32} << 20U);
+    TraceRecorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes = 32UZ << 20U);
 
     /// Records what the process found on disk, using one timestamp for all records. Until the next updateClock(), all
     /// records have the process start as their cause.

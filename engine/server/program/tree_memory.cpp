@@ -22,8 +22,8 @@ namespace qs::server {
 namespace {
 
 // Bytes per madvise() call. Other threads can map memory between calls.
-constexpr std::size_t ChunkBytes = std::size_t{8} << 20U;
-constexpr std::size_t ArenaAlignment = std::size_t{64} << 20U;  // size and alignment unit of an allocator arena
+constexpr std::size_t ChunkBytes = 8UZ << 20U;
+constexpr std::size_t ArenaAlignment = 64UZ << 20U;  // size and alignment unit of an allocator arena
 
 std::size_t roundedUp(std::size_t bytes) {
     return (bytes + ArenaAlignment - 1) / ArenaAlignment * ArenaAlignment;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/server/replica/client_connections.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
@@ -12,7 +11,7 @@ namespace {
 
 /// The limit on the total size of a connection's identities, and the bytes that each counts in addition to its length
 /// (zookeeper-protocol.md 9.22).
-constexpr std::size_t MaxIdentityBytes = std::size_t{64} * 1024;
+constexpr std::size_t MaxIdentityBytes = 64UZ * 1024;
 constexpr std::size_t IdentityOverheadBytes = 512;
 
 /// Returns true if `id` could appear in an ACL entry of the digest scheme.
@@ -45,7 +44,7 @@ bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& 
         isHashed ? std::string(credentials) : tree::digestIdentity(credentials, ctx.config.passwordHashAlgorithm);
     const tree::Identity identity{"digest", std::move(id)};
 
-    const bool isKnown = hasElement(c.identities, identity);
+    const bool isKnown = std::ranges::contains(c.identities, identity);
     if (isKnown) return true;
     if (!hasCapacityFor(identity, c.identities)) return false;
 

@@ -135,7 +135,7 @@ void ListingBuilder::writeDataResult(const ListingRequest& task, const tree::Zno
     m_workDone += znode.data.size();
 
     codec::ReplyBody::Part result;
-    result.opcode = static_cast<std::int32_t>(codec::Opcode::GetData);
+    result.opcode = std::to_underlying(codec::Opcode::GetData);
     result.body.data = znode.data;
     result.body.stat = tree::statOf(znode);
     m_reply.writeMultiResult(result);

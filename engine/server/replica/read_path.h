@@ -39,7 +39,7 @@ public:
     void onDisconnected(const ClientConnection& c);
 
 private:
-    static constexpr std::size_t MaxBufferedBytes = std::size_t{4} << 20U;
+    static constexpr std::size_t MaxBufferedBytes = 4UZ << 20U;
 
     /// A read that takes more than one step. It sets its watch at the start and sees the tree as of that time. The
     /// connection's later watch events are sent after the reply, so the client receives the same bytes as if the read

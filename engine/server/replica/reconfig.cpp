@@ -4,7 +4,6 @@
 #include <variant>
 #include <vector>
 
-#include "engine/base/containers.h"
 #include "engine/zookeeper/config/server_list.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -17,7 +16,7 @@ using tree::ErrorCode;
 namespace {
 
 /// Maximum size of a configuration text. It is carried by election notifications, whose size is limited.
-constexpr std::size_t MaxConfigBytes = std::size_t{64} * 1024;
+constexpr std::size_t MaxConfigBytes = 64UZ * 1024;
 
 /// The requested configuration. If a joining server's ID exceeds NodeId::Max, that server is omitted from `list` and
 /// `idOutOfRange` is set.
@@ -76,7 +75,7 @@ bool shareAddress(const ServerLine& a, const ServerLine& b) {
     const std::vector<config::HostPort> addressesOfB = addressesOf(b);
     for (const config::HostPort& address : addressesOf(a)) {
         if (isLocalAddress(address.host)) continue;
-        if (hasElement(addressesOfB, address)) return true;
+        if (std::ranges::contains(addressesOfB, address)) return true;
     }
     return false;
 }

@@ -123,8 +123,8 @@ void WatchManager::onDisconnected(ConnectionId id, WorkBudget& budget) {
 }
 
 bool WatchManager::exceedsWatchMemoryLimit(ConnectionId id) const {
-    constexpr std::size_t MaxTotalBytes = std::size_t{512} << 20U;
-    constexpr std::size_t MaxOwnBytes = std::size_t{64} << 20U;
+    constexpr std::size_t MaxTotalBytes = 512UZ << 20U;
+    constexpr std::size_t MaxOwnBytes = 64UZ << 20U;
     if (m_table.memoryUsage() <= MaxTotalBytes) return false;
     return m_table.memoryUsageOf(id) > MaxOwnBytes;
 }
@@ -301,9 +301,9 @@ void WatchManager::beginStep() {
 /// false if the event must not be sent. The counts only grow, so the connection's later events are then refused too.
 bool WatchManager::reserve(ConnectionId id, std::size_t pathSize) {
     constexpr std::size_t OverheadBytes = 128;
-    constexpr std::size_t SoftLimitBytes = std::size_t{32} << 20U;
-    constexpr std::size_t HardLimitBytes = std::size_t{128} << 20U;
-    constexpr std::size_t AllowanceBytes = std::size_t{256} << 10U;
+    constexpr std::size_t SoftLimitBytes = 32UZ << 20U;
+    constexpr std::size_t HardLimitBytes = 128UZ << 20U;
+    constexpr std::size_t AllowanceBytes = 256UZ << 10U;
 
     const std::size_t bytes = OverheadBytes + pathSize;
     m_eventBytes += bytes;

@@ -11,7 +11,7 @@ namespace qs::replica {
 class WorkBudget {
 public:
     /// The time slice of a server, which takes about one millisecond.
-    static constexpr std::size_t DefaultSlice = std::size_t{128} * 1024;
+    static constexpr std::size_t DefaultSlice = 128UZ * 1024;
     /// The cost of changing one znode, in work units.
     static constexpr std::size_t ChangeCost = 256;
 

@@ -49,8 +49,8 @@ struct DirectoryHistory {
 };
 
 struct HistoryReadOptions {
-    std::size_t maxBytes = std::size_t{200} << 20U;  ///< The memory for transactions, in addition to the tree.
-    Zxid around{UINT64_MAX};                         ///< If the history does not fit, the part to keep.
+    std::size_t maxBytes = 200UZ << 20U;  ///< The memory for transactions, in addition to the tree.
+    Zxid around{UINT64_MAX};              ///< If the history does not fit, the part to keep.
     /// Receives the percentage of files read, and returns false to stop reading.
     std::function<bool(int)> progress = [](int) { return true; };
 };

@@ -85,7 +85,7 @@ auto RequestLogStore<Consensus>::recover(const DirectoryReader& directory, const
                                            found ? "Change" : "Remove")};
         }
     }
-    const auto exists = [&](const char* name) { return std::ranges::find(*names, name) != names->end(); };
+    const auto exists = [&](const char* name) { return std::ranges::contains(*names, name); };
     if (!exists(Files.logFile)) {
         if (exists(Files.snapshotFile))
             return Error{Files.logFile, fmt::format("the file is missing, although {} exists", Files.snapshotFile)};

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
@@ -195,7 +194,7 @@ FileSteps Store::snapshotAndRollLog(const zab::Snapshot& snapshot) {
     if (m_held || (!m_snapshots.empty() && m_snapshots.back() >= zxid)) return steps;
     writeFile(temporarySnapshotName(zxid), codec::encodeSnapshot(snapshot.tree), steps);
     const FileSteps rest = adoptSnapshotAndRollLog(zxid);
-    appendAll(steps, rest);
+    steps.append_range(rest);
     return steps;
 }
 

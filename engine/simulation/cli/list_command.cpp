@@ -1,9 +1,9 @@
 // `quorumscope list`, which prints the built-in scenarios or the checks.
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/printable.h"
@@ -46,10 +46,10 @@ int listChecks(bool asJson) {
     std::vector<trace::CheckerStatus> checks;
     for (const Protocol protocol : AllProtocols) {
         for (const trace::CheckerStatus& each : invariants::initialStatuses(protocol))
-            if (!hasElement(checks, each.id, &trace::CheckerStatus::id)) checks.push_back(each);
+            if (!std::ranges::contains(checks, each.id, &trace::CheckerStatus::id)) checks.push_back(each);
     }
     const fuzz::FuzzerSelfChecks selfChecks;
-    appendAll(checks, selfChecks.statuses());
+    checks.append_range(selfChecks.statuses());
 
     for (const trace::CheckerStatus& check : checks) {
         printEntry(fmt::format("{}  {}: {}", check.id, check.name, check.description),

@@ -46,7 +46,7 @@ using RecordingReader = decltype(&cli::printTrace);
 
 /// `quorumscope` also takes the name of a cluster, and does not load the whole file.
 Result<int> readRecording(const std::string& file, RecordingReader read, bool asJson) {
-    constexpr std::size_t MaxBytes = std::size_t{1} << 31U;
+    constexpr std::size_t MaxBytes = 1UZ << 31U;
     auto bytes = io::readFile(file, MaxBytes);
     QS_TRY(bytes);
     auto parsed = cli::parseRecording(std::move(bytes).value());

@@ -108,7 +108,7 @@ std::string totalsText(const fuzz::FuzzTotals& t, Protocol protocol) {
 /// Returns the per-run checks followed by the campaign-level checks.
 std::vector<trace::CheckerStatus> allChecks(const fuzz::FuzzResult& r) {
     std::vector<trace::CheckerStatus> out = r.totals.checkerStatuses;
-    appendAll(out, r.metaChecks.statuses());
+    out.append_range(r.metaChecks.statuses());
     return out;
 }
 

@@ -6,7 +6,6 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
@@ -85,7 +84,7 @@ Result<TraceCheckResult> runCheckers(trace::Recording& recording) {
     out.violations.clear();
     const Result<void> read = readAll(recording, [&](trace::Batch& batch, const trace::Tables& tables) {
         suite.observe(batch, tables);
-        appendAll(out.violations, batch.violations);
+        out.violations.append_range(batch.violations);
         return true;
     });
     QS_TRY(read);

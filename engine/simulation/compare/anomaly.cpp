@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/base/containers.h"
 #include "engine/simulation/compare/linearizable.h"
 #include "engine/simulation/compare/metrics.h"
 #include "engine/simulation/compare/workload.h"
@@ -95,7 +94,7 @@ OperationHistory firstStaleRead(const OperationHistory& history) {
     const Operation* missed = nullptr;
     for (const Operation& op : history) {
         if (op.key != read.key || op.outcome != OperationOutcome::Ok) continue;
-        const bool hasValue = op.value == read.value || hasElement(op.siblings, read.value);
+        const bool hasValue = op.value == read.value || std::ranges::contains(op.siblings, read.value);
         if (hasValue && (!shown || op.completedAt < shown->completedAt)) shown = &op;
         // If several writes match, keep the one that was invoked last.
         if (op.isWrite && op.completedAt == replacedAt) missed = &op;

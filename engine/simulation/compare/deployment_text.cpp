@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::compare {
@@ -104,7 +103,7 @@ void addOutageExplanations(const std::string& letter, const DeploymentResult& re
     for (const OutageResult& each : result.outages) {
         const std::vector<std::size_t> writers = servedSites(each, &SiteService::writeLatency);
         const bool isStuck = writers.empty() && keepsQuorum(result.deployment, each.outage);
-        const bool isListed = hasElement(neededDespiteQuorum, each.outage.site);
+        const bool isListed = std::ranges::contains(neededDespiteQuorum, each.outage.site);
         if (isStuck && !isListed) neededDespiteQuorum.push_back(each.outage.site);
         if (servedSites(each, &SiteService::readLatency).size() > writers.size()) readsWithoutQuorum = true;
     }

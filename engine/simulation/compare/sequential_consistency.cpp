@@ -172,7 +172,7 @@ std::optional<bool> isSequentiallyConsistent(const OperationHistory& history) {
             op.isWrite && (op.outcome == OperationOutcome::Pending || op.outcome == OperationOutcome::Unknown);
         return op.outcome != OperationOutcome::Ok && !mayBeDone;
     });
-    std::vector<bool> isReached(std::size_t{1} << ops.size());  // Indexed by the set of completed operations.
+    std::vector<bool> isReached(1UZ << ops.size());  // Indexed by the set of completed operations.
     isReached[0] = true;
     for (unsigned done = 0; done < isReached.size(); ++done)
         for (std::size_t next = 0; isReached[done] && next < ops.size(); ++next)

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/trace/command/keywords.h"
 
@@ -266,7 +265,7 @@ void FaultInjector::placeClients(FaultTarget& target) {
     const ClientInfo victim = target.client(m_victim.client);
     if (m_recovery.empty()) {
         if (!roles.leader || followers.empty()) return;
-        m_victim.server = hasElement(followers, victim.server) ? victim.server : followers.front();
+        m_victim.server = std::ranges::contains(followers, victim.server) ? victim.server : followers.front();
         if (m_othersWaitTime >= MaxAdmissionDelay) startLag(target, roles.leader);
     }
 

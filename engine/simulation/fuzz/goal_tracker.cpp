@@ -97,7 +97,7 @@ void GoalTracker::observe(const trace::Record& r, const trace::Tables& tables) {
     } else if (const auto* damaged = trace::as<trace::DiskDamaged>(r)) {
         // A phrase about one file has the file's name as its first argument.
         const std::vector<Text>& arguments = tables.translatableText(damaged->what).parts;
-        const bool isLog = !arguments.empty() && arguments.front().english.find("log.") != std::string::npos;
+        const bool isLog = !arguments.empty() && arguments.front().english.contains("log.");
         if (!damaged->readable && isLog) hit(27);
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
         onRole(r.node, node, *role);

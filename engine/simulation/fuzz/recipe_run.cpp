@@ -149,7 +149,7 @@ private:
         for (const char* consumer : {"web-1", "web-2"})
             if (m_known[consumer] != "orders-1 orders-2 orders-3")
                 return std::string(consumer) + " sees these instances: " + m_known[consumer];
-        if (m_numbers.size() != std::size_t{3} * NamesPerClient)
+        if (m_numbers.size() != 3UZ * NamesPerClient)
             return "unexpected number of names assigned: " + std::to_string(m_numbers.size());
         return m_simulator.lockHolder().empty() ? "no client holds the lock" : "";
     }

@@ -103,7 +103,7 @@ private:
     std::uint8_t acceptorCount() const { return static_cast<std::uint8_t>(m_acceptorIds.size()); }
     /// Number of different messages that proposers can send.
     std::size_t requestCount() const { return proposerCount() + std::size_t{proposerCount()} * m_values; }
-    static std::size_t indexOf(Ballot ballot) { return ballot.proposer().value - std::size_t{1}; }
+    static std::size_t indexOf(Ballot ballot) { return ballot.proposer().value - 1UZ; }
     /// Returns the index of the proposer's PREPARE message.
     static std::uint32_t prepareOf(std::size_t proposer) { return static_cast<std::uint32_t>(proposer); }
     /// Returns the index of the proposer's ACCEPT message for this value.

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
@@ -392,7 +391,7 @@ std::vector<RivalProtocol> rivalsOf(const simulator::SimulatorConfig& config) {
 
     std::vector<RivalProtocol> out;
     for (const RivalProtocol& each : candidates)
-        if (!hasElement(out, each) && isRivalOf(config, each)) out.push_back(each);
+        if (!std::ranges::contains(out, each) && isRivalOf(config, each)) out.push_back(each);
     return out;
 }
 

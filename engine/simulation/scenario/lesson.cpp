@@ -3,7 +3,6 @@
 
 #include "engine/simulation/scenario/scenario.h"
 
-#include "engine/base/containers.h"
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/task_tracker.h"
 
@@ -49,7 +48,7 @@ private:
         if (!parsed || isOneOf<command::StartClient>(*parsed)) return {};
 
         const MoveKind kind = moveKindOf(*parsed);
-        if (hasElement(m_moveOptions->allowedMoves, kind)) return {};
+        if (std::ranges::contains(m_moveOptions->allowedMoves, kind)) return {};
         return "the student may not make this move; its task needs `allow " + keywordFor(MoveKeywords, kind) + "`";
     }
 

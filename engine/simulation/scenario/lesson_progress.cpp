@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
-
 namespace qs::scenario {
 
 namespace {
@@ -102,7 +100,7 @@ bool LessonProgress::isOffTask(const command::Command& command, RemainingSteps s
         if (std::holds_alternative<command::StartClient>(command)) return false;
 
         const bool isStudentsTurn = m_position.stage == Stage::Task && m_position.attempt != Attempt::Playing;
-        return !isStudentsTurn || !hasElement(m_goalOptions->allowedMoves, kind);
+        return !isStudentsTurn || !std::ranges::contains(m_goalOptions->allowedMoves, kind);
     }
 
     if (!changesData(command)) return false;

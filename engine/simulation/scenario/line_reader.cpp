@@ -197,9 +197,8 @@ void LineReader::expectSupported(command::KeywordKind kind, const Token& word) {
 void LineReader::expectSupported(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from) {
     if (!foreign) return;
     const auto begin = m_tokens.begin() + static_cast<std::ptrdiff_t>(from);
-    const auto at = std::find_if(begin, m_tokens.end(), [&](const Token& t) {
-        return !t.quoted && t.text.find(foreign->keyword) != std::string::npos;
-    });
+    const auto at = std::find_if(begin, m_tokens.end(),
+                                 [&](const Token& t) { return !t.quoted && t.text.contains(foreign->keyword); });
     fail(at == m_tokens.end() ? *begin : *at, foreign->error.english);
 }
 
@@ -240,8 +239,8 @@ MessageKind LineReader::readMessageKind() {
 
 std::string LineReader::readName() {
     const Token t = nextToken("a name");
-    const bool good = command::isValidClientName(t.text) && t.text.find('.') == std::string::npos &&
-                      isLetter(t.text.front()) && t.text != "any" && t.text != "not" && !command::isRoleKeyword(t.text);
+    const bool good = command::isValidClientName(t.text) && !t.text.contains('.') && isLetter(t.text.front()) &&
+                      t.text != "any" && t.text != "not" && !command::isRoleKeyword(t.text);
     if (!good) failExpected(t, "a name such as A");
     return t.text;
 }
@@ -304,7 +303,7 @@ std::string LineReader::readValue(std::string_view key) {
     }
     std::string value = t.text.substr(key.size() + 1);
     if (key == "path" && !value.starts_with('/')) failExpected(t, expected);
-    if (!t.quoted && value.find('"') != std::string::npos) {
+    if (!t.quoted && value.contains('"')) {
         fail(t, "quote the whole setting, as in \"" + std::string(key) + "=a b\"");
     }
     return value;

@@ -23,7 +23,7 @@ std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t mi
 std::vector<std::string_view> splitAt(char separator, std::string_view text);
 
 /// The maximum number of bytes by which parameter substitution, `repeat` and branches may expand one scenario file.
-inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
+inline constexpr std::size_t MaxExpansionBytes = 16UZ << 20U;
 
 class LineReader {
 public:

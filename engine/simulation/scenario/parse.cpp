@@ -328,7 +328,7 @@ private:
     }
 
     bool isParameter(std::string_view name) const {
-        return hasElement(m_out.parameters, name, &ScenarioParameter::name);
+        return std::ranges::contains(m_out.parameters, name, &ScenarioParameter::name);
     }
 
     void parameter(LineReader& in) {
@@ -342,7 +342,7 @@ private:
             return in.fail(t, fmt::format("a scenario can have at most {} parameters", MaxParameters));
         auto* set = findValue(m_settings, name);
         const std::string value = set ? *set : t.text.substr(equals + 1);
-        if (value.find('$') != std::string::npos) return in.fail(t, "a parameter value cannot contain $");
+        if (value.contains('$')) return in.fail(t, "a parameter value cannot contain $");
         m_out.parameters.push_back({name, value});
     }
 
@@ -508,7 +508,7 @@ private:
     void expectLogLine(LineReader& in) {
         const std::string nodes = in.readNodes();
         const Token text = in.nextToken("the text of a log line");
-        if (text.text.empty() || text.text.find('\n') != std::string::npos) in.failExpected(text, "a part of one line");
+        if (text.text.empty() || text.text.contains('\n')) in.failExpected(text, "a part of one line");
         add(in, ExpectLogLine{nodes, text.text, within(in)});
     }
 

@@ -34,7 +34,7 @@ public:
     std::int64_t totalPendingRequestCount() const { return m_totalPendingRequestCount; }
     /// Returns true if the responses that no step has examined yet hold more than MaxResponseBytes of data.
     bool exceedsResponseLimit() const { return m_responseBytes > MaxResponseBytes; }
-    static constexpr std::size_t MaxResponseBytes = std::size_t{256} << 20U;
+    static constexpr std::size_t MaxResponseBytes = 256UZ << 20U;
     /// Hides the response to the client's last request from the scenario's `expect` steps.
     void ignoreLastRequest(const std::string& client) { m_ignored.emplace(client, m_requestCounts[client]); }
 

@@ -384,7 +384,7 @@ struct Scenario {
 
 /// The maximum size of a scenario file, for both reading and writing. Saved runs can be large, because they contain
 /// everything that external clients sent. The limit allows one day at 15 writes per second.
-inline constexpr std::size_t MaxScenarioBytes = std::size_t{1} << 28U;
+inline constexpr std::size_t MaxScenarioBytes = 1UZ << 28U;
 
 /// What the parser checks against the `ensemble` line.
 enum class EnsembleCheck : std::uint8_t {

@@ -10,7 +10,7 @@ namespace qs::scenario {
 
 namespace {
 
-constexpr std::size_t MaxResponseBytes = std::size_t{16} << 20U;
+constexpr std::size_t MaxResponseBytes = 16UZ << 20U;
 /// The trace that a lesson may produce while it skips to a page or restores moves. About an hour of heartbeats.
 constexpr std::uint64_t MaxSkippedRecords = 1'000'000;
 

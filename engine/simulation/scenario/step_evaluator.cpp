@@ -6,7 +6,6 @@
 #include <concepts>
 #include <utility>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -174,7 +173,7 @@ public:
 
     bool matches(const WaitForEvent& s, const trace::Record& r) const {
         auto nodes = nodesOf(s.nodeSelector);
-        appendAll(nodes, m_evaluator.m_nodesBefore);
+        nodes.append_range(m_evaluator.m_nodesBefore);
         const auto about = [&](WaitForEvent::EventKind what, NodeId node, trace::TxnRef txn) {
             if (s.eventKind != what || !txn || std::find(nodes.begin(), nodes.end(), node) == nodes.end()) return false;
             return affectsPath(s.path, txn) && (!s.zxid || m_probe.tables().zxid(txn) == *s.zxid);
@@ -184,7 +183,7 @@ public:
         const auto aboutSlot = [&](WaitForEvent::EventKind what, std::uint64_t slot, trace::TextRef label) {
             const std::string_view text = m_probe.tables().text(label);
             const std::string_view target = text.substr(text.find(' ') + 1);
-            if (s.eventKind != what || !hasElement(nodes, r.node)) return false;
+            if (s.eventKind != what || !std::ranges::contains(nodes, r.node)) return false;
             if (s.zxid && s.zxid->value != slot) return false;
             if (s.path.empty()) return true;
 
@@ -226,7 +225,7 @@ public:
     bool matchesOther(const WaitForEvent& s, const trace::Record& r, const std::vector<NodeId>& nodes) const {
         if (std::find(nodes.begin(), nodes.end(), r.node) == nodes.end()) return false;
         const auto isPeer = [&](NodeId node) {
-            return s.peerSelector.empty() || hasElement(nodesOf(s.peerSelector), node);
+            return s.peerSelector.empty() || std::ranges::contains(nodesOf(s.peerSelector), node);
         };
         using enum WaitForEvent::EventKind;
         if (const auto* e = trace::as<trace::MessageSent>(r)) {
@@ -432,7 +431,7 @@ public:
         if (!m_checks.empty() && std::ranges::none_of(m_checks, canFail))
             return failed(makeText<Phrase::NotChecked>().english);
         for (const trace::CheckerStatus& c : m_checks)
-            if (!c.isObservable && hasElement(s.checkIds, c.id))
+            if (!c.isObservable && std::ranges::contains(s.checkIds, c.id))
                 return failed(std::string(c.id) + " is not observable on this cluster");
         return true;
     }
@@ -456,7 +455,7 @@ private:
 Result<bool> StepEvaluator::isDone(const StepAction& action, const EnsembleProbe& probe,
                                    const std::vector<trace::CheckerStatus>& checks) {
     const std::string_view selector = nodeSelectorOf(action);
-    const bool namesSite = selector.find(command::SitePrefix) != std::string_view::npos;
+    const bool namesSite = selector.contains(command::SitePrefix);
     if (namesSite && nodesOf(std::string(selector), probe).empty())
         return Error{{}, fmt::format("{} selects no node; check the name of the site, and its nodes", selector)};
 

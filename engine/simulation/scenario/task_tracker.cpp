@@ -231,7 +231,7 @@ bool TaskTracker::wasExecuted(const command::Command& wanted, const ServersByCli
         const auto allowed = at(servers, request->client);
         return same && request->path == other.path &&
                std::ranges::all_of(at(m_servers, other.client),
-                                   [&](const auto& node) { return hasElement(allowed, node); });
+                                   [&](const auto& node) { return std::ranges::contains(allowed, node); });
     });
 }
 

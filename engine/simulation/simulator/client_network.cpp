@@ -32,7 +32,7 @@ bool isRequest(const std::string& bytes) {
 /// much data. Small responses are always allowed, because the limit on pending requests bounds their total size.
 bool exceedsTransitLimit(const std::map<ConnectionId, ClientLink>& links, std::size_t size) {
     constexpr std::size_t SmallResponseBytes = 4096;
-    constexpr std::size_t MaxBytesInTransit = std::size_t{320} << 20U;
+    constexpr std::size_t MaxBytesInTransit = 320UZ << 20U;
     if (size <= SmallResponseBytes) return false;
     for (const auto& [connection, link] : links)
         size += link.bytesInTransit;

@@ -149,7 +149,7 @@ void SimClients::handle(const ClientTimerDue& due) {
 /// thus starts at one of those servers again.
 void SimClients::leaveForeignServer(const std::string& name) {
     const SimClient& c = m_clients.at(name);
-    const bool isAway = c.redirectedTo && !hasElement(c.servers, c.redirectedTo);
+    const bool isAway = c.redirectedTo && !std::ranges::contains(c.servers, c.redirectedTo);
     if (!isAway || !c.stateMachine.isEstablished() || c.stateMachine.pendingCount() > 0) return;
 
     apply(name, {client::Close{}});

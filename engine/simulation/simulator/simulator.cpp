@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/simulation/simulator/executor.h"
 #include "engine/simulation/simulator/simulation.h"
 
@@ -155,7 +154,7 @@ const Sites& Simulator::sites() const {
 std::vector<Fault> Simulator::faults() const {
     std::vector<Fault> out;
     for (const trace::ActiveFaults* each : {&m_simulation->nodes.faults(), &m_simulation->network.faults()})
-        appendAll(out, each->all());
+        out.append_range(each->all());
     return out;
 }
 bool Simulator::hasInjected() const {

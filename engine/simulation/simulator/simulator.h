@@ -81,7 +81,7 @@ struct SimulatorConfig {
     std::int32_t initialSequenceNumber = 0;
     bool isReadOnlyModeEnabled = false;  ///< Enables read-only mode on replicas that have no leader.
     /// See replica::ReplicaConfig::sliceBudget. A lower value lets a small workload reach the limits of a server.
-    std::size_t sliceBudget = std::size_t{128} * 1024;
+    std::size_t sliceBudget = 128UZ * 1024;
     /// Enables the parts of a ZAB server that are not in the protocol's paper: the ensemble ID, /zookeeper/config, the
     /// backoff after failed elections, and elections that do not wait for a crashed peer. Raft uses the last of these.
     bool isProduction = false;

@@ -30,7 +30,7 @@ inline constexpr Bounds<std::uint32_t> InitialZxidCounterRange{0, std::numeric_l
 inline constexpr Bounds<std::int32_t> InitialSequenceNumberRange{0, std::numeric_limits<std::int32_t>::max()};
 inline constexpr Bounds<std::uint32_t> BandwidthRange{1000, 1'000'000'000};  ///< In bytes per second.
 /// The range of the time slice, in work units. The minimum is enough for one change to the tree.
-inline constexpr Bounds<std::size_t> SliceBudgetRange{256, std::size_t{1} << 24U};
+inline constexpr Bounds<std::size_t> SliceBudgetRange{256, 1UZ << 24U};
 inline constexpr Bounds<VirtualTime> FinalizeWaitRange{VirtualTime{}, VirtualTime::ofMs(60'000)};
 inline constexpr Bounds<VirtualTime> TombstoneGracePeriodRange{VirtualTime{}, VirtualTime::ofMs(24LL * 3600 * 1000)};
 /// The range of the latency and fsync time settings. The maximum is the longest duration that a scenario file can

@@ -242,7 +242,7 @@ std::uint64_t RequestLogStorage<Consensus>::snapshotIfDue(NodeId node, const Sim
         if (Consensus::replacementIn(waiting.persist.op)) return 0;
     m_known.compact(state);
     const storage::FileSteps steps = m_store.snapshotAndRollLog(peer.checkpoint());
-    appendAll(out, steps);
+    out.append_range(steps);
     return journal.write(node, trace::SnapshotStarted{state.tree.lastZxid()});
 }
 
@@ -343,7 +343,7 @@ std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const SimulatedProcess
     if (m_recordsSinceCompaction < std::max(snapCount, m_known.versions.size()) || m_inFlight > 0) return 0;
     m_recordsSinceCompaction = 0;
     const storage::FileSteps steps = stepsToReplace(eventual::StoreFileName, eventual::encodeState(m_known));
-    appendAll(out, steps);
+    out.append_range(steps);
     return journal.write(node, trace::SnapshotStarted{eventual::zxidOf(m_known.newestTimestamp)});
 }
 

@@ -1,11 +1,12 @@
 #include "engine/base/format.h"
-#include "engine/base/containers.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/command/tokens.h"
 #include "engine/zookeeper/tree/acl.h"
+
+#include <algorithm>
 
 #include <fmt/ranges.h>
 
@@ -308,7 +309,7 @@ std::string toString(const NodeSelector& s) {
 
 bool NodeSelection::isGroup() const {
     if (firstEligibleOnly || !excluded.empty()) return true;
-    if (hasElement(set, NodeSelector::Kind::Site, &NodeSelector::kind)) return true;
+    if (std::ranges::contains(set, NodeSelector::Kind::Site, &NodeSelector::kind)) return true;
     if (set.size() != 1) return false;
 
     using enum NodeSelector::Kind;

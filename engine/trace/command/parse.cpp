@@ -19,7 +19,7 @@ std::string faultWords(std::string_view keyword) {
         for (const std::string_view each : {type.syntax.keyword, type.syntax.clearKeyword}) {
             if (each.empty() || (!keyword.empty() && each != keyword)) continue;
             const std::string_view word = keyword.empty() ? each.substr(0, each.find(' ')) : type.syntax.word;
-            if (!hasElement(words, word)) words.push_back(word);
+            if (!std::ranges::contains(words, word)) words.push_back(word);
         }
     }
     return fmt::format("{}", fmt::join(words, ", "));

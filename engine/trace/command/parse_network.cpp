@@ -1,7 +1,8 @@
 // Parses commands for messages and connections.
 #include "engine/trace/command/parser.h"
 
-#include "engine/base/containers.h"
+#include <algorithm>
+
 #include "engine/base/enum_names.h"
 #include "engine/trace/command/keywords.h"
 
@@ -143,7 +144,8 @@ Command Parser::inject() {
 void Parser::triggeringRequest(Inject& out) {
     constexpr std::string_view OccurrenceKey = "occurrence=";
     const Token operation = keyword(Phrase::ExpectSelectableOperation);
-    if (!hasElement(SelectableOperations, operation.text)) fail(operation, Phrase::ExpectSelectableOperation);
+    if (!std::ranges::contains(SelectableOperations, operation.text))
+        fail(operation, Phrase::ExpectSelectableOperation);
     const Token path = next(Phrase::ExpectPath);
     if (!path.text.starts_with('/') || path.text.size() > RequestPattern::MaxPathBytes) fail(path, Phrase::ExpectPath);
     out.request = {operation.text, path.text};

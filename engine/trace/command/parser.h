@@ -110,7 +110,7 @@ private:
         return error == std::errc{} && end == word.data() + word.size() && !word.empty();
     }
 
-    static bool isLink(std::string_view text) { return text.find("->") != std::string_view::npos; }
+    static bool isLink(std::string_view text) { return text.contains("->"); }
     /// Splits a link such as 1->2 into its fields from, to and bidirectional.
     template <class L>
     L link(const Token& token) {

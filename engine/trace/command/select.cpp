@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
 namespace qs::command {
@@ -75,7 +74,7 @@ private:
         if (!s.node) return requireNonEmpty(role, Phrase::NoSuchRole);
         const std::vector<NodeId> nodes = role.nodes();
         if (s.node.value > nodes.size()) return fail(makeText<Phrase::NoSuchNode>(toString(s)));
-        return NodeSet::of(nodes[s.node.value - std::size_t{1}]);
+        return NodeSet::of(nodes[s.node.value - 1UZ]);
     }
     NodeSet leader() { return m_roles.leader ? NodeSet::of(m_roles.leader) : fail(makeText<Phrase::NoLeader>()); }
     NodeSet requireNonEmpty(NodeSet set, Phrase emptyError) { return set.empty() ? fail({emptyError, {}}) : set; }
@@ -117,8 +116,8 @@ bool isInnerLink(const Sites& sites, const NodeSelection& from, const NodeSelect
     if (sites.empty() || sites.siteOf(first) != sites.siteOf(second)) return false;
 
     const NodeSelector site = NodeSelector::ofSite(sites.list[sites.siteOf(first)].name);
-    const bool isNamedByFrom = hasElement(from.set, site);
-    const bool isNamedByTo = hasElement(to.set, site);
+    const bool isNamedByFrom = std::ranges::contains(from.set, site);
+    const bool isNamedByTo = std::ranges::contains(to.set, site);
     return isNamedByFrom != isNamedByTo && from.isGroup() && to.isGroup();
 }
 

@@ -34,7 +34,7 @@ const TextEntry& Tables::emptyText() {
 void Tables::append(const Batch& batch) {
     for (const Text& each : batch.texts)
         m_texts.push_back({each});
-    appendAll(m_txns, batch.txns);
+    m_txns.append_range(batch.txns);
     parseCommands(batch.records);
 }
 

@@ -137,10 +137,10 @@ class Interner : public Tables {
 public:
     static constexpr std::size_t MaxIndexedTexts = 32'768;  ///< The maximum number of texts in the deduplication index.
     /// The maximum total length of the texts in the deduplication index.
-    static constexpr std::size_t MaxIndexedTextBytes = std::size_t{8} << 20U;
+    static constexpr std::size_t MaxIndexedTextBytes = 8UZ << 20U;
     /// The number of most recent transactions that are exempt from eviction.
     static constexpr std::uint32_t MinRetainedTxns = 8'192;
-    static constexpr std::size_t MinRetainedTxnBytes = std::size_t{12} << 20U;  ///< See evictCommitted().
+    static constexpr std::size_t MinRetainedTxnBytes = 12UZ << 20U;  ///< See evictCommitted().
 
     /// Returns a reference to `text`, adding an entry if necessary. When MaxIndexedTexts or MaxIndexedTextBytes is
     /// exceeded, the older half of the texts is removed from the deduplication index. Interning a removed text again

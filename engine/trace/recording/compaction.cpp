@@ -33,7 +33,7 @@ constexpr std::size_t RetainedCommits = 4;
 /// The maximum number of Multi-Paxos slots whose records are retained.
 constexpr std::size_t MaxRetainedSlots = 4096;
 /// The limit for the transactions in retained messages. A frozen server can have any number of them on their way.
-constexpr std::size_t MaxCarriedBytes = std::size_t{8} << 20U;
+constexpr std::size_t MaxCarriedBytes = 8UZ << 20U;
 
 /// The records that set a connection's watches on one path.
 using WatchRecords = std::map<tree::WatcherType, const Record*>;
@@ -243,7 +243,7 @@ void Compactor::onReceived(const MessageReceived& e) {
         const bool coversAll = sent.zxid().counter() == 0;
         auto proposal = coversAll ? m_proposals.begin() : m_proposals.find(sent.zxid());
         for (; proposal != m_proposals.end() && (coversAll || proposal->first == sent.zxid()); ++proposal)
-            if (!hasElement(m_committed, proposal->first))
+            if (!std::ranges::contains(m_committed, proposal->first))
                 proposal->second.records.insert(proposal->second.records.end(), {message.mapped().sent, m_record});
     }
     if (sent.vote() || sent.ballot() || sent.kind == MessageKind::Ack || sent.kind == MessageKind::Voted)
@@ -340,7 +340,7 @@ void Compactor::onConnectionEvent(ConnectionRecords& connection, const E& e) {
 
 std::vector<Record> Compactor::retained(const tree::Tree& committed, bool hasCommitted) const {
     Records all;
-    const auto addAll = [&all](const Records& records) { appendAll(all, records); };
+    const auto addAll = [&all](const Records& records) { all.append_range(records); };
     const auto exists = [&committed](SessionId session) { return committed.sessions().find(session) != nullptr; };
     std::map<NodeId, std::uint64_t> lostDisks;
     for (const auto& [key, records] : m_latest) {

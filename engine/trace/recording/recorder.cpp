@@ -21,15 +21,15 @@ constexpr std::size_t MaxCheckpointFactor = 4;
 /// With rare checkpoints, the rest of a segment is this many times as large as its checkpoint, up to a limit that
 /// bounds the memory for the newest segments.
 constexpr std::size_t RareContentFactor = 2;
-constexpr std::size_t MaxRareContentBytes = std::size_t{128} << 20U;
+constexpr std::size_t MaxRareContentBytes = 128UZ << 20U;
 /// An imported transaction brings its predecessors with it, up to one that the segment has, if there are at most this
 /// many, and they have at most this size or that of the tree. Otherwise it needs a tree.
 constexpr std::size_t MaxLinkedTxns = 4096;
-constexpr std::size_t MaxLinkedBytes = std::size_t{4} << 20U;
+constexpr std::size_t MaxLinkedBytes = 4UZ << 20U;
 /// A tree is taken up to this many transactions and bytes before the imported transaction, so that the transaction log
 /// of an idle ensemble still shows its latest entries.
 constexpr std::size_t MaxContextTxns = 64;
-constexpr std::size_t MaxContextBytes = std::size_t{256} << 10U;
+constexpr std::size_t MaxContextBytes = 256UZ << 10U;
 
 std::size_t encodedSize(const tree::Tree& tree) {
     return tree.size() * EncodedZnodeBytes + static_cast<std::size_t>(tree.approximateDataSize());

@@ -6,7 +6,6 @@
 #include <memory>
 #include <span>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
@@ -20,8 +19,8 @@ namespace {
 constexpr std::uint32_t FormatVersion = 6;
 constexpr std::string_view BlockMagic = "QSEG";
 constexpr std::string_view ContinuationMagic = "QCON";
-constexpr std::size_t MaxSummaryBytes = std::size_t{16} << 20U;
-constexpr std::size_t MaxPayloadBytes = std::size_t{1} << 30U;
+constexpr std::size_t MaxSummaryBytes = 16UZ << 20U;
+constexpr std::size_t MaxPayloadBytes = 1UZ << 30U;
 constexpr std::size_t MaxDeflateRatio = 1032;  ///< DEFLATE cannot expand data by a larger factor.
 constexpr std::size_t TypicalRecordBytes = 24;
 constexpr int MaxTextDepth = 4;
@@ -220,7 +219,7 @@ public:
         if (!m_in.atEnd()) m_in.fail("unexpected data after the last list", m_in.at());
         if (!m_in.ok()) return m_in.error();
         m_out.summary = summary;
-        appendAll(m_out.records, records);
+        m_out.records.append_range(records);
         m_out.checkerStatuses = statuses;
         m_out.servers = m_limits.members;
         return {};
@@ -504,7 +503,7 @@ Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const Ens
                                .failure())
         return errorAt(payloadOffset, fmt::format("{} (at {} of the uncompressed block)", error->text.english,
                                                   error->location.english));
-    appendAll(segment.violations, index->violations);
+    segment.violations.append_range(index->violations);
     appendSymptoms(segment.symptoms, index->symptoms);
     return {};
 }

@@ -22,7 +22,7 @@ inline constexpr std::size_t MaxRecordingHeaderBytes = 65'536;
 /// The size of the fixed part at the start of a block.
 inline constexpr std::size_t BlockPrefixBytes = 20;
 /// The limit for each list in a segment, such as its records.
-inline constexpr std::size_t MaxSegmentEntries = std::size_t{1} << 21U;
+inline constexpr std::size_t MaxSegmentEntries = 1UZ << 21U;
 
 struct RecordingHeader {
     EnsembleSettings settings;

@@ -2,10 +2,10 @@
 
 #include <libdeflate.h>
 
+#include <algorithm>
 #include <array>
 #include <cstring>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
@@ -254,7 +254,7 @@ void readVariant(Decoder& c, EnsembleSettings& settings) {
     const std::vector<Rule> known = optionalRules(settings.protocol);
     for (unsigned i = 0; i < head % FastBacktrackingFlag; ++i) {
         const auto rule = static_cast<Rule>(c.integer<std::uint8_t>());
-        if (!hasElement(known, rule)) return c.fail("unknown protocol variant");
+        if (!std::ranges::contains(known, rule)) return c.fail("unknown protocol variant");
         settings.variant.setOff(rule);
     }
 }

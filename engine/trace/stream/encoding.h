@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 
 #include "engine/base/little_endian.h"
 #include "engine/base/result.h"
@@ -31,7 +32,7 @@ auto integerOf(const T& field) {
     } else if constexpr (std::is_same_v<T, NodeId>) {
         return field.toByte();
     } else if constexpr (std::is_enum_v<T>) {
-        return static_cast<std::underlying_type_t<T>>(field);
+        return std::to_underlying(field);
     } else if constexpr (std::is_integral_v<T>) {
         return field;
     } else if constexpr (requires { field.index; }) {

@@ -128,7 +128,7 @@ public:
 private:
     static constexpr std::size_t SizeBytes = sizeof(std::uint32_t);
     /// Guards against a corrupt size.
-    static constexpr std::size_t MaxFrameBytes = std::size_t{640} << 20U;
+    static constexpr std::size_t MaxFrameBytes = 640UZ << 20U;
 
     std::string m_input;
     std::size_t m_offset = 0;  ///< The number of bytes of m_input that have been read.
@@ -141,13 +141,13 @@ std::string FrameCodec<Message>::encode(const Message& message) {
     MemberWriter{out}(message);
 
     std::string size;
-    Encoder(size).integer(__builtin_bswap32(static_cast<std::uint32_t>(value.size())));
+    Encoder(size).integer(std::byteswap(static_cast<std::uint32_t>(value.size())));
     return value.insert(0, size);
 }
 
 template <class Message>
 Result<std::optional<Message>> FrameCodec<Message>::next() {
-    const std::size_t size = __builtin_bswap32(Decoder(m_input, m_offset).integer<std::uint32_t>());
+    const std::size_t size = std::byteswap(Decoder(m_input, m_offset).integer<std::uint32_t>());
     if (size > MaxFrameBytes) return Error{{}, "invalid message length"};
     if (m_input.size() - m_offset < SizeBytes + size) {
         m_input.erase(0, std::exchange(m_offset, 0));

@@ -592,7 +592,7 @@ public:
         Description out;
         out.pattern = type.text;
         for (std::size_t i = 0; i < values.size(); ++i) {
-            const bool isUsed = std::string_view(type.text).find("%" + std::to_string(i + 1)) != std::string::npos;
+            const bool isUsed = std::string_view(type.text).contains("%" + std::to_string(i + 1));
             if (isUsed) out.arguments.emplace_back(ruleValue(type.formats[i], values[i]));
         }
         return out;

@@ -7,7 +7,7 @@ namespace qs::codec {
 
 namespace {
 
-constexpr std::size_t InitialBufferBytes = std::size_t{64} * 1024;  ///< The buffer doubles when it is full.
+constexpr std::size_t InitialBufferBytes = 64UZ * 1024;  ///< The buffer doubles when it is full.
 
 }  // namespace
 

@@ -25,7 +25,7 @@
 namespace qs::codec {
 
 inline std::uint64_t swapIfLittleEndian(std::uint64_t word) {
-    return std::endian::native == std::endian::little ? __builtin_bswap64(word) : word;
+    return std::endian::native == std::endian::little ? std::byteswap(word) : word;
 }
 
 /// Appends encoded values to a byte string.

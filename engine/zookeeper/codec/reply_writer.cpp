@@ -1,5 +1,7 @@
 #include "engine/zookeeper/codec/reply_writer.h"
 
+#include <utility>
+
 #include "engine/zookeeper/codec/request_records.h"
 
 namespace qs::codec {
@@ -31,7 +33,7 @@ void ReplyWriter::writeMultiResult(const ReplyBody::Part& part) {
 }
 
 void ReplyWriter::beginChildrenResult() {
-    m_chunks.back().write(MultiHeader{static_cast<std::int32_t>(Opcode::GetChildren), false, 0});
+    m_chunks.back().write(MultiHeader{std::to_underlying(Opcode::GetChildren), false, 0});
 }
 
 void ReplyWriter::endMultiResults() {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "engine/base/overload.h"
 
@@ -95,9 +96,9 @@ tree::MultiRequest readMultiRequest(JuteReader& r) {
 MultiReadRequest readMultiReadRequest(JuteReader& r) {
     MultiReadRequest out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
-        if (h.opcode == static_cast<std::int32_t>(Opcode::GetChildren)) {
+        if (h.opcode == std::to_underlying(Opcode::GetChildren)) {
             out.parts.emplace_back(GetChildrenRequest{.path = r.readString(), .watch = r.readBool()});
-        } else if (h.opcode == static_cast<std::int32_t>(Opcode::GetData)) {
+        } else if (h.opcode == std::to_underlying(Opcode::GetData)) {
             out.parts.emplace_back(GetDataRequest{.path = r.readString(), .watch = r.readBool()});
         } else {
             r.setError("operation not allowed in a multiRead");

@@ -43,7 +43,7 @@ class TreeWriter {
 public:
     static constexpr std::size_t MaxZnodesPerStep = 4096;
     /// writeNextChunk() returns once it has produced at least this many bytes.
-    static constexpr std::size_t TargetChunkBytes = std::size_t{256} * 1024;
+    static constexpr std::size_t TargetChunkBytes = 256UZ * 1024;
 
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
     /// Appends the next chunk to `w`. Chunks are empty during the first pass, which collects the ACLs. Returns false

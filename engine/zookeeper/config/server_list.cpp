@@ -40,7 +40,7 @@ bool isHost(std::string_view text) {
     constexpr std::string_view Punctuation = "-._:%";
     return !text.empty() && text.size() <= MaxHostLength && std::ranges::all_of(text, [&](char c) {
         const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-        return letter || Punctuation.find(c) != std::string_view::npos;
+        return letter || Punctuation.contains(c);
     });
 }
 
@@ -105,7 +105,7 @@ std::string formatHostPort(const HostPort& at) {
 }
 
 std::string withIpv6Brackets(const std::string& host) {
-    return host.find(':') == std::string::npos ? host : '[' + host + ']';
+    return host.contains(':') ? '[' + host + ']' : host;
 }
 
 std::string_view withoutIpv6Brackets(std::string_view host) {
@@ -124,7 +124,7 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     const auto parts = split(halves.front(), ':');
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4)
         return expected("server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT]", value);
-    if (value.find('|') != std::string_view::npos) return Error{{}, "multiple addresses per server are not supported"};
+    if (value.contains('|')) return Error{{}, "multiple addresses per server are not supported"};
     const std::string host(withoutIpv6Brackets(parts[0]));
     if (!isHost(host)) return expected("a host name or IP address", host);
     const auto quorum = parsePort(parts[1]);

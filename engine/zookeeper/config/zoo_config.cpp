@@ -196,14 +196,14 @@ private:
             parseHttpSetting(key, p) || parseBoolSetting(key, p))
             return;
 
-        const bool securesPeers = hasElement(PeerSecurityKeys, key);
-        const bool isSecurityKey = securesPeers || hasElement(ClientSecurityKeys, key);
+        const bool securesPeers = std::ranges::contains(PeerSecurityKeys, key);
+        const bool isSecurityKey = securesPeers || std::ranges::contains(ClientSecurityKeys, key);
         const bool isEnabled = toLowerAscii(p.value) == "true";
         if (m_out.isApache && securesPeers && isEnabled)
             return fail(p.key + ": an Apache cluster does not support SASL or TLS between its servers");
         if (!m_out.isApache && isSecurityKey && isEnabled)
             return fail(p.key + ": SASL and TLS are not supported; remove this setting to run without that protection");
-        const bool ignored = isSecurityKey || std::ranges::find(IgnoredKeys, key) != std::end(IgnoredKeys);
+        const bool ignored = isSecurityKey || std::ranges::contains(IgnoredKeys, key);
         warn(ignored ? p.key + " is not supported and is ignored" : p.key + " is an unknown key and is ignored");
     }
     bool parseMember(std::string_view key, const Property& p) {

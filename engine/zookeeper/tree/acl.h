@@ -69,7 +69,7 @@ private:
 
 /// The maximum number of bytes that expanding `auth` ACL entries into digest identities may produce in one transaction.
 /// It equals the default transaction size limit.
-inline constexpr std::size_t MaxAuthExpansionBytes = std::size_t{2} << 20U;
+inline constexpr std::size_t MaxAuthExpansionBytes = 2UZ << 20U;
 /// Returns the size in bytes of the entries that one `auth` entry expands to, or 0 if there is no digest identity.
 std::size_t authExpansionSize(const Identities& identities);
 

@@ -13,7 +13,7 @@ namespace {
 std::uint64_t bigEndian(const char* bytes) {
     std::uint64_t word = 0;
     std::memcpy(&word, bytes, sizeof word);
-    return std::endian::native == std::endian::little ? __builtin_bswap64(word) : word;
+    return std::endian::native == std::endian::little ? std::byteswap(word) : word;
 }
 
 }  // namespace

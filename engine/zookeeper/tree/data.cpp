@@ -15,7 +15,7 @@ namespace {
 
 /// The minimum data size for which the CRC-32 is cached. Without the cache, updating the tree digest would reread the
 /// data on every change to the znode or its children.
-constexpr std::size_t MinCachedBytes = std::size_t{16} * 1024;
+constexpr std::size_t MinCachedBytes = 16UZ * 1024;
 
 /// Multiplies two polynomials modulo the CRC-32 polynomial. The highest bit is the coefficient of x^0.
 std::uint32_t product(std::uint32_t a, std::uint32_t b) {

@@ -61,7 +61,7 @@ public:
         if (ttl && !m_rules.extendedTypes) return reject(ErrorCode::Unimplemented);
         if (ttl ? r.ttlMs <= 0 || r.ttlMs > MaxTtlMs : r.ttlMs >= 0) return reject(ErrorCode::BadArguments);
         if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
-        if (r.path.find('/') == std::string::npos || r.path.find('\0') != std::string::npos) {
+        if (!r.path.contains('/') || r.path.contains('\0')) {
             return reject(ErrorCode::BadArguments);
         }
         auto acl = resolveAcl(r.acl, m_caller.identities, m_shared.authExpansionBudget);
@@ -83,7 +83,7 @@ public:
 
     TxnPart operator()(const DeleteRequest& r) const {
         if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
-        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return reject(ErrorCode::BadArguments);
+        if (!r.path.contains('/') || isSpecial(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* parent = m_tree.find(parentPath(r.path));
         if (!parent) return reject(ErrorCode::NoNode);
         if (!hasPermission(*parent, AclPermission::Delete) && !QS_MUTANT(DeleteIgnoresAcl))
@@ -129,7 +129,7 @@ public:
     }
 
     TxnBody deleteContainer(const DeleteContainerRequest& r) const {
-        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return reject(ErrorCode::BadArguments);
+        if (!r.path.contains('/') || isSpecial(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* node = m_tree.find(r.path);
         if (!node) return reject(ErrorCode::NoNode);
         if (node->childCount > 0) return reject(ErrorCode::NotEmpty);
@@ -224,7 +224,7 @@ TxnBody prepareTxn(const Tree& tree, const Caller& caller, const WriteRequest& r
 
 std::size_t estimateExtraCost(const WriteRequest& request, const Identities& identities) {
     // A fixed estimate for scanning the subtree of a new quota, whose size is unknown.
-    constexpr std::size_t NewQuota = std::size_t{2} << 20U;
+    constexpr std::size_t NewQuota = 2UZ << 20U;
     // The cost per byte of expanded `auth` ACL entries. Every server allocates an object for each entry.
     constexpr std::size_t PerAuthByte = 4;
     constexpr std::size_t PerOperation = 256;  // overhead per multi operation

@@ -91,7 +91,7 @@ struct WriteRequest
 
 /// The maximum path length of a new znode, in bytes. Long paths are expensive, because every lookup compares paths and
 /// every write copies them.
-inline constexpr std::size_t MaxPathBytes = std::size_t{16} << 10U;
+inline constexpr std::size_t MaxPathBytes = 16UZ << 10U;
 /// The maximum number of quota stats znodes that one multi may create. Each new stats znode makes every server scan a
 /// subtree.
 inline constexpr std::size_t MaxNewQuotasPerMulti = 16;

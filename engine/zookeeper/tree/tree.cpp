@@ -19,7 +19,7 @@ namespace {
 template <std::size_t N>
 void putBigEndian(std::array<unsigned char, N>& out, std::size_t& at, std::uint64_t value, std::size_t bytes) {
     value <<= 64 - 8 * bytes;
-    if constexpr (std::endian::native == std::endian::little) value = __builtin_bswap64(value);
+    if constexpr (std::endian::native == std::endian::little) value = std::byteswap(value);
     std::memcpy(out.data() + at, &value, bytes);
     at += bytes;
 }

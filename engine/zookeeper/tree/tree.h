@@ -112,7 +112,7 @@ inline std::size_t changeCost(std::string_view path) {
 /// Returns the cost of creating the znode at `path`, in work units. A quota stats znode has a high fixed cost, because
 /// creating one requires scanning a subtree of unknown size.
 inline std::size_t createCost(std::string_view path) {
-    return isQuotaStatsPath(path) ? std::size_t{1} << 20U : changeCost(path);
+    return isQuotaStatsPath(path) ? 1UZ << 20U : changeCost(path);
 }
 
 struct SessionInfo {

@@ -130,7 +130,7 @@ private slots:
 
     void helpAndVersionTakePrecedence() {
         QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--help --servers x"_s)));
-        QVERIFY(textOf(u"cluster restart --help"_s).find("--rolling") != std::string::npos);
+        QVERIFY(textOf(u"cluster restart --help"_s).contains("--rolling"));
         QVERIFY(std::holds_alternative<TextRequested>(parsed(u"--version"_s)));
     }
 

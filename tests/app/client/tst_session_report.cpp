@@ -29,7 +29,7 @@ private slots:
             "SessionTracker dump:\nGlobal Sessions(2):\n0x100019db9f00000\t10000ms\n0x200019db9ea0000\t10000ms\n"
             "ephemeral nodes dump:\nSessions with Ephemerals (1):\n0x200019db9ea0000:\n\t/app/x1\n\t/app/s1\n"
             "Connections dump:\n");
-        QCOMPARE(owners.size(), std::size_t{1});
+        QCOMPARE(owners.size(), 1UZ);
         QCOMPARE(owners.at(SessionId{0x200019db9ea0000}), (QStringList{u"/app/x1"_s, u"/app/s1"_s}));
     }
 

@@ -153,7 +153,7 @@ void Ensemble::killAll() {
 int Ensemble::leader() const {
     for (int server = 0; server < size(); ++server) {
         const std::string response = fourLetterWord(port(server), "srvr");
-        if (response.find("Mode: leader") != std::string::npos) return server;
+        if (response.contains("Mode: leader")) return server;
     }
     return -1;
 }

@@ -39,7 +39,7 @@ private slots:
         ensemble.pass(1s);
         ensemble.execute("cut leader<->all");
         ensemble.pass(30s);
-        QCOMPARE(ensemble.clients.commits().proposedExpiries().size(), std::size_t{1});
+        QCOMPARE(ensemble.clients.commits().proposedExpiries().size(), 1UZ);
         QVERIFY(ensemble.clients.expiredSessions().empty());
 
         ensemble.execute("client amy: close");
@@ -59,7 +59,7 @@ private slots:
 
         ensemble.execute("kill 3");
         ensemble.pass(2s);
-        QCOMPARE(ensemble.clients.expiredSessions().size(), std::size_t{1});
+        QCOMPARE(ensemble.clients.expiredSessions().size(), 1UZ);
     }
 };
 

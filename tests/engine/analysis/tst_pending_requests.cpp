@@ -51,7 +51,7 @@ private slots:
 
         trace.apply(First, responseTo(Bob, 1));
         QCOMPARE(trace.pending.answered()->callSeq, std::uint64_t{2});
-        QCOMPARE(trace.pending.all().size(), std::size_t{2});
+        QCOMPARE(trace.pending.all().size(), 2UZ);
 
         trace.apply(First, responseTo(Bob, 1));
         QVERIFY(!trace.pending.answered());
@@ -62,7 +62,7 @@ private slots:
         trace.call(First, Ada, 1, Opcode::SetData);
         trace.call(First, Bob, 1, Opcode::SetData);
         trace.apply(First, trace::ClientDisconnected{Bob, {}, {}});
-        QCOMPARE(trace.pending.aborted().size(), std::size_t{1});
+        QCOMPARE(trace.pending.aborted().size(), 1UZ);
         QVERIFY(trace.pending.aborted().front().key == RequestKey(Bob, 1));
 
         trace.apply(First, responseTo(Ada, 1));
@@ -75,7 +75,7 @@ private slots:
         trace.call(First, Ada, 1, Opcode::SetData);
         trace.call(Second, Bob, 1, Opcode::SetData);
         trace.apply(Second, trace::NodeKilled{1});
-        QCOMPARE(trace.pending.aborted().size(), std::size_t{1});
+        QCOMPARE(trace.pending.aborted().size(), 1UZ);
         QCOMPARE(trace.pending.writeCountAt(First), 1);
         QCOMPARE(trace.pending.writeCountAt(Second), 0);
     }

@@ -16,7 +16,7 @@ private slots:
         test::AnalyzedEnsemble ensemble;
         ensemble.execute("client ada: create /a x");
         ensemble.execute("client ada: create /a x");
-        QCOMPARE(ensemble.responses.size(), std::size_t{2});
+        QCOMPARE(ensemble.responses.size(), 2UZ);
         QVERIFY(ensemble.responses[0].error == tree::ErrorCode::Ok);
         QVERIFY(ensemble.responses[1].error == tree::ErrorCode::NodeExists);
         QCOMPARE(ensemble.responses[1].client, std::string("ada"));
@@ -108,7 +108,7 @@ private slots:
         QVERIFY(ensemble.responses.empty());
         ensemble.disconnect("ada");
         ensemble.flush();
-        QCOMPARE(ensemble.responses.size(), std::size_t{1});
+        QCOMPARE(ensemble.responses.size(), 1UZ);
         QVERIFY(!ensemble.responses[0].isOutcomeKnown);
     }
 
@@ -118,7 +118,7 @@ private slots:
         ensemble.execute("client ada: set /a x");
         ensemble.add(ensemble.Leader, trace::NodeKilled{1});
         ensemble.flush();
-        QCOMPARE(ensemble.responses.size(), std::size_t{1});
+        QCOMPARE(ensemble.responses.size(), 1UZ);
         QVERIFY(!ensemble.responses[0].isOutcomeKnown);
     }
 

@@ -39,9 +39,9 @@ private slots:
         QCOMPARE(result.violations.size(), 1U);
         QCOMPARE(result.violations[0].checkerId, std::string("Z-03"));
         QCOMPARE(result.violations[0].recordSeq, 4U);
-        QVERIFY(result.violations[0].text.english.find("at position 1") != std::string::npos);
-        QVERIFY(result.violations[0].text.english.find("/a") != std::string::npos);
-        QVERIFY(result.violations[0].text.english.find("/b") != std::string::npos);
+        QVERIFY(result.violations[0].text.english.contains("at position 1"));
+        QVERIFY(result.violations[0].text.english.contains("/a"));
+        QVERIFY(result.violations[0].text.english.contains("/b"));
     }
     void violatedBySkippedTransaction() {
         CheckedTrace trace;
@@ -97,7 +97,7 @@ private slots:
         trace.serving(2, other);
         const auto result = trace.evaluate(makeAgreementChecker());
         QCOMPARE(result.violations.size(), 1U);
-        QVERIFY(result.violations[0].text.english.find("at position 2") != std::string::npos);
+        QVERIFY(result.violations[0].text.english.contains("at position 2"));
     }
     void rechecksRestartedNode() {
         CheckedTrace trace;

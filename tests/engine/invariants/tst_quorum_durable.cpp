@@ -139,7 +139,7 @@ private slots:
         trace.established(3, 2, a);
         const auto result = evaluate(trace);
         QCOMPARE(result.violations.size(), 1U);
-        QVERIFY(result.violations[0].text.english.find("established its epoch at 1:1") != std::string::npos);
+        QVERIFY(result.violations[0].text.english.contains("established its epoch at 1:1"));
     }
     void notExercisedByEmptyInitialHistory() {
         CheckedTrace trace;

@@ -3,10 +3,10 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTreeWidget>
+#include <algorithm>
 
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -62,7 +62,7 @@ QString ClusterConfigView::typedKey() const {
 
 void ClusterConfigView::updateButtons() {
     m_set->setEnabled(m_setting->text().contains(u'=') && !typedKey().startsWith(u'-'));
-    m_unset->setEnabled(hasElement(m_settings, typedKey(), &cluster::ConfigEntry::key));
+    m_unset->setEnabled(std::ranges::contains(m_settings, typedKey(), &cluster::ConfigEntry::key));
 }
 
 }  // namespace qs::tabs

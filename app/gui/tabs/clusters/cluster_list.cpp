@@ -1,11 +1,12 @@
 #include "app/gui/tabs/clusters/cluster_list.h"
 
+#include <algorithm>
+
 #include "app/client/saved_connection.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/clusters/remote/connection_color.h"
 #include "app/gui/tabs/clusters/remote/remote_ensembles.h"
 #include "app/gui/ui/style/theme.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -82,7 +83,7 @@ void ClusterList::selectWhenListed(const QString& cluster, const QString& addres
 }
 
 void ClusterList::updateSelection() {
-    const bool isWantedListed = !m_wanted.isEmpty() && hasElement(entries(), m_wanted, &Entry::key);
+    const bool isWantedListed = !m_wanted.isEmpty() && std::ranges::contains(entries(), m_wanted, &Entry::key);
     if (isWantedListed) select(std::exchange(m_wanted, {}));
     if (currentRow() < 0) select(entries().value(1).key);  // The first entry is a heading.
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "app/gui/tabs/compare/indexed_run.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -85,7 +84,7 @@ void ComparisonThread::setSpeed(double speed) {
 
 void ComparisonThread::execute(const std::vector<compare::TimedCommand>& commands) {
     post([&commands](Requests& requests) {
-        appendAll(requests.commands, commands);
+        requests.commands.append_range(commands);
         requests.cursor.reset();
     });
 }

@@ -1,5 +1,7 @@
 #include "app/gui/tabs/compare/deployment_slide.h"
 
+#include <algorithm>
+
 #include "app/common/save_file.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/tabs/compare/deployment_conclusions.h"
@@ -9,7 +11,6 @@
 #include "app/gui/tabs/compare/site_latency_chart.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -71,7 +72,7 @@ QByteArray deploymentSlide(std::span<const compare::DeploymentResult> results, v
 
 Result<bool> measureAndWriteSlide(const std::vector<std::string>& deployments, const QString& file) {
     const std::optional<views::ExportFormat> format = views::exportFormatOf(file);
-    const bool isPicture = format && hasElement(views::PictureFormats, *format);
+    const bool isPicture = format && std::ranges::contains(views::PictureFormats, *format);
     if (!isPicture) return Error{file.toStdString(), "the name of a slide must end in .png, .svg or .pdf"};
 
     const auto parsed = compare::parseDeployments(deployments);

@@ -15,7 +15,6 @@
 #include "app/gui/ui/widgets/label.h"
 #include "app/gui/views/sessions/session_view.h"
 #include "app/gui/views/topology/topology_canvas.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -202,7 +201,7 @@ void DebugPage::followPrograms() {
     for (const model::PlacedClient& client : clients)
         if (client.isExternal && !client.name.empty()) programs[client.connection] = client.name;
 
-    const bool isPresent = hasElement(clients, selected, &model::PlacedClient::name);
+    const bool isPresent = std::ranges::contains(clients, selected, &model::PlacedClient::name);
     const bool cannotReconnect = state.faults().ofClient(selected).isActive() || !state.leader();
     const bool mayReturn =
         isPresent || cannotReconnect || run.clients.requests.hasClientStarted(selected) || !run.index.isLive();

@@ -19,7 +19,6 @@
 #include "app/model/index/trace_index.h"
 #include "app/model/text/rule_text.h"
 #include "app/model/text/site_text.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -37,7 +36,7 @@ int countedMoves(const std::vector<LessonMove>& moves) {
 }
 
 bool allowsPlacing(const LessonPage& page) {
-    return hasElement(page.goalOptions->allowedMoves, MoveKind::Place);
+    return std::ranges::contains(page.goalOptions->allowedMoves, MoveKind::Place);
 }
 
 /// Names a site whose failure leaves no quorum. Returns an empty string if there is none.

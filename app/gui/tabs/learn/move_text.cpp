@@ -1,12 +1,12 @@
 #include "app/gui/tabs/learn/move_text.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/site_text.h"
-#include "engine/base/containers.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::tabs {
@@ -97,7 +97,7 @@ private:
     QString phraseOf(const command::NodeSelection& nodes, const command::NodeSelection& excluded = {}) const {
         NodeSet out;
         for (const command::NodeSelector& each : nodes.set)
-            if (each.node && !hasElement(excluded.set, each)) out.insert(each.node);
+            if (each.node && !std::ranges::contains(excluded.set, each)) out.insert(each.node);
         return out.empty() ? QString() : model::nodesPhrase(out, m_tables);
     }
 

@@ -6,6 +6,7 @@
 #include <QMenu>
 #include <QSpinBox>
 #include <QToolButton>
+#include <algorithm>
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/plain_text.h"
@@ -16,7 +17,6 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
-#include "engine/base/containers.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::tabs {
@@ -101,7 +101,7 @@ GivenStateDialog::GivenStateDialog(const SimulatorConfig& current, QWidget* pare
     ui::vbox(body, ui::NoMargins, {createChoices(), m_hint, m_rows, m_message})->setSpacing(10);
     m_form->addRow(body);
 
-    const bool isOffered = hasElement(GivenProtocols, current.protocol);
+    const bool isOffered = std::ranges::contains(GivenProtocols, current.protocol);
     m_config = current.given.empty() ? emptyEnsembleOf(isOffered ? current.protocol : Protocol::Raft) : current;
     showState(m_config);
 }

@@ -84,8 +84,7 @@ std::string QuickWriteController::nextValue() const {
     // Continue from the highest value, including one that is not committed yet, so that two quick clicks write
     // different values. A value outside the sequence "a", "b", ... ranks lowest.
     const auto rank = [](const std::string& value) {
-        return nextAlphabeticValue(value) == "a" ? std::pair(std::size_t{0}, std::string())
-                                                 : std::pair(value.size(), value);
+        return nextAlphabeticValue(value) == "a" ? std::pair(0UZ, std::string()) : std::pair(value.size(), value);
     };
     return nextAlphabeticValue(
         std::max(known, m_lastValue, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));

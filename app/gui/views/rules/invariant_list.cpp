@@ -7,7 +7,6 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/rules/invariant_row.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -61,7 +60,7 @@ InvariantRow& InvariantList::rowOf(std::string_view id) {
     const auto found = std::ranges::find(m_rows, id, &InvariantRow::id);
     if (found != m_rows.end()) return **found;
 
-    const bool isMain = hasElement(m_mainIds, id);
+    const bool isMain = std::ranges::contains(m_mainIds, id);
     auto* row = new InvariantRow(std::string(id), isMain, this);
     connect(row, &InvariantRow::jumpToRecordRequested, this, &InvariantList::jumpToRecordRequested);
     m_rows.push_back(row);

@@ -13,7 +13,6 @@
 #include "app/gui/views/rules/invariant_list.h"
 #include "app/gui/views/rules/rule_row.h"
 #include "app/model/text/rule_text.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -33,7 +32,7 @@ std::vector<std::string_view> mainInvariantsOf(std::vector<Rule> rules) {
     std::vector<std::string_view> out;
     for (const Rule rule : rules) {
         const std::string_view id = typeOf(rule).invariant;
-        if (out.size() < MaxMainInvariants && !hasElement(out, id)) out.push_back(id);
+        if (out.size() < MaxMainInvariants && !std::ranges::contains(out, id)) out.push_back(id);
     }
     return out;
 }
@@ -210,7 +209,7 @@ void RulesPanel::showStep(const RuleStep& step) {
     using enum RuleRow::Highlight;
     const RuleRow::Highlight highlight = step.isLatest ? LatestStep : EarlierStep;
     for (RuleRow* row : m_rows) {
-        const bool isApplied = hasElement(step.uses, row->rule(), &RuleUse::rule);
+        const bool isApplied = std::ranges::contains(step.uses, row->rule(), &RuleUse::rule);
         row->setHighlight(isApplied ? highlight : None);
     }
 
@@ -247,7 +246,7 @@ void RulesPanel::scrollToHighlight() {
 
     // A rule that is off matters more than those of an earlier step.
     const std::vector<Rule> disabled = m_index.settings().variant.disabledRules();
-    if (!m_step.isLatest) appendAll(rules, disabled);
+    if (!m_step.isLatest) rules.append_range(disabled);
 
     for (const Rule rule : rules) {
         const auto found = std::ranges::find(m_rows, rule, &RuleRow::rule);

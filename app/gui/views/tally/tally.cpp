@@ -10,7 +10,6 @@
 #include "app/model/store/replay.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -182,7 +181,7 @@ private:
         const int missing = paxos.acceptorsNeededForQuorum(votes.acceptedBy);
         if (missing == 0) return tr("chosen");
 
-        const bool wasChosen = hasElement(paxos.chosenValues(), ballot, &model::ChosenValue::ballot);
+        const bool wasChosen = std::ranges::contains(paxos.chosenValues(), ballot, &model::ChosenValue::ballot);
         if (wasChosen) return tr("chosen; votes lost");
         return unlessBlocked(ballot, tr("needs %n more vote(s)", nullptr, missing));
     }

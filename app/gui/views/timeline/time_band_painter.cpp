@@ -10,7 +10,6 @@
 #include "app/gui/ui/style/painting.h"
 #include "app/gui/ui/style/value_mark.h"
 #include "app/gui/views/common/fault_icon.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -64,7 +63,7 @@ std::vector<BandBar> TimeBandPainter::bars(const std::vector<LockHolderBar>& hol
         }
     }
 
-    const bool hasOneLane = !hasElement(holders, 1, &LockHolderBar::lane);
+    const bool hasOneLane = !std::ranges::contains(holders, 1, &LockHolderBar::lane);
     for (const LockHolderBar& hold : holders) {
         ui::BarStyle style{m_theme.statusOk, m_theme.okTint};
         if (hold.isStale) style = {m_theme.statusWarning, m_theme.warningTint};

@@ -10,7 +10,6 @@
 #include "app/gui/views/common/message_style.h"
 #include "app/gui/views/topology/geometry.h"
 #include "app/gui/views/topology/scene_painter.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -149,7 +148,7 @@ std::vector<FaultLabel> placeFaultLabels(const TopologyScene& scene, const Topol
         const QPointF anchor = linkAnchor(layout, link.ends());
         std::vector<FaultLabel> labels = stackedLabels(link.faults, anchor, link.isCut());
         if (!std::ranges::all_of(labels, isFree)) labels = stackedLabels({icon}, anchor, link.isCut());
-        if (std::ranges::all_of(labels, isFree)) appendAll(out, labels);
+        if (std::ranges::all_of(labels, isFree)) out.append_range(labels);
     }
     return out;
 }

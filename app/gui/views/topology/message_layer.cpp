@@ -99,7 +99,7 @@ void MessageLayer::updateCaptionMessages() {
 }
 
 bool MessageLayer::isHighlighted(const Label& label) const {
-    return label.sentSeq == m_frame.highlighted || hasElement(m_captionMessages, label.sentSeq);
+    return label.sentSeq == m_frame.highlighted || std::ranges::contains(m_captionMessages, label.sentSeq);
 }
 
 bool MessageLayer::isMoving(const model::InFlightMessage& flight) const {

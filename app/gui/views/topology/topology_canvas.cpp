@@ -13,7 +13,6 @@
 #include "app/gui/views/topology/timer_bars.h"
 #include "app/gui/views/topology/topology_text.h"
 #include "app/model/run/manual_delivery.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -250,8 +249,9 @@ void TopologyCanvas::placeMessages() {
         if (const model::InFlightMessage* next = model::nextToDeliver(m_index.liveState(), frame.highlighted))
             frame.highlighted = next->sentSeq;
 
-    frame.obstacles = {camera().toScene(m_overlayRect), camera().toScene(m_controls.box())};
-    appendAll(frame.obstacles, m_cache.labelBoxes());
+    frame.obstacles = m_cache.labelBoxes();
+    frame.obstacles.push_back(camera().toScene(m_overlayRect));
+    frame.obstacles.push_back(camera().toScene(m_controls.box()));
     if (!m_scene.headline.text.isEmpty())
         frame.obstacles.push_back(titleRowOf(currentLayout().regions.front() | currentLayout().regions.back()));
     m_messages.place(m_scene, currentLayout(), std::move(frame));

@@ -1,5 +1,7 @@
 #include "app/gui/views/topology/topology_scene.h"
 
+#include <algorithm>
+
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/views/topology/topology_text.h"
@@ -9,7 +11,6 @@
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
 #include "app/model/text/site_text.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -285,7 +286,8 @@ void addLinks(TopologyScene& scene, const model::TraceIndex& index, const model:
                           .isCutBackward = index.isLinkCut(b, a),
                           .faults = faultsOf(ends, index)};
             link.isActive = !link.isCut() && (exchangeMessages(one, other) || busy[a.value].contains(b));
-            link.hasHalo = isFocused || isLink(options.hoveredItem, ends) || hasElement(options.crossedLinks, ends);
+            link.hasHalo =
+                isFocused || isLink(options.hoveredItem, ends) || std::ranges::contains(options.crossedLinks, ends);
 
             const bool isRequested =
                 link.hasHalo || touches(options.hoveredItem, ends) || touches(state.selectedNode(), ends);

@@ -79,7 +79,7 @@ std::uint64_t SlotLogContent::keyOf(const trace::Record& record) const {
     using enum MessageKind;
     constexpr std::array KindsWithEntry{Accept, Accepted, Chosen, Entries, Snapshot, AppendEntries, Appended};
     const auto* sent = trace::as<trace::MessageSent>(record);
-    const bool namesEntry = sent && sent->slot() && hasElement(KindsWithEntry, sent->kind);
+    const bool namesEntry = sent && sent->slot() && std::ranges::contains(KindsWithEntry, sent->kind);
     return namesEntry ? sent->slot()->slot : 0;
 }
 

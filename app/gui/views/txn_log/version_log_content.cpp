@@ -87,7 +87,7 @@ CellState VersionLogContent::stateOf(const Write& write, NodeId node) const {
     const trace::Tables& tables = m_index.tables();
     const auto* versions = m_index.node(node).versions.find(std::string(tree::pathOf(tables.txn(write.txn)->body)));
     if (!versions) return CellState::Absent;
-    if (hasElement(*versions, write.txn, &model::StoredVersion::txn)) return CellState::Committed;
+    if (std::ranges::contains(*versions, write.txn, &model::StoredVersion::txn)) return CellState::Committed;
 
     const auto isNewer = [&](const model::StoredVersion& other) {
         return timestampOrderOf(other.txn, tables) > timestampOrderOf(write.txn, tables);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <ctime>
 
-#include "engine/base/containers.h"
 #include "engine/simulation/model_check/paxos_model.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario_runner.h"
@@ -46,7 +45,7 @@ Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const
     const std::vector<ModelEvent> path = runSearch(model, options, out).path;
     if (!out.searchStats.violation) return out;
     std::vector<ModelEvent> events = plan->setupEvents;
-    appendAll(events, path);
+    events.append_range(path);
     model.setInitialState(start, {});
     out.counterexample = buildReplayScenario(
         model, events, out.searchStats.violation->checkId + ", found by model checking " + scenario.name.text);

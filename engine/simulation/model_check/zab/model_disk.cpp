@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/containers.h"
 #include "engine/base/overload.h"
 
 namespace qs::model_check {
@@ -178,7 +177,7 @@ void ModelDisk::runUntilSync() {
         if (m_steps.empty()) {
             for (storage::FileStep& step : m_store->write(m_waiting))
                 m_steps.push_back(std::move(step));
-            appendAll(m_inFlight, m_waiting);
+            m_inFlight.append_range(m_waiting);
             m_waiting.clear();
         }
         m_syncing = !m_steps.empty() && isSync(m_steps.front().op);

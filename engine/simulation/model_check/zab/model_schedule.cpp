@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/base/containers.h"
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/line_reader.h"
 
@@ -150,7 +149,7 @@ private:
     bool isPossible(const ModelEvent& event) const {
         std::vector<ModelEvent> all;
         m_model.appendPossibleEvents(m_state, all);
-        return hasElement(all, event);
+        return std::ranges::contains(all, event);
     }
     void perform(const ModelEvent& event) {
         if (m_error) return;

@@ -1,6 +1,7 @@
 #include "engine/simulation/model_check/zab/zab_model.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "engine/base/containers.h"
 
@@ -69,7 +70,7 @@ void ZabModel::appendPossibleEvents(const State& state, std::vector<Event>& out)
         }
         if (n.syncing) out.push_back({Kind::Sync, id, {}});
         for (std::uint32_t timers = n.timers; timers != 0; timers &= timers - 1)
-            out.push_back({Kind::Fire, id, {}, static_cast<TimerKind>(__builtin_ctz(timers))});
+            out.push_back({Kind::Fire, id, {}, static_cast<TimerKind>(std::countr_zero(timers))});
         if (n.canPropose) out.push_back({Kind::Propose, id, {}});
         for (const NodeId peer : m_ids)
             if (peer > id && (isOpen(state, id, peer) || isOpen(state, peer, id)))

@@ -96,7 +96,7 @@ private:
     };
     using Queue = std::vector<std::uint32_t>;  ///< Indices into m_messages.
 
-    static std::size_t indexOf(NodeId id) { return id.value - std::size_t{1}; }
+    static std::size_t indexOf(NodeId id) { return id.value - 1UZ; }
     static std::size_t linkOf(NodeId from, NodeId to) { return indexOf(from) * MaxVoters + indexOf(to); }
 
     const SharedNode& at(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value; }

@@ -108,7 +108,7 @@ private slots:
         }
 
         const auto commands = connection.takeCommands();
-        QCOMPARE(commands.size(), std::size_t{2});
+        QCOMPARE(commands.size(), 2UZ);
         QVERIFY(std::get<command::OpenClientConnection>(commands[0].command) ==
                 (command::OpenClientConnection{Id, Node}));
         QVERIFY(std::get<command::SendClientBytes>(commands[1].command) ==
@@ -255,7 +255,7 @@ private slots:
         QVERIFY(connection.isFinished());
         QVERIFY(connection.isAbortiveClose());
         QCOMPARE(forwarded(connection), "<close>");
-        QVERIFY(connection.closeReason().english.find("no data received") != std::string::npos);
+        QVERIFY(connection.closeReason().english.contains("no data received"));
     }
 
     void clientPingsKeepItAlive() {
@@ -303,7 +303,7 @@ private slots:
         ExternalConnection connection = established();
         connection.onClientBytes(request(1).substr(0, 9), Start);
         connection.onSocketClosed();
-        QVERIFY(connection.closeReason().english.find("middle of a frame") != std::string::npos);
+        QVERIFY(connection.closeReason().english.contains("middle of a frame"));
         QCOMPARE(forwarded(connection), "<close>");
     }
 

@@ -119,7 +119,7 @@ private slots:
         QCOMPARE(gateway.pendingConnectionCount(), 1);
 
         const auto commands = gateway.takeCommands();
-        QCOMPARE(commands.size(), std::size_t{2});
+        QCOMPARE(commands.size(), 2UZ);
         const auto open = std::get<command::OpenClientConnection>(commands[0].command);
         QVERIFY(open.node == NodeId{2});
 
@@ -210,7 +210,7 @@ private slots:
         EVENTUALLY_COMPARE(bad.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(logged.size(), 1);
         const auto line = logged.first().first().value<Text>();
-        QVERIFY(line.english.find("to node 1 closed") != std::string::npos);
+        QVERIFY(line.english.contains("to node 1 closed"));
 
         QVERIFY(gateway.takeCommands().empty());
         QCOMPARE(gateway.clients().size(), 1);

@@ -45,7 +45,7 @@ private slots:
 
         const ServerSet& set = *found;
         QCOMPARE(set.directory, m_home->path());
-        QCOMPARE(set.servers.size(), std::size_t{3});
+        QCOMPARE(set.servers.size(), 3UZ);
         QCOMPARE(set.membership.voters.size(), 2);
         QVERIFY(set.membership.observers.contains(NodeId{7}));
         QCOMPARE(set.limits.tick.ms(), 2000);
@@ -63,7 +63,7 @@ private slots:
         file(u"zoo.cfg"_s, "dataDir=" + m_home->path().toUtf8() + "/data\nclientPort=2181\n");
         const auto found = findServerSet(m_home->path());
         QVERIFY(found.ok());
-        QCOMPARE(found->servers.size(), std::size_t{1});
+        QCOMPARE(found->servers.size(), 1UZ);
         QCOMPARE(found->membership.voters.size(), 1);
     }
 
@@ -82,7 +82,7 @@ private slots:
             server(u"%1/zoo.cfg"_s.arg(id), id, servers, "clientPort=" + QByteArray::number(2180 + id) + '\n');
         const auto found = findServerSet(m_home->path());
         QCOMPARE(test::messageOf(found), "");
-        QCOMPARE(found->membership.groups.size(), std::size_t{2});
+        QCOMPARE(found->membership.groups.size(), 2UZ);
         QCOMPARE(found->membership.weightOf(NodeId{2}), std::uint64_t{0});
     }
 

@@ -65,7 +65,7 @@ private slots:
         live.execute("kill leader");
         live.logCaption("Who \"leads\" now?");
         live.pass(2s);
-        QVERIFY2(live.text().find("say \"Who \\\"leads\\\" now?\"\n") != std::string::npos, live.text().c_str());
+        QVERIFY2(live.text().contains("say \"Who \\\"leads\\\" now?\"\n"), live.text().c_str());
         verifyReplay(live);
     }
 
@@ -89,7 +89,7 @@ private slots:
         live.pass(1ms);
 
         verifyReplay(live);
-        QVERIFY(live.text().find("by user\nkill leader\n") != std::string::npos);
+        QVERIFY(live.text().contains("by user\nkill leader\n"));
     }
 
     void replaysCommandsBetweenSimultaneousEvents() {
@@ -110,14 +110,14 @@ private slots:
         }
 
         verifyReplay(live);
-        QVERIFY(live.text().find("\nstep") != std::string::npos);
+        QVERIFY(live.text().contains("\nstep"));
     }
 
     void omitsRejectedCommand() {
         LiveRun live;
         live.pass(3s);
         QVERIFY(!live.tryExecute("thaw 1"));
-        QVERIFY(live.text().find("thaw") == std::string::npos);
+        QVERIFY(!live.text().contains("thaw"));
         verifyReplay(live);
     }
 
@@ -138,7 +138,7 @@ private slots:
         live.execute("kill 1");
 
         verifyReplay(live);
-        QVERIFY(live.text().find("close  # keep-alive\n") != std::string::npos);
+        QVERIFY(live.text().contains("close  # keep-alive\n"));
     }
 
     /// A replay starts the GUI's client, but the user may already have started it.
@@ -180,13 +180,13 @@ private slots:
 
         live.collect();
         const auto& narrations = live.all.narrations;
-        QCOMPARE(narrations.size(), std::size_t{1});
+        QCOMPARE(narrations.size(), 1UZ);
         QCOMPARE(narrations[0].message.text, "Only A has it.");
 
         live.execute("kill 2");
         live.pass(700ms);
         verifyReplay(live);
-        QVERIFY(live.text().find("by scenario\n") != std::string::npos);
+        QVERIFY(live.text().contains("by scenario\n"));
     }
 
     void reportsFailedExpectationAndKeepsRunning() {
@@ -195,9 +195,8 @@ private slots:
         QVERIFY(!live.isPlayingScenario());
         live.collect();
         const auto& narrations = live.all.narrations;
-        QCOMPARE(narrations.size(), std::size_t{1});
-        QVERIFY2(narrations[0].message.text.find("saved.scenario:2") != std::string::npos,
-                 narrations[0].message.text.c_str());
+        QCOMPARE(narrations.size(), 1UZ);
+        QVERIFY2(narrations[0].message.text.contains("saved.scenario:2"), narrations[0].message.text.c_str());
         QVERIFY(live.simulator().isAlive(NodeId{2}));
         QCOMPARE(live.simulator().now().ms(), 10'000);
     }
@@ -211,7 +210,7 @@ private slots:
         live.pass(9s);
 
         live.collect();
-        QCOMPARE(live.all.narrations.size(), std::size_t{2});  // the second one explains why the scenario ended
+        QCOMPARE(live.all.narrations.size(), 2UZ);  // the second one explains why the scenario ended
 
         for (std::string text = live.text(); const int times : {1, 2}) {
             const scenario::Scenario saved = read(text);
@@ -220,7 +219,7 @@ private slots:
             test::DrivenRun again(saved);
             again.pass(9s);
             const auto narrations = again.takeBatch().narrations;
-            QCOMPARE(narrations.size(), std::size_t{1});  // The window does not show the error as a caption either.
+            QCOMPARE(narrations.size(), 1UZ);  // The window does not show the error as a caption either.
             QVERIFY2(narrations[0].message == live.all.narrations[0].message, std::to_string(times).c_str());
             QCOMPARE(narrations[0].at.us, live.all.narrations[0].at.us);
             text = again.commandLog().toScenarioText({"again", "再来"}, again.currentPosition());

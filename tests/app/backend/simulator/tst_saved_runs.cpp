@@ -231,7 +231,7 @@ private slots:
         QVERIFY((reads == std::vector{tree::ErrorCode::NoAuth, tree::ErrorCode::Ok}));
 
         for (const Text& text : all.texts)
-            QVERIFY2(text.english.find("secret") == std::string::npos, text.english.c_str());
+            QVERIFY2(!text.english.contains("secret"), text.english.c_str());
 
         const QString difference = replayDifference(run, digest(all, run.simulator().ensembleSettings()));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));

@@ -111,7 +111,7 @@ private slots:
             player.secondsUntil([&] { return ensemble.simulator.pendingClientRequestCount() == 0; }, timeProposals);
 
         QVERIFY2(seconds >= 4 && seconds <= 10, qPrintable(QString::number(seconds)));
-        QCOMPARE(sentAtUs.size(), std::size_t{4});  // one proposal for each follower
+        QCOMPARE(sentAtUs.size(), 4UZ);  // one proposal for each follower
         QVERIFY(static_cast<double>(shortestUs) >= slow_motion::WriteMessageDurationUs / 2);
     }
 

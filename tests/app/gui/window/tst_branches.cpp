@@ -91,7 +91,7 @@ private slots:
         const std::uint64_t recordCount = app.index().records().lastSeq();
         app.seek(1500ms);
         app.submit("kill 2");
-        EVENTUALLY_COMPARE(app.branches().all().size(), std::size_t{2});
+        EVENTUALLY_COMPARE(app.branches().all().size(), 2UZ);
         EVENTUALLY_VERIFY2(app.branches().labelOf(1).endsWith(u"at 1.500 s"), qPrintable(app.branches().labelOf(1)));
         EVENTUALLY_VERIFY2(app.commands().size() == 1 && app.commands().first().startsWith(u"1500 kill"),
                            qPrintable(app.commands().join(u'\n')));
@@ -224,9 +224,9 @@ private slots:
         app.submit("kill 2");
 
         const scenario::Scenario saved = readScenario(app.keepRun()).value();
-        QCOMPARE(saved.branches.size(), std::size_t{2});
+        QCOMPARE(saved.branches.size(), 2UZ);
         const std::string child = scenario::format(scenario::selectBranch(saved, 1));
-        QVERIFY2(child.ends_with("kill 2\n") && child.find("kill 3") == std::string::npos, child.c_str());
+        QVERIFY2(child.ends_with("kill 2\n") && !child.contains("kill 3"), child.c_str());
     }
 
     void deletingCurrentBranchReturnsToParent() {
@@ -236,7 +236,7 @@ private slots:
         emit app.branches().removeRequested(1);
         EVENTUALLY_VERIFY(app.isReady());
         QCOMPARE(app.index().now().ms(), 1000);
-        QCOMPARE(app.branches().all().size(), std::size_t{2});
+        QCOMPARE(app.branches().all().size(), 2UZ);
         QCOMPARE(app.branches().labelOf(app.branches().comparison()->branch().value()), u"B: c"_s);
         QCOMPARE(app.branches().forksOfCurrent().front().time.ms(), 1000);
     }
@@ -270,7 +270,7 @@ private slots:
         const auto lesson = readScenario(u":/scenarios/uncommitted_writes.scenario"_s);
         app.open(withScenario(app.options, {*lesson, false, 3}));
         auto* state = app.window().lesson();
-        EVENTUALLY_COMPARE(state->position().pageNumber, std::size_t{3});
+        EVENTUALLY_COMPARE(state->position().pageNumber, 3UZ);
         QVERIFY(!app.branches().comparison());
 
         state->selectChoice(1);

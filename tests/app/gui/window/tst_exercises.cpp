@@ -185,7 +185,7 @@ private slots:
 
         QVERIFY(student.isReplacedBy([&] { student.trigger("undoMove"); }));
         QVERIFY(student.reaches(Attempt::Open));
-        QCOMPARE(countMoves(student.position().moves), std::size_t{1});
+        QCOMPARE(countMoves(student.position().moves), 1UZ);
         EVENTUALLY_VERIFY(student.isAlive(2) && !student.isAlive(1));
 
         student.clickInTab("exerciseHint");
@@ -279,7 +279,7 @@ private slots:
         QVERIFY(student.restartsByButton("exerciseReplay"));
         QVERIFY(student.reaches(Attempt::Missed));
         QVERIFY(student.index().settings().variant.isComplete());
-        QCOMPARE(countMoves(student.position().moves), std::size_t{8});
+        QCOMPARE(countMoves(student.position().moves), 8UZ);
         QVERIFY(student.text("exerciseRules").endsWith(u"is on."));
         QCOMPARE(student.window().windowTitle(), u"Why adopt a value? - Quorumscope"_s);
         QCOMPARE(student.text("exerciseDetails"), u"No invariant has been violated in this run."_s);
@@ -300,12 +300,12 @@ private slots:
         auto& deliver = student.child<QAbstractButton>("largeDeliver");
         EVENTUALLY_VERIFY(deliver.isEnabled());
         deliver.click();
-        EVENTUALLY_COMPARE(countMoves(student.position().moves), std::size_t{2});
+        EVENTUALLY_COMPARE(countMoves(student.position().moves), 2UZ);
 
         QVERIFY(student.switchesRule(Rule::PaxosAdoptValue, true));
         QVERIFY(student.reaches(Attempt::Missed));
         QVERIFY(student.index().settings().variant.isComplete());
-        QCOMPARE(countMoves(student.position().moves), std::size_t{2});
+        QCOMPARE(countMoves(student.position().moves), 2UZ);
     }
 
     void turningSafetyRuleOffOpensItsExercise() {

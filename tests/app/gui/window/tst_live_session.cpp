@@ -102,7 +102,7 @@ private slots:
         app.start();
         test::showWindow(app.host());
 
-        EVENTUALLY_COMPARE(app.child<views::TimeBand>().holderBars().size(), std::size_t{1});
+        EVENTUALLY_COMPARE(app.child<views::TimeBand>().holderBars().size(), 1UZ);
         QCOMPARE(app.frame().currentTab().name, u"learn"_s);
     }
 
@@ -117,7 +117,7 @@ private slots:
         app.start(LiveSession::StartMode::OnDemand);
         test::finishLayout();
         QVERIFY(!app.sessions.session().hasStarted());
-        QCOMPARE(app.index().records().lastSeq(), std::size_t{0});
+        QCOMPARE(app.index().records().lastSeq(), 0UZ);
         app.window().openPage(tab);
         EVENTUALLY_VERIFY(app.index().liveState().leader());
     }

@@ -269,7 +269,7 @@ private slots:
             paged.play(fmt::format("client c: set /a {}", i));
             QVERIFY(!paged.backend.isConsumerBehind());
         }
-        QCOMPARE(paged.updates.size(), std::size_t{2});
+        QCOMPARE(paged.updates.size(), 2UZ);
         paged.applyUpdates();
         QCOMPARE(paged.shownValue(), "200");
     }

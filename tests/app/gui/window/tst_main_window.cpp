@@ -382,7 +382,7 @@ private slots:
         test::answerFileDialog(folder.filePath(u"mine.scenario"_s));
         const auto saved = readScenario(folder.filePath(u"mine.scenario"_s));
         QVERIFY(saved.ok());
-        QCOMPARE(saved->steps.size(), std::size_t{2});
+        QCOMPARE(saved->steps.size(), 2UZ);
     }
 
     /// Closing the window quits the application.

@@ -63,7 +63,7 @@ private slots:
             scene->waitForStableLayout();
             visit();
         }
-        QCOMPARE(seen.size(), std::size_t{3});  // nodes 1 to 3, 1 to 4, and 2 to 4
+        QCOMPARE(seen.size(), 3UZ);  // nodes 1 to 3, 1 to 4, and 2 to 4
     }
 };
 

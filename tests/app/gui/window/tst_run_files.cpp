@@ -153,7 +153,7 @@ private slots:
         offered[1]->click();
         const SimulatorBackendOptions played = withScenario({}, menu.takeRequest<ScenarioFile>());
         QCOMPARE(scenario::format(played.scenario->steps.front().action), std::string("freeze 1"));
-        QCOMPARE(played.branches.headers().size(), std::size_t{2});
+        QCOMPARE(played.branches.headers().size(), 2UZ);
     }
 
     /// The dialog restores the last settings, but preselects the protocol of the current run.
@@ -287,7 +287,7 @@ private slots:
         const RecentFile kept = RecentFiles().files().first();
         QVERIFY(kept.path.startsWith(keptRunsFolder()));
         QVERIFY(kept.path.contains(QStringLiteral("/zab-")));
-        QCOMPARE(readScenario(kept.path)->steps.size(), std::size_t{1});
+        QCOMPARE(readScenario(kept.path)->steps.size(), 1UZ);
     }
 
     /// Runs that end within a minute have the same default name.

@@ -87,7 +87,7 @@ private slots:
         saveLastOpenedLesson(builtInScenarioFile(u"two_of_three"_s));
         start.showPage();
         start.button(u"startContinue1"_s).click();
-        QCOMPARE(start.takeRequest<ScenarioFile>().startPage, std::size_t{2});
+        QCOMPARE(start.takeRequest<ScenarioFile>().startPage, 2UZ);
     }
 
     void searchAnswersQuestions_data() {

@@ -279,7 +279,7 @@ private slots:
         for (const BuiltInScenario& each : listBuiltInScenarios()) {
             if (each.pageCount == 0) continue;
             const QByteArray name = QFileInfo(each.file).baseName().toUtf8();
-            QTest::addRow("%s-zh_CN", name.data()) << each.file << std::size_t{1} << u"zh_CN"_s;
+            QTest::addRow("%s-zh_CN", name.data()) << each.file << 1UZ << u"zh_CN"_s;
             QTest::addRow("%s-en", name.data()) << each.file << each.pageCount << u"en"_s;
         }
     }

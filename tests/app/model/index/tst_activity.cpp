@@ -187,7 +187,7 @@ private slots:
         QCOMPARE(spanOf(FaultKind::Clog), std::pair(1000L, 1500L));
         QCOMPARE(spanOf(FaultKind::Frozen), std::pair(1200L, 1400L));
         QCOMPARE(spanOf(FaultKind::Dead), std::pair(1400L, 2100L));
-        QCOMPARE(faults.size(), std::size_t{4});
+        QCOMPARE(faults.size(), 4UZ);
 
         // Node 3 serves only from 500 ms until the freeze.
         QStringList outages;
@@ -217,7 +217,7 @@ private slots:
         QCOMPARE(all.front().begin.us, std::int64_t{0});
         QCOMPARE(all.back().begin.us, Time((Count - 1) * 1s).us);
         const auto recent = bands.bandsBetween(Time((Count - 60) * 1s), Time(Count * 1s));
-        QCOMPARE(recent.size(), std::size_t{60});
+        QCOMPARE(recent.size(), 60UZ);
     }
 };
 

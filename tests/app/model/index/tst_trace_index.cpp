@@ -110,7 +110,7 @@ private slots:
         test::HandwrittenRun trace;
         const auto sent = trace.at(10ms).add(1, trace.message(2, trace::MessageKind::Ack, Z1, 20ms));
         trace.flush();
-        QCOMPARE(trace.index.inFlightMessages().size(), std::size_t{1});
+        QCOMPARE(trace.index.inFlightMessages().size(), 1UZ);
         QCOMPARE(trace.index.inFlightMessages().at(sent).progressAt(Time(15ms)), 0.5);
 
         // The cut stops the message after 6 of its 10 ms.
@@ -158,7 +158,7 @@ private slots:
         trace.add(2, trace::TxnLogged{txn, Z1});
         trace.add(1, trace::ProposalAcked{NodeId{2}, Z1});
         trace.flush();
-        QCOMPARE(proposals().size(), std::size_t{1});
+        QCOMPARE(proposals().size(), 1UZ);
         QVERIFY(proposals().front().ackedBy.contains(NodeId{2}));
         QVERIFY(!proposals().front().isCommitted);
 
@@ -168,16 +168,16 @@ private slots:
 
         trace.at(5s).add(1, trace::TimerFired{});
         trace.flush();
-        QCOMPARE(proposals().size(), std::size_t{1});  // the newest proposal stays visible
+        QCOMPARE(proposals().size(), 1UZ);  // the newest proposal stays visible
 
         const auto next = trace.createTxn(Z2, "/b");
         trace.at(5s).add(1, trace::Proposed{next, Z2});
         trace.flush();
-        QCOMPARE(proposals().size(), std::size_t{2});  // the caption still counts its ACKs
+        QCOMPARE(proposals().size(), 2UZ);  // the caption still counts its ACKs
 
         trace.at(5005ms).add(1, trace::Committed{next, Z2, test::AckedByNodes1And2});
         trace.flush();
-        QCOMPARE(proposals().size(), std::size_t{1});
+        QCOMPARE(proposals().size(), 1UZ);
         QVERIFY(proposals().front().txn == next);
 
         trace.at(5010ms).add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}});

@@ -226,7 +226,7 @@ private slots:
         for (int i = 0; i < 250; ++i)
             ensemble.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
         const LockState lock = ensemble.lockState();
-        QCOMPARE(lock.queueLength, std::size_t{250});
+        QCOMPARE(lock.queueLength, 250UZ);
         QCOMPARE(lock.queue.size(), LockState::MaxQueueEntries);
     }
 
@@ -240,12 +240,12 @@ private slots:
 
         ensemble.expire(ensemble.sessionOf("a"));
         const LockState lock = ensemble.lockState();
-        QCOMPARE(lock.queue.size(), std::size_t{1});
+        QCOMPARE(lock.queue.size(), 1UZ);
         QCOMPARE(lock.recentLosses.at(0).clientLabel, u"a"_s);
         QVERIFY(lock.recentLosses.at(0).token < lock.queue.front().token);
 
         ensemble.join("d", "a__lock__0000000003", "a");  // the program reconnects, but the loss stays on record
-        QCOMPARE(ensemble.lockState().recentLosses.size(), std::size_t{1});
+        QCOMPARE(ensemble.lockState().recentLosses.size(), 1UZ);
     }
 
     void reportsLateExpiryNotification() {
@@ -334,7 +334,7 @@ private slots:
         ensemble.pass(500ms);
         ensemble.expire(waiter);
         const LockState lock = ensemble.lockState();
-        QCOMPARE(lock.recentLosses.size(), std::size_t{1});
+        QCOMPARE(lock.recentLosses.size(), 1UZ);
         QCOMPARE(lock.recentLosses[0].clientLabel, u"a"_s);
         QVERIFY(lock.recentLosses[0].nextHolderName.isEmpty());
     }

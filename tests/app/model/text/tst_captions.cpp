@@ -447,7 +447,7 @@ private slots:
     void isolatedLeaderCannotCommitAndOutcomeIsUnknown() {
         ServingRun ensemble;
         ensemble.setLeaderIsolated(true);
-        QCOMPARE(ensemble.details<caption::LinksCut>().links.size(), std::size_t{4});
+        QCOMPARE(ensemble.details<caption::LinksCut>().links.size(), 4UZ);
         QCOMPARE(ensemble.title(), u"Node 3 is isolated from 1 and 2"_s);
         QCOMPARE(ensemble.explanation(),
                  u"The leader, node 3, has no working link to a voter. Writes cannot commit."_s);
@@ -517,7 +517,7 @@ private slots:
             }
         }
 
-        QCOMPARE(ensemble.captions().size(), std::size_t{1});
+        QCOMPARE(ensemble.captions().size(), 1UZ);
         QCOMPARE(ensemble.title(), u"Nodes 4 and 5 are partitioned from 1, 2 and 3"_s);
     }
 

@@ -87,7 +87,7 @@ private slots:
             ensemble.create("/a/n" + std::to_string(i));
         const WritePlan plan = planDeletion(ensemble.tree(), {"/a"});
         QCOMPARE(plan.deleteCount, 1201);
-        QCOMPARE(plan.requests.size(), std::size_t{3});
+        QCOMPARE(plan.requests.size(), 3UZ);
         QCOMPARE(plan.requests.back().parts.back().path, std::string("/a"));
     }
 

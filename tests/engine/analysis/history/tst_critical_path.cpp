@@ -59,7 +59,7 @@ private slots:
         QVERIFY(steps == expected);
 
         QCOMPARE(timeline.request.client.name, std::string("ann"));
-        QCOMPARE(timeline.fsyncs.size(), std::size_t{3});
+        QCOMPARE(timeline.fsyncs.size(), 3UZ);
         for (const ReplicaFsync& fsync : timeline.fsyncs) {
             QCOMPARE(fsync.isCritical, fsync.step.node == ensemble.near);
             QCOMPARE(fsync.isInQuorum, fsync.step.node != ensemble.far);
@@ -138,7 +138,7 @@ private slots:
         ensemble.execute(fmt::format("kill {}", ensemble.near));
         const RequestTimeline timeline = ensemble.lastTimeline();
         QVERIFY(timeline.request.end == RequestEnd::Aborted);
-        QCOMPARE(timeline.steps.size(), std::size_t{1});
+        QCOMPARE(timeline.steps.size(), 1UZ);
     }
 
     void findsTransactionsAndSessionsInAnySegment() {

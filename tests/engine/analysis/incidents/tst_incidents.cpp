@@ -163,7 +163,7 @@ private slots:
         QVERIFY(kinds.contains(IncidentKind::SessionExpired));
         QVERIFY(kinds.contains(IncidentKind::ServerBehind));
 
-        QCOMPARE(incident.injectedFaults.size(), std::size_t{1});
+        QCOMPARE(incident.injectedFaults.size(), 1UZ);
         QCOMPARE(incident.injectedFaults.front().as<FaultCommand>()->command, std::string("freeze 3"));
     }
 
@@ -176,11 +176,11 @@ private slots:
         ensemble.pass(5s);
 
         const std::vector<Incident> incidents = ensemble.incidents();
-        QCOMPARE(incidents.size(), std::size_t{2});
+        QCOMPARE(incidents.size(), 2UZ);
         QVERIFY(incidents[0].kind() == IncidentKind::ServerBehind);
         QVERIFY(incidents[1].kind() == IncidentKind::NoQuorum);
         QVERIFY(incidents[1].isOngoing());
-        QCOMPARE(incidents[1].mainEffect().causes.size(), std::size_t{2});
+        QCOMPARE(incidents[1].mainEffect().causes.size(), 2UZ);
     }
 
     void idStaysWhileTheIncidentGrows() {
@@ -244,7 +244,7 @@ private slots:
         EnsembleWithWriter ensemble;
         ensemble.execute("delay leader<->followers 300ms");
         ensemble.write(4, 1500ms);
-        QCOMPARE(ensemble.onlyIncident().mainEffect().causes.size(), std::size_t{4});
+        QCOMPARE(ensemble.onlyIncident().mainEffect().causes.size(), 4UZ);
     }
 
     void mentionsOnlyFaultsThatFitTheCause() {
@@ -254,7 +254,7 @@ private slots:
         ensemble.pass(9s);
 
         const std::vector<Symptom> mentioned = ensemble.onlyIncident().injectedFaults;
-        QCOMPARE(mentioned.size(), std::size_t{1});
+        QCOMPARE(mentioned.size(), 1UZ);
         QCOMPARE(mentioned.front().as<FaultCommand>()->command, std::string("freeze client ann"));
     }
 
@@ -310,7 +310,7 @@ private slots:
         ensemble.executeEach({"kill 1", "kill 2,3"}, 10s);
 
         const Incident outage = ensemble.incidents().back();
-        QCOMPARE(outage.mainEffect().causes.size(), std::size_t{2});
+        QCOMPARE(outage.mainEffect().causes.size(), 2UZ);
         QVERIFY(outage.alsoPresent.at(0).node == NodeId{1});
     }
 
@@ -368,7 +368,7 @@ private slots:
                 ensemble.execute(fmt::format("client w{}: ls -w /a", i));
             }
             ensemble.pass(1s);
-            QCOMPARE(ensemble.incidents().size(), std::size_t{0});
+            QCOMPARE(ensemble.incidents().size(), 0UZ);
             QCOMPARE(ensemble.log.samples().back().watchCount, count);
 
             ensemble.write(1, 2s, "create /a/job");
@@ -394,7 +394,7 @@ private slots:
         }
 
         const std::vector<Incident> incidents = script.incidents();
-        QCOMPARE(incidents.size(), std::size_t{1});
+        QCOMPARE(incidents.size(), 1UZ);
         const Growth growth = *incidents.front().mainEffect().symptom.as<Growth>();
         QCOMPARE(growth.client.processId, SecondProcess);
         QCOMPARE(growth.total, AddedSessions);
@@ -409,7 +409,7 @@ private slots:
         }
 
         const std::vector<Incident> incidents = script.incidents();
-        QCOMPARE(incidents.size(), std::size_t{2});
+        QCOMPARE(incidents.size(), 2UZ);
         QVERIFY(incidents.front().id != incidents.back().id);
     }
 
@@ -440,7 +440,7 @@ private slots:
             script.refuse(serverLags);
         for (int i = 0; i < MinRepeatedRefusals - 1; ++i)
             script.refuse(foreignZxid);
-        QCOMPARE(script.incidents().size(), std::size_t{0});
+        QCOMPARE(script.incidents().size(), 0UZ);
 
         script.refuse(foreignZxid);
         QVERIFY(script.incidents().at(0).mainEffect().symptom.as<Refusals>()->reason == RefusalReason::ForeignZxid);
@@ -456,7 +456,7 @@ private slots:
         }
 
         const std::vector<Incident> incidents = script.incidents(0s);
-        QCOMPARE(incidents.size(), std::size_t{1});
+        QCOMPARE(incidents.size(), 1UZ);
         QVERIFY(incidents.front().kind() == IncidentKind::Gap);
     }
 
@@ -494,7 +494,7 @@ private slots:
     void storedSymptomsEqualThoseOfTheRecords() {
         const std::string expected = describeAll(reopen(recordFaults([](auto) { return std::nullopt; })));
         QVERIFY(expected.starts_with("leader-changed 3"));
-        QVERIFY(expected.find("slow-disk") != std::string::npos);
+        QVERIFY(expected.contains("slow-disk"));
         QVERIFY(describeAll(reopen(recordFaults([](std::string bytes) { return bytes; }))) == expected);
 
         // The stored symptoms are really used, unless they are from another version or malformed.
@@ -518,7 +518,7 @@ private slots:
             IncidentLog log;
             QVERIFY(log.read(tail).ok());
             QVERIFY(log.startTime() > VirtualTime::ofMs(30'000));
-            QCOMPARE(log.incidents().size(), std::size_t{1});
+            QCOMPARE(log.incidents().size(), 1UZ);
             QVERIFY(log.incidents().front().mainEffect().causes.front().kind == CauseKind::SlowDisk);
         }
     }

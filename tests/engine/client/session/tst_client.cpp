@@ -6,6 +6,7 @@
 // without sending, and disconnects after 4000 ms without receiving. It waits 100 ms before it dials again. The first
 // arguments of replied() are the xid and the zxid.
 #include <QTest>
+#include <utility>
 
 #include "tests/engine/client/session/script.h"
 
@@ -30,8 +31,8 @@ codec::ReplyBody withData(const std::string& data) {
 
 /// Returns the frame of a successful response to a getData with xid 1.
 std::string getDataReply() {
-    return codec::encodeReply({.xid = 1, .zxid = Zxid{5}, .error = ErrorCode::Ok},
-                              static_cast<std::int32_t>(Opcode::GetData), withData("d"));
+    return codec::encodeReply({.xid = 1, .zxid = Zxid{5}, .error = ErrorCode::Ok}, std::to_underlying(Opcode::GetData),
+                              withData("d"));
 }
 
 }  // namespace

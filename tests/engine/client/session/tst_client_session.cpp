@@ -313,7 +313,7 @@ private slots:
             QVERIFY(r.relativeZxid == Zxid{5});
             paths += r.dataWatches.size() + r.existWatches.size() + r.childWatches.size();
         }
-        QCOMPARE(paths, std::size_t{600});
+        QCOMPARE(paths, 600UZ);
         QVERIFY(requests.size() >= 5);
     }
 };

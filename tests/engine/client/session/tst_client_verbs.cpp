@@ -157,8 +157,8 @@ private slots:
         for (const char* bad : {"", "/app", "a:0", "a:65536", "a:x", ":2181", "[::1:2181", "a/b/", "a/b//c", ","})
             QVERIFY2(!client::parseConnectString(bad).ok(), bad);
         const auto errorFor = [](const char* text) { return client::parseConnectString(text).error().message(); };
-        QVERIFY(errorFor("a:1; b:2").find("comma") != std::string::npos);
-        QVERIFY(errorFor("http://a:1").find("http://") != std::string::npos);
+        QVERIFY(errorFor("a:1; b:2").contains("comma"));
+        QVERIFY(errorFor("http://a:1").contains("http://"));
     }
 
     void addsAndRemovesChroot() {

@@ -70,7 +70,7 @@ private slots:
         server.step(protocols::TimerFired{TimerKind::Heartbeat}, 250ms);
         QVERIFY(server.out.sent<HeartbeatReply>(One).empty());
         server.step(protocols::TimerFired{TimerKind::Heartbeat}, 500ms);
-        QCOMPARE(server.out.sent<HeartbeatReply>(One).size(), std::size_t{1});
+        QCOMPARE(server.out.sent<HeartbeatReply>(One).size(), 1UZ);
     }
 
     void leaderCountsVotesAsContact() {
@@ -94,7 +94,7 @@ private slots:
         QVERIFY(server.out.sent<Accept>(One).empty());
 
         server.receive(One, HeartbeatReply{server.peer.ballot(), {}, VirtualTime::ofMs(1000)}, 1010ms);
-        QCOMPARE(server.out.sent<Accept>(One).size(), std::size_t{1});
+        QCOMPARE(server.out.sent<Accept>(One).size(), 1UZ);
     }
 
     void repeatsVotesOnlyOnRequest() {

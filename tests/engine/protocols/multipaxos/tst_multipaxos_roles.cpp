@@ -71,7 +71,7 @@ private slots:
             acceptor.promise(First, out.step());
             acceptor.accept({First, 1, shared(NoOp{})}, out.step());
         }
-        QCOMPARE(out.all<Persist>().size(), std::size_t{2});
+        QCOMPARE(out.all<Persist>().size(), 2UZ);
         QCOMPARE(acceptor.lastPersistId(), std::uint64_t{2});
     }
 
@@ -89,7 +89,7 @@ private slots:
     void acceptorNeverReportsTrimmedSlotAsEmpty() {
         Acceptor acceptor(withVotes());
         acceptor.trim(6);
-        QCOMPARE(acceptor.report(Second, 6).votes.size(), std::size_t{3});
+        QCOMPARE(acceptor.report(Second, 6).votes.size(), 3UZ);
         QVERIFY_THROWS_EXCEPTION(CheckFailed, acceptor.report(Second, 5));
     }
 
@@ -196,7 +196,7 @@ private slots:
         Learner learner({}, 2);
         for (int i = 0; i < 4; ++i)
             learner.execute(shared(NoOp{}), {}, out.step());
-        QCOMPARE(std::get<Entries>(learner.respondTo({3})).entries.size(), std::size_t{2});
+        QCOMPARE(std::get<Entries>(learner.respondTo({3})).entries.size(), 2UZ);
         QCOMPARE(std::get<Snapshot>(learner.respondTo({2})).state->firstOpenSlot(), Slot{5});
     }
 
@@ -205,7 +205,7 @@ private slots:
         Learner learner({}, 100);
         for (int i = 0; i < 4; ++i)
             learner.execute(shared(CleanUp{"/" + std::string(200'000, 'x')}), {}, out.step());
-        QCOMPARE(std::get<Entries>(learner.respondTo({1})).entries.size(), std::size_t{2});
+        QCOMPARE(std::get<Entries>(learner.respondTo({1})).entries.size(), 2UZ);
     }
 
     void snapshotReplacesRetainedEntriesAndNeverGoesBack() {

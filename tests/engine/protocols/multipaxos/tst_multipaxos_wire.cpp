@@ -51,7 +51,7 @@ private slots:
         QCOMPARE(messages().size(), std::variant_size_v<Message::variant> - 1);
         for (const Message& message : messages()) {
             const std::vector<Message> read = decode(greeting() + encodeFrame(message)).value();
-            QCOMPARE(read.size(), std::size_t{1});
+            QCOMPARE(read.size(), 1UZ);
             QCOMPARE(read.front().index(), message.index());
             QCOMPARE(encodeFrame(read.front()), encodeFrame(message));
         }

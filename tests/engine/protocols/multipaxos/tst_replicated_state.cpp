@@ -26,7 +26,7 @@ private slots:
         QVERIFY(!takesEffect({One, 2, 2}));
         QVERIFY(takesEffect({One, 2, 1}));
         QVERIFY(!takesEffect({One, 1, 4}));
-        QCOMPARE(state.tree.children("/").size(), std::size_t{4});  // including /zookeeper
+        QCOMPARE(state.tree.children("/").size(), 4UZ);  // including /zookeeper
         QCOMPARE(state.firstOpenSlot(), Slot{10});
     }
 

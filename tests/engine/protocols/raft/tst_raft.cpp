@@ -84,7 +84,7 @@ private slots:
         Node candidate(One, withLog({1}));
         candidate.feed(protocols::TimerFired{TimerKind::Election}, {});
         candidate.receive(Two, RequestVoteReply{1, false});
-        QCOMPARE(candidate.feed(protocols::TimerFired{TimerKind::Heartbeat}, Two).size(), std::size_t{1});
+        QCOMPARE(candidate.feed(protocols::TimerFired{TimerKind::Heartbeat}, Two).size(), 1UZ);
     }
 
     void preVoteChangesNoState() {

@@ -447,7 +447,7 @@ private slots:
         leader.win();
         leader.receive(Two, matchesUpTo(1, 1));
         leader.isDiskStalled = true;
-        QCOMPARE(first<AppendEntries>(leader.receive(Two, forwarded(1))).entries.size(), std::size_t{1});
+        QCOMPARE(first<AppendEntries>(leader.receive(Two, forwarded(1))).entries.size(), 1UZ);
         leader.receive(Two, matchesUpTo(2, 1));
         QCOMPARE(leader.commitIndex(), Index{1});
         leader.resumeDisk();
@@ -482,7 +482,7 @@ private slots:
         config.self = One;
         Node leader(config, {});
         leader.win();
-        QCOMPARE(first<AppendEntries>(leader.sentTo(Observer)).entries.size(), std::size_t{1});
+        QCOMPARE(first<AppendEntries>(leader.sentTo(Observer)).entries.size(), 1UZ);
         leader.receive(Observer, matchesUpTo(1, 1));
         QCOMPARE(leader.commitIndex(), Index{0});
     }

@@ -78,7 +78,7 @@ private slots:
         const Zxid last = foreign.history.lastZxid();
         ours.runHealthy(first, 3s);
         std::vector<NodeId> rest = All;
-        std::erase_if(rest, [&](NodeId id) { return std::ranges::find(first, id) != first.end(); });
+        std::erase_if(rest, [&](NodeId id) { return std::ranges::contains(first, id); });
         ours.runHealthy(rest, Long);
         QCOMPARE(ours.problem(), std::string());
         QVERIFY(ours.leader() == NodeId{1} || ours.leader() == NodeId{2});

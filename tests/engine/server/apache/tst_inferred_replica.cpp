@@ -98,7 +98,7 @@ private slots:
         leader.send(zab::Commit{txn(1)->zxid});
         const trace::Batch batch = traceOf({&leader});
         const auto commits = all<trace::Committed>(batch);
-        QCOMPARE(commits.size(), std::size_t{1});
+        QCOMPARE(commits.size(), 1UZ);
         QVERIFY(trace::as<trace::Committed>(*commits[0])->zxid == txn(1)->zxid);
     }
 
@@ -120,7 +120,7 @@ private slots:
         leader.voteForItself(txn(2)->zxid);
         leader.lead(Second, zab::Diff{txn(2)->zxid});
         const trace::Batch batch = traceOf({&leader});
-        QCOMPARE(all<trace::Applied>(batch).size(), std::size_t{2});
+        QCOMPARE(all<trace::Applied>(batch).size(), 2UZ);
         QVERIFY(trace::as<trace::ServingStarted>(*all<trace::ServingStarted>(batch).back())->zxid == txn(2)->zxid);
     }
 

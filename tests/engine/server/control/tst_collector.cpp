@@ -1,6 +1,7 @@
 // Tests for Collector, which merges the traces of several processes. They cover record order, causes, message and
 // connection IDs, disk content that is already known, and messages lost when a process exits.
 #include <QTest>
+#include <utility>
 
 #include "engine/server/control/trace_collector.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -34,8 +35,8 @@ constexpr int MaxStartupWaits = 600;
 /// The ID of a client's connection contains the client's port, by which the collector recognizes the client.
 constexpr std::uint16_t ClientPort = 4000;
 constexpr SessionId Session{7};
-constexpr auto SetData = static_cast<std::int32_t>(codec::Opcode::SetData);
-constexpr auto Delete = static_cast<std::int32_t>(codec::Opcode::Delete);
+constexpr auto SetData = std::to_underlying(codec::Opcode::SetData);
+constexpr auto Delete = std::to_underlying(codec::Opcode::Delete);
 
 /// A disk with the transactions 1 to `txns`. If `inSnapshot` is 0, it has no snapshot.
 struct Disk {

@@ -52,7 +52,7 @@ private slots:
             QVERIFY(writer.append(std::string(FrameBytes, 'x')).ok());
         QCOMPARE(writer.readBytes(), std::uint64_t{0});
 
-        QCOMPARE(readFrames(*reader, 1).size(), std::size_t{1});
+        QCOMPARE(readFrames(*reader, 1).size(), 1UZ);
         QVERIFY(writer.readBytes() > FrameBytes);
         QVERIFY(writer.readBytes() < 2 * FrameBytes);
         QCOMPARE(readFrames(*reader).size(), FrameCount - 1);

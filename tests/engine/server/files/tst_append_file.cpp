@@ -112,7 +112,7 @@ private slots:
         for (std::size_t i = 0; i < 100; ++i)
             QVERIFY(file.append(someBytes(10'000, i), 0));
         QVERIFY(file.sync());
-        QCOMPARE(bytesInPageCache(path), std::size_t{0});
+        QCOMPARE(bytesInPageCache(path), 0UZ);
         QVERIFY(file.open("probe", path.toStdString(), 0, AppendFile::IoMode::PageCache));
         QVERIFY(file.append(someBytes(10'000, 0), 0));
         QVERIFY(bytesInPageCache(path) > 0);

@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(text(directory.read("log.1", 1, std::span(buffer).first(3)).value()), std::string("bcd"));
         QCOMPARE(test::messageOf(directory.execute(storage::Create{"log.9"})), std::string());
         QCOMPARE(text(directory.read("log.1", 0, buffer).value()), std::string("abcd!"));
-        QCOMPARE(directory.read("log.1", 5, buffer).value(), std::size_t{0});
+        QCOMPARE(directory.read("log.1", 5, buffer).value(), 0UZ);
         QCOMPARE(test::messageOf(directory.execute(storage::Remove{"log.9"})), std::string());
         QCOMPARE(text(directory.read("currentEpoch", 0, buffer).value()), std::string("7"));
         const auto missing = directory.read("log.2", 0, buffer);
@@ -175,8 +175,7 @@ private slots:
         for (const std::string& other : {std::string(), folder.filePath("other").toStdString()}) {
             const auto without = DataDirectory::open(data, other, true);
             QVERIFY(!without.ok());
-            QVERIFY2(without.error().message().find("They were last in " + logs + "/version-2. Set dataLogDir") !=
-                         std::string::npos,
+            QVERIFY2(without.error().message().contains("They were last in " + logs + "/version-2. Set dataLogDir"),
                      without.error().message().c_str());
         }
         QVERIFY(DataDirectory::open(data, logs, true).ok());
@@ -271,7 +270,7 @@ private slots:
         struct statfs system {};
         QCOMPARE(::statfs(qPrintable(folder.path()), &system), 0);
         if (system.f_type == TMPFS_MAGIC) QSKIP("tmpfs has no storage other than the page cache");
-        QCOMPARE(test::bytesInPageCache(log.fileName()), std::size_t{0});
+        QCOMPARE(test::bytesInPageCache(log.fileName()), 0UZ);
     }
 
     void preallocatesLogUntilClosed() {

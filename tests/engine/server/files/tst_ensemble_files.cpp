@@ -79,8 +79,7 @@ private slots:
         config::ZooConfig nowhere;
         nowhere.filePath = m_folder.path().toStdString() + "/none/zoo.cfg";
         const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant\nversion=5");
-        QVERIFY(test::messageOf(saveEnsemble(nowhere, NodeId{1}, {one, nullptr})).find("/none/zoo.cfg.dynamic.5") !=
-                std::string::npos);
+        QVERIFY(test::messageOf(saveEnsemble(nowhere, NodeId{1}, {one, nullptr})).contains("/none/zoo.cfg.dynamic.5"));
     }
 
     /// In a container, a server often cannot replace its zoo.cfg.

@@ -112,7 +112,7 @@ private slots:
         member.write("version-2/aloneEpoch", "3");
         QVERIFY(!member.start().ok());
         member.write("version-2/acceptedEpoch", "2");
-        QVERIFY(member.start().error().message().find("written in standalone mode") != std::string::npos);
+        QVERIFY(member.start().error().message().contains("written in standalone mode"));
         member.write("version-2/acceptedEpoch", "3");
         QVERIFY(member.start().ok());
     }

@@ -184,7 +184,7 @@ private slots:
             client.connect(tcp::endpoint(asio::ip::make_address(from), port));
             while (received.empty() && loop.run_one_for(10s) > 0) {
             }
-            QCOMPARE(received.size(), std::size_t{1});
+            QCOMPARE(received.size(), 1UZ);
             QCOMPARE(received[0]->peerPort(), client.local_endpoint().port());
             addresses.push_back(received[0]->peerAddress());
             received.clear();
@@ -195,7 +195,7 @@ private slots:
     /// Unflushed bytes are held back even while flushed bytes are still being written.
     void sendsNothingBeforeFlush() {
         Pair pair;
-        const std::string large(std::size_t{16} << 20U, 'm');
+        const std::string large(16UZ << 20U, 'm');
         pair.stream->write(large);
         pair.stream->flush();
         pair.loop.poll();
@@ -206,7 +206,7 @@ private slots:
         pair.stream->closeGracefully();
         QVERIFY(pair.readAtPeer(large.size() + 8).ends_with("mreleased"));
         pair.loop.poll();
-        QCOMPARE(pair.other.available(), std::size_t{0});
+        QCOMPARE(pair.other.available(), 0UZ);
         pair.stream->flush();
         QCOMPARE(pair.readAtPeer(7), std::string("not yet"));
     }

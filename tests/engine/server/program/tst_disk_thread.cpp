@@ -142,15 +142,15 @@ private slots:
     void groupCommitWaitsForExpectedWriters() {
         using namespace std::chrono_literals;
         GroupCommitPolicy policy;
-        QCOMPARE(policy.targetBatchSize(), std::size_t{1});
+        QCOMPARE(policy.targetBatchSize(), 1UZ);
         policy.onSynced(1, 400us, 2);
-        QCOMPARE(policy.targetBatchSize(), std::size_t{1});
+        QCOMPARE(policy.targetBatchSize(), 1UZ);
         policy.onSynced(1, 400us, 3);
-        QCOMPARE(policy.targetBatchSize(), std::size_t{3});
+        QCOMPARE(policy.targetBatchSize(), 3UZ);
         policy.onSynced(4, 100us, 0);
         QVERIFY(policy.maxWait() == 800us);
         policy.onSynced(30, 400us, 12);
-        QCOMPARE(policy.targetBatchSize(), std::size_t{31});
+        QCOMPARE(policy.targetBatchSize(), 31UZ);
         policy.onSynced(500, 80ms, 300);
         QCOMPARE(policy.targetBatchSize(), GroupCommitPolicy::MaxBatchSize);
         QVERIFY(policy.maxWait() == GroupCommitPolicy::MaxDelay);
@@ -179,7 +179,7 @@ private slots:
             if (i % 50 == 0) disk.submit(zab::SaveCurrentEpoch{Epoch{1}});
         }
         disk.end();
-        QCOMPARE(disk.failures(), std::size_t{0});
+        QCOMPARE(disk.failures(), 0UZ);
         const std::vector<std::uint64_t> durable = disk.durable();
         QVERIFY(std::ranges::is_sorted(durable, std::less_equal<>()));
         QCOMPARE(durable.back(), disk.submitted());
@@ -265,7 +265,7 @@ private slots:
         for (int i = 0; i < 10; ++i)
             disk.append();
         disk.end();
-        QCOMPARE(disk.failures(), std::size_t{1});
+        QCOMPARE(disk.failures(), 1UZ);
         QCOMPARE(disk.durable().back(), before);
     }
 };

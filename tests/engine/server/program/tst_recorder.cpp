@@ -62,20 +62,20 @@ private slots:
             {trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed the connection"});
         transfer(recorder, collector);
         const trace::Batch batch = collector.takeRecords(VirtualTime::never());
-        QCOMPARE(all<trace::NodeStarted>(batch).size(), std::size_t{1});
-        QCOMPARE(batch.txns.size(), std::size_t{3});
+        QCOMPARE(all<trace::NodeStarted>(batch).size(), 1UZ);
+        QCOMPARE(batch.txns.size(), 3UZ);
         for (std::uint32_t i = 0; i < 3; ++i)
             QCOMPARE(batch.txns[i].previous.index, i);
         const auto durable = all<trace::Persisted>(batch);
-        QCOMPARE(durable.size(), std::size_t{4});
+        QCOMPARE(durable.size(), 4UZ);
         for (std::uint32_t i = 0; i < 3; ++i)
             QCOMPARE(trace::as<trace::Persisted>(*durable[i])->txn.index, i + 1);
         QCOMPARE(trace::as<trace::Persisted>(*durable[3])->txn.index, std::uint32_t{1});
-        QCOMPARE(all<trace::TimerSet>(batch).size(), std::size_t{1});
-        QCOMPARE(all<trace::TimerFired>(batch).size(), std::size_t{1});
+        QCOMPARE(all<trace::TimerSet>(batch).size(), 1UZ);
+        QCOMPARE(all<trace::TimerFired>(batch).size(), 1UZ);
         QCOMPARE(trace::as<trace::ClientDisconnected>(*all<trace::ClientDisconnected>(batch).at(0))->connection.value,
                  std::uint32_t{1});
-        QCOMPARE(batch.texts.size(), std::size_t{1});
+        QCOMPARE(batch.texts.size(), 1UZ);
     }
 
     void newStreamRepeatsLittleData_data() {
@@ -127,8 +127,8 @@ private slots:
         const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         const auto sent = all<trace::MessageSent>(batch);
         const auto released = all<trace::MessageReleased>(batch);
-        QCOMPARE(sent.size(), std::size_t{1});
-        QCOMPARE(released.size(), std::size_t{1});
+        QCOMPARE(sent.size(), 1UZ);
+        QCOMPARE(released.size(), 1UZ);
         QCOMPARE(trace::as<trace::MessageReleased>(*released[0])->sent, sent[0]->seq);
     }
 
@@ -175,12 +175,12 @@ private slots:
         QCOMPARE(feed(collector, Peer, peer.takeSections()), QString());
 
         const trace::Batch batch = collector.takeRecords(VirtualTime::never());
-        QCOMPARE(all<trace::TraceGap>(batch).size(), std::size_t{2});
-        QCOMPARE(all<trace::ClientConnected>(batch).size(), std::size_t{1});
-        QCOMPARE(all<trace::ClientCall>(batch).size(), std::size_t{1});
-        QCOMPARE(all<trace::ClientReturn>(batch).size(), std::size_t{1});
-        QCOMPARE(all<trace::MessageSent>(batch).size(), std::size_t{2});
-        QCOMPARE(all<trace::MessageReceived>(batch).size(), std::size_t{2});
+        QCOMPARE(all<trace::TraceGap>(batch).size(), 2UZ);
+        QCOMPARE(all<trace::ClientConnected>(batch).size(), 1UZ);
+        QCOMPARE(all<trace::ClientCall>(batch).size(), 1UZ);
+        QCOMPARE(all<trace::ClientReturn>(batch).size(), 1UZ);
+        QCOMPARE(all<trace::MessageSent>(batch).size(), 2UZ);
+        QCOMPARE(all<trace::MessageReceived>(batch).size(), 2UZ);
         QCOMPARE(all<trace::MessageReceived>(batch).back()->cause, all<trace::MessageSent>(batch).back()->seq);
 
         const trace::TxnRef last = trace::as<trace::Applied>(*all<trace::Applied>(batch).back())->txn;
@@ -220,7 +220,7 @@ private slots:
             recorder.onPacketSent(Peer, 5, zab::SnapData{{}, piece});
         recorder.onPacketSent(Peer, 6, zab::UpToDate{});  // no such connection
         transfer(recorder, collector);
-        QCOMPARE(all<trace::MessageSent>(collector.takeRecords(VirtualTime::never())).size(), std::size_t{1});
+        QCOMPARE(all<trace::MessageSent>(collector.takeRecords(VirtualTime::never())).size(), 1UZ);
     }
 };
 

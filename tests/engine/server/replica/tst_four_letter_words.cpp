@@ -360,8 +360,7 @@ private slots:
         SAME(lineOf(server.word("mntr"), "zk_connection_rejected"), "zk_connection_rejected\t3");
         SAME(server.word("srst"), "Server stats reset.\n");
         const std::string start = server.word("mntr").substr(0, 2048);  // Common monitors read no further.
-        QVERIFY(start.find("zk_open_file_descriptor_count\t12\nzk_max_file_descriptor_count\t1024\n") !=
-                std::string::npos);
+        QVERIFY(start.contains("zk_open_file_descriptor_count\t12\nzk_max_file_descriptor_count\t1024\n"));
     }
 };
 

@@ -1,5 +1,6 @@
 // Tests for reads whose cost grows with the size of the tree.
 #include <QTest>
+#include <utility>
 
 #include "engine/base/rng.h"
 #include "tests/engine/server/replica/single_server.h"
@@ -18,7 +19,7 @@ struct Read {
 namespace {
 
 constexpr std::size_t Budget = 1024;
-constexpr auto GetChildren = static_cast<std::int32_t>(codec::Opcode::GetChildren);
+constexpr auto GetChildren = std::to_underlying(codec::Opcode::GetChildren);
 constexpr int Children = 1000;
 constexpr int MaxZnodesPerStep = 8 * Budget / ZnodeVisitCost;
 const codec::GetChildrenRequest watchedList{"/p", true};
@@ -211,7 +212,7 @@ private slots:
         for (const ConnectionId id : {second, server.reader})
             server.feed(ClientClosed{id});
         QVERIFY(!server.replica().hasDeferredWork());
-        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), 0UZ);
     }
 
     void manyEventsBehindALongReadHoldBackCommits() {

@@ -76,8 +76,8 @@ private slots:
     void boundsEventsPerStep_data() {
         QTest::addColumn<std::size_t>("count");
         QTest::addColumn<std::size_t>("watchers");
-        QTest::newRow("large write") << std::size_t{400} << std::size_t{20};
-        QTest::newRow("small write, many watchers") << std::size_t{40} << std::size_t{200};
+        QTest::newRow("large write") << 400UZ << 20UZ;
+        QTest::newRow("small write, many watchers") << 40UZ << 200UZ;
     }
     void boundsEventsPerStep() {
         QFETCH(std::size_t, count);
@@ -144,7 +144,7 @@ private slots:
         // The read completes after the reader's own events. Those of the other watchers stay pending.
         const std::size_t before = server.events();
         server.read(reader, codec::GetDataRequest{"/0"});
-        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), 0UZ);
         QVERIFY(server.events() - before <= Changes);
     }
 
@@ -190,7 +190,7 @@ private slots:
 
         server.drainDeferredWork();
         QCOMPARE(server.events(), Changes * watchers.size());
-        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), 0UZ);
     }
 
     void eventsDoNotCountAsReadsBeforeAWrite() {
@@ -204,7 +204,7 @@ private slots:
         server.holdDisk(false);
         server.serve(id);
         QVERIFY(!server.closed(id));
-        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), 0UZ);
     }
 
     void limitsRecursiveWatchDepth() {
@@ -225,7 +225,7 @@ private slots:
         // Only the watch on the parent fires.
         server.read(server.client(), recursiveWatch(deep.substr(2)));
         server.write(server.writer, tree::SetDataRequest{deep, {}});
-        QCOMPARE(server.events(), std::size_t{1});
+        QCOMPARE(server.events(), 1UZ);
     }
 
     /// No watch fires, but the search for recursive watches on the ancestors uses up the time slice.

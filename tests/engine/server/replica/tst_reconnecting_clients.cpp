@@ -90,7 +90,7 @@ private slots:
         QVERIFY(ensemble.session(third) == session);
         QCOMPARE(ensemble.responses(third), Responses{"1 0 /third"});
         QVERIFY(!ensemble.at(First).tree().find("/second"));
-        QCOMPARE(ensemble.at(First).outstandingRequestCount(), std::size_t{0});
+        QCOMPARE(ensemble.at(First).outstandingRequestCount(), 0UZ);
     }
 
     /// The session reconnects twice to a server with a slow link and then moves on. The second REVALIDATE makes that
@@ -107,7 +107,7 @@ private slots:
         ensemble.disconnect(slow);
         const ConnectionId last = ensemble.client(Second, session);
         ensemble.sendRequest(last, 2, tree::SetDataRequest{"/", tree::Data("later")});
-        QCOMPARE(ensemble.responses(last).size(), std::size_t{1});
+        QCOMPARE(ensemble.responses(last).size(), 1UZ);
         ensemble.release();
         QCOMPARE(std::string(*ensemble.at(leader).tree().find("/")->data), std::string("later"));
     }

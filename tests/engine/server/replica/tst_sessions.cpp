@@ -21,10 +21,10 @@ private slots:
             server.passTo(5001ms);
             server.client(4000);
             server.passTo(9499ms);
-            QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{0});
+            QCOMPARE(server.traced<trace::SessionExpired>().size(), 0UZ);
 
             server.passTo(9500ms);
-            QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{1});
+            QCOMPARE(server.traced<trace::SessionExpired>().size(), 1UZ);
         }
     }
 
@@ -36,13 +36,13 @@ private slots:
         const auto expired = [&server] { return server.traced<trace::SessionExpired>().size(); };
         server.at(8300ms);
         server.feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
-        QCOMPARE(expired(), std::size_t{0});
+        QCOMPARE(expired(), 0UZ);
 
         server.passTo(8800ms);  // the other servers get one tick to report them
-        QCOMPARE(expired(), std::size_t{0});
+        QCOMPARE(expired(), 0UZ);
 
         server.passTo(10500ms);
-        QCOMPARE(expired(), std::size_t{1});
+        QCOMPARE(expired(), 1UZ);
     }
 
     /// With TTL znodes disabled, server 255 issues session IDs that would otherwise encode a TTL.
@@ -108,7 +108,7 @@ private slots:
         for (const char* who : {"ann:secret", "super:secret"})
             server.sendRequest(client, codec::XidAuth, codec::AuthRequest{0, "digest", tree::Data(who)});
         const auto authenticated = server.traced<trace::Authenticated>();
-        QCOMPARE(authenticated.size(), std::size_t{2});
+        QCOMPARE(authenticated.size(), 2UZ);
         QCOMPARE(authenticated[0].identity, tree::identityHash("digest", tree::digestIdentity("ann:secret")));
         QCOMPARE(authenticated[1].identity, tree::identityHash(tree::SuperuserScheme, ""));
     }
@@ -119,7 +119,7 @@ private slots:
         Server server(config);
         const ConnectionId client = server.open();
         const auto authenticated = server.traced<trace::Authenticated>();
-        QCOMPARE(authenticated.size(), std::size_t{1});
+        QCOMPARE(authenticated.size(), 1UZ);
         QVERIFY(authenticated[0].connection == client);
         QCOMPARE(authenticated[0].identity, tree::identityHash(tree::SuperuserScheme, ""));
     }

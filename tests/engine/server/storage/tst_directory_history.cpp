@@ -100,7 +100,7 @@ private slots:
         log.resize(log.size() - 5);
         server.files.at("snapshot.100000020").resize(40);
         const DirectoryHistory history = read(server);
-        QCOMPARE(history.problems.size(), std::size_t{2});
+        QCOMPARE(history.problems.size(), 2UZ);
         QVERIFY(history.problems[0].location.english.starts_with("snapshot.100000020, byte "));
         QVERIFY(history.problems[1].location.english.starts_with("log.100000021, byte "));
         QCOMPARE(valueAt(history, 0x30), "47");
@@ -121,7 +121,7 @@ private slots:
         server.files.at("log.100000001") += codec::encodeLogRecord(
             {{}, 0, DataFiles::zxid(3), 0, tree::CreateTxn{"", tree::Data("x"), tree::openAcl(), {}, 2}});
         const DirectoryHistory history = read(server);
-        QVERIFY(problemsOf(history).find("a path must not be empty") != std::string::npos);
+        QVERIFY(problemsOf(history).contains("a path must not be empty"));
         QCOMPARE(history.txns.back()->zxid.counter(), 2U);
     }
 

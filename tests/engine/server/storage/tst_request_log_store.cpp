@@ -45,7 +45,7 @@ private slots:
         const FileContentMap files = filesOf(withVotes());
         DurableState read = recoverFrom(files).value().state;
         QVERIFY(filesOf(read) == files);
-        QCOMPARE(read.votes.size(), std::size_t{6});
+        QCOMPARE(read.votes.size(), 6UZ);
         QCOMPARE(execute(read.snapshot, *read.votes.at(5).entry).outcome.path, std::string("/a"));
     }
 

@@ -293,7 +293,7 @@ private slots:
         const std::string snapshot = snapshotOf(all->state, 3);
         files["snapshot.100000003"] = snapshot;
         QVERIFY(!storage::recover(files)->snapshotError);
-        for (const std::size_t size : {std::size_t{0}, std::size_t{10}, snapshot.size() / 2, snapshot.size() - 1}) {
+        for (const std::size_t size : {0UZ, 10UZ, snapshot.size() / 2, snapshot.size() - 1}) {
             files["snapshot.100000003"] = snapshot.substr(0, size);
             const auto found = storage::recover(files);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
@@ -343,7 +343,7 @@ private slots:
         storage::FileContentMap later = afterRepairs(files, found->repairSteps);
         QVERIFY(later["snapshot.100000003"] == snapshot);
         QVERIFY(later["snapshot.100000003.gz"] == packed);
-        for (const std::size_t size : {std::size_t{0}, std::size_t{20}, packed.size() / 2, packed.size() - 1}) {
+        for (const std::size_t size : {0UZ, 20UZ, packed.size() / 2, packed.size() - 1}) {
             files["snapshot.100000003.gz"] = packed.substr(0, size);
             QCOMPARE(storage::recover(files).error().message(),
                      std::string("snapshot.100000003.gz: corrupt or truncated gzip file"));
@@ -430,7 +430,7 @@ private slots:
         log += log.substr(codec::LogHeaderBytes, 40) + std::string(100, '\0');
         const auto found = storage::recover(files);
         QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
-        QCOMPARE(found->txnsSinceSnapshot, std::size_t{3});
+        QCOMPARE(found->txnsSinceSnapshot, 3UZ);
         const storage::FileContentMap repaired = afterRepairs(files, found->repairSteps);
         QVERIFY(repaired.at("log.100000001") == whole);
         log = whole;
@@ -493,7 +493,7 @@ private slots:
         QVERIFY(history.log()[0]->zxid.counter() == history.baseSnapshot().zxid().counter() + 1);
         QVERIFY(history.baseSnapshot().tree.lastZxid() == history.baseSnapshot().zxid());
         QVERIFY(some->state.diskSnapshotZxid == Zxid{});
-        QCOMPARE(some->txnsSinceSnapshot, std::size_t{9});
+        QCOMPARE(some->txnsSinceSnapshot, 9UZ);
     }
 
     /// Recovery must not load whole files, because together they may be much larger than a replica's memory.

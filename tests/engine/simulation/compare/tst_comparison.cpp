@@ -266,7 +266,7 @@ private slots:
         comparison.dropFutureCommands();
         comparison.runUntil(Time(9990ms));  // between two requests
         ComparisonPlan plan = comparison.plan();
-        QCOMPARE(plan.script.size(), std::size_t{2});
+        QCOMPARE(plan.script.size(), 2UZ);
 
         plan.endTime = comparison.now();
         Comparison again(plan);
@@ -409,7 +409,7 @@ private slots:
             return out;
         };
         const std::vector<SessionId> sessions = sessionsOf(1);
-        QCOMPARE(sessions.size(), std::size_t{11});  // one reader and one writer per server, plus the setup client
+        QCOMPARE(sessions.size(), 11UZ);  // one reader and one writer per server, plus the setup client
         QVERIFY(sessions == sessionsOf(0));
     }
 

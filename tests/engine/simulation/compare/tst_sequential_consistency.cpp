@@ -155,7 +155,7 @@ private slots:
                 QCOMPARE(verdict == ConsistencyLevel::None, goesBack(history));
         }
         QVERIFY(!verdicts.contains(ConsistencyLevel::Undecided));  // histories this short are always decidable
-        QCOMPARE(verdicts.size(), std::size_t{4});
+        QCOMPARE(verdicts.size(), 4UZ);
         for (const auto& [verdict, count] : verdicts)
             qInfo("%s: %d", toString(verdict).data(), count);
     }

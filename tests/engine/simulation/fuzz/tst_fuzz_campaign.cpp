@@ -239,9 +239,9 @@ private slots:
 
         const std::string summary = describe(result, "sim fuzz --servers 3");
         QVERIFY(summary.find("3 seeds, 1 invalid, 1 with a violation") != std::string::npos);
-        QVERIFY(summary.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --servers 3 --seeds 3..3\n") !=
-                std::string::npos);
-        QVERIFY(summary.find("INVALID seed 2") != std::string::npos);
+        QVERIFY(
+            summary.contains("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --servers 3 --seeds 3..3\n"));
+        QVERIFY(summary.contains("INVALID seed 2"));
 
         const auto json = nlohmann::json::parse(toJson(result, "sim fuzz --servers 3", 1.5, {}));
         QCOMPARE(json["violations"].get<int>(), 1);

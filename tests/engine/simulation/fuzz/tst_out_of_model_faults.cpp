@@ -52,7 +52,7 @@ std::vector<std::string> drawn(const CheckedTrace& trace, int draws) {
 }
 
 bool isOutOfModel(const std::string& command) {
-    const bool refusable = command.find(" rot zxid=") != std::string::npos;
+    const bool refusable = command.contains(" rot zxid=");
     return command.starts_with("disk ") && !refusable;
 }
 
@@ -93,7 +93,7 @@ private slots:
             for (int i = 0; i < 200; ++i) {
                 for (const std::string& command : faults.drawCommands(trace.tables(), rng)) {
                     if (isOutOfModel(command)) nodes.insert(command[5]);
-                    if (command.find(" rot zxid=") != std::string::npos) ++refusedToStart;
+                    if (command.contains(" rot zxid=")) ++refusedToStart;
                 }
             }
             QVERIFY(nodes.size() <= 1);

@@ -157,7 +157,7 @@ private slots:
             QCOMPARE(QString::fromStdString(seedText + runner.simulator().status()),
                      QString::fromStdString(seedText + model.status(end)));
             QCOMPARE(runner.report().unexpectedViolationCount, 0U);
-            served += model.status(end).find("serving") != std::string::npos ? 1 : 0;
+            served += model.status(end).contains("serving") ? 1 : 0;
         }
         QVERIFY(served > 5);
     }

@@ -220,7 +220,7 @@ private slots:
                                  "expire client a", "recipe lock /l", "conn 1 open 1"}) {
             const Result<Text> result = ensemble.tryExecute(text);
             QVERIFY2(!result.ok(), text);
-            QVERIFY2(result.error().message().find("basic Raft") != std::string::npos, text);
+            QVERIFY2(result.error().message().contains("basic Raft"), text);
         }
     }
 

@@ -99,7 +99,7 @@ private slots:
         const ScenarioOutcome outcome = run(*parsed);
         QVERIFY2(outcome.exitCode == 0, outcome.transcript.c_str());
         for (const char* line : {"question: Q", "answer: R", "task: T", "explanation: E"})
-            QVERIFY2(outcome.transcript.find(line) != std::string::npos, line);
+            QVERIFY2(outcome.transcript.contains(line), line);
     }
 
     void recapSurvivesFormatting() {
@@ -301,7 +301,7 @@ private slots:
         runner.setTraceLimit(0, "for a lesson");
         execute(runner, "kill 2");
         QVERIFY(runner.lessonPosition().stage == Stage::Failed);
-        QCOMPARE(runner.lessonPosition().pageNumber, std::size_t{1});
+        QCOMPARE(runner.lessonPosition().pageNumber, 1UZ);
     }
 
     void startsAtAnyPage() {

@@ -54,7 +54,7 @@ private slots:
         QCOMPARE(QString::fromStdString(outcome.failure ? outcome.failure->message() : ""), QString());
         QCOMPARE(outcome.exitCode, 0);
         QVERIFY(outcome.trace.starts_with(trace::StreamMagic));
-        QVERIFY(outcome.transcript.find("established epoch 2") != std::string::npos);
+        QVERIFY(outcome.transcript.contains("established epoch 2"));
 
         // The scenario has no watches and ends no session, so some S checks are not exercised. Neither is Z-15, because
         // no disk loses a transaction.
@@ -172,7 +172,7 @@ private slots:
         runner.run();
         QVERIFY(!runner.failure());
         const auto commands = runner.takeCommands();
-        QCOMPARE(commands.size(), std::size_t{2});
+        QCOMPARE(commands.size(), 2UZ);
         QCOMPARE(commands[0].handledEventCount, std::uint64_t{100});
         QCOMPARE(commands[1].handledEventCount, std::uint64_t{101});
         QVERIFY(commands[0].source == trace::CommandSource::User);
@@ -298,7 +298,7 @@ private slots:
         QCOMPARE(QString::fromStdString(outcome.failure->location.english), "f.scenario:" + QString::number(line));
         QVERIFY2(QString::fromStdString(outcome.failure->text.english).contains(words),
                  outcome.failure->text.english.c_str());
-        QVERIFY(outcome.transcript.find("FAILED: ") != std::string::npos);
+        QVERIFY(outcome.transcript.contains("FAILED: "));
     }
 
     /// Test runners show only the first line of a failure.
@@ -328,7 +328,7 @@ private slots:
 
         for (trace::CheckerStatus& check : report.checkerStatuses)
             check.isObservable = false;
-        QVERIFY(toJunitXml({{scenario, report}}).find("<skipped message=\"not checked") != std::string::npos);
+        QVERIFY(toJunitXml({{scenario, report}}).contains("<skipped message=\"not checked"));
     }
 
     void reportOmitsPassword() {
@@ -336,8 +336,8 @@ private slots:
         ScenarioRunner runner(scenario);
         runner.run();
         for (const std::string& text : {toText(scenario, runner.report()), toJunitXml({{scenario, runner.report()}})}) {
-            QVERIFY2(text.find("auth hashed") != text.npos, text.c_str());
-            QVERIFY2(text.find("secret") == text.npos, text.c_str());
+            QVERIFY2(text.contains("auth hashed"), text.c_str());
+            QVERIFY2(!text.contains("secret"), text.c_str());
         }
     }
 
@@ -393,7 +393,7 @@ private slots:
         runner.setCancelPredicate([&calls] { return ++calls == 10; });
         runner.run();
         QCOMPARE(runner.failure()->text.english, std::string("canceled"));
-        QCOMPARE(runner.takeCommands().size(), std::size_t{10});
+        QCOMPARE(runner.takeCommands().size(), 10UZ);
     }
 
     void onStopsAtTheEvent() {
@@ -449,7 +449,7 @@ private slots:
                      "repeat 300 client x: create -s /n- 1\n"
                      "expect responses x ok\n"));
         QCOMPARE(outcome.exitCode, 0);
-        QVERIFY(outcome.transcript.find("similar records omitted") != std::string::npos);
+        QVERIFY(outcome.transcript.contains("similar records omitted"));
         QVERIFY(std::count(outcome.transcript.begin(), outcome.transcript.end(), '\n') < 150);
         QVERIFY2(outcome.transcript.find("committed") < outcome.transcript.rfind("/n-0000000299"),
                  "the last write is missing");

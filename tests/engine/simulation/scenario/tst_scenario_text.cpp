@@ -215,7 +215,7 @@ private slots:
         QVERIFY(second->question == first->question);
         QVERIFY(second->branches == first->branches);
         QCOMPARE(format(*second), text);
-        QVERIFY(text.find("\xe9\x80\x89\xe4\xb8\xbe") != std::string::npos);
+        QVERIFY(text.contains("\xe9\x80\x89\xe4\xb8\xbe"));
     }
 
     void keepsEmptyBranches() {
@@ -245,8 +245,8 @@ private slots:
         const auto s = parse("wait 1s\nbranch a\n  kill 1\nbranch b\n  kill 2\nverify\n", "f");
         QVERIFY(s.ok());
         const auto all = expandBranches(*s);
-        QCOMPARE(all.size(), std::size_t{2});
-        QCOMPARE(all[0].steps.size(), std::size_t{3});
+        QCOMPARE(all.size(), 2UZ);
+        QCOMPARE(all[0].steps.size(), 3UZ);
         QVERIFY(all[0].steps[1].action == StepAction(RunCommand{"kill 1", 1}));
         QVERIFY(all[1].steps[1].action == StepAction(RunCommand{"kill 2", 1}));
         QVERIFY(std::holds_alternative<VerifyInvariants>(all[1].steps[2].action));
@@ -448,7 +448,7 @@ private slots:
             line += "at 0s ";
         const auto s = parse(line + "kill 1\n", "f");
         QVERIFY(s.ok());
-        QCOMPARE(s->steps.size(), std::size_t{200'001});
+        QCOMPARE(s->steps.size(), 200'001UZ);
     }
 
     void limitsExpandedSize() {

@@ -197,7 +197,7 @@ private slots:
         const auto disks = std::get<GivenDisks>(resolveGivenState(figure.value().config));
         const ElectionOutlook outlook = outlookOf(disks, figure->config);
         QVERIFY(outlook.possibleLeaders.nodes() == (std::vector{NodeId{1}, NodeId{2}, NodeId{4}, NodeId{5}}));
-        QCOMPARE(outlook.commonLog.size(), std::size_t{9});
+        QCOMPARE(outlook.commonLog.size(), 9UZ);
     }
 
     void impossibleStateNamesThePlaceAndTheRule_data() {
@@ -283,7 +283,7 @@ private slots:
             "given 5 log=7 down=on\n",
             "state");
         const auto disks = std::get<GivenDisks>(resolveGivenState(state.value().config));
-        QCOMPARE(disks.at(NodeId{1}).log.size(), std::size_t{8});
+        QCOMPARE(disks.at(NodeId{1}).log.size(), 8UZ);
         QVERIFY(outlookOf(disks, state->config).possibleLeaders.nodes() == std::vector{NodeId{2}});
 
         CheckedEnsemble run(state->config);
@@ -300,7 +300,7 @@ private slots:
         CheckedEnsemble run(state.value().config);
         run.execute("propose P2 y");
         run.pass(5s);
-        QVERIFY2(run.violations.find("may not be reachable") != std::string::npos, run.violations.c_str());
+        QVERIFY2(run.violations.contains("may not be reachable"), run.violations.c_str());
     }
 };
 

@@ -128,7 +128,7 @@ private slots:
         ensemble.pass(500ms);
         for (const char* reader : {"bob", "cem", "dan"})
             QCOMPARE(ensemble.known(reader), "white");
-        QVERIFY(std::ranges::find(ensemble.learned["bob"], "green") == ensemble.learned["bob"].end());
+        QVERIFY(!std::ranges::contains(ensemble.learned["bob"], "green"));
         QVERIFY(!ensemble.tryExecute("recipe config /config value=white"));
     }
 

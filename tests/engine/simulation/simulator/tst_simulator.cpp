@@ -796,7 +796,7 @@ private slots:
         QCOMPARE(resolve("all"), std::string("123456"));
         QCOMPARE(resolve("observers"), std::string("6"));
         QCOMPARE(resolve("minority").size(), 2U);
-        QVERIFY(resolve("minority").find(leader) != std::string::npos);
+        QVERIFY(resolve("minority").contains(leader));
         QCOMPARE(resolve("majority").size(), 3U);
         QCOMPARE(resolve("followers").size(), 4U);
         QCOMPARE(resolve("follower").size(), 1U);

@@ -76,8 +76,8 @@ private slots:
     void mntrOmitsUnavailableMetrics() {
         MonitoredEnsemble ensemble;
         const std::string mntr = ensemble.sendWord("mntr");
-        QVERIFY(mntr.find("zk_ephemerals_count\t1\n") != std::string::npos);
-        QVERIFY(mntr.find("descriptor") == std::string::npos);
+        QVERIFY(mntr.contains("zk_ephemerals_count\t1\n"));
+        QVERIFY(!mntr.contains("descriptor"));
     }
 
     void outputIsDeterministic() {
@@ -91,7 +91,7 @@ private slots:
         MonitoredEnsemble ensemble;
         MonitoredEnsemble copy = ensemble;
         QCOMPARE(ensemble.sendWord("crst"), std::string("Connection stats reset.\n"));
-        QVERIFY(ensemble.sendWord("cons").find("lop=NA") != std::string::npos);
+        QVERIFY(ensemble.sendWord("cons").contains("lop=NA"));
         QVERIFY(copy.sendWord("cons").find("lop=NA") == std::string::npos);
     }
 };

@@ -111,7 +111,7 @@ private slots:
     void committedTransactionsAreLimitedInBytes() {
         constexpr std::uint32_t Count = 100;
         constexpr std::uint32_t Committed = Count / 2;
-        constexpr std::size_t Bytes = std::size_t{1} << 20U;
+        constexpr std::size_t Bytes = 1UZ << 20U;
         constexpr std::uint32_t Retained = Interner::MinRetainedTxnBytes / Bytes;
         Interner tables;
         std::vector<tree::TxnPtr> held;

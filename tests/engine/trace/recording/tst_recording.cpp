@@ -286,7 +286,7 @@ private slots:
         QVERIFY(part.checkpoint->lastSeq > 0);
 
         // The path was defined in a segment that has been dropped.
-        QVERIFY(dump({part.batch}).find("path=/a") != std::string::npos);
+        QVERIFY(dump({part.batch}).contains("path=/a"));
         QCOMPARE(part.batch.records.back().seq, trace.batches[trace.batches.size() - 2].records.back().seq);
     }
 
@@ -328,7 +328,7 @@ private slots:
             std::size_t violations = 0;
             for (auto block = reader.next(); !block->empty(); block = reader.next())
                 violations += copy.appendBlock(*block).value().violations.size();
-            QCOMPARE(violations, std::size_t{1});
+            QCOMPARE(violations, 1UZ);
             QVERIFY(copy.progress().endTime == batch.endTime);
             QVERIFY(!copy.progress().checkerStatuses.front().isObservable);
         }
@@ -455,7 +455,7 @@ private slots:
             recorder.append(batch);
 
         QCOMPARE(recording.problem().value().message(), "cache: disk full");
-        QCOMPARE(recording.lastSegment() - recording.firstSegment(), std::size_t{2});
+        QCOMPARE(recording.lastSegment() - recording.firstSegment(), 2UZ);
         const WindowPart part = TraceWindow(recording, recording.firstSegment()).read(SIZE_MAX);
         QCOMPARE(part.batch.records.back().seq, trace.batches.back().records.back().seq);
         QVERIFY(recording.contents().ok());

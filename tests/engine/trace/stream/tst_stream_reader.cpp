@@ -232,7 +232,7 @@ private slots:
         const auto next = reader.next(7);
         QVERIFY2(next.ok(), next.ok() ? "" : next.error().message().c_str());
         QCOMPARE(next->texts, (std::vector<Text>{"third"}));
-        QCOMPARE(next->records.size(), std::size_t{1});
+        QCOMPARE(next->records.size(), 1UZ);
         QCOMPARE(next->records[0].seq, second.records[0].seq);
     }
 

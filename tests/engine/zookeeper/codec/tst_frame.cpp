@@ -35,7 +35,7 @@ private slots:
     void bufferedReturnsUnconsumedBytes() {
         FrameReader r;
         r.feed(captured::frame("one") + captured::frame("two") + "th");
-        QCOMPARE(r.bufferedBytes().size(), std::size_t{16});
+        QCOMPARE(r.bufferedBytes().size(), 16UZ);
         QCOMPARE(r.next().value(), std::string("one"));
         QCOMPARE(r.bufferedBytes(), captured::frame("two") + "th");
         QCOMPARE(r.next().value(), std::string("two"));
@@ -69,7 +69,7 @@ private slots:
             r.feed(captured::frame("good"));
             QVERIFY(!r.next());
             QVERIFY(r.isBroken());
-            QCOMPARE(r.bufferedBytes().size(), std::size_t{4});  // the reader buffers nothing more after an error
+            QCOMPARE(r.bufferedBytes().size(), 4UZ);  // the reader buffers nothing more after an error
         }
     }
 

@@ -58,7 +58,7 @@ private slots:
         QVERIFY((r.readStrings() == std::vector<std::string>{"x", ""}));
         QVERIFY((r.readAcl() == std::vector<tree::Acl>{{31, "world", "anyone"}}));
         QVERIFY(r.ok());
-        QCOMPARE(r.remaining(), std::size_t{0});
+        QCOMPARE(r.remaining(), 0UZ);
     }
 
     void statIs68Bytes() {
@@ -150,7 +150,7 @@ private slots:
     }
 
     void rejectsAVectorOfTooManyElements() {
-        const std::string bytes = captured::bytes("001e8481") + std::string(std::size_t{4} * 2'000'001, '\0');
+        const std::string bytes = captured::bytes("001e8481") + std::string(4UZ * 2'000'001, '\0');
         JuteReader reader(bytes);
         QVERIFY(reader.readStrings().empty());
         QVERIFY(!reader.ok());

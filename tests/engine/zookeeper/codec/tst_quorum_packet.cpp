@@ -94,7 +94,7 @@ private slots:
         const tree::Tree tree = populated();
         const std::string ping = bytes("00000005 0000000100000000 00000000 ffffffff");
         const std::string all = encodeSnapshotStream(tree) + ping;
-        for (const std::size_t piece : {std::size_t{1}, std::size_t{7}, std::size_t{1000}, all.size()}) {
+        for (const std::size_t piece : {1UZ, 7UZ, 1000UZ, all.size()}) {
             PacketReader reader(MaxPacketBytes);
             reader.expectSnapshot(tree.lastZxid());
             std::optional<tree::Tree> read;
@@ -162,7 +162,7 @@ private slots:
             const auto part = readElectionHandshake(std::string_view(wire).substr(0, n), used);
             QVERIFY(part.ok());
             QVERIFY(!*part);
-            QCOMPARE(used, std::size_t{0});
+            QCOMPARE(used, 0UZ);
         }
         const auto old = readElectionHandshake(bytes("0000000000000007"), used);
         QVERIFY(old.ok());

@@ -72,7 +72,7 @@ private slots:
         QCOMPARE(read->approximateDataSize(), before.tree.approximateDataSize());
         QVERIFY(read->ephemeralsOf(SessionId{9}) == std::vector<std::string>{"/a/mine"});
         QCOMPARE(read->ephemeralCount(), before.tree.ephemeralCount());
-        QCOMPARE(read->sessions().size(), std::size_t{1});
+        QCOMPARE(read->sessions().size(), 1UZ);
         QCOMPARE(read->find("/a")->childCount, 1);
         QVERIFY(*read->find("/a")->acl == *before.tree.find("/a")->acl);
         const std::int64_t later = 1767225600000 + 60000;

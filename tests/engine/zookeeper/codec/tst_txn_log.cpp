@@ -53,7 +53,7 @@ private slots:
         const std::string file = codec::encodeLogHeader() + captured::bytes(Record);
         const auto log = codec::readLog(file, false);
         QVERIFY(log.ok());
-        QCOMPARE(log->records.size(), std::size_t{1});
+        QCOMPARE(log->records.size(), 1UZ);
         QCOMPARE(captured::hex(codec::encodeLogRecord(*log->records[0].txn)), captured::hex(captured::bytes(Record)));
     }
 
@@ -63,7 +63,7 @@ private slots:
         const auto log = codec::readLog(file, false);
         QVERIFY(log.ok());
         QVERIFY(!log->hasTornTail);
-        QCOMPARE(log->records.size(), std::size_t{3});
+        QCOMPARE(log->records.size(), 3UZ);
         QCOMPARE(log->validBytes, ends[2]);
     }
 
@@ -177,7 +177,7 @@ private slots:
         parts.addSession(SessionId{0x0100000000000001}, {4000});
         const std::string file = codec::encodeSnapshot(std::move(parts).build(Zxid{5}).value());
         QVERIFY(captured::hex(file).starts_with("5a4b534e00000002ffffffffffffffff00000001010000000000000100000fa0"));
-        QVERIFY(file.find(captured::bytes(SnapNode)) != std::string::npos);
+        QVERIFY(file.contains(captured::bytes(SnapNode)));
         QVERIFY(captured::hex(file).ends_with("000000012f"));
         QVERIFY(codec::decodeSnapshot(file, Zxid{5}).ok());
     }
@@ -217,7 +217,7 @@ private slots:
         QVERIFY2(log.ok(), log ? "" : log.error().message().c_str());
         tree::Tree tree;
         tree.apply(*log->records.at(0).txn);
-        QCOMPARE(tree.find("/old")->data.size(), std::size_t{1});
+        QCOMPARE(tree.find("/old")->data.size(), 1UZ);
         QCOMPARE(tree.find("/")->cversion, 1);
         QVERIFY(tree.find("/")->pzxid == Zxid{2});
     }

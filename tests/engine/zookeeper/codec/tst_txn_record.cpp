@@ -50,7 +50,7 @@ private slots:
 
     void fieldsOfTheCapturedCreate() {
         const tree::Txn txn = decoded(CreateT);
-        QCOMPARE(captured::bytes(CreateT).size(), std::size_t{87});
+        QCOMPARE(captured::bytes(CreateT).size(), 87UZ);
         QCOMPARE(txn.session.value, std::int64_t{0x01000016bc2d0000});
         QCOMPARE(txn.cxid, 1);
         QVERIFY(txn.zxid == Zxid{0x100000008});

@@ -131,8 +131,8 @@ private slots:
                                    "DigestAuthenticationProvider.superDigest=super:abc=\n",
                                "zoo.cfg");
             QVERIFY(config.ok());
-            QCOMPARE(config->snapCount, std::size_t{77});
-            QCOMPARE(config->maxBufferBytes, std::size_t{4096});
+            QCOMPARE(config->snapCount, 77UZ);
+            QCOMPARE(config->maxBufferBytes, 4096UZ);
             QVERIFY(config->extendedTypesEnabled);
             QVERIFY(!config->forceSync);
             QVERIFY(config->skipAcl);
@@ -178,7 +178,7 @@ private slots:
     void warnsAboutUnknownKeys() {
         const auto config = parseZooConfig("dataDir=/d\nfoo=1\nsyncEnabled=false\nelectionAlg=3\n", "zoo.cfg");
         QVERIFY(config.ok());
-        QCOMPARE(config->warnings.size(), std::size_t{3});
+        QCOMPARE(config->warnings.size(), 3UZ);
         QCOMPARE(config->warnings[0].line, 2);
         QCOMPARE(config->warnings[0].text, std::string("foo is an unknown key and is ignored"));
         QCOMPARE(config->warnings[1].text, std::string("syncEnabled is not supported and is ignored"));
@@ -188,7 +188,7 @@ private slots:
     void acceptsDisabledSecuritySetting() {
         const auto config = parseZooConfig("dataDir=/d\nclientPort=1\nsslQuorum=false\n", "zoo.cfg");
         QVERIFY(config.ok());
-        QCOMPARE(config->warnings.size(), std::size_t{1});
+        QCOMPARE(config->warnings.size(), 1UZ);
         QCOMPARE(config->warnings[0].text, std::string("sslQuorum is not supported and is ignored"));
     }
 
@@ -196,7 +196,7 @@ private slots:
         const auto config = parseZooConfig(
             "dataDir=/d\nskipACL=true\nforceSync=false\nenforceQuota=yes\nextendedTypesEnabled=no", "zoo.cfg");
         QVERIFY(config.ok());
-        QCOMPARE(config->warnings.size(), std::size_t{3});
+        QCOMPARE(config->warnings.size(), 3UZ);
         QCOMPARE(config->warnings[0].line, 2);
         QCOMPARE(config->warnings[0].text,
                  std::string("skipACL: \"true\" leaves this setting disabled; only \"yes\" enables it"));
@@ -210,7 +210,7 @@ private slots:
         const std::string text = "dataDir=/d\nsnapCount=100,000\npreAllocSize=64M\njute.maxbuffer=-1\nsnapCount=1\n";
         const auto config = parseZooConfig(text + "preAllocSize=10\npreAllocSize=64M\nsnapCount=1,000", "zoo.cfg");
         QVERIFY(config.ok());
-        QCOMPARE(config->warnings.size(), std::size_t{3});
+        QCOMPARE(config->warnings.size(), 3UZ);
         QCOMPARE(config->warnings[0].message(),
                  std::string("zoo.cfg:4: jute.maxbuffer: invalid value \"-1\"; using 1048575"));
         QCOMPARE(config->warnings[1].message(),
@@ -224,7 +224,7 @@ private slots:
         QVERIFY(config.ok());
         QCOMPARE(config->ensemble.servers.at(NodeId{1}).quorumAddress.host, std::string("other"));
         QCOMPARE(config->clientAddress->port, 2182);
-        QCOMPARE(config->warnings.size(), std::size_t{1});
+        QCOMPARE(config->warnings.size(), 1UZ);
         QCOMPARE(config->warnings[0].message(), std::string("zoo.cfg:6: server.1 is overridden on line 9"));
     }
 
@@ -236,14 +236,13 @@ private slots:
     }
 
     void parsesAutopurgeSettings() {
-        QCOMPARE(parseZooConfig("dataDir=/d\n", "zoo.cfg")->snapshotsToKeep, std::size_t{0});
-        QCOMPARE(parseZooConfig("dataDir=/d\nautopurge.snapRetainCount=5\n", "zoo.cfg")->snapshotsToKeep,
-                 std::size_t{0});
+        QCOMPARE(parseZooConfig("dataDir=/d\n", "zoo.cfg")->snapshotsToKeep, 0UZ);
+        QCOMPARE(parseZooConfig("dataDir=/d\nautopurge.snapRetainCount=5\n", "zoo.cfg")->snapshotsToKeep, 0UZ);
         const std::string on = "dataDir=/d\nautopurge.purgeInterval=1\n";
-        QCOMPARE(parseZooConfig(on, "zoo.cfg")->snapshotsToKeep, std::size_t{3});
-        QCOMPARE(parseZooConfig(on + "autopurge.snapRetainCount=5\n", "zoo.cfg")->snapshotsToKeep, std::size_t{5});
+        QCOMPARE(parseZooConfig(on, "zoo.cfg")->snapshotsToKeep, 3UZ);
+        QCOMPARE(parseZooConfig(on + "autopurge.snapRetainCount=5\n", "zoo.cfg")->snapshotsToKeep, 5UZ);
         const auto few = parseZooConfig(on + "autopurge.snapRetainCount=1\n", "zoo.cfg");
-        QCOMPARE(few->snapshotsToKeep, std::size_t{3});
+        QCOMPARE(few->snapshotsToKeep, 3UZ);
         QCOMPARE(few->warnings.at(0).text,
                  std::string("autopurge.snapRetainCount: value is too small; retaining 3 snapshots"));
     }
@@ -281,7 +280,7 @@ private slots:
         const std::string groups = "group.1=1:2\nweight.2=3\n";
         const auto config = parseZooConfig(Three + groups, "zoo.cfg");
         QVERIFY2(config.ok(), errorOf(Three + groups).c_str());
-        QCOMPARE(config->ensemble.membership().groups.size(), std::size_t{1});
+        QCOMPARE(config->ensemble.membership().groups.size(), 1UZ);
         QCOMPARE(config->ensemble.membership().weightOf(NodeId{2}), std::uint64_t{3});
         QVERIFY(config->ensemble.text().ends_with("group.1=1:2\nweight.2=3\nversion=0"));
     }

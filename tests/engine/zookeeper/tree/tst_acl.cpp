@@ -226,7 +226,7 @@ private slots:
         acl.push_back({Create, "ip", "127.9.9.9/8"});
 
         const AclList one = list(acl);
-        QCOMPARE(one->index.size(), std::size_t{4});
+        QCOMPARE(one->index.size(), 4UZ);
         for (const AclPermission perm :
              {AclPermission::Read, AclPermission::Write, AclPermission::Create, AclPermission::Delete})
             QCOMPARE(qs::tree::permits(one, perm, Local), perm != AclPermission::Delete);

@@ -56,7 +56,7 @@ private slots:
             server.run(MultiRequest{{server.part("/a"), server.part("/a/b"), SetDataRequest{"/a", Data("x"), 0}}});
         QCOMPARE(codes(out), (std::vector<int>{0, 0, 0}));
         QVERIFY(server.tree.find("/a")->czxid == server.tree.find("/a/b")->czxid);
-        QCOMPARE(out.changes.size(), std::size_t{3});
+        QCOMPARE(out.changes.size(), 3UZ);
         QCOMPARE(*server.tree.find("/a")->data, std::string("x"));
     }
 

@@ -99,7 +99,7 @@ private slots:
         server.run(SetDataRequest{"/a", Data("new"), 0});
         QVERIFY(!copy.find("/a/b"));
         QCOMPARE(*copy.find("/a")->data, std::string("d"));
-        QCOMPARE(copy.children("/").size(), std::size_t{2});
+        QCOMPARE(copy.children("/").size(), 2UZ);
     }
 
     void versionsAndVisibleCversion() {
@@ -134,8 +134,8 @@ private slots:
         server.create("/e2", 1);
         QVERIFY(server.create("/e1/child").code == ErrorCode::NoChildrenForEphemerals);
         const ApplyOutcome closed = server.run(CloseSessionRequest{});
-        QCOMPARE(closed.changes.size(), std::size_t{2});
-        QCOMPARE(server.tree.children("/").size(), std::size_t{1});
+        QCOMPARE(closed.changes.size(), 2UZ);
+        QCOMPARE(server.tree.children("/").size(), 1UZ);
         QVERIFY(server.create("/late", 1).code == ErrorCode::SessionExpired);
     }
 
@@ -192,12 +192,12 @@ private slots:
         w.add(me, WatchKind::ChildWatch, "/x");
         w.add(me, WatchKind::ChildWatch, "/");
         const auto fired = w.fire({ChangeKind::Deleted, "/x", openAcl(), openAcl()});
-        QCOMPARE(fired.size(), std::size_t{2});
+        QCOMPARE(fired.size(), 2UZ);
         QVERIFY(fired[0].type == WatchEventType::NodeDeleted);
         QVERIFY(fired[1].type == WatchEventType::NodeChildrenChanged);
         QCOMPARE(fired[1].path, std::string("/"));
         QVERIFY(w.fire({ChangeKind::Created, "/x", openAcl(), openAcl()}).empty());
-        QCOMPARE(w.size(), std::size_t{0});
+        QCOMPARE(w.size(), 0UZ);
     }
 
     void setWatchesDetectsMissedEvents() {

@@ -71,7 +71,7 @@ private slots:
         QVERIFY(watches.remove(A, "/p", WatcherType::PersistentWatches));
         QCOMPARE(fired(watches, ChangeKind::Deleted, "/p/c"), std::string("1:NodeDeleted /p/c"));
         QVERIFY(watches.remove(A, "/p", WatcherType::RecursiveWatches));
-        QCOMPARE(watches.size() + watches.dataWatchCounts().paths, std::size_t{0});
+        QCOMPARE(watches.size() + watches.dataWatchCounts().paths, 0UZ);
     }
 
     void removalByKind() {
@@ -86,11 +86,11 @@ private slots:
         QVERIFY(watches.contains(A, "/x", WatcherType::AnyWatches));
         QVERIFY(watches.remove(A, "/x", WatcherType::AnyWatches));
         QVERIFY(!watches.remove(A, "/y", WatcherType::AnyWatches));
-        QCOMPARE(watches.size(), std::size_t{1});
+        QCOMPARE(watches.size(), 1UZ);
 
         watches.removeConnection(B);
         watches.sweepStaleWatches(SIZE_MAX);
-        QCOMPARE(watches.size(), std::size_t{0});
+        QCOMPARE(watches.size(), 0UZ);
     }
 
     void closedConnectionLeavesNoWatches() {
@@ -118,8 +118,8 @@ private slots:
         for (const std::uint32_t each : {1U, 2U, 3U})
             watches.removeConnection(ConnectionId{each});
         watches.sweepStaleWatches(SIZE_MAX);
-        QCOMPARE(watches.size(), std::size_t{0});
-        QCOMPARE(watches.memoryUsage(), std::size_t{0});
+        QCOMPARE(watches.size(), 0UZ);
+        QCOMPARE(watches.memoryUsage(), 0UZ);
     }
 
     /// All connections close at once when the leader changes, and no client is served in the meantime.
@@ -137,7 +137,7 @@ private slots:
             watches.removeConnection(ConnectionId{i});
         watches.sweepStaleWatches(SIZE_MAX);
         QVERIFY(test::cpuMs() - atTheEnd < toWatch);
-        QCOMPARE(watches.size(), std::size_t{100'000});
+        QCOMPARE(watches.size(), 100'000UZ);
     }
 
     void removedWatchesDoNotFireBeforeSweep() {
@@ -148,12 +148,12 @@ private slots:
         watches.removeConnection(A);
         QCOMPARE(watches.sweepStaleWatches(1), WatchTable::estimateBytesFor("/0"));
         QVERIFY(!watches.hasNoStaleWatches());
-        QCOMPARE(watches.dataWatches().size(), std::size_t{1});
+        QCOMPARE(watches.dataWatches().size(), 1UZ);
         QCOMPARE(fired(watches, ChangeKind::Deleted, "/9"), std::string("2:NodeDeleted /9"));
 
         watches.add(A, WatchKind::DataWatch, "/new");
         QVERIFY(watches.hasNoStaleWatches());
-        QCOMPARE(watches.size(), std::size_t{1});
+        QCOMPARE(watches.size(), 1UZ);
     }
 
     /// Compares with the same lookups among watches whose paths differ in their first bytes.
@@ -187,8 +187,8 @@ private slots:
         watches.add(B, WatchKind::DataWatch, "/");
         const TreeChange change{ChangeKind::DataChanged, "/a/b", openAcl(), nullptr};
         QVERIFY(watches.fire(change, {B}).empty());
-        QCOMPARE(watches.visitCount(), std::size_t{1});
-        QCOMPARE(watches.fire(change, {A}).size(), std::size_t{1});
+        QCOMPARE(watches.visitCount(), 1UZ);
+        QCOMPARE(watches.fire(change, {A}).size(), 1UZ);
     }
 
     void persistentWatchesAreNeverReplayed() {

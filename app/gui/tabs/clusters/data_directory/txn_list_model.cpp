@@ -14,7 +14,7 @@ namespace {
 bool txnMatches(const tree::Txn& txn, const std::string& word) {
     if (tree::isPlaceholder(txn)) return false;
 
-    const auto containsWord = [&word](std::string_view text) { return text.find(word) != std::string_view::npos; };
+    const auto containsWord = [&word](std::string_view text) { return text.contains(word); };
     // Formatting a time is slow, and only a word with a hyphen or a colon is meant as one.
     const bool canBeTime =
         word.find_first_not_of("0123456789-:.") == std::string::npos && word.find_first_of("-:") != std::string::npos;

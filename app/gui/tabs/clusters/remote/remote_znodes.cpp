@@ -33,7 +33,6 @@
 #include "app/gui/views/znodes/browser/znode_browser.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
 #include "app/model/clients/gui_client.h"
-#include "engine/base/containers.h"
 #include "engine/client/session/command_adapter.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -440,7 +439,7 @@ QString RemoteZnodePanel::unsavedChangesSummary() const {
 }
 
 bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {
-    return hasElement(m_editor->unsavedPaths(), path);
+    return std::ranges::contains(m_editor->unsavedPaths(), path);
 }
 
 /// Selects a znode that has no row in the tree, such as a search result or a deleted znode with unsaved text.

@@ -6,7 +6,6 @@
 
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/views/charts/axis_scale.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -204,7 +203,7 @@ void LaneLayout::addLegend() {
     using enum LaneSpan::Kind;
     m_y += m_gap;
     for (const LaneSpan::Kind kind : {Connected, Disconnected, Expired}) {
-        const bool isShown = hasElement(m_out.bars, kind, &LaneGeometry::Bar::kind);
+        const bool isShown = std::ranges::contains(m_out.bars, kind, &LaneGeometry::Bar::kind);
         if (isShown) addLegendEntry(kind, Lanes::titleOf(kind));
     }
     if (m_out.twoLeaders) addLegendEntry(std::nullopt, LaneText::twoLeaders());

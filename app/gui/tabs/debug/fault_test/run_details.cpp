@@ -180,7 +180,7 @@ void RunDetails::openRecording() {
 }
 
 void RunDetails::saveAsTest() {
-    constexpr std::size_t MaxScenarioBytes = std::size_t{64} << 20U;
+    constexpr std::size_t MaxScenarioBytes = 64UZ << 20U;
     const QJsonObject run = selected();
     const QString source = run[u"scenario"].toString();
     const auto text = io::readFile(nativePath(m_session.absolutePath(source)), MaxScenarioBytes);

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "app/model/diagnostics/incident_text.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -20,7 +19,7 @@ const ListedIncident* latestIncident(const std::vector<ListedIncident>& incident
 
 const ListedIncident* HistorySummary::find(const std::string& id) const {
     const auto hasId = [&id](const analysis::Incident& incident) {
-        return incident.id == id || hasElement(incident.effects, id, &analysis::Effect::id);
+        return incident.id == id || std::ranges::contains(incident.effects, id, &analysis::Effect::id);
     };
     return latestIncident(incidents, hasId);
 }

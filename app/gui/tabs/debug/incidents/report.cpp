@@ -1,5 +1,7 @@
 #include "app/gui/tabs/debug/incidents/report.h"
 
+#include <algorithm>
+
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
@@ -9,7 +11,6 @@
 #include "app/model/diagnostics/log_text.h"
 #include "engine/analysis/history/lookup.h"
 #include "engine/analysis/logs/log_trace.h"
-#include "engine/base/containers.h"
 
 namespace qs::tabs {
 
@@ -28,7 +29,7 @@ constexpr VirtualTime ReplayLead = VirtualTime::ofMs(100);
 /// Returns the charts that show the incident's cause and its effect.
 QList<Metric> metricsOf(const analysis::Incident& incident) {
     const analysis::Effect& effect = incident.mainEffect();
-    if (hasElement(effect.causes, analysis::CauseKind::SlowDisk, &analysis::Cause::kind))
+    if (std::ranges::contains(effect.causes, analysis::CauseKind::SlowDisk, &analysis::Cause::kind))
         return {Metric::Fsync, Metric::Latency};
     if (effect.symptom.as<analysis::Herd>()) return {Metric::Watches};
     if (effect.symptom.as<analysis::Expiry>() || effect.symptom.as<analysis::Refusals>()) return {Metric::Sessions};

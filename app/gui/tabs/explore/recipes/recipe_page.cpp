@@ -268,7 +268,7 @@ std::vector<std::string> RecipePage::detectedPaths() {
     for (const std::string& candidate : candidates) {
         const auto semaphore = node && isQueueRecipe() ? model::findSemaphore(node->tree, candidate) : std::nullopt;
         const std::string& path = semaphore ? semaphore->path : candidate;
-        if (!hasElement(out, path) && isRecipeAt(path)) out.push_back(path);
+        if (!std::ranges::contains(out, path) && isRecipeAt(path)) out.push_back(path);
     }
 
     // A single znode is only assumed to be a lock or an election, so queues come first.
@@ -292,7 +292,7 @@ std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
     if (chosen && !chosen->empty()) return *chosen;
 
     const std::string builtIn = builtInPath(m_shown->recipe);
-    if (paths.empty() || hasElement(paths, builtIn))
+    if (paths.empty() || std::ranges::contains(paths, builtIn))
         return builtIn.empty() ? defaultRecipeCommand(m_shown->recipe).path : builtIn;
     return paths.front();
 }
@@ -345,7 +345,7 @@ void RecipePage::refresh() {
         prompt = tr("No client has been seen using this recipe. The example adds clients that write under %1.")
                      .arg(toQString(examplePath));
     // Other clients may use the recipe elsewhere. The example must not join them at its own path.
-    const bool isExamplePathFree = !hasElement(paths, examplePath);
+    const bool isExamplePathFree = !std::ranges::contains(paths, examplePath);
 
     // Adds the buttons that start the example and resume the simulation to the recipe's own scene.
     const auto scene = [isExamplePathFree, make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](

@@ -5,6 +5,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTableView>
+#include <algorithm>
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
@@ -19,7 +20,6 @@
 #include "app/gui/views/znodes/editor/discard_prompt.h"
 #include "app/model/clients/gui_client.h"
 #include "app/model/znodes/client_text.h"
-#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -142,7 +142,7 @@ void AclDialog::signIn() {
         refresh();
 
         if (std::ranges::any_of(m_model->entries(), model::isMaskedEntry)) return;
-        if (hasElement(m_model->entries(), tree::digestIdentity(credentials), &tree::Acl::id)) {
+        if (std::ranges::contains(m_model->entries(), tree::digestIdentity(credentials), &tree::Acl::id)) {
             m_hint->setMessage(tr("The password for %1 matches the ACL.").arg(user), ui::Tone::Ok);
         } else if (toQString(acl()).contains(u"digest:%1:"_s.arg(user))) {
             m_hint->setMessage(

@@ -278,7 +278,7 @@ void SubtreeActions::writeDataFile() {
 
 void SubtreeActions::readDataFile() {
     // This is more than a znode can hold. The editor reports the actual limit.
-    constexpr std::size_t MaxDataFileBytes = std::size_t{2} * 1024 * 1024;
+    constexpr std::size_t MaxDataFileBytes = 2UZ * 1024 * 1024;
 
     ui::chooseFile(m_window, {ui::FileRequest::Open, tr("Load data from file")}, [this](const QString& file) {
         const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);

@@ -5,7 +5,6 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/client_text.h"
-#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -27,7 +26,7 @@ QString entryProblem(const tree::Acl& entry) {
     if (entry.scheme != "auth" && entry.id.empty()) return TypedAcl::tr("the ID is missing");
 
     // Only some versions of ZooKeeper support IPv6.
-    const bool isIpv4 = entry.scheme == "ip" && !hasElement(entry.id, ':');
+    const bool isIpv4 = entry.scheme == "ip" && !std::ranges::contains(entry.id, ':');
     if (isIpv4 && !isStandard(entry)) return TypedAcl::tr("expected an address such as 10.0.0.1 or 10.0.0.0/8");
 
     if (model::hasPlainPassword(entry))
@@ -105,7 +104,7 @@ QString TypedAcl::warningFor(const QStringList& identities) const {
         return tr("The servers may reject \"%1\". Check its scheme and its ID.")
             .arg(abbreviated(toQString(tree::formatAcl({*odd}))));
 
-    const bool hasAuth = hasElement(entries, "auth", &tree::Acl::scheme);
+    const bool hasAuth = std::ranges::contains(entries, "auth", &tree::Acl::scheme);
     if (hasAuth && identities.isEmpty())
         return tr("Sign in first. The auth scheme refers to the users you are signed in as.");
     if (hasAuth && userNamesOf(identities).size() < identities.size())

@@ -9,7 +9,6 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
-#include "engine/base/containers.h"
 
 namespace qs::views {
 
@@ -37,7 +36,7 @@ QString linePattern(SaveState state) {
 
 std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std::vector<std::string>& more) {
     for (const std::string& path : more)
-        if (!hasElement(first, path)) first.push_back(path);
+        if (!std::ranges::contains(first, path)) first.push_back(path);
     return first;
 }
 

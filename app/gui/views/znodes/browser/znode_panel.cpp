@@ -29,7 +29,6 @@
 #include "app/gui/views/znodes/editor/znode_editor.h"
 #include "app/model/text/protocol_presenter.h"
 #include "app/model/znodes/client_text.h"
-#include "engine/base/containers.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::views {
@@ -574,7 +573,7 @@ void ZnodePanel::goTo(const std::string& path) {
     const std::vector<std::string> unsaved = m_editor->unsavedPaths();
     if (m_tree->goToPath(path)) {
         m_tree->focusTree();
-    } else if (hasElement(unsaved, path)) {
+    } else if (std::ranges::contains(unsaved, path)) {
         showDraftOfDeletedZnode(path);
         openDetails(DataTab);
     } else {

@@ -121,7 +121,7 @@ std::optional<std::string> fromDisplayText(const QString& text, const DataDispla
     if (view.isPrettyPrinted) return restoreJsonWhitespace(text.toStdString(), before);
 
     QByteArray bytes = text.toUtf8();
-    if (before.find("\r\n") != std::string::npos) bytes.replace("\n", "\r\n");
+    if (before.contains("\r\n")) bytes.replace("\n", "\r\n");
     return bytes.toStdString();
 }
 

@@ -440,7 +440,7 @@ private slots:
         const SystemState& store = last->systems[Store];
         QCOMPARE(metricRowsOf(zab, *last).front().value, u"60%"_s);
         QCOMPARE(metricRowsOf(store, *last).front().value, u"100%"_s);
-        QCOMPARE(zab.metrics.atRiskWriteCount, std::size_t{0});
+        QCOMPARE(zab.metrics.atRiskWriteCount, 0UZ);
         QVERIFY(store.metrics.atRiskWriteCount > 0);
         QCOMPARE(availabilityText(zab.availabilityHistory.back(), 5), u"3 of 5 nodes available"_s);
         QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all nodes respond"_s);
@@ -868,7 +868,7 @@ private slots:
         QVERIFY(metricRowsOf(store, *state).back().details.endsWith(u"no successful reads"_s));
         QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all running nodes respond"_s);
         QCOMPARE(shortAvailabilityText(store.availabilityHistory.back(), 5), u"4 of 5"_s);
-        QCOMPARE(store.availabilityHistory.size(), std::size_t{1});
+        QCOMPARE(store.availabilityHistory.size(), 1UZ);
     }
 
     void conclusionMatchesRun_data() {

@@ -107,7 +107,7 @@ private slots:
         int maxConnections = 0;
         for (int i = 0; i < 60; ++i) {
             ensemble.pass(500ms);
-            QCOMPARE(clientsAt(ensemble.index.liveState(), ensemble.run.clients.requests).size(), std::size_t{1});
+            QCOMPARE(clientsAt(ensemble.index.liveState(), ensemble.run.clients.requests).size(), 1UZ);
             maxConnections = std::max(maxConnections, static_cast<int>(ensemble.index.clients().size()));
         }
         QCOMPARE(maxConnections, 2);

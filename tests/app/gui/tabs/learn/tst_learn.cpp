@@ -251,7 +251,7 @@ private slots:
 
         state.setPosition({1, Stage::Failed});
         state.startOver();
-        QCOMPARE(next.value().hintCount, std::size_t{0});
+        QCOMPARE(next.value().hintCount, 0UZ);
         QCOMPARE(next->selectedChoice, -1);
         QVERIFY(!next->wasGoalReached);
     }

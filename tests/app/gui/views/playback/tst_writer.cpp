@@ -300,7 +300,7 @@ private slots:
         ensemble.execute("client ada: get /a");
         ensemble.pass(1s);
         const auto clients = clientsAt(ensemble.index.liveState(), ensemble.run.clients.requests);
-        QCOMPARE(clients.size(), std::size_t{1});
+        QCOMPARE(clients.size(), 1UZ);
         QCOMPARE(clients.front().name, std::string("ada"));
         QVERIFY(clients.front().node == NodeId{2});
         QVERIFY(clients.front().lastRequest->getResult);

@@ -125,7 +125,7 @@ private slots:
         QCOMPARE(sequence.index.shownState().seq(), sequence.index.records().endOfStep(sequence.rows()[row + 1].seq));
 
         QTest::keyClick(&sequence.diagram, Qt::Key_Home);
-        QCOMPARE(sequence.diagram.sequenceGeometry().firstRow, std::size_t{0});
+        QCOMPARE(sequence.diagram.sequenceGeometry().firstRow, 0UZ);
 
         QTest::keyClick(&sequence.diagram, Qt::Key_End);
         QVERIFY(sequence.index.isLive());

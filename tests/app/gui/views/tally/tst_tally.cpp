@@ -72,7 +72,7 @@ private slots:
 
         ensemble.viewState.setAwaitingPrediction(true);
         QCOMPARE(tallyOf(ensemble).verdict, QString());
-        QCOMPARE(tallyOf(ensemble).voters.size(), std::size_t{4});
+        QCOMPARE(tallyOf(ensemble).voters.size(), 4UZ);
     }
 
     /// Node 1 joins while a proposal is outstanding. Its ACK of NEWLEADER is no ACK of the proposal.
@@ -201,7 +201,7 @@ private slots:
                              200ms);
         const std::vector<Tally> tallies = talliesOf(ensemble.index, ensemble.viewState);
         QVERIFY(ensemble.index.shownState().paxos().ballots().size() > 2);
-        QCOMPARE(tallies.size(), std::size_t{2});
+        QCOMPARE(tallies.size(), 2UZ);
         QCOMPARE(tallies[0].title, u"Ballot 1.1"_s);
         QVERIFY(tallies[1].verdict.startsWith(u"needs 2 more promise"));
 

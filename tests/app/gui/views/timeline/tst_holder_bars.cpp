@@ -28,7 +28,7 @@ private slots:
         };
 
         const std::vector<LockHolderBar> whileIsolated = bars("/");
-        QCOMPARE(whileIsolated.size(), std::size_t{3});
+        QCOMPARE(whileIsolated.size(), 3UZ);
         QCOMPARE(whileIsolated[1].label, u"zoe may be unaware of loss"_s);
         QVERIFY(!whileIsolated[0].isStale);
         QVERIFY(whileIsolated[1].isStale);
@@ -40,7 +40,7 @@ private slots:
         ensemble.execute("heal all");
         ensemble.pass(30s);
         const std::vector<LockHolderBar> afterHeal = bars("/");
-        QCOMPARE(afterHeal.size(), std::size_t{3});
+        QCOMPARE(afterHeal.size(), 3UZ);
         QVERIFY(afterHeal[1].isStale);
         QVERIFY(afterHeal[1].to < afterHeal[2].to);
         QVERIFY(bars("/other").empty());

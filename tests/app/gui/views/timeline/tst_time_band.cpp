@@ -163,7 +163,7 @@ private slots:
             timeline.flush();
         }
         const auto& spans = timeline.band.bandIndex().leaderSpans();
-        QCOMPARE(spans.size(), std::size_t{3});
+        QCOMPARE(spans.size(), 3UZ);
         QVERIFY(spans[1].lane != spans[2].lane);
         QVERIFY(spans[1].endTime.isNever());
         QVERIFY(spans[2].endTime.isNever());
@@ -251,7 +251,7 @@ private slots:
         QCOMPARE(crash.nodes.size(), 1);
 
         const std::vector<MarkSymbol> symbols = timeline.symbols();
-        QCOMPARE(symbols.size(), std::size_t{2});
+        QCOMPARE(symbols.size(), 2UZ);
         QVERIFY(symbols[1].x - symbols[0].x >= MarkRow.height);
     }
 
@@ -322,7 +322,7 @@ private slots:
         ShownBand timeline;
         for (int i = 0; i < 5; ++i)
             timeline.executeEach({"kill 1", "restart 1"}, 50ms);
-        QCOMPARE(timeline.stops().size(), std::size_t{10});
+        QCOMPARE(timeline.stops().size(), 10UZ);
 
         std::size_t shown = 0;
         for (const MarkSymbol& symbol : timeline.symbols())

@@ -112,7 +112,7 @@ private slots:
         QVERIFY(ensemble.index.inFlightMessages().size() > 12);
         const TopologyLayout layout = ensemble.layoutIn();
         ensemble.placeLabels(layout, MessageLayer::Motion::Moving);
-        QCOMPARE(ensemble.layer.labels().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
+        QCOMPARE(ensemble.layer.labels().size(), 6UZ);  // one PREPARE from each proposer to each acceptor
 
         for (const MessageLayer::Label& label : ensemble.layer.labels())
             QVERIFY(label.messageCount > 1);
@@ -230,7 +230,7 @@ private slots:
         };
 
         auto before = place();
-        QCOMPARE(before.size(), std::size_t{6});
+        QCOMPARE(before.size(), 6UZ);
 
         while (!before.empty()) {
             const InFlightMessage first = ensemble.index.inFlightMessages().at(before.front().sentSeq);

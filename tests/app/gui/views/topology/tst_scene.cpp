@@ -78,13 +78,13 @@ private slots:
 
     void showsIdleLinksOfUpToFiveNodes() {
         test::SimulatedRun five({.voterCount = 5});
-        QCOMPARE(test::sceneOf(five).links.size(), std::size_t{10});
+        QCOMPARE(test::sceneOf(five).links.size(), 10UZ);
 
         test::SimulatedRun seven({.voterCount = 7});
         SceneOptions focus;
-        QCOMPARE(test::sceneOf(seven, focus).links.size(), std::size_t{6});
+        QCOMPARE(test::sceneOf(seven, focus).links.size(), 6UZ);
         focus.hoveredItem = NodeId{1};
-        QCOMPARE(test::sceneOf(seven, focus).links.size(), std::size_t{11});
+        QCOMPARE(test::sceneOf(seven, focus).links.size(), 11UZ);
     }
 
     /// A new leader is shown as the leader only once it is serving, which matches the time band.
@@ -119,9 +119,9 @@ private slots:
 
         ensemble.execute("client ada at 1");
         const auto opening = watch();
-        QCOMPARE(ensemble.index.clients().size(), std::size_t{1});
+        QCOMPARE(ensemble.index.clients().size(), 1UZ);
         QVERIFY(ensemble.index.clients().begin()->second.session);
-        QCOMPARE(opening.size(), std::size_t{0});
+        QCOMPARE(opening.size(), 0UZ);
 
         ensemble.execute("client ada: create /a");
         const auto writing = watch();
@@ -148,7 +148,7 @@ private slots:
                               "hold ACK 1->2", "delay 1->2 20ms"});
         const TopologyScene scene = test::sceneOf(ensemble);
         const std::vector<FaultLabel> labels = placeFaultLabels(scene, test::layoutOf(scene, {968, 398}));
-        QCOMPARE(labels.size(), std::size_t{8});
+        QCOMPARE(labels.size(), 8UZ);
 
         for (std::size_t i = 0; i < labels.size(); ++i)
             for (std::size_t j = 0; j < i; ++j)
@@ -166,7 +166,7 @@ private slots:
         for (const LinkItem& link : links()) {
             if (!link.isActive) continue;
             QVERIFY(!link.hasNonCutFault());
-            QCOMPARE(link.faults.size(), std::size_t{1});  // one subtle marker without a label
+            QCOMPARE(link.faults.size(), 1UZ);  // one subtle marker without a label
             QVERIFY(link.faults.front().text.isEmpty());
         }
         ensemble.execute("delay 1->3 5ms");
@@ -298,7 +298,7 @@ private slots:
         ensemble.executeEach({"cut 1<->all", "cut 2<->all", "cut 3<->all"}, 20s);
 
         const TopologyScene scene = test::sceneOf(ensemble);
-        QCOMPARE(scene.groups().size(), std::size_t{1});
+        QCOMPARE(scene.groups().size(), 1UZ);
         QVERIFY(scene.footnote.startsWith(u"The network has 4 sides"_s));
     }
 

@@ -59,8 +59,8 @@ private slots:
     void distanceIsNoFault() {
         const ShownSites topology;
         const TopologyScene& scene = topology.canvas.scene();
-        QCOMPARE(scene.sites.size(), std::size_t{3});
-        QCOMPARE(scene.roundTrips.size(), std::size_t{3});
+        QCOMPARE(scene.sites.size(), 3UZ);
+        QCOMPARE(scene.roundTrips.size(), 3UZ);
         QCOMPARE(scene.roundTrips.front().shortText, u"60 ms"_s);
         QVERIFY(std::ranges::all_of(scene.links, [](const LinkItem& link) { return link.faults.empty(); }));
     }
@@ -141,7 +141,7 @@ private slots:
         test::click(map, map.mapLayout().nodes.at(3).center().toPoint());
         test::child<QAction>(map, "moveToSite2").trigger();
         test::child<QMenu>(map).close();
-        QCOMPARE(dialog.sites().siteOf(NodeId{1}), std::size_t{2});
+        QCOMPARE(dialog.sites().siteOf(NodeId{1}), 2UZ);
         auto& count = test::child<QComboBox>(dialog, "siteCount");
         count.setCurrentIndex(0);
         QVERIFY(dialog.sites() == Sites());

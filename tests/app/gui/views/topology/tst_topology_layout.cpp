@@ -231,7 +231,7 @@ private slots:
 
     void emptyViewHasLayout() {
         for (const QSize size : {QSize(0, 0), QSize(400, 1), QSize(1, 400)})
-            QCOMPARE(computeLayout({size, Grouping::Partition, groupsOf({3, 2})}).nodes.size(), std::size_t{5});
+            QCOMPARE(computeLayout({size, Grouping::Partition, groupsOf({3, 2})}).nodes.size(), 5UZ);
     }
 
     void longValueIsElidedInsteadOfDropped() {

@@ -185,7 +185,7 @@ private slots:
         QCOMPARE(replicas.stage(installed, 3, two), EntryStage::Durable);
         QCOMPARE(replicas.stage(installed, 3, other), EntryStage::Removed);
         // `two` and `other` have the same zxid but separate columns.
-        QCOMPARE(replicas.logIndex.columns().size(), std::size_t{3});
+        QCOMPARE(replicas.logIndex.columns().size(), 3UZ);
         QVERIFY(*replicas.logIndex.columnOf(two) != *replicas.logIndex.columnOf(other));
         const auto applied = replicas.apply(3, other);
         QCOMPARE(replicas.stage(applied, 3, two), EntryStage::Durable);

@@ -60,7 +60,7 @@ private slots:
 
         const analysis::TracedRequest& slow = all.at(SlowWriteNumber);
         const auto last = findLastRequests(run.recording, slow.receivedAt, 3).value();
-        QCOMPARE(last.size(), std::size_t{3});
+        QCOMPARE(last.size(), 3UZ);
         QCOMPARE(last.back().path, "/n" + std::to_string(SlowWriteNumber));
 
         // A copy without the first segments still has the whole request.

@@ -283,7 +283,7 @@ private slots:
         recipes.after(2s);
         recipes.execute("freeze client zoe");
         const RecipeScene& lost = recipes.after(8s);
-        QCOMPARE(lost.cards.size(), std::size_t{2});
+        QCOMPARE(lost.cards.size(), 2UZ);
         QCOMPARE(lost.cards.front().title, u"yan"_s);
         QCOMPARE(lost.cards.back().style, RecipeCard::Style::Stale);
         QCOMPARE(lost.cards.back().title, u"zoe"_s);
@@ -365,7 +365,7 @@ private slots:
 
         recipes.press("wakeMany");
         QCOMPARE(recipes.submitted.last(), u"recipe lock /lock clients=50"_s);
-        QCOMPARE(recipes.after(3s).overflowMarkers.size(), std::size_t{1});
+        QCOMPARE(recipes.after(3s).overflowMarkers.size(), 1UZ);
 
         recipes.press("lockRelease");
         QVERIFY2(recipes.after(2s).subtitle.startsWith(u"49 "_s), qPrintable(recipes.after(0ms).subtitle));
@@ -510,11 +510,11 @@ private slots:
         ShownRecipes recipes;
         recipes.press("recipe-names");
         recipes.press("namesTake");
-        QCOMPARE(recipes.after(2s).cards.size(), std::size_t{4});
+        QCOMPARE(recipes.after(2s).cards.size(), 4UZ);
 
         recipes.press("namesTake");
         const RecipeScene names = recipes.after(1s);
-        QCOMPARE(names.cards.size(), std::size_t{8});
+        QCOMPARE(names.cards.size(), 8UZ);
         QCOMPARE(names.cards.front().title, u"7"_s);
 
         recipes.press("namesDelete");
@@ -522,7 +522,7 @@ private slots:
 
         recipes.press("namesTake");
         const RecipeScene& again = recipes.after(1s);
-        QCOMPARE(again.cards.size(), std::size_t{12});
+        QCOMPARE(again.cards.size(), 12UZ);
         QCOMPARE(std::ranges::count(again.cards, RecipeCard::Style::Error, &RecipeCard::style), 8);
     }
 

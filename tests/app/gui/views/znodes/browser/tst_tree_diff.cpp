@@ -48,7 +48,7 @@ private slots:
         const auto closed = tree::makeAcl({{1, "world", "anyone"}});
         apply(right, 9, tree::SetAclTxn{"/acl", closed, 1});
         const TreeDiff diff(left, right);
-        QCOMPARE(diff.differences().size(), std::size_t{6});
+        QCOMPARE(diff.differences().size(), 6UZ);
         QCOMPARE(diff.kindOf("/acl"), DifferenceKind::Acl);
         QCOMPARE(diff.kindOf("/data"), DifferenceKind::Data);
         QCOMPARE(diff.kindOf("/here"), DifferenceKind::OnlyLeft);

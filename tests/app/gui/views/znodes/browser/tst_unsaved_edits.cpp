@@ -106,7 +106,7 @@ public:
         forgetSaved();
         const std::vector<std::string> asked = editor().unsavedPaths();
         for (const Word& word : m_words) {
-            if (std::ranges::find(asked, word.path) == asked.end() || m_panel->unsavedChangesText().isEmpty())
+            if (!std::ranges::contains(asked, word.path) || m_panel->unsavedChangesText().isEmpty())
                 return u"%1 in %2 is not reported as unsaved"_s.arg(QString::fromStdString(word.text), path(word));
             if (m_ensemble.index.isLive() && isShown(word.path) && !shows(word))
                 return u"%1 is not in the text of %2, shown as %3: %4"_s.arg(
@@ -125,7 +125,7 @@ public:
             if (!isShown(word.path)) goTo(word.path);
             if (!isShown(word.path)) return u"cannot navigate to %1"_s.arg(path(word));
             forgetSaved();
-            const bool isLeft = std::ranges::find(m_words, word.text, &Word::text) != m_words.end();
+            const bool isLeft = std::ranges::contains(m_words, word.text, &Word::text);
             if (isLeft && !shows(word))
                 return u"%1 is not restored in %2"_s.arg(QString::fromStdString(word.text), path(word));
         }
@@ -213,8 +213,7 @@ private:
         if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) m_savedData[set->path] += std::string(*set->data);
     }
     void forgetSaved() {
-        std::erase_if(m_words,
-                      [this](const Word& word) { return m_savedData[word.path].find(word.text) != std::string::npos; });
+        std::erase_if(m_words, [this](const Word& word) { return m_savedData[word.path].contains(word.text); });
     }
 
     ZnodeEditor& editor() const { return child<ZnodeEditor>(*m_panel); }
