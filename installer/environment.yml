@@ -16,13 +16,13 @@ dependencies:
   - gxx=16.2.0
   - hatchling=1.32.4
   - kazoo=2.10.0
-  - libdeflate=1.25
+  - libdeflate=1.26
   - libgl-devel=1.7.0
   - mimalloc=3.4.1
   - nettle=3.10.1
   - ninja=1.13.2
   - nlohmann_json=3.12.0
-  - patchelf=0.17.2
+  - patchelf=0.19.2
   - pip=26.2.1
   - pkg-config=0.29.2
   - pytest=9.1.1

@@ -15,6 +15,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/tools
       - uses: ./.github/actions/ccache
         with:
           name: debian-12

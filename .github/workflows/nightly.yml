@@ -22,6 +22,7 @@ jobs:
         stage: [extended, portable, clang-tidy, asan, tsan]
     steps:
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/tools
       - uses: ./.github/actions/ccache
         with:
           name: ${{ matrix.stage }}
@@ -36,6 +37,7 @@ jobs:
       LC_ALL: C.UTF-8
     steps:
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/tools
       - uses: ./.github/actions/ccache
         with:
           name: debian-13

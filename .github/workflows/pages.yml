@@ -17,6 +17,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
+      - run: pipx install --force "cmake==4.4.*"
       - uses: actions/cache@v4
         with:
           path: build/web-libraries

@@ -33,6 +33,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/tools
       - run: installer/bootstrap package
       - run: installer/bootstrap jar
       - uses: actions/upload-artifact@v4
@@ -49,6 +50,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
+      - run: pipx install --force "cmake==4.4.*"
       - run: installer/bootstrap web
         env:
           QS_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/tree/${{ github.sha }}

@@ -5,7 +5,8 @@ conda=$root/build/toolchain
 # Debian's own version number, or the name of the Debian release on which a derivative such as Ubuntu is based.
 debian=$(cat /etc/debian_version 2>/dev/null || true)
 
-build_packages=(g++ cmake ninja-build ccache mold qt6-base-dev qt6-charts-dev libgl-dev qt6-tools-dev
+# The compiler and CMake are not listed, because those of Debian 12 and 13 are too old.
+build_packages=(libc6-dev ninja-build ccache mold qt6-base-dev qt6-charts-dev libgl-dev qt6-tools-dev
                 qt6-tools-dev-tools qt6-l10n-tools pkg-config libdeflate-dev libmimalloc-dev nettle-dev libasio-dev libcli11-dev
                 libfmt-dev libsasl2-dev libsasl2-modules nlohmann-json3-dev qt6-svg-dev
                 fonts-dejavu-core fonts-noto-cjk qt6-translations-l10n python3)
@@ -20,12 +21,23 @@ test_packages=(python3-kazoo "${pytest_packages[@]}" "${zookeeper_packages[@]}" 
 # Clang builds the sanitizer, fuzz and portable configurations. Traces must not depend on the compiler, the allocator
 # (jemalloc) or the locale. The sanitizers need the symbolizer of llvm-22 to match their suppressions.
 full_packages=(python3-mock python3-objgraph clang-22 clang-tidy-22 libclang-rt-22-dev llvm-22
-               libjemalloc2 locales libbenchmark-dev g++-mingw-w64-x86-64-posix prometheus patroni
+               libjemalloc2 locales libbenchmark-dev prometheus patroni
                postgresql curl python3-kombu imagemagick librsvg2-bin poppler-utils liblogback-java)
 release_packages=(debootstrap xvfb openbox xdotool imagemagick openssl
                   tesseract-ocr tesseract-ocr-eng tesseract-ocr-chi-sim weston chromium firefox-esr)
 
 require_debian_12() { [[ $debian == 12* ]] || usage_error "$1 requires Debian 12"; }
+
+# has_version MINIMUM COMMAND...: succeeds if the first version number that the command prints is at least MINIMUM.
+has_version() {
+    local version
+    version=$("${@:2}" 2>/dev/null) && [[ $version =~ [0-9][0-9.]* ]] &&
+        printf '%s\n' "$1" "${BASH_REMATCH[0]}" | sort --check=quiet --version-sort
+}
+
+has_cmake() { has_version 4.4 cmake --version; }
+has_build_tools() { has_cmake && has_version 16 "${CXX:-c++}" -dumpversion; }
+require_build_tools() { has_build_tools || fail "$1 requires GCC 16 and CMake 4.4, or later versions, on the PATH"; }
 
 installed() { [[ $(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null) == installed ]]; }
 
@@ -81,7 +93,7 @@ install_conda_environment() {
 Neither needs root. Install one of them and try again:
     https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html
     https://pixi.sh/latest/installation/${3:-}"
-    say "installing a toolchain from conda-forge in ${2#"$root"/} (about 2 GB)"
+    say "installing a toolchain from conda-forge in ${2#"$root"/} (up to 2 GB)"
     rm -rf "$2" "$2.pixi"
     # The bundle takes license texts from the package cache, so the cache must last as long as the toolchain.
     local -x CONDA_PKGS_DIRS=$root/build/conda-packages PIXI_CACHE_DIR=$root/build/conda-packages
@@ -108,8 +120,9 @@ install_conda_toolchain() {
 
 use_conda_toolchain() {
     install_conda_toolchain "
-Alternatively, install GCC 12, CMake 3.25, Ninja, Python 3, pkg-config, Qt 6.4 (with Charts, SVG and the Linguist tools),
-Asio, CLI11, Cyrus SASL, fmt, libdeflate, mimalloc, nettle and nlohmann-json, or later versions, from your distribution."
+Alternatively, put GCC 16 and CMake 4.4 on the PATH. On systems other than Debian, also install Ninja, Python 3,
+pkg-config, Qt 6.4 (with Charts, SVG and the Linguist tools), Asio, CLI11, Cyrus SASL, fmt, libdeflate, mimalloc, nettle
+and nlohmann-json. Later versions work too."
     export PATH=$conda/bin:$conda/lib/qt6/bin:$PATH CXX=$conda/bin/g++ CMAKE_PREFIX_PATH=$conda
     # The system's headers and libraries may require a newer glibc than the toolchain provides.
     unset CXXFLAGS LDFLAGS PKG_CONFIG_PATH
@@ -122,7 +135,7 @@ Asio, CLI11, Cyrus SASL, fmt, libdeflate, mimalloc, nettle and nlohmann-json, or
 prepare() {
     if [[ -n ${QS_TOOLCHAIN:-} ]]; then
         toolchain=$QS_TOOLCHAIN
-    elif build_uses_conda; then
+    elif build_uses_conda || ! has_build_tools; then
         toolchain=conda
     elif apt_can_provide "$@"; then
         toolchain=apt
@@ -132,7 +145,7 @@ prepare() {
         toolchain=conda
     fi
     case $toolchain in
-        apt) install_packages "$@" ;;
+        apt) require_build_tools "a build with Debian's libraries" && install_packages "$@" ;;
         system) ;;
         conda) use_conda_toolchain ;;
         *) usage_error "QS_TOOLCHAIN is '$toolchain'; expected apt, system or conda" ;;

@@ -32,6 +32,7 @@ install_web_libraries() {
 
 make_site() {
     local tools=$root/build/web-toolchain libraries=$root/build/web-libraries
+    has_cmake || fail 'web requires CMake 4.4 or later on the PATH'
     install_conda_environment "$root/installer/web/environment.yml" "$tools"
     # Qt looks for Emscripten in the layout of its SDK.
     (cd "$tools" && printf "EMSCRIPTEN_ROOT = '/%s'\n" lib/emscripten-* >.emscripten)
@@ -56,9 +57,12 @@ make_jar() {
 make_package() {
     local made tree=$root/build/distribution
     local log=$tree/package.log
+    require_build_tools package
     install_packages "${build_packages[@]}" help2man dpkg-dev file
     use_commit_time
-    build_tree "$tree" distribution -- "${programs[@]}" manual
+    # Debian's libstdc++ is older than the compiler's. The programs get a private copy, which Qt does not see.
+    build_tree "$tree" distribution '-DCMAKE_EXE_LINKER_FLAGS=-static-libstdc++ -Wl,--exclude-libs,libstdc++.a' \
+        -- "${programs[@]}" manual
     rm -rf "$tree/package"
     if ! cpack --config "$tree/CPackConfig.cmake" -B "$tree/package" >"$log" 2>&1; then
         tail -n 30 "$log" >&2

@@ -121,6 +121,7 @@ run_stage() {
             timed 'release tests' run_ctest release-check "$build"
             ;;
         portable)
+            install_conda_environment "$root/tests/portable/environment.yml" "$root/build/mingw"
             timed 'build release' build_tree "$build" release -- quorumscope-sim
             timed 'build portable' build_tree "$root/build/portable" portable --
             timed 'portable tests' resume_ctest portable "$root/build/portable"
@@ -174,6 +175,7 @@ run_tests() {
             run_stage slow
             ;;
         --release)
+            has_version 26 node --version || fail 'test --release requires Node.js 26 or later'
             prepare_stages --release "${release_packages[@]}"
             run_stage release
             ;;
