@@ -117,7 +117,7 @@ qs_module(gui/views/topology USES engine/base engine/trace/command engine/analys
           gui/views/common)
 qs_module(gui/views/znodes/editor USES engine/base engine/zookeeper/tree engine/zookeeper/codec common/strings common
           model/* gui/ui/style gui/ui/widgets)
-qs_module(gui/views/znodes/actions USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command
+qs_module(gui/views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command
           engine/analysis engine/client/session common/strings common model/* gui/ui/* gui/views/znodes/editor)
 qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common/strings common model/*
           gui/ui/* gui/views/znodes/editor gui/views/znodes/actions)
@@ -136,7 +136,7 @@ qs_module(gui/views/timeline USES engine/base engine/trace/command engine/trace/
           model/* gui/ui/* gui/views/common gui/views/charts)
 qs_module(gui/views/txn_log USES engine/base engine/trace/record common/strings common model/* gui/ui/*
           gui/views/common engine/analysis)
-qs_module(gui/views/tally USES engine/base common/strings model/* gui/ui/* gui/views/topology)
+qs_module(gui/views/tally USES common/strings model/* gui/ui/* gui/views/topology)
 qs_module(gui/views/rules USES engine/base engine/trace/record common/strings common model/* gui/ui/*)
 qs_module(gui/views/run_pane USES common/strings model/* gui/ui/* gui/views/topology gui/views/playback
           gui/views/sequence gui/views/tally gui/views/txn_log)
@@ -159,7 +159,7 @@ qs_module(gui/tabs/compare USES engine/base engine/analysis engine/simulation/sc
           gui/views/playback gui/views/faults gui/views/charts gui/views/export LINKS Qt6::Charts)
 qs_module(gui/tabs/debug/fault_test USES engine/base engine/base/io common/strings common backend/simulator
           cluster/daemon testing/test_run testing/fault_test gui/ui/* gui/views/charts)
-qs_module(gui/tabs/debug/incidents USES engine/base engine/analysis/* common/strings common backend/recording_files
+qs_module(gui/tabs/debug/incidents USES engine/analysis/* common/strings common backend/recording_files
           backend/server_logs model/* gui/ui/* gui/views/charts)
 qs_module(gui/tabs/debug USES engine/base engine/zookeeper/codec engine/trace/* common/strings model/* gui/ui/*
           gui/views/common gui/views/topology gui/views/sessions gui/views/faults gui/tabs/debug/fault_test
@@ -167,7 +167,7 @@ qs_module(gui/tabs/debug USES engine/base engine/zookeeper/codec engine/trace/* 
 qs_module(gui/tabs/clusters/remote USES engine/base engine/zookeeper/tree engine/trace/* engine/client/session
           common/strings common common/net model/* client gui/ui/* gui/views/topology gui/views/znodes/editor
           gui/views/znodes/actions gui/views/znodes/browser gui/views/sessions gui/views/charts)
-qs_module(gui/tabs/clusters USES engine/base engine/server/control engine/simulation/simulator common/strings common
+qs_module(gui/tabs/clusters USES engine/server/control engine/simulation/simulator common/strings common
           common/net common/process model/text client cluster/directory cluster/daemon gui/ui/* gui/views/common
           gui/tabs/clusters/remote)
 qs_module(gui/tabs/clusters/data_directory USES engine/zookeeper/tree common/strings common model/store model/znodes

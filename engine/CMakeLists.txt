@@ -36,8 +36,8 @@ endif()
 qs_precompile(std HEADERS <fmt/format.h>)
 qs_precompile(trace HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
-# These targets use -O1, which compiles much faster than -O2. GCC requires separate precompiled headers for
-# each optimization level. The first group mostly parses and formats text. The second is not on the server's hot paths.
+# These targets use -O1, which compiles much faster than -O2. GCC requires separate precompiled headers for each
+# optimization level. The first group mostly parses and formats text. The second is not on the server's hot paths.
 set(cold_targets engine_base_cli engine_zookeeper_config engine_trace_command engine_trace_text
                  engine_simulation_scenario engine_simulation_cli quorumscope-sim)
 if(QS_QUICK_COMPILE)
@@ -114,7 +114,7 @@ qs_module(simulation/compare USES base trace/record invariants simulation/simula
 qs_module(simulation/model_check USES base protocols/paxos)
 qs_module(simulation/model_check/zab USES base zookeeper/tree protocols/zab server/storage simulation/scenario
           simulation/model_check)
-qs_module(simulation/model_check/runner USES base simulation/scenario simulation/model_check simulation/model_check/zab)
+qs_module(simulation/model_check/runner USES simulation/scenario simulation/model_check simulation/model_check/zab)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream invariants
           server/replica simulation/simulator simulation/scenario)
 qs_module(simulation/cli USES base base/io base/platform base/cli trace/record trace/recording trace/text invariants
