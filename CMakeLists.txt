@@ -53,10 +53,8 @@ endif()
 # Compiler options for all libraries and programs. Every target links qs_options.
 add_library(qs_options INTERFACE)
 target_compile_options(qs_options INTERFACE -Wall -Wextra -Wconversion -Wshadow $<$<BOOL:${QS_WERROR}>:-Werror>
-                       # GCC 12 falsely reports uninitialized members in a moved std::variant (GCC PR 105562).
-                       $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>
-                       # Clang reports a deprecated function inside libstdc++ 12's std::stable_sort.
-                       $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
+                       # GCC can falsely report uninitialized members in a moved std::variant (GCC PR 105562).
+                       $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 # The 64-bit builds check these. With a 32-bit size_t, every sequence number that indexes a container would be reported.
 # Clang 19 also reports the captures of structured bindings under their own names.
 target_compile_options(qs_options INTERFACE "$<$<BOOL:${EMSCRIPTEN}>:-Wno-conversion;-Wno-shadow>")

@@ -34,6 +34,8 @@ configure_tree() {
         options+=(-DQS_WERROR=OFF)
     fi
     [[ -z ${QS_WEB_URL:-} ]] || options+=("-DQS_WEB_URL=$QS_WEB_URL")
+    # CMake would keep using the compiler with which the tree was first configured.
+    [[ -z $(gcc_of_tree "$folder") ]] || has_version 16 gcc_of_tree "$folder" || options+=(--fresh)
     mkdir -p "$folder"
     if ! (cd "$root" && cmake --preset "$preset" -B "$folder" "${options[@]}") >"$log" 2>&1; then
         tail -n 30 "$log" >&2

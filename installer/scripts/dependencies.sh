@@ -6,7 +6,7 @@ conda=$root/build/toolchain
 debian=$(cat /etc/debian_version 2>/dev/null || true)
 
 # The compiler and CMake are not listed, because those of Debian 12 and 13 are too old.
-build_packages=(libc6-dev ninja-build ccache mold qt6-base-dev qt6-charts-dev libgl-dev qt6-tools-dev
+build_packages=(binutils libc6-dev ninja-build ccache mold qt6-base-dev qt6-charts-dev libgl-dev qt6-tools-dev
                 qt6-tools-dev-tools qt6-l10n-tools pkg-config libdeflate-dev libmimalloc-dev nettle-dev libasio-dev libcli11-dev
                 libfmt-dev libsasl2-dev libsasl2-modules nlohmann-json3-dev qt6-svg-dev
                 fonts-dejavu-core fonts-noto-cjk qt6-translations-l10n python3)
@@ -36,7 +36,19 @@ has_version() {
 }
 
 has_cmake() { has_version 4.4 cmake --version; }
-has_build_tools() { has_cmake && has_version 16 "${CXX:-c++}" -dumpversion; }
+
+# Prints the major version of GCC with which the build tree FOLDER is configured, or nothing.
+gcc_of_tree() {
+    local files=("$1"/CMakeFiles/*/CMakeCXXCompiler.cmake)
+    ! grep -qsF 'CMAKE_CXX_COMPILER_ID "GNU"' "${files[-1]}" ||
+        sed -n 's/^set(CMAKE_CXX_COMPILER_VERSION "\([0-9]*\).*/\1/p' "${files[-1]}"
+}
+
+# A compiler that the user has chosen with CXX, now or for the existing build tree, is left for CMake to check.
+has_build_tools() {
+    has_cmake && { [[ -n ${CXX:-} ]] || has_version 16 c++ -dumpversion || has_version 16 gcc_of_tree "$build"; }
+}
+
 require_build_tools() { has_build_tools || fail "$1 requires GCC 16 and CMake 4.4, or later versions, on the PATH"; }
 
 installed() { [[ $(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null) == installed ]]; }
@@ -135,7 +147,10 @@ and nlohmann-json. Later versions work too."
 prepare() {
     if [[ -n ${QS_TOOLCHAIN:-} ]]; then
         toolchain=$QS_TOOLCHAIN
-    elif build_uses_conda || ! has_build_tools; then
+    elif build_uses_conda; then
+        toolchain=conda
+    elif ! has_build_tools; then
+        say 'GCC 16 and CMake 4.4 are not both on the PATH, so the build uses those of conda-forge'
         toolchain=conda
     elif apt_can_provide "$@"; then
         toolchain=apt

@@ -121,7 +121,6 @@ run_stage() {
             timed 'release tests' run_ctest release-check "$build"
             ;;
         portable)
-            install_conda_environment "$root/tests/portable/environment.yml" "$root/build/mingw"
             timed 'build release' build_tree "$build" release -- quorumscope-sim
             timed 'build portable' build_tree "$root/build/portable" portable --
             timed 'portable tests' resume_ctest portable "$root/build/portable"
@@ -156,6 +155,8 @@ run_full() {
     done
 
     prepare_stages --full "${full_packages[@]}"
+    [[ " $* " != *" portable "* ]] ||
+        install_conda_environment "$root/tests/portable/environment.yml" "$root/build/mingw"
     begin_records
     for stage in "$@"; do
         resume_stage "$stage"

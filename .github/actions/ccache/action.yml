@@ -12,6 +12,8 @@ runs:
     - run: |
         echo "CCACHE_DIR=$PWD/build/ccache" >> "$GITHUB_ENV"
         echo "CCACHE_MAXSIZE=1G" >> "$GITHUB_ENV"
+        # The compiler is installed anew in each job, so its modification time does not identify it.
+        echo "CCACHE_COMPILERCHECK=%compiler% --version" >> "$GITHUB_ENV"
       shell: bash
     - uses: actions/cache@v4
       with:
