@@ -87,8 +87,8 @@ void TraceWindow::readTables(Batch& out) {
         auto* previous = findValue(m_txns, txn.entry.previous.index);
         out.txns.push_back(!previous ? TxnEntry{txn.entry.txn, {}, txn.entry.treeAfterTxn, txn.position - 1}
                                      : TxnEntry{txn.entry.txn, *previous});
-        m_estimatedBytes +=
-            BytesPerTxn + contentSize(*txn.entry.txn) + BytesPerTreeLevel * std::bit_width(m_znodeCount);
+        m_estimatedBytes += BytesPerTxn + contentSize(*txn.entry.txn) +
+                            BytesPerTreeLevel * static_cast<std::size_t>(std::bit_width(m_znodeCount));
     }
 }
 
