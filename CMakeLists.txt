@@ -30,9 +30,13 @@ list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c[+][+]")
 find_program(CCACHE ccache)
 set(QS_CCACHE ${CCACHE} CACHE BOOL "Compile through ccache")
 if(QS_CCACHE AND CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  # Precompiled headers need both settings. Without depend mode, ccache can return a stale precompiled header.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros
-      ${CCACHE})
+  # Precompiled headers need these settings. Without depend mode, ccache can return a stale precompiled header.
+  set(ccache_settings CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros)
+  # ccache does not recognize GCC behind a script named c++, and then never reuses a precompiled header.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    list(APPEND ccache_settings CCACHE_COMPILERTYPE=gcc)
+  endif()
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env ${ccache_settings} ${CCACHE})
 endif()
 
 # mold links several times faster than the system's linker.
