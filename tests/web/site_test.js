@@ -146,7 +146,14 @@ test("the guide downloads a picture when it shows it", async () => {
   await tab.click("mainMenu", /^Help$/, /^Guide$/, "SearchField");
   assert.equal(await tab.page.evaluate(picturesSoFar), 0);
   await tab.page.keyboard.type("follow a write and a failover\n");
-  await waitFor("the picture", async () => shareOf(await tab.pixelsOf("guidePage"), isLeaderOrange) > 0.001);
+
+  // The search scrolls to the matching passage, which is below the picture.
+  const page = await tab.find("guidePage");
+  await tab.page.mouse.move(page.x + 10, page.y + 10);
+  await waitFor("the picture", async () => {
+    await tab.page.mouse.wheel({deltaY: -500});
+    return shareOf(await tab.pixelsOf("guidePage"), isLeaderOrange) > 0.001;
+  });
 });
 
 test("a saved run can be opened again", async () => {
@@ -232,7 +239,7 @@ test("menus, lists and detached panels work", async () => {
   await tab.click("znodeCopyPath", "showOptions", "panelWindow");
   await waitFor("a window", async () => (await tab.find("panel_znodes")).width === 640);
   await tab.open(server.url + "#exercise_paxos_adopt_value");
-  await tab.find(/^Paxos without rule/);
+  await tab.find(/^Paxos without "Adopted value"/);
   await tab.click("mainMenu", /^File$/, "exportView", "exportFormat");
   for (const key of ["ArrowDown", "Enter"]) await tab.page.keyboard.press(key);
   await tab.click("exportSave");
