@@ -12,7 +12,7 @@ runs:
     - run: |
         echo "CCACHE_DIR=$PWD/build/ccache" >> "$GITHUB_ENV"
         echo "CCACHE_MAXSIZE=1G" >> "$GITHUB_ENV"
-        # The compiler is installed anew in each job, so its modification time does not identify it.
+        # The compiler is installed again in each job, so its modification time does not identify it.
         echo "CCACHE_COMPILERCHECK=%compiler% --version" >> "$GITHUB_ENV"
       shell: bash
     - uses: actions/cache@v4
