@@ -1,6 +1,7 @@
 #include "app/gui/views/znodes/editor/data_format.h"
 
 #include <QCoreApplication>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <algorithm>
@@ -61,8 +62,10 @@ SyntaxError errorAt(const QString& text, qsizetype offset, const QString& messag
 std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
     const QByteArray bytes = text.toUtf8();
     QJsonParseError error;
-    if (QJsonDocument::fromJson(bytes, &error).isNull())
-        return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), error.errorString());
+    // Qt parses only objects and arrays, but RFC 8259 allows any single value.
+    const bool isValue = !QJsonDocument::fromJson(bytes, &error).isNull() ||
+                         QJsonDocument::fromJson('[' + bytes + ']').array().size() == 1;
+    if (!isValue) return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), error.errorString());
 
     // Qt accepts what RFC 8259 forbids: a control character or an unknown escape in a string, and ".5" or "5.". The
     // first alternative skips a valid string, or else matches where it stops being valid.

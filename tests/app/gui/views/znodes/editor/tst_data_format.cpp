@@ -126,6 +126,13 @@ private slots:
         QVERIFY(findSyntaxError(longString + u"\\d\"]"_s, DataFormat::Json));
     }
 
+    void acceptsSingleJsonValue() {
+        for (const QString& text : {u"42"_s, u" -0.5\n"_s, u"\"a\""_s, u"true"_s, u"null"_s})
+            QVERIFY2(!findSyntaxError(text, DataFormat::Json), qPrintable(text));
+        for (const QString& text : {u""_s, u"a"_s, u"1, 2"_s, u"1,"_s, u"1], [2"_s, u".5"_s})
+            QVERIFY2(findSyntaxError(text, DataFormat::Json), qPrintable(text));
+    }
+
     void rejectsDeeplyNestedJson() { QVERIFY(findSyntaxError(QString(100'000, u'['), DataFormat::Json)); }
 
     void charactersAlteredByEditorAreNotEditable() {
