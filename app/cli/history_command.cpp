@@ -1,10 +1,12 @@
 #include "app/cli/history_command.h"
 
+#include <QFileInfo>
+#include <QHostAddress>
 #include <QRegularExpression>
 
-#include <QHostAddress>
 #include "app/cli/option_values.h"
 #include "app/cli/usage.h"
+#include "app/cluster/directory/cluster.h"
 #include "app/model/diagnostics/history_text.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
@@ -204,6 +206,12 @@ HistoryOptions HistoryParser::finish() const {
 
     const bool takesOne = isOneOf<PrintTrace, CheckTrace, SaveRecording>(out.action);
     requireThat(!takesOne || out.sources.size() == 1, u"unexpected argument '%1'"_s.arg(out.sources.last()));
+    for (const QString& source : std::as_const(out.sources)) {
+        const bool isCluster = !QFileInfo::exists(source) && cluster::Cluster::names().contains(source);
+        requireThat(!isCluster || out.sources.size() == 1,
+                    u"SOURCE: '%1' is a cluster, which can only be read alone"_s.arg(source));
+    }
+
     forbidOverwriting(subcommand, {"--output"}, out.sources.first());
     return out;
 }

@@ -143,6 +143,11 @@ class Incidents(HistoryQueries, ClusterCase):
 
         self.assertEqual([each["path"] for each in self.listed("requests", "--path", "/*")], ["/during", "/end"])
 
+    def test_cluster_is_read_alone(self):
+        self.cluster.ok("create", "--port", self.port)
+        for action in "incidents", "requests":
+            self.assertIn("'demo' is a cluster", self.history(action, "other", status=2).stderr)
+
 
 if __name__ == "__main__":
     main()
