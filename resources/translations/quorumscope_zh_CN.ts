@@ -6353,6 +6353,13 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     </message>
 </context>
 <context>
+    <name>DaemonBackend</name>
+    <message>
+        <source>the cluster was removed</source>
+        <translation>集群已被删除</translation>
+    </message>
+</context>
+<context>
     <name>DaemonConnection</name>
     <message>
         <source>cluster &apos;%1&apos; is stopped; start it with &apos;quorumscope cluster start %1&apos;</source>
@@ -11656,7 +11663,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>新分支会断开外部客户端。请先使用“从此处创建分支”（Ctrl+B）。</translation>
     </message>
     <message>
-        <source>This run of the cluster has ended. Start or open the cluster on the Clusters tab.</source>
+        <source>This run of the cluster has ended. Start or open a cluster on the Clusters tab.</source>
         <translation>集群的本次运行已结束。请在“集群”标签页上启动或打开集群。</translation>
     </message>
 </context>

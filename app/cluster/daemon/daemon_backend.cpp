@@ -76,7 +76,10 @@ void DaemonBackend::onTimer() {
     if (m_state == State::Connecting) return m_socket->connectToServer(SocketAddress(m_options.cluster).path());
     if (m_state != State::Stopped) return read();
 
-    // The connection has ended. Report a new daemon as soon as there is one.
+    // The connection has ended. Report the removal of the cluster once, and a new daemon as soon as there is one.
+    const bool wasRemoved = std::exchange(m_isRemoved, !QFile::exists(m_options.cluster.directory()));
+    if (m_isRemoved && !wasRemoved) emit failed(tr("the cluster was removed").toStdString());
+
     const qint64 pid = daemonPidOf(m_options.cluster);
     if (pid == 0 || pid == m_daemonPid) return m_timer->start(RestartCheckIntervalMs);
     emit serverSignals.clusterRestarted();

@@ -96,6 +96,7 @@ private:
     std::unique_ptr<QProcess> m_launcher;  ///< runs DaemonBackendOptions::startCommand
     int m_attempts = 0;                    ///< number of refused connections
     qint64 m_daemonPid = 0;                ///< the daemon that accepted the connection, or 0
+    bool m_isRemoved = false;              ///< the cluster's directory was missing at the last check for a restart
     State m_state = State::Connecting;
     daemon_protocol::Decoder m_decoder;
     std::shared_ptr<trace::Recording> m_recording;  ///< Set until it has its first block and is handed over.

@@ -109,7 +109,7 @@ bool LiveCommandSink::isDoubleClick(std::span<const command::Command> commands) 
 
 QString LiveCommandSink::disabledReason(const command::Command& command) const {
     if (m_live.hasClusterStopped())
-        return tr("This run of the cluster has ended. Start or open the cluster on the Clusters tab.");
+        return tr("This run of the cluster has ended. Start or open a cluster on the Clusters tab.");
     const QString reason = historyReason();
     return reason.isEmpty() ? m_sink.disabledReason(command) : reason;
 }

@@ -377,6 +377,26 @@ private slots:
         QCOMPARE(client.records.size(), 30'001U);
     }
 
+    void reportsRemovalOfStoppedClusterOnce() {
+        DaemonClient client(m_options);
+        QSignalSpy reasons(&client.backend, &Backend::failed);
+        feedRecords(1);
+        EVENTUALLY_COMPARE(client.records.size(), 1U);
+
+        m_server->announceStop("why");
+        EVENTUALLY_COMPARE(reasons.size(), 1);
+        test::fireTimer(client.backend, "retryTimer");
+        QCOMPARE(reasons.size(), 1);
+
+        const QString elsewhere = m_directory.path() + u".removed"_s;
+        QVERIFY(QDir().rename(m_directory.path(), elsewhere));
+        test::fireTimer(client.backend, "retryTimer");
+        test::fireTimer(client.backend, "retryTimer");
+        QVERIFY(QDir().rename(elsewhere, m_directory.path()));
+        QCOMPARE(reasons.size(), 2);
+        QCOMPARE(english(reasons.at(1).at(0)), u"the cluster was removed"_s);
+    }
+
     void rejectsDifferentMembership() {
         feedRecords(1);
         DaemonBackendOptions other = m_options;
