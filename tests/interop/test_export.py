@@ -62,6 +62,15 @@ class Export(unittest.TestCase):
         window = self.export("a.png", "--window", "--at", "2.000 s", "--size", "1280x720")
         self.assertEqual(output_of("identify", "-format", "%m %wx%h", window), "PNG 1280x720")
 
+    def test_window_shows_the_saved_branch(self):
+        pictures = {}
+        for view in "", 'view branch "crash"', 'view branch "freeze"':
+            with open(self.path("run.scenario"), "w", encoding="ascii") as file:
+                file.write(SCENARIO + view)
+            pictures[view] = output_of("identify", "-format", "%#", self.export("a.png", "--window", "--at", "2500ms"))
+        self.assertEqual(pictures[""], pictures['view branch "crash"'])
+        self.assertNotEqual(pictures[""], pictures['view branch "freeze"'])
+
     def test_side_by_side_names_first_difference(self):
         text = output_of("pdftotext", self.export("a.pdf", "--beside", "freeze"), "-")
         text = unicodedata.normalize("NFKC", text)  # The font has a ligature for "ff".

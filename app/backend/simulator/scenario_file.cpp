@@ -134,7 +134,8 @@ Result<ScenarioPlaybackResult> playScenario(const scenario::Scenario& scenario, 
 
 Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until) {
     const auto scenario = readScenario(file, io::PipePolicy::Allow);
-    return scenario ? playScenario(*scenario, until) : scenario.error();
+    QS_TRY(scenario);
+    return playScenario(scenario::selectBranch(*scenario, scenario->view ? scenario->view->branch : 0), until);
 }
 
 std::string traceHashesOf(const QString& file) {

@@ -67,7 +67,7 @@ std::string traceHashesOf(const QString& file);
 trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables,
                             const simulator::SimulatorConfig& config,
                             const std::function<void(VirtualTime, const QString&)>& onRefusal);
-/// Reads the file first, and also returns the errors of readScenario().
+/// Reads the file, and plays the branch that was shown when it was saved. Also returns the errors of readScenario().
 Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until);
 /// Like playScenario(), but plays a lesson up to the given page and stage. The page must exist, and the lesson must
 /// wait at that stage. On a page without a question, Stage::Question means the start of the task.
