@@ -16,7 +16,7 @@ dependencies:
   - gxx=16.2.0
   - hatchling=1.32.4
   - kazoo=2.10.0
-  - libdeflate=1.26
+  - libdeflate=1.25  # The libtiff that Qt needs accepts no later version.
   - libgl-devel=1.7.0
   - mimalloc=3.4.1
   - nettle=3.10.1
