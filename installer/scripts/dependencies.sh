@@ -44,12 +44,13 @@ gcc_of_tree() {
         sed -n 's/^set(CMAKE_CXX_COMPILER_VERSION "\([0-9]*\).*/\1/p' "${files[-1]}"
 }
 
-# A compiler that the user has chosen with CXX, now or for the existing build tree, is left for CMake to check.
-has_build_tools() {
-    has_cmake && { [[ -n ${CXX:-} ]] || has_version 16 c++ -dumpversion || has_version 16 gcc_of_tree "$build"; }
-}
+# Succeeds if a new build tree can be configured. A compiler that the user has chosen with CXX is left for CMake to check.
+has_build_tools() { has_cmake && { [[ -n ${CXX:-} ]] || has_version 16 c++ -dumpversion; }; }
 
 require_build_tools() { has_build_tools || fail "$1 requires GCC 16 and CMake 4.4, or later versions, on the PATH"; }
+
+# The tree build/release remembers its compiler, which therefore need not be on the PATH.
+can_build_release() { has_build_tools || { has_cmake && has_version 16 gcc_of_tree "$build"; }; }
 
 installed() { [[ $(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null) == installed ]]; }
 
@@ -149,7 +150,7 @@ prepare() {
         toolchain=$QS_TOOLCHAIN
     elif build_uses_conda; then
         toolchain=conda
-    elif ! has_build_tools; then
+    elif ! can_build_release; then
         say 'GCC 16 and CMake 4.4 are not both on the PATH, so the build uses those of conda-forge'
         toolchain=conda
     elif apt_can_provide "$@"; then
@@ -160,7 +161,10 @@ prepare() {
         toolchain=conda
     fi
     case $toolchain in
-        apt) require_build_tools "a build with Debian's libraries" && install_packages "$@" ;;
+        apt)
+            can_build_release || require_build_tools "a build with Debian's libraries"
+            install_packages "$@"
+            ;;
         system) ;;
         conda) use_conda_toolchain ;;
         *) usage_error "QS_TOOLCHAIN is '$toolchain'; expected apt, system or conda" ;;

@@ -143,6 +143,7 @@ run_stage() {
 # prepare_stages OPTION [PACKAGE...]: installs what all tests need, and the given packages.
 prepare_stages() {
     require_debian_12 "test $1"
+    require_build_tools "test $1"
     QS_TOOLCHAIN=apt timed packages prepare "${build_packages[@]}" "${test_packages[@]}" "${@:2}"
 }
 
