@@ -12,13 +12,15 @@ declare -A label_records=()
 # find_sources EXPRESSION...: evaluates an expression of find(1) for each source file.
 find_sources() { (cd "$root" && find . \( -path ./build -o -path ./.git -o -name __pycache__ \) -prune -o -type f "$@"); }
 
-# fingerprint [EXPRESSION...]: prints a hash of the installed packages, the build options and the source files that match
-# the expression. It includes the user, because some test cases need root.
+# fingerprint [EXPRESSION...]: prints a hash of the installed packages and tools, the build options and the source files
+# that match the expression. It includes the user, because some test cases need root.
 fingerprint() {
     cd "$root"
     {
         printf '%s\n' "${CI:-}" "${QS_WERROR:-}" "$EUID"
         dpkg-query -W
+        "${CXX:-c++}" --version
+        cmake --version
         find_sources "$@" -print0 | LC_ALL=C sort -z | xargs -0 sha256sum
     } | sha256sum | cut -c 1-16
 }
