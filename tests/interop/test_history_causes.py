@@ -288,9 +288,12 @@ class Servers(Case):
     def test_distance_is_no_slow_link(self):
         self.create()
         servers = place(self.cluster, ["280ms"] * 3)
-        write_times(self.connect(self.address_of(servers["West"])), 5)
+        zk = self.connect(self.address_of(servers["West"]))
 
-        self.await_effect("slow-requests", lambda each: has_cause(each, "distance"))
+        # An effect has the cause of its slowest request, which a real stall of this machine's disk may have delayed
+        # further. After a pause of more than two seconds, the next writes are an effect of their own.
+        require(lambda: write_times(zk, 5) and any(has_cause(each, "distance") for each in self.effects("slow-requests")),
+                "slow requests are explained by the distance", every=3)
         self.assertFalse(any(has_cause(each, "slow-link") for each in self.effects("slow-requests")))
 
     def test_crash_by_command_is_not_unexpected(self):
