@@ -121,7 +121,8 @@ std::optional<std::string> fromDisplayText(const QString& text, const DataDispla
     if (view.isLossy) return before;
     if (view.format == DataFormat::Hex) return model::fromHexText(text);
     if (text.isEmpty()) return std::string();
-    if (view.isPrettyPrinted) return restoreJsonWhitespace(text.toStdString(), before);
+    // In invalid JSON, it is not known which whitespace is part of a string.
+    if (view.isPrettyPrinted && !jsonSyntaxError(text)) return restoreJsonWhitespace(text.toStdString(), before);
 
     QByteArray bytes = text.toUtf8();
     if (before.contains("\r\n")) bytes.replace("\n", "\r\n");

@@ -15,7 +15,8 @@ enum class DataFormat { Text, Json, Hex };
 /// Describes how data is displayed as text.
 struct DataDisplayOptions {
     DataFormat format = DataFormat::Text;
-    /// If true, single-line JSON is pretty-printed with one value per line. Whitespace typed by the user is ignored.
+    /// If true, single-line JSON is pretty-printed with one value per line. Whitespace that the user types between
+    /// tokens is ignored, unless the JSON is invalid.
     bool isPrettyPrinted = false;
     /// If true, the text only approximates the bytes, and must not be edited. See isEditableText().
     bool isLossy = false;

@@ -86,9 +86,6 @@ public:
     }
     /// Returns the whitespace to insert before the current token. `last` is the kind of the previous token.
     std::string_view before(const JsonTokenizer& tokenizer, JsonKind last) const {
-        // Keep the whitespace between two adjacent values, which can occur in invalid JSON. Otherwise, the values would
-        // merge into one token.
-        if (last == JsonKind::Value && tokenizer.kind() == JsonKind::Value) return tokenizer.gap();
         return m_gaps[indexOf(last, tokenizer.kind())].value_or(std::string_view());
     }
 
@@ -173,9 +170,6 @@ std::string restoreJsonWhitespace(std::string_view text, std::string_view before
         last = changed.kind();
     }
 
-    // Invalid JSON can contain two adjacent values, which would merge into one token without whitespace between them.
-    const bool wouldJoin = last == JsonKind::Value && changed.kind() == last;
-    if (wouldJoin && JsonTokenizer(before.substr(oldTail)).gap().empty()) out += changed.gap();
     return out += before.substr(oldTail);
 }
 

@@ -9,8 +9,7 @@ namespace qs::views {
 /// Pretty-prints valid JSON with one value per line. Only whitespace between tokens changes. Indentation is capped at
 /// 16 levels.
 std::string formattedJson(std::string_view text);
-/// The inverse of formattedJson(). Returns the tokens of `text`, which may be invalid JSON, with the whitespace of
-/// `before`.
+/// The inverse of formattedJson(). Returns the tokens of the valid JSON `text` with the whitespace of `before`.
 std::string restoreJsonWhitespace(std::string_view text, std::string_view before);
 
 }  // namespace qs::views

@@ -83,8 +83,7 @@ private slots:
                                      << u"{\"b\": 1, \"c\": 3, \"a\":2}\n"_s;
         QTest::newRow("whitespace only") << u"{\"b\": 1}"_s << u"1"_s << u"  1"_s << u"{\"b\": 1}"_s;
         QTest::newRow("in a string") << u"[\"a b\"]"_s << u"a b"_s << u"a  b"_s << u"[\"a  b\"]"_s;
-        QTest::newRow("invalid") << u"[1]"_s << u"1"_s << u"1 2"_s << u"[1 2]"_s;
-        QTest::newRow("invalid before a value") << u"[1]"_s << u"1"_s << u"2 1"_s << u"[2 1]"_s;
+        QTest::newRow("invalid") << u"[1]"_s << u"1"_s << u"'a, b: c'"_s << u"[\n  'a, b: c'\n]"_s;
         QTest::newRow("two edits") << u"[1, 2, 3 ,4 ]"_s << u"\n  2,\n  3"_s << u"5,2,6"_s << u"[1, 5, 2, 6 ,4 ]"_s;
         QTest::newRow("emptied") << u"[1]\n"_s << u"[\n  1\n]"_s << QString() << QString();
     }

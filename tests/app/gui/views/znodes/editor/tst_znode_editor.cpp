@@ -236,7 +236,7 @@ private slots:
         QCOMPARE(editor.saved.size(), 0);
         QApplication::setDoubleClickInterval(0);
         editor.save();
-        QCOMPARE(editor.savedBytes(), std::string("[1"));
+        QCOMPARE(editor.savedBytes(), std::string("[\n  1\n"));
     }
 
     void typingContinuesAfterZnodeIsDeleted() {
