@@ -65,7 +65,10 @@ std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
     // Qt parses only objects and arrays, but RFC 8259 allows any single value.
     const bool isValue = !QJsonDocument::fromJson(bytes, &error).isNull() ||
                          QJsonDocument::fromJson('[' + bytes + ']').array().size() == 1;
-    if (!isValue) return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), error.errorString());
+
+    // Qt's reasons mislead, such as "unterminated object" for a key in single quotes. Its offset is approximate.
+    const QString message = FormatText::tr("the JSON is invalid near this position");
+    if (!isValue) return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), message);
 
     // Qt accepts what RFC 8259 forbids: a control character or an unknown escape in a string, and ".5" or "5.". The
     // first alternative skips a valid string, or else matches where it stops being valid.
@@ -74,7 +77,7 @@ std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
         QRegularExpression::DotMatchesEverythingOption);
     const qsizetype offset = text.indexOf(forbidden);
     if (offset < 0) return std::nullopt;
-    return errorAt(text, offset, FormatText::tr("JSON does not allow this character here"));
+    return errorAt(text, offset, message);
 }
 
 }  // namespace
