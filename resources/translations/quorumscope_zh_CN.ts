@@ -191,8 +191,8 @@
         <translation>请输入密码。</translation>
     </message>
     <message>
-        <source>You can choose its permissions in the table afterward. Adding a listed user again does not revoke the old password.</source>
-        <translation>添加后可以在表格中选择它的权限。再次添加已列出的用户不会使其旧密码失效。</translation>
+        <source>You can choose its permissions in the table afterward. To replace a password, use Change password instead.</source>
+        <translation>添加后可以在表格中选择它的权限。如需更换密码，请改用“修改密码”。</translation>
     </message>
     <message>
         <source>&amp;Password</source>

@@ -17,8 +17,8 @@ AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
     : FormDialog(
           user.isEmpty() ? tr("Add an entry") : tr("Change a password"),
           user.isEmpty()
-              ? tr("You can choose its permissions in the table afterward. Adding a listed user again does not revoke "
-                   "the old password.")
+              ? tr("You can choose its permissions in the table afterward. To replace a password, use "
+                   "Change password instead.")
               : tr("%1 gets the new password for this znode when you save the ACL. The permissions stay the same.")
                     .arg(abbreviated(user, MaxUserLength)),
           parent),
