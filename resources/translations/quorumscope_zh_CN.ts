@@ -11141,8 +11141,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>还没有异常事件</translation>
     </message>
     <message>
-        <source>This page explains leader changes, slow requests and expired sessions, and names their causes. It also charts the activity once a program sends requests.</source>
-        <translation>此页面解释 Leader 变更、慢请求和会话过期，并指出其原因。程序发送请求之后，这里还会显示活动图表。</translation>
+        <source>This page explains leader changes, slow requests and expired sessions, and names their causes. It also charts the activity once a program keeps sending requests.</source>
+        <translation>此页面解释 Leader 变更、慢请求和会话过期，并指出其原因。程序持续发送请求之后，这里还会显示活动图表。</translation>
     </message>
     <message>
         <source>Crash the leader</source>

@@ -73,11 +73,12 @@ IncidentsPage::IncidentsPage(const model::ViewContext& context, IncidentFeed& fe
     auto* history = new QWidget;
     ui::hbox(history, ui::NoMargins, {{left, 3}, {m_details, 7}})->setSpacing(0);
     addWidget(history);
-    addWidget(ui::makeEmptyState({ui::Icon::Fault, tr("No incidents yet"),
-                                  tr("This page explains leader changes, slow requests and expired sessions, and names "
-                                     "their causes. It also charts the activity once a program sends requests."),
-                                  tr("Crash the leader"), u"firstIncident"_s},
-                                 [&sink = context.sink] { sink.submit(CrashOfLeader); }));
+    addWidget(
+        ui::makeEmptyState({ui::Icon::Fault, tr("No incidents yet"),
+                            tr("This page explains leader changes, slow requests and expired sessions, and names "
+                               "their causes. It also charts the activity once a program keeps sending requests."),
+                            tr("Crash the leader"), u"firstIncident"_s},
+                           [&sink = context.sink] { sink.submit(CrashOfLeader); }));
     left->setMaximumWidth(ui::scaled(MaxIncidentListWidth));
     left->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setList({}, {});
