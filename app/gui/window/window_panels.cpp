@@ -69,6 +69,8 @@ QWidget* WindowPanels::makeZnodes() {
     connect(panel, &views::ZnodePanel::statusMessage, &m_live, &model::LiveStatus::noticePosted);
     connect(&m_live, &model::LiveStatus::refreshRequested, panel, &views::ZnodePanel::refreshNow);
     connect(&m_live, &model::LiveStatus::commandFinished, panel, &views::ZnodePanel::handleCommandResult);
+    connect(&m_live, &model::LiveStatus::ensembleFailed, panel,
+            [this, panel] { panel->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{})); });
 
     const auto updatePaused = [this, panel] {
         panel->setTimeControl(m_live.capabilities().hasTimeControl, m_live.speedSetting().paused);

@@ -161,6 +161,7 @@ void ClientFaultPanel::updateEnsembleButtons() {
 
     auto faults = static_cast<int>(views::activeFaults(index).size());
     if (!m_context.live.armedTriggerText().isEmpty()) ++faults;
+    if (m_context.live.hasClusterStopped() && index.isLive()) faults = 0;  // The faults of a cluster end with it.
     configureButton(Heal, {ui::Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)},
                     faults > 0 ? QString() : tr("There are no active faults."));
 }

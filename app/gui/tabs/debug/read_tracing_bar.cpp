@@ -25,6 +25,7 @@ ReadTracingBar::ReadTracingBar(model::LiveStatus& live, QWidget* parent)
         refresh();
     });
     connect(&live, &model::LiveStatus::playbackChanged, this, &ReadTracingBar::refresh);
+    connect(&live, &model::LiveStatus::ensembleFailed, m_traceReads, [this] { m_traceReads->setEnabled(false); });
     ui::onFontChange(this, [this] { refresh(); });
 
     m_traceReads->setChecked(live.isTracingReads());

@@ -417,6 +417,16 @@ private slots:
         QCOMPARE(closed.count(), 1);
     }
 
+    void znodesOfStoppedClusterAreReadOnly() {
+        test::OfflineWindow app;
+        const auto& create = app.child<QToolButton>("znodeNew");
+        QVERIFY(create.isEnabled());
+
+        app.live.setCapabilities({.runsInBackground = true});
+        app.live.setFailureReason(u"the cluster was stopped"_s);
+        QVERIFY(!create.isEnabled());
+    }
+
     /// A change in the menu appears in the settings dialog, and vice versa.
     void settingsDialogAndMenuStayInSync() {
         test::OfflineWindow app;

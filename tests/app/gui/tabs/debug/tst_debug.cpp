@@ -2,6 +2,7 @@
 // selection.
 #include <QAbstractButton>
 #include <QAbstractItemModelTester>
+#include <QCheckBox>
 #include <QHeaderView>
 #include <QLabel>
 #include <QRegularExpression>
@@ -106,6 +107,19 @@ private slots:
         programs.live.setCapabilities({.runsInBackground = true});
         programs.live.setFailureReason(u"the cluster was stopped"_s);
         QVERIFY(!placeholder.text().contains(u"Connect your program"));
+    }
+
+    void stoppedClusterHasNoFaultsAndRecordsNothing() {
+        ShownPrograms programs;
+        programs.execute("kill 1");
+        programs.pass(1s);
+        const auto& heal = test::child<PageButton>(programs.page, "faultHeal");
+        QVERIFY(heal.note().startsWith(u"1 fault"));
+
+        programs.live.setCapabilities({.runsInBackground = true});
+        programs.live.setFailureReason(u"the cluster was stopped"_s);
+        QVERIFY(heal.note().startsWith(u"0 fault"));
+        QVERIFY(!test::child<QCheckBox>(programs.page, "traceReads").isEnabled());
     }
 
     void drawsPartOfLongClientName() {
