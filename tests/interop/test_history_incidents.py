@@ -148,6 +148,12 @@ class Incidents(HistoryQueries, ClusterCase):
         for action in "incidents", "requests":
             self.assertIn("'demo' is a cluster", self.history(action, "other", status=2).stderr)
 
+    def test_directory_of_cluster_is_not_read_as_logs(self):
+        self.create()
+        self.cluster.ok("exec", "kill leader")
+        self.await_effect("leader-changed")
+        self.assertTrue(self.effects("leader-changed", source=self.cluster.directory + "/"))
+
 
 if __name__ == "__main__":
     main()
