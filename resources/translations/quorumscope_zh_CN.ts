@@ -22891,6 +22891,10 @@ token (czxid) %4</source>
         <translation>在提案编号 %2 中成为节点 %1 的 Follower</translation>
     </message>
     <message>
+        <source>%1 completed %2 (%3)</source>
+        <translation>%1 的 %2 请求已返回（%3）</translation>
+    </message>
+    <message>
         <source>%1 completed %2: %3 (%4)</source>
         <translation>%1 的 %2 请求返回 %3（%4）</translation>
     </message>

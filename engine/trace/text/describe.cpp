@@ -463,6 +463,10 @@ public:
                   hasOperations(e.opcode) ? summarizeOperations(text(e.path)) : text(e.path));
     }
     Description operator()(const ClientReturn& e) const {
+        // The header of the response to a multi says Ok even if an operation has failed.
+        if (hasOperations(e.opcode) && e.error == tree::ErrorCode::Ok)
+            return tr("%1 completed %2 (%3)", client(e.connection), opcodeName(e.opcode),
+                      m_presentation.txnPhrase(e.zxid));
         return tr("%1 completed %2: %3 (%4)", client(e.connection), opcodeName(e.opcode), e.error,
                   m_presentation.txnPhrase(e.zxid));
     }
