@@ -221,7 +221,7 @@ private slots:
         QCOMPARE(copy.size(), std::size_t{Size});
         QCOMPARE(copy[Kept], Kept);
         QCOMPARE(copy.back(), Size - 1);
-        QVERIFY_EXCEPTION_THROWN((void)copy[Size], CheckFailed);
+        QVERIFY_THROWS_EXCEPTION(CheckFailed, (void)copy[Size]);
     }
 
     void vectorBehavesLikeADeque() {
@@ -266,7 +266,7 @@ private slots:
             QVERIFY(same(v, reference));
             QVERIFY(same(copy, copyReference));
         }
-        QVERIFY_EXCEPTION_THROWN(v.dropFront(v.size() + 1), CheckFailed);
+        QVERIFY_THROWS_EXCEPTION(CheckFailed, v.dropFront(v.size() + 1));
     }
 
     void rngIsPortable() {
