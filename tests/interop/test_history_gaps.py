@@ -88,7 +88,7 @@ class Gaps(HistoryQueries, ClusterCase):
 
     def test_reads_files_if_daemon_is_silent(self):
         self.connect(self.create()).create("/stored")
-        require(lambda: any(b"create" in subprocess.run([PROGRAM, "history", "trace", file], capture_output=True, check=False).stdout
+        require(lambda: any(b"/stored" in subprocess.run([PROGRAM, "history", "requests", file], capture_output=True, check=False).stdout
                             for file in pathlib.Path(self.cluster.directory).glob("history/*")), "the write is stored")
         self.suspend(self.cluster.daemon())
 
