@@ -22,6 +22,10 @@ class Incidents(HistoryQueries, ClusterCase):
 
     def test_suspended_server_does_nothing_before_it_resumes(self):
         self.create()
+        # The leader must be idle. Records that it has not sent when it is suspended arrive only after it has resumed.
+        self.znode("create", "/started")
+        require(lambda: [each["state"] for each in self.listed("sessions")] == ["closed"], "the write has ended")
+
         leader = self.cluster.leader()
         self.assert_signal_comes_first(leader, signal.SIGSTOP, "was frozen", "lost contact with its leader, node %d")
         self.await_effect("leader-changed")
