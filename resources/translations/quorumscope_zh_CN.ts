@@ -6476,8 +6476,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>不是十六进制数字（0-9、a-f）</translation>
     </message>
     <message>
-        <source>the JSON is invalid near this position</source>
-        <translation>此位置附近的 JSON 无效</translation>
+        <source>invalid JSON</source>
+        <translation>JSON 无效</translation>
     </message>
 </context>
 <context>

@@ -66,8 +66,8 @@ std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
     const bool isValue = !QJsonDocument::fromJson(bytes, &error).isNull() ||
                          QJsonDocument::fromJson('[' + bytes + ']').array().size() == 1;
 
-    // Qt's reasons mislead, such as "unterminated object" for a key in single quotes. Its offset is approximate.
-    const QString message = FormatText::tr("the JSON is invalid near this position");
+    // Qt's reasons mislead, such as "unterminated object" for a key in single quotes.
+    const QString message = FormatText::tr("invalid JSON");
     if (!isValue) return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), message);
 
     // Qt accepts what RFC 8259 forbids: a control character or an unknown escape in a string, and ".5" or "5.". The
@@ -125,7 +125,8 @@ std::optional<std::string> fromDisplayText(const QString& text, const DataDispla
     if (view.format == DataFormat::Hex) return model::fromHexText(text);
     if (text.isEmpty()) return std::string();
     // In invalid JSON, it is not known which whitespace is part of a string.
-    if (view.isPrettyPrinted && !jsonSyntaxError(text)) return restoreJsonWhitespace(text.toStdString(), before);
+    const bool restoresWhitespace = view.isPrettyPrinted && isSingleLine(before) && !jsonSyntaxError(text);
+    if (restoresWhitespace) return restoreJsonWhitespace(text.toStdString(), before);
 
     QByteArray bytes = text.toUtf8();
     if (before.contains("\r\n")) bytes.replace("\n", "\r\n");

@@ -98,6 +98,11 @@ private slots:
         QCOMPARE(QString::fromStdString(*fromDisplayText(text, Formatted, before.toStdString())), after);
     }
 
+    void repairedJsonKeepsLinesThatWereSaved() {
+        const QString repaired = u"[\n  \"a\",\n  2\n]"_s;
+        QCOMPARE(*fromDisplayText(repaired, {DataFormat::Json, true}, "[\n  \"a,\n  2\n]"), repaired.toStdString());
+    }
+
     void errorHasLineAndColumn() {
         const auto json = findSyntaxError(u"{\n  \"a\": 1,\n  \"b\" 2\n}"_s, DataFormat::Json);
         QVERIFY(json);
