@@ -25,7 +25,7 @@ ReadTracingBar::ReadTracingBar(model::LiveStatus& live, QWidget* parent)
         refresh();
     });
     connect(&live, &model::LiveStatus::playbackChanged, this, &ReadTracingBar::refresh);
-    connect(&live, &model::LiveStatus::ensembleFailed, m_traceReads, [this] { m_traceReads->setEnabled(false); });
+    connect(&live, &model::LiveStatus::ensembleFailed, this, &ReadTracingBar::refresh);
     ui::onFontChange(this, [this] { refresh(); });
 
     m_traceReads->setChecked(live.isTracingReads());
@@ -45,6 +45,7 @@ void ReadTracingBar::refresh() {
         m_omitted->setWrappedText(tr("Reads that set no watch are not being recorded."));
     }
 
+    m_traceReads->setEnabled(!m_live.hasClusterStopped());
     m_traceReads->setVisible(!capabilities.isReadOnly);
     setVisible(!capabilities.tracesAllReads);
 }

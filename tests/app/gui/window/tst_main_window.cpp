@@ -419,12 +419,12 @@ private slots:
 
     void znodesOfStoppedClusterAreReadOnly() {
         test::OfflineWindow app;
-        const auto& create = app.child<QToolButton>("znodeNew");
-        QVERIFY(create.isEnabled());
+        const auto& reason = app.child<QLabel>("znodeReadOnly");
+        QVERIFY(!reason.text().contains(u"has ended"));
 
         app.live.setCapabilities({.runsInBackground = true});
         app.live.setFailureReason(u"the cluster was stopped"_s);
-        QVERIFY(!create.isEnabled());
+        QVERIFY(reason.text().contains(u"has ended"));
     }
 
     /// A change in the menu appears in the settings dialog, and vice versa.
