@@ -1,6 +1,5 @@
 #include "app/cli/history_command.h"
 
-#include <QDir>
 #include <QFileInfo>
 #include <QHostAddress>
 #include <QRegularExpression>
@@ -85,15 +84,6 @@ OptionValue historyTime(QString& out) {
 bool isSubject(const QString& text) {
     return isIncidentId(text) || parseTransactionId(text) || isHistoryTime(text) || text.startsWith(u'/') ||
            command::isValidClientName(text.toStdString()) || !QHostAddress(text).isNull();
-}
-
-/// Returns the cluster that has this name or this directory, or else an empty string.
-QString clusterNamedBy(const QString& source) {
-    const QDir directory(source);
-    const QString name = directory.dirName();
-    const QDir own(cluster::Cluster::rootDirectory() + u'/' + name);
-    const bool matches = QFileInfo::exists(source) ? directory == own : source == name;
-    return matches && cluster::Cluster::names().contains(name) ? name : QString();
 }
 
 void addClientOptions(Command list, ClientFilter& out) {
@@ -216,13 +206,10 @@ HistoryOptions HistoryParser::finish() const {
 
     const bool takesOne = isOneOf<PrintTrace, CheckTrace, SaveRecording>(out.action);
     requireThat(!takesOne || out.sources.size() == 1, u"unexpected argument '%1'"_s.arg(out.sources.last()));
-    for (QString& source : out.sources) {
-        const QString cluster = clusterNamedBy(source);
-        if (cluster.isEmpty()) continue;
-
-        requireThat(out.sources.size() == 1,
+    for (const QString& source : std::as_const(out.sources)) {
+        const bool isCluster = !QFileInfo::exists(source) && cluster::Cluster::names().contains(source);
+        requireThat(!isCluster || out.sources.size() == 1,
                     u"SOURCE: '%1' is a cluster, which can only be read alone; run one command for each"_s.arg(source));
-        source = cluster;
     }
 
     forbidOverwriting(subcommand, {"--output"}, out.sources.first());

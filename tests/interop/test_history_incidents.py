@@ -152,11 +152,10 @@ class Incidents(HistoryQueries, ClusterCase):
         for action in "incidents", "requests":
             self.assertIn("'demo' is a cluster", self.history(action, "other", status=2).stderr)
 
-    def test_directory_of_cluster_is_not_read_as_logs(self):
+    def test_logs_of_our_servers_are_not_read_as_those_of_apache(self):
         self.create()
-        self.cluster.ok("exec", "kill leader")
-        self.await_effect("leader-changed")
-        self.assertTrue(self.effects("leader-changed", source=self.cluster.directory + "/"))
+        for source in self.cluster.directory, os.path.join(self.cluster.directory, "1", "log"):
+            self.assertIn("use the name of its cluster", self.history("incidents", source=source, status=2).stderr)
 
 
 if __name__ == "__main__":

@@ -5,8 +5,9 @@
 #include <QDateTime>
 #include <QDir>
 #include <QProcess>
-
+#include <QRegularExpression>
 #include <QStringDecoder>
+
 #include "app/backend/recording_files/recording_files.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
@@ -81,10 +82,21 @@ Result<void> readFile(const QString& path, const ChunkSink& sink) {
     }
 }
 
+/// Returns the beginning of the text, or an empty string unless this is a regular file that can be read.
+std::string startOf(const QString& file) {
+    std::string out;
+    const auto append = [&out](std::string_view bytes, qint64) { return (out += bytes).size() < ChunkBytes; };
+    return QFileInfo(file).isFile() && readFile(file, append) ? out : std::string();
+}
+
+/// Our server logs its roles like Apache's, but none of the other lines that a diagnosis needs.
+bool isLogOfOurServer(const QString& file) {
+    static const QRegularExpression role(u" INFO  (LOOKING|FOLLOWING|LEADING|OBSERVING), "_s);
+    return toQString(startOf(file)).contains(role);
+}
+
 bool hasLogLine(const QString& file) {
-    std::string start;
-    const auto append = [&start](std::string_view bytes, qint64) { return (start += bytes).size() < ChunkBytes; };
-    if (!QFileInfo(file).isFile() || !readFile(file, append)) return false;
+    const std::string start = startOf(file);
 
     // A recording or a snapshot may contain lines of a log.
     for (const char* signature : {"QSRECORD", "ZKSN", "ZKLG"})
@@ -135,8 +147,11 @@ Result<LogHistoryPtr> readServerLogs(const QStringList& paths, const ReadProgres
     files.removeDuplicates();
 
     qint64 totalBytes = 0;
-    for (const QString& file : std::as_const(files))
+    for (const QString& file : std::as_const(files)) {
+        if (isLogOfOurServer(file))
+            return fileError(file, u"this log is not from Apache ZooKeeper; use the name of its cluster instead"_s);
         totalBytes += QFileInfo(file).size();
+    }
 
     analysis::LogReader reader(localToUnixMs);
     qint64 earlierBytes = 0;
