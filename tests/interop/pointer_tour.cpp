@@ -328,6 +328,8 @@ class PointerTour : public QObject {
     void verifyStory(const char* button, int servingCount, VirtualTime maxTime, int headlineCount) {
         const Tempo& tempo = test::child<Player>(window()).tempo();
         AWAIT(index().isLive() && tempo.isRead());
+        const auto leaderTerm = [this] { return static_cast<std::int64_t>(index().node(index().leader()).term); };
+        const std::int64_t firstTerm = leaderTerm();
         STEP(click(button));
 
         const test::PlaybackLog log = countFrames([&](const test::PlaybackLog& sofar) {
@@ -337,7 +339,11 @@ class PointerTour : public QObject {
                    std::ranges::count_if(index().nodes(), isServing) >= servingCount;
         });
         qInfo("%s", log.describe().constData());
-        QVERIFY(log.playbackTime() > VirtualTime::ofMs(2000) && log.playbackTime() <= maxTime);
+
+        // Real timeouts can split a vote. The story then has a further election, with a headline of its own.
+        const std::int64_t splitVotes = std::max<std::int64_t>(leaderTerm() - firstTerm - 1, 0);
+        QVERIFY(log.playbackTime() > VirtualTime::ofMs(2000));
+        QVERIFY(log.playbackTime() <= maxTime + VirtualTime::ofMs(3000 * splitVotes));
         QVERIFY(log.headlineCount() >= headlineCount);
         QVERIFY(log.shortestHeadlineTime() >= VirtualTime::ofMs(2000));
     }
