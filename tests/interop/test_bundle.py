@@ -145,7 +145,7 @@ class Bundle(unittest.TestCase):
             stop(zk)
             with tls_proxy(ensemble.port, certificate, key) as port, window("--language", "en"):
                 wait_for_text("Use your own program")
-                press("alt+f", "k")
+                press("alt+m", "f", "k")  # File > Connect to ZooKeeper
                 wait_for_text("Use TLS")
                 host("xdotool", "type", "127.0.0.1:%d" % port)
                 press("alt+t", "alt+f")
