@@ -49,7 +49,7 @@ const std::vector<Mutant>& mutants() {
         {"ObserverRewritesTxn", "an observer changes the timestamp of a transaction when logging it", "Z-02"},
         {"FastForwardSkips", "a server skips one transaction of its history when it starts serving", "Z-05"},
         {"HalfIsQuorum", "half of the voters, rounded down, count as a quorum", "Z-01", "Z1"},
-        {"HistoryNotAdopted", "a follower acknowledges NEWLEADER without adopting the leader's history", "Z-12", "Z4"},
+        {"HistoryNotAdopted", "a follower acknowledges NEWLEADER without adopting the leader's history", "Z-17", "Z4"},
         {"ServesOnFirstAck", "a leader starts serving on the first follower ack without waiting for a quorum", "Z-19",
          "Z10b",
          "with 3 voters, the first follower and the leader (which waits for its own ack) already form a quorum"},
