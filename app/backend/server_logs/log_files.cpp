@@ -82,21 +82,16 @@ Result<void> readFile(const QString& path, const ChunkSink& sink) {
     }
 }
 
-/// Returns the beginning of the text, or an empty string unless this is a regular file that can be read.
-std::string startOf(const QString& file) {
-    std::string out;
-    const auto append = [&out](std::string_view bytes, qint64) { return (out += bytes).size() < ChunkBytes; };
-    return QFileInfo(file).isFile() && readFile(file, append) ? out : std::string();
-}
-
 /// Our server logs its roles like Apache's, but none of the other lines that a diagnosis needs.
-bool isLogOfOurServer(const QString& file) {
+bool isLogOfOurServer(std::string_view text) {
     static const QRegularExpression role(u" INFO  (LOOKING|FOLLOWING|LEADING|OBSERVING), "_s);
-    return toQString(startOf(file)).contains(role);
+    return toQString(text).contains(role);
 }
 
 bool hasLogLine(const QString& file) {
-    const std::string start = startOf(file);
+    std::string start;
+    const auto append = [&start](std::string_view bytes, qint64) { return (start += bytes).size() < ChunkBytes; };
+    if (!QFileInfo(file).isFile() || !readFile(file, append)) return false;
 
     // A recording or a snapshot may contain lines of a log.
     for (const char* signature : {"QSRECORD", "ZKSN", "ZKLG"})
@@ -147,22 +142,23 @@ Result<LogHistoryPtr> readServerLogs(const QStringList& paths, const ReadProgres
     files.removeDuplicates();
 
     qint64 totalBytes = 0;
-    for (const QString& file : std::as_const(files)) {
-        if (isLogOfOurServer(file))
-            return fileError(file, u"this log is not from Apache ZooKeeper; use the name of its cluster instead"_s);
+    for (const QString& file : std::as_const(files))
         totalBytes += QFileInfo(file).size();
-    }
 
     analysis::LogReader reader(localToUnixMs);
     qint64 earlierBytes = 0;
-    bool goesOn = true;
     for (const QString& file : std::as_const(files)) {
-        reader.beginFile(file == u"-" ? "standard input" : file.toStdString());
+        const QString name = file == u"-" ? u"standard input"_s : file;
+        QString refusal;
+        reader.beginFile(name.toStdString());
         QS_TRY(readFile(file, [&](std::string_view bytes, qint64 position) {
             reader.read(bytes);
-            return goesOn = progress(earlierBytes + position, totalBytes);
+            if (position <= ChunkBytes && isLogOfOurServer(bytes))
+                refusal = u"this log is not from Apache ZooKeeper; use the name of its cluster instead"_s;
+            if (!progress(earlierBytes + position, totalBytes)) refusal = u"canceled"_s;
+            return refusal.isEmpty();
         }));
-        if (!goesOn) return fileError(file, u"canceled"_s);
+        if (!refusal.isEmpty()) return fileError(name, refusal);
         earlierBytes += QFileInfo(file).size();
     }
 
