@@ -172,13 +172,14 @@ void CaptionController::refreshNow() {
     m_goToLiveAction->setEnabled(!m_index.isLive() && !returnsByItself);
     const bool isExplained = subjectToExplain().has_value();
     if (!m_readyCaptionSeq && isEnsembleReady()) m_readyCaptionSeq = liveCaptionSeq();
-    m_whyAction->setEnabled(!awaitsFirstAction() && (isExplained || displayedCause() != 0));
-    if (isExplained) {
-        m_whyAction->setToolTip(tr("Show the explanation on the Debug tab (Ctrl+Left)"));
-    } else if (m_whyAction->isEnabled()) {
-        m_whyAction->setToolTip(tr("Go to the event that caused this one (Ctrl+Left)"));
-    } else {
+    const bool showsEvent = !awaitsFirstAction() && !(m_index.isLive() && m_live.hasClusterStopped());
+    m_whyAction->setEnabled(showsEvent && (isExplained || displayedCause() != 0));
+    if (!m_whyAction->isEnabled()) {
         m_whyAction->setToolTip(tr("No earlier event caused this one."));
+    } else if (isExplained) {
+        m_whyAction->setToolTip(tr("Show the explanation on the Debug tab (Ctrl+Left)"));
+    } else {
+        m_whyAction->setToolTip(tr("Go to the event that caused this one (Ctrl+Left)"));
     }
     const CaptionParts newText = currentText();
     if (newText == m_captionText) return;
