@@ -32,7 +32,7 @@ AclEntryDialog::AclEntryDialog(QWidget* parent, const QString& user)
     m_password->setEchoMode(QLineEdit::Password);
     m_password->setPlaceholderText(tr("The ACL stores only its hash"));
     m_address->setPlaceholderText(u"10.0.0.0/8"_s);
-    m_text->setPlaceholderText(u"sasl:bob:cdrwa,world:anyone:r"_s);
+    m_text->setPlaceholderText(u"ip:127.0.0.1:cdrwa,world:anyone:r"_s);
 
     m_form->addRow(tr("&Who"), m_kind);
     m_form->labelForField(m_kind)->setMinimumWidth(ui::scaled(80));  // The fields stay in place for every kind.
