@@ -116,7 +116,7 @@ qs_module(gui/views/common USES engine/base engine/trace/* common/strings model/
 qs_module(gui/views/topology USES engine/base engine/trace/command engine/analysis common/strings model/* gui/ui/*
           gui/views/common)
 qs_module(gui/views/znodes/editor USES engine/base engine/zookeeper/tree engine/zookeeper/codec common/strings common
-          model/* gui/ui/style gui/ui/widgets)
+          model/* gui/ui/style gui/ui/widgets LINKS nlohmann_json::nlohmann_json)
 qs_module(gui/views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command
           engine/analysis engine/client/session common/strings common model/* gui/ui/* gui/views/znodes/editor)
 qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common/strings common model/*

@@ -1,19 +1,15 @@
 #include "app/gui/views/znodes/editor/data_format.h"
 
 #include <QCoreApplication>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QRegularExpression>
 #include <algorithm>
 #include <cctype>
+#include <nlohmann/json.hpp>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/views/znodes/editor/json_text.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::views {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -59,25 +55,24 @@ SyntaxError errorAt(const QString& text, qsizetype offset, const QString& messag
             .message = message};
 }
 
+/// Like json::accept(), this builds no tree, but it also reports where the text stops being valid.
+struct JsonValidator : nlohmann::detail::json_sax_acceptor<nlohmann::json> {
+    std::size_t errorOffset = 0;  ///< In bytes.
+
+    // NOLINTNEXTLINE(readability-identifier-naming,bugprone-derived-method-shadowing-base-method): the library's hook
+    bool parse_error(std::size_t bytesRead, const std::string&, const nlohmann::json::exception&) {
+        errorOffset = bytesRead - 1;
+        return false;
+    }
+};
+
 std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
-    const QByteArray bytes = text.toUtf8();
-    QJsonParseError error;
-    // Qt parses only objects and arrays, but RFC 8259 allows any single value.
-    const bool isValue = !QJsonDocument::fromJson(bytes, &error).isNull() ||
-                         QJsonDocument::fromJson('[' + bytes + ']').array().size() == 1;
+    const std::string bytes = text.toStdString();
+    JsonValidator validator;
+    if (nlohmann::json::sax_parse(bytes, &validator)) return std::nullopt;
 
-    // Qt's reasons mislead, such as "unterminated object" for a key in single quotes.
-    const QString message = FormatText::tr("invalid JSON");
-    if (!isValue) return errorAt(text, QString::fromUtf8(bytes.left(error.offset)).size(), message);
-
-    // Qt accepts what RFC 8259 forbids: a control character or an unknown escape in a string, and ".5" or "5.". The
-    // first alternative skips a valid string, or else matches where it stops being valid.
-    static const QRegularExpression forbidden(
-        uR"re("(?:[^"\\\x00-\x1f]++|\\["\\/bfnrtu])*+(?:"(*SKIP)(*FAIL)|\K.)|(?<!\d)\.|\.(?!\d))re"_s,
-        QRegularExpression::DotMatchesEverythingOption);
-    const qsizetype offset = text.indexOf(forbidden);
-    if (offset < 0) return std::nullopt;
-    return errorAt(text, offset, message);
+    const qsizetype offset = toQString(utf8Prefix(bytes, validator.errorOffset)).size();
+    return errorAt(text, offset, FormatText::tr("invalid JSON"));
 }
 
 }  // namespace
@@ -108,7 +103,11 @@ bool isSingleLineJson(const std::string& bytes) {
 
 DataFormat detectFormat(const std::string& bytes) {
     if (isBinary(bytes)) return DataFormat::Hex;
-    return QJsonDocument::fromJson(QByteArray::fromStdString(bytes)).isNull() ? DataFormat::Text : DataFormat::Json;
+
+    // A number or a word such as "true" is valid JSON, but more likely plain text.
+    const QByteArrayView text = QByteArrayView(bytes).trimmed();
+    const bool isStructured = text.endsWith('}') || text.endsWith(']');
+    return isStructured && nlohmann::json::accept(bytes) ? DataFormat::Json : DataFormat::Text;
 }
 
 QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {

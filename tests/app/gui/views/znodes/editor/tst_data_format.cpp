@@ -1,6 +1,5 @@
 // Tests the display formats for znode data: round trips preserve every byte, errors have a location, and
 // pretty-printing preserves every token.
-#include <QJsonDocument>
 #include <QTest>
 
 #include "app/gui/views/znodes/editor/data_format.h"
@@ -41,6 +40,7 @@ private slots:
         QTest::newRow("empty") << QByteArray() << int(DataFormat::Text);
         QTest::newRow("words") << QByteArray("hello") << int(DataFormat::Text);
         QTest::newRow("json") << QByteArray(" {\"a\": 1}") << int(DataFormat::Json);
+        QTest::newRow("number") << QByteArray("42") << int(DataFormat::Text);
         QTest::newRow("invalid JSON") << QByteArray("{\"a\": }") << int(DataFormat::Text);
         QTest::newRow("not UTF-8") << QByteArray("caf\xe9") << int(DataFormat::Hex);
         QTest::newRow("binary") << QByteArray("\0\1", 2) << int(DataFormat::Hex);
@@ -108,6 +108,7 @@ private slots:
         QVERIFY(json);
         QCOMPARE(json->line, 3);
         QVERIFY(!json->message.isEmpty());
+        QCOMPARE(findSyntaxError(u"[\"订单\", 订]"_s, DataFormat::Json)->column, 8);
         const auto hex = findSyntaxError(u"00 ff\n0g"_s, DataFormat::Hex);
         QVERIFY(hex);
         QCOMPARE(hex->line, 2);
@@ -117,7 +118,7 @@ private slots:
         QVERIFY(!findSyntaxError(u"{}"_s, DataFormat::Json));
     }
 
-    void rejectsJsonThatOnlyQtAccepts() {
+    void rejectsWhatRfc8259Forbids() {
         for (const QString& text : {u"[\"a\nb\"]"_s, u"[\"a\tb\"]"_s, u"[\"a\\d\"]"_s, u"[1, .5]"_s, u"[1,5.]"_s}) {
             const auto error = findSyntaxError(text, DataFormat::Json);
             QVERIFY2(error && error->position >= 3, qPrintable(text));
