@@ -28,9 +28,9 @@ def causes_of(effect):
 class HistoryQueries:
     """A mixin for test cases that have the attribute `cluster`."""
 
-    def history(self, action, *arguments, source=None, status=0, stdin=None):
+    def history(self, action, *arguments, source=None, status=0, piped=None):
         done = subprocess.run([PROGRAM, "history", action, source or self.cluster.name, *map(str, arguments)],
-                              env=self.cluster.environment, stdin=stdin, capture_output=True, text=True, timeout=DEADLINE,
+                              env=self.cluster.environment, input=piped, capture_output=True, text=True, timeout=DEADLINE,
                               check=False)
         self.assertEqual(done.returncode, status, done.stderr)
         return done

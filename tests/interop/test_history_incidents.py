@@ -154,10 +154,10 @@ class Incidents(HistoryQueries, ClusterCase):
 
     def test_logs_of_our_servers_are_not_read_as_those_of_apache(self):
         self.create()
-        with open(os.path.join(self.cluster.directory, "1", "log"), "rb") as log:
-            for source in self.cluster.directory, log.name, "-":
-                refused = self.history("incidents", source=source, status=2, stdin=log)
-                self.assertIn("use the name of its cluster", refused.stderr)
+        piped = "another program\n" * 20_000 + self.cluster.ok("logs")
+        for source in self.cluster.directory, os.path.join(self.cluster.directory, "1", "log"), "-":
+            refused = self.history("incidents", source=source, status=2, piped=piped)
+            self.assertIn("use the name of its cluster", refused.stderr)
 
 
 if __name__ == "__main__":

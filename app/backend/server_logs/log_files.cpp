@@ -82,10 +82,12 @@ Result<void> readFile(const QString& path, const ChunkSink& sink) {
     }
 }
 
-/// Our server logs its roles like Apache's, but none of the other lines that a diagnosis needs.
-bool isLogOfOurServer(std::string_view text) {
-    static const QRegularExpression role(u" INFO  (LOOKING|FOLLOWING|LEADING|OBSERVING), "_s);
-    return toQString(text).contains(role);
+/// Our server logs its roles like Apache's, but none of the other lines that a diagnosis needs. `cluster logs`
+/// rewrites the lines even of Apache's servers, so that their IDs and stack traces would be misread.
+bool isOurLog(std::string_view text) {
+    static const QRegularExpression ours(
+        uR"(,\d{3} (INFO  (LOOKING|FOLLOWING|LEADING|OBSERVING), |server \d+ +INFO  ))"_s);
+    return toQString(text).contains(ours);
 }
 
 bool hasLogLine(const QString& file) {
@@ -153,8 +155,7 @@ Result<LogHistoryPtr> readServerLogs(const QStringList& paths, const ReadProgres
         reader.beginFile(name.toStdString());
         QS_TRY(readFile(file, [&](std::string_view bytes, qint64 position) {
             reader.read(bytes);
-            if (position <= ChunkBytes && isLogOfOurServer(bytes))
-                refusal = u"this log is not from Apache ZooKeeper; use the name of its cluster instead"_s;
+            if (isOurLog(bytes)) refusal = u"Quorumscope wrote this log; use the name of its cluster instead"_s;
             if (!progress(earlierBytes + position, totalBytes)) refusal = u"canceled"_s;
             return refusal.isEmpty();
         }));
