@@ -60,14 +60,17 @@ struct JsonValidator : nlohmann::detail::json_sax_acceptor<nlohmann::json> {
     std::size_t errorOffset = 0;  ///< In bytes.
 
     // NOLINTNEXTLINE(readability-identifier-naming,bugprone-derived-method-shadowing-base-method): the library's hook
-    bool parse_error(std::size_t bytesRead, const std::string&, const nlohmann::json::exception&) {
-        errorOffset = bytesRead - 1;
+    bool parse_error(std::size_t bytesRead, const std::string& token, const nlohmann::json::exception&) {
+        const bool isUnexpectedString = token.starts_with('"') && token.ends_with('"');
+        errorOffset = bytesRead - (isUnexpectedString ? std::min(token.size(), bytesRead) : 1);
         return false;
     }
 };
 
 std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
-    const std::string bytes = text.toStdString();
+    std::string bytes = text.toStdString();
+    std::ranges::replace(bytes, '\0', '\1');  // The parser would take a NUL for the end of the text.
+
     JsonValidator validator;
     if (nlohmann::json::sax_parse(bytes, &validator)) return std::nullopt;
 

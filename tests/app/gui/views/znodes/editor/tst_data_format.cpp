@@ -109,6 +109,7 @@ private slots:
         QCOMPARE(json->line, 3);
         QVERIFY(!json->message.isEmpty());
         QCOMPARE(findSyntaxError(u"[\"订单\", 订]"_s, DataFormat::Json)->column, 8);
+        QCOMPARE(findSyntaxError(u"{\n  \"a\": 1\n  \"no comma\": 2\n}"_s, DataFormat::Json)->column, 3);
         const auto hex = findSyntaxError(u"00 ff\n0g"_s, DataFormat::Hex);
         QVERIFY(hex);
         QCOMPARE(hex->line, 2);
@@ -134,7 +135,7 @@ private slots:
     void acceptsSingleJsonValue() {
         for (const QString& text : {u"42"_s, u" -0.5\n"_s, u"\"a\""_s, u"true"_s, u"null"_s})
             QVERIFY2(!findSyntaxError(text, DataFormat::Json), qPrintable(text));
-        for (const QString& text : {u""_s, u"a"_s, u"1, 2"_s, u"1,"_s, u"1], [2"_s, u".5"_s})
+        for (const QString& text : {u""_s, u"a"_s, u"1, 2"_s, u"1,"_s, u"1], [2"_s, u".5"_s, u"1\0 a"_s})
             QVERIFY2(findSyntaxError(text, DataFormat::Json), qPrintable(text));
     }
 
