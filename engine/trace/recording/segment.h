@@ -21,7 +21,7 @@ struct SegmentSummary {
     std::uint32_t commitCount = 0;    ///< Committed transactions, chosen values and stored versions.
     std::uint32_t electionCount = 0;  ///< Established epochs.
     std::uint32_t faultCount = 0;     ///< Crashed or frozen nodes, and cut links.
-    /// The times of the first MaxTimes elections and faults. Versions 1 and 2 of the format lack them.
+    /// The times of the first MaxTimes elections and faults.
     std::vector<VirtualTime> electionTimes = {};
     std::vector<VirtualTime> faultTimes = {};
     static constexpr std::size_t MaxTimes = 32;
