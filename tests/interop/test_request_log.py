@@ -135,6 +135,9 @@ class RequestLog(unittest.TestCase):
                 if 1 not in servers.processes:
                     servers.start(1)
                     servers.serving()
+                # Two servers can commit while the third lags. A server stores its progress with its next vote.
+                for each in servers.ids:
+                    fresh(self.connect(servers.hosts(each)))
             self.doCleanups()
             for each in servers.ids:
                 servers.terminate(each)
