@@ -14,7 +14,13 @@ jobs:
     container: debian:12
     timeout-minutes: 90
     steps:
+      # The lint checks need the history. Without Git, the checkout would be an archive.
+      - run: |
+          apt-get -q update && apt-get -q -y --no-install-recommends install ca-certificates git
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
       - uses: ./.github/actions/tools
       - uses: ./.github/actions/ccache
         with:

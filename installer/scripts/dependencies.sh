@@ -17,7 +17,7 @@ build_packages=(binutils libc6-dev ninja-build ccache mold qt6-base-dev qt6-char
 pytest_packages=(python3-pytest python3-pytest-xdist python3-pytest-asyncio python3-pytest-cov python3-pytest-forked
                  python3-pytest-repeat python3-pytest-rerunfailures python3-pytest-timeout python3-pip python3-hatchling)
 zookeeper_packages=(zookeeper zookeeper-bin libzookeeper-mt-dev libcurator-recipes-java junit5 default-jdk-headless)
-test_packages=(python3-kazoo "${pytest_packages[@]}" "${zookeeper_packages[@]}" clang-format-14)
+test_packages=(python3-kazoo "${pytest_packages[@]}" "${zookeeper_packages[@]}" clang-format-14 git)
 # Clang builds the sanitizer, fuzz and portable configurations. Traces must not depend on the compiler, the allocator
 # (jemalloc) or the locale. The sanitizers need the symbolizer of llvm-22 to match their suppressions.
 full_packages=(python3-mock python3-objgraph clang-22 clang-tidy-22 libclang-rt-22-dev llvm-22

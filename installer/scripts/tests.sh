@@ -76,6 +76,11 @@ provide_test_tools() {
         fi
     fi
 
+    if selects_label '^git$' && ! command -v git >/dev/null && ! provide_packages git; then
+        excluded+='|^git$'
+        say 'leaving out the test that needs Git'
+    fi
+
     if selects_label pytest; then
         local plugins='xdist, pytest_asyncio, pytest_cov, pytest_forked, pytest_repeat, pytest_rerunfailures, pytest_timeout'
         provide_python "kazoo, $plugins, pip, hatchling" python3-kazoo "${pytest_packages[@]}"

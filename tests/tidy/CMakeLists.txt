@@ -7,6 +7,7 @@ foreach(check layers portable protocols commands core classes files cited terms 
 endforeach()
 qs_add_test(tidy_formatted "tidy;clang_format" ${python} ${here}/formatted.py ${CMAKE_SOURCE_DIR})
 qs_add_test(tidy_checks_can_fail "tidy;clang_format" ${python} ${here}/test_tidy.py)
+qs_add_test(tidy_lint_selects_files "tidy;git" ${python} ${here}/test_lint.py)
 
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   qs_add_test(tidy_hardening tidy ${python} ${here}/hardening.py ${CMAKE_READELF}
