@@ -161,8 +161,6 @@ run_full() {
     done
 
     prepare_stages --full "${full_packages[@]}"
-    [[ " $* " != *" portable "* ]] ||
-        install_conda_environment "$root/tests/portable/environment.yml" "$root/build/mingw"
     begin_records
     for stage in "$@"; do
         resume_stage "$stage"

@@ -5,8 +5,6 @@ set(python ${Python3_EXECUTABLE} -B)
 add_test(NAME portable_programs COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/programs.py ${CMAKE_BINARY_DIR}/bin)
 add_test(NAME portable_same_bytes COMMAND ${python} ${CMAKE_SOURCE_DIR}/tests/sim/determinism.py ${CMAKE_SOURCE_DIR}
          ${CMAKE_SOURCE_DIR}/build/release/bin/quorumscope-sim $<TARGET_FILE:quorumscope-sim>)
-add_test(NAME portable_mingw COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/mingw.py
-         ${CMAKE_SOURCE_DIR}/build/mingw/bin/x86_64-w64-mingw32-g++ ${CMAKE_BINARY_DIR})
 
 find_package(Qt6 REQUIRED COMPONENTS Test Widgets)
 add_executable(portable_window portable_window.cpp)

@@ -23,7 +23,7 @@ Result<DirectoryEntry> DirectoryEntry::openInParentDirectory(const fs::path& pat
 bool DirectoryEntry::renameFile(const std::string& from, const std::string& to) const {
     std::error_code error;
     fs::rename(m_directoryPath / from, m_directoryPath / to, error);
-    errno = error.default_error_condition().value();
+    errno = error.value();
     return !error;
 }
 

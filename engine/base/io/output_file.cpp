@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <random>
@@ -45,9 +44,8 @@ OutputFile::~OutputFile() {
 }
 
 Result<void> OutputFile::write(std::string_view bytes) {
-    constexpr std::size_t MaxWriteBytes = 1UZ << 30U;
     while (!bytes.empty()) {
-        const ssize_t count = ::write(m_fd, bytes.data(), static_cast<unsigned>(std::min(bytes.size(), MaxWriteBytes)));
+        const ssize_t count = ::write(m_fd, bytes.data(), bytes.size());
         if (count < 0 && errno == EPIPE && isOutputClosed()) break;  // The file is /dev/stdout.
         if (count < 0 && errno != EINTR) return systemError(m_path);
         if (count > 0) bytes.remove_prefix(static_cast<std::size_t>(count));

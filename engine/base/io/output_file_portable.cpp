@@ -13,13 +13,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-#ifdef _WIN32
-constexpr int WriteFlags = O_WRONLY | O_BINARY | O_NOINHERIT;
-constexpr auto syncDescriptor = ::_commit;
-#else
 constexpr int WriteFlags = O_WRONLY | O_CLOEXEC;
-constexpr auto syncDescriptor = ::fsync;
-#endif
 
 }  // namespace
 
@@ -29,7 +23,7 @@ Result<OutputFile> OutputFile::create(const fs::path& path, FileAccess access) {
     std::optional<mode_t> mode;
     if (fs::exists(old)) {
         // Opening the file also verifies that it is writable.
-        const int fd = ::open(path.string().c_str(), WriteFlags);
+        const int fd = ::open(path.c_str(), WriteFlags);
         if (fd < 0) return systemError(path);
         OutputFile direct(fd, path);
         if (!fs::is_regular_file(old)) return direct;
@@ -44,7 +38,7 @@ Result<OutputFile> OutputFile::create(const fs::path& path, FileAccess access) {
 Result<OutputFile> OutputFile::replace(const fs::path& path, DirectoryEntry target, const std::string& temporary,
                                        std::optional<mode_t> mode) {
     const fs::path file = target.directoryPath() / temporary;
-    const int fd = ::open(file.string().c_str(), WriteFlags | O_CREAT | O_EXCL, mode.value_or(0666));
+    const int fd = ::open(file.c_str(), WriteFlags | O_CREAT | O_EXCL, mode.value_or(0666));
     if (fd < 0) return systemError(path);
     std::error_code ignored;  // The umask can only have made the permissions stricter.
     if (mode) fs::permissions(file, static_cast<fs::perms>(*mode), ignored);
@@ -53,18 +47,14 @@ Result<OutputFile> OutputFile::replace(const fs::path& path, DirectoryEntry targ
 
 Result<void> OutputFile::commit() {
     if (m_temporary.empty()) return {};
-    // Windows cannot rename an open file, so the file is closed and then reopened for later writes.
-    if (syncDescriptor(m_fd) != 0 || ::close(std::exchange(m_fd, -1)) != 0 ||
-        !m_target->renameFile(m_temporary, m_target->name()))
-        return systemError(m_path);
+    if (::fsync(m_fd) != 0 || !m_target->renameFile(m_temporary, m_target->name())) return systemError(m_path);
     m_temporary.clear();
-    m_fd = ::open((m_target->directoryPath() / m_target->name()).string().c_str(), WriteFlags | O_APPEND);
-    return m_fd < 0 ? std::optional(systemError(m_path)) : std::nullopt;
+    return {};
 }
 
 bool syncPath(const fs::path& path) {
-    const int fd = ::open(path.string().c_str(), WriteFlags);
-    const bool synced = fd >= 0 && syncDescriptor(fd) == 0;
+    const int fd = ::open(path.c_str(), WriteFlags);
+    const bool synced = fd >= 0 && ::fsync(fd) == 0;
     if (fd >= 0) ::close(fd);
     return synced;
 }

@@ -12,13 +12,7 @@ namespace qs::io {
 
 namespace {
 
-#ifdef _WIN32
-constexpr int ReadFlags = O_RDONLY | O_BINARY | O_NOINHERIT;
-constexpr int NonBlockingFlag = 0;
-#else
 constexpr int ReadFlags = O_RDONLY | O_CLOEXEC | O_NOCTTY;
-constexpr int NonBlockingFlag = O_NONBLOCK;
-#endif
 
 Error readError(const std::string& path) {
     return {path, "cannot be read: " + std::generic_category().message(errno)};
@@ -58,7 +52,7 @@ Result<std::string> readOpenFile(int fd, const std::string& path, std::size_t ma
 
 Result<std::string> readFile(const std::string& path, std::size_t maxBytes, PipePolicy pipes) {
     // Without O_NONBLOCK, opening a FIFO waits for a writer.
-    const int fd = ::open(path.c_str(), ReadFlags | (pipes == PipePolicy::Allow ? 0 : NonBlockingFlag));
+    const int fd = ::open(path.c_str(), ReadFlags | (pipes == PipePolicy::Allow ? 0 : O_NONBLOCK));
     if (fd < 0) return readError(path);
     Result<std::string> out = readOpenFile(fd, path, maxBytes, pipes);
     ::close(fd);

@@ -1,10 +1,8 @@
 #include "engine/base/io/standard_streams.h"
 
 #include <fcntl.h>
-#include <unistd.h>
-#ifndef _WIN32
 #include <poll.h>
-#endif
+#include <unistd.h>
 
 #include <cerrno>
 #include <csignal>
@@ -16,7 +14,6 @@
 namespace qs::io {
 
 void prepareStandardStreams() {
-#ifndef _WIN32
     for (const int fd : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
         if (::fcntl(fd, F_GETFD) >= 0) continue;
         // open() returns the lowest free descriptor, which is `fd`. The access mode is the opposite of the stream's.
@@ -24,16 +21,11 @@ void prepareStandardStreams() {
     }
     std::signal(SIGPIPE, SIG_IGN);
     std::signal(SIGXFSZ, SIG_IGN);
-#endif
 }
 
 bool isOutputClosed() {
-#ifdef _WIN32
-    return false;
-#else
     pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};
     return ::poll(&output, 1, 0) > 0;
-#endif
 }
 
 int finishStandardOutput(std::string_view program, int exitCode, int writeError) {

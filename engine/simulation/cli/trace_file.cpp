@@ -22,11 +22,12 @@ namespace {
 
 constexpr std::size_t RecordsPerBatch = 10000;
 
-/// Uses the format of the servers' logs. It is not thread-safe, because localtime_r() is not portable.
+/// Uses the format of the servers' logs.
 std::string localTime(std::int64_t unixMs) {
     const auto seconds = static_cast<std::time_t>(unixMs / 1000);
-    const std::tm* local = std::localtime(&seconds);
-    return local ? fmt::format("{:%Y-%m-%d %H:%M:%S},{:03}", *local, unixMs % 1000) : "?";
+    std::tm local{};
+    if (!::localtime_r(&seconds, &local)) return "?";
+    return fmt::format("{:%Y-%m-%d %H:%M:%S},{:03}", local, unixMs % 1000);
 }
 
 /// Returns false to stop reading.
