@@ -123,7 +123,7 @@ class Units(unittest.TestCase):
             self.assertLessEqual(max(len(unit.paths) for unit in units), clang_tidy.MAX_UNIT_FILES)
 
     def test_configurations_and_programs_do_not_share_a_unit(self):
-        groups = [["app/cli/a.cpp", "app/model/b.h"], ["app/common/c_portable.cpp", "app/gui/web/d.cpp"],
+        groups = [["app/cli/a.cpp", "app/model/b.h"], ["app/common/c_portable.cpp"], ["app/gui/web/d.cpp"],
                   ["engine/base/e.cpp"], ["tests/app/tst_f.cpp", "tests/support/g.h"], ["tests/bench/bench_h.cpp"]]
         units = clang_tidy.units_of([path for group in groups for path in group])
         self.assertCountEqual([unit.paths for unit in units], groups)

@@ -2,6 +2,7 @@
 // history entry up to date, so that reloading and the Back button work. page.js is the other half.
 #pragma once
 
+#include <QCoreApplication>
 #include <QPointer>
 #include <QTimer>
 
