@@ -54,6 +54,11 @@ set(linux_only server/files server/net server/program server/apache)
 
 set(precompiled std)
 qs_module(base LINKS fmt::fmt)
+# The C library has iconv(). Where GNU libiconv is installed too, as in a conda environment, its header takes precedence.
+find_library(QS_ICONV iconv)
+if(QS_ICONV)
+  target_link_libraries(engine_base PRIVATE ${QS_ICONV})
+endif()
 qs_module(base/io USES base)
 qs_module(base/platform LINKS fmt::fmt)  # The precompiled header needs the definitions of fmt.
 qs_module(base/cli USES base)
