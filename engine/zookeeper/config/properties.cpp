@@ -49,10 +49,13 @@ Property split(std::string_view line) {
     if (at < line.size() && (line[at] == '=' || line[at] == ':')) ++at;
     while (at < line.size() && isSpace(line[at]))
         ++at;
-    for (; at < line.size(); ++at)
+    for (; at < line.size(); ++at) {
+        out.maskedValue += line[at] == '\\' ? '_' : line[at];
         out.value += next();
+    }
     while (!out.value.empty() && isSpace(out.value.back()))
         out.value.pop_back();
+    out.maskedValue.resize(out.value.size());
     return out;
 }
 

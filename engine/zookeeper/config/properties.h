@@ -14,6 +14,7 @@ struct Property {
     int line = 0;  ///< The 1-based line on which the property starts.
     std::string key;
     std::string value;                 ///< The value, with surrounding whitespace removed.
+    std::string maskedValue;           ///< The value, with an underscore in place of each escaped byte.
     std::vector<int> overriddenLines;  ///< The numbers of earlier lines that have the same key.
 };
 

@@ -10,6 +10,7 @@
 #include "engine/base/parse_integer.h"
 #include "engine/base/protocol.h"
 #include "engine/zookeeper/config/properties.h"
+#include "engine/zookeeper/config/stray_text.h"
 
 namespace qs::config {
 
@@ -126,7 +127,15 @@ public:
     Result<ZooConfig> parse(std::string_view text) {
         for (const Property& property : readProperties(text)) {
             setLocation(property);
-            parseProperty(property);
+            check(checkKey(property));
+            if (m_error) break;
+
+            // Stray text explains a failure better than the invalid value that it causes.
+            const bool isUsed = parseProperty(property) || m_out.isApache;
+            if (const auto stray = checkValue(property).failure(); stray && isUsed) {
+                m_error.reset();
+                fail(stray->message());
+            }
         }
         if (m_dynamicFile && !m_error) loadDynamicConfig();
         finish();
@@ -146,6 +155,9 @@ private:
     }
     void fail(std::string text) {
         if (!m_error) m_error = Error{fmt::format("{}:{}", m_file, m_line), std::move(text)};
+    }
+    void check(const Result<void>& result) {
+        if (!result) fail(result.error().message());
     }
     void failValue(const Property& p, std::string_view wanted) {
         fail(fmt::format("{}: expected {}, found \"{}\"", p.key, wanted, p.value));
@@ -180,31 +192,33 @@ private:
         fail(parsed.error().message());
         return std::nullopt;
     }
-    void parseProperty(const Property& p) {
+    /// Returns false if the setting is ignored, whatever its value.
+    bool parseProperty(const Property& p) {
         const std::string_view key = stripZooKeeperPrefix(p.key);
-        if (parseMember(key, p)) return;
+        if (parseMember(key, p)) return true;
         if (key == "dynamicConfigFile") {
             m_dynamicFile = {m_line, p.value};
-            return;
+            return true;
         }
         if (key == "consensus") {
             m_out.protocol = parseProtocol(p.value).value_or(Protocol::Paxos);
             if (!traitsOf(m_out.protocol).hasLeader) failValue(p, protocolKeywords(&ProtocolTraits::hasLeader));
-            return;
+            return true;
         }
         if (parseTimeSetting(key, p) || parseStorageSetting(key, p) || parseClientSetting(key, p) ||
             parseHttpSetting(key, p) || parseBoolSetting(key, p))
-            return;
+            return true;
 
         const bool securesPeers = std::ranges::contains(PeerSecurityKeys, key);
         const bool isSecurityKey = securesPeers || std::ranges::contains(ClientSecurityKeys, key);
         const bool isEnabled = toLowerAscii(p.value) == "true";
         if (m_out.isApache && securesPeers && isEnabled)
-            return fail(p.key + ": an Apache cluster does not support SASL or TLS between its servers");
+            fail(p.key + ": an Apache cluster does not support SASL or TLS between its servers");
         if (!m_out.isApache && isSecurityKey && isEnabled)
-            return fail(p.key + ": SASL and TLS are not supported; remove this setting to run without that protection");
+            fail(p.key + ": SASL and TLS are not supported; remove this setting to run without that protection");
         const bool ignored = isSecurityKey || std::ranges::contains(IgnoredKeys, key);
         warn(ignored ? p.key + " is not supported and is ignored" : p.key + " is an unknown key and is ignored");
+        return isSecurityKey;
     }
     bool parseMember(std::string_view key, const Property& p) {
         if (!ServerList::isServerListKey(key)) return false;
@@ -223,6 +237,8 @@ private:
         const std::string mainFile = std::exchange(m_file, path);
         for (const Property& p : readProperties(*text)) {
             setLocation(p);
+            check(checkKey(p));
+            check(checkValue(p));
             if (!parseMember(p.key, p)) fail("expected server.N, group.N or weight.N, found \"" + p.key + "\"");
         }
         m_file = mainFile;
@@ -446,6 +462,11 @@ Result<ParsedMyId> parseMyId(std::string_view text, const std::string& file) {
         if (more) out.warning = ConfigWarning{file, 1, "only the first line is used; the rest is ignored"};
         return out;
     }
+
+    const Property value{
+        .key = "server ID", .value = std::string(text), .maskedValue = std::string(text), .overriddenLines = {}};
+    if (!checkValue(value))
+        return Error{file, "expected only the server ID, found a comment, quotes or an invisible character"};
     return Error{file, fmt::format("expected a server ID from 0 to {}, found \"{}\"", NodeId::Max, text.substr(0, 40))};
 }
 
