@@ -14,10 +14,11 @@
 #include "app/common/save_file.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/containers.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/config/properties.h"
+#include "engine/zookeeper/config/stray_text.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
 namespace qs::backend {
@@ -83,6 +84,9 @@ QString resolvedPath(const QDir& directory, const std::string& path) {
 Result<ParsedServer> parseServer(const QDir& directory, const QString& path, const Result<std::string>& text,
                                  bool isApache) {
     QS_TRY(text);
+    const auto exists = [&](const std::string& other) { return QFileInfo::exists(resolvedPath(directory, other)); };
+    QS_TRY(config::checkPathsAndSecrets(*text, path.toStdString(), exists));
+
     const auto read = [&](const std::string& other) { return readConfigFile(resolvedPath(directory, other)); };
     auto config = config::parseZooConfig(*text, path.toStdString(), read, isApache);
     QS_TRY(config);
@@ -335,7 +339,7 @@ Result<void> checkRelativeDataDirectories(const QString& directory, const QStrin
 }  // namespace
 
 Result<std::string> readConfigFile(const QString& path) {
-    return io::readFile(path.toStdString(), io::MaxConfigBytes);
+    return io::readConfigText(path.toStdString());
 }
 
 std::set<quint16> ServerEntry::usedPorts() const {

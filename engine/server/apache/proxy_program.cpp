@@ -6,13 +6,15 @@
 #include <iostream>
 
 #include "engine/base/cli/command_line.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/parse_integer.h"
 #include "engine/base/platform/platform.h"
 #include "engine/base/printable.h"
+#include "engine/server/apache/marked_files.h"
 #include "engine/server/apache/proxy.h"
 #include "engine/server/apache/server_files.h"
+#include "engine/server/files/config_file.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
 #include "engine/server/program/environment.h"
@@ -86,14 +88,14 @@ int launch(const std::string& home, const std::string& file) {
     if (!descriptor) return failStartup({{}, "use 'quorumscope cluster create NAME --apache' to run this program"});
     const auto installation = control::findApacheInstallation(home);
     if (!installation) return failStartup(installation.error());
-    const auto readText = [](const std::string& path) { return io::readFile(path, io::MaxConfigBytes); };
-    const auto text = readText(file);
-    const auto parsed = text ? config::parseZooConfig(*text, file, readText, true) : text.error();
+    const auto text = io::readConfigText(file);
+    const auto parsed = text ? server::loadConfig(*text, file, true) : text.error();
     const auto self = parsed ? server::readServerId(*parsed) : parsed.error();
     const auto config = self ? withCheckedAddresses(*parsed, *self) : self.error();
     if (!config) return failStartup(config.error());
     auto found = readDisk(*config);
     if (!found) return failStartup(found.error());
+    if (const auto error = convertMarkedFiles(*config, *text).failure()) return failStartup(*error);
     const auto command = prepareServerCommand(*installation, *config, *text, *self);
     if (!command) return failStartup(command.error());
     ::setpgid(0, 0);

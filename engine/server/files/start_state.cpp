@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/base/mutant.h"
 #include "engine/server/files/ensemble_files.h"
@@ -14,7 +14,7 @@ namespace qs::server {
 Result<NodeId> readServerId(const config::ZooConfig& config) {
     if (!config.isEnsemble()) return NodeId{1};
     const std::string file = (std::filesystem::path(config.dataDir) / "myid").string();
-    const auto text = io::readFile(file, io::MaxConfigBytes);
+    const auto text = io::readConfigText(file);
     QS_TRY(text);
     const auto read = config::parseMyId(*text, file);
     QS_TRY(read);

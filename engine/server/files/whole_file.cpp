@@ -2,23 +2,23 @@
 
 #include <unistd.h>
 
-#include "engine/base/io/read_file.h"
-
 #include "engine/base/io/output_file.h"
+#include "engine/base/io/read_text.h"
 
 namespace qs::server {
 
 namespace fs = std::filesystem;
 
+constexpr std::size_t MaxWholeFileBytes = 256UZ << 20U;
+
 std::string readFileOrEmpty(const fs::path& path) {
-    constexpr std::size_t MaxBytes = 256UZ << 20U;
-    auto text = io::readFile(path.string(), MaxBytes);
+    auto text = io::readText(path.string(), MaxWholeFileBytes);
     return text ? std::move(text).value() : std::string();
 }
 
 Result<void> replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {
+    if (const auto old = io::readFile(path.string(), MaxWholeFileBytes); old && *old == text) return {};
     std::error_code error;
-    if (fs::exists(path, error) && readFileOrEmpty(path) == text) return {};
     const fs::path temporary = path.string() + ".tmp";
     ::unlink(temporary.c_str());  // A crash may have left an old temporary file behind.
     const fs::file_status model = fs::status(like.empty() ? path : like, error);

@@ -8,7 +8,7 @@
 
 namespace qs::server {
 
-/// Returns the contents of a file, or an empty string if it cannot be read.
+/// Returns the decoded text of a file, or an empty string if it cannot be read.
 std::string readFileOrEmpty(const std::filesystem::path& path);
 /// Replaces a file atomically. The new file gets the permissions of `like`, or of the old file if `like` is empty.
 /// An error names the path.

@@ -10,9 +10,10 @@
 
 #include "engine/base/check.h"
 #include "engine/base/cli/command_line.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
+#include "engine/server/files/config_file.h"
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
@@ -30,10 +31,6 @@ constexpr int ExitBadInput = 2;
 int failStartup(const Error& error) {
     std::cerr << "quorumscope-replica: " << toPrintable(error.message()) << "\n";
     return ExitBadInput;
-}
-
-Result<std::string> readText(const std::string& file) {
-    return io::readFile(file, io::MaxConfigBytes);
 }
 
 /// Switches to SCHED_BATCH, so that a server that wakes up does not preempt the one that woke it. This saves context
@@ -102,9 +99,9 @@ int serve(const std::string& file) {
     auto history = Server::HistoryScope::Recent;
     std::uint64_t controlCommandCount = 0;
     while (true) {
-        const auto text = readText(file);  // reread each time, because a reconfiguration changes the file
+        const auto text = io::readConfigText(file);  // reread each time, because a reconfiguration changes the file
         if (!text) return failStartup(text.error());
-        const auto config = config::parseZooConfig(*text, file, readText);
+        const auto config = loadConfig(*text, file);
         if (!config) return failStartup(config.error());
         for (const config::ConfigWarning& warning : config->warnings)
             logLine(LogLevel::Warn, warning.message());

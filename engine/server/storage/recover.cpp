@@ -7,6 +7,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
+#include "engine/base/text_decoder.h"
 #include "engine/protocols/registry/consensus_modules.h"
 #include "engine/server/storage/gap_checker.h"
 #include "engine/server/storage/names.h"
@@ -315,8 +316,14 @@ private:
         codec::FileWindow content(read(file));
         content.readToEnd();
         if (!good()) return false;
-        std::string_view text = content.bytes();
-        if (text.ends_with('\n')) text.remove_suffix(1);
+        const Result<std::string> decoded = decodeText(content.bytes(), {});
+        if (!decoded) {
+            fail(file, decoded.error());
+            return false;
+        }
+        std::string_view text = *decoded;
+        while (text.ends_with('\n'))
+            text.remove_suffix(1);
         const char* at = text.data();
         const char* const end = at + text.size();
         const auto take = [&](auto& number) {
@@ -331,7 +338,8 @@ private:
 
     std::optional<Epoch> epoch(std::string_view name) {
         Epoch out;
-        return readNumbers(name, "expected a decimal epoch number", out.value) ? std::optional(out) : std::nullopt;
+        const char* const errorText = "expected a decimal epoch number, without spaces or a comment";
+        return readNumbers(name, errorText, out.value) ? std::optional(out) : std::nullopt;
     }
 
     zab::EnsembleId ensembleId() {
