@@ -57,6 +57,29 @@ private slots:
         QCOMPARE(file.readAll().size(), size);
     }
 
+    void readsFileInUtf16() {
+        const std::u16string_view text = u"\ufeff{\r\n\"name\": \"节点\"\r\n}";
+        QFile file(m_directory.filePath(u"utf16.json"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(reinterpret_cast<const char*>(text.data()), 2 * std::ssize(text));
+        file.close();
+
+        QCOMPARE(QSettings(file.fileName(), QSettings::defaultFormat()).value("name").toString(), u"节点"_s);
+    }
+
+    void keepsCopyOfInvalidFile() {
+        const QByteArray text = R"({"name": "a",})";
+        QFile file(m_directory.filePath(u"comma.json"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(text);
+        file.close();
+
+        QSettings(file.fileName(), QSettings::defaultFormat()).setValue("other", 1);
+        QFile copy(file.fileName() + u".invalid"_s);
+        QVERIFY(copy.open(QIODevice::ReadOnly));
+        QCOMPARE(copy.readAll(), text);
+    }
+
 private:
     QTemporaryDir m_directory;
 };
