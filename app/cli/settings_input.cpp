@@ -6,6 +6,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/io/read_file.h"
+#include "engine/base/text_decoder.h"
 
 namespace qs::cli {
 
@@ -14,9 +15,17 @@ namespace {
 /// Reads one byte at a time, because a buffer would consume what follows the empty line.
 Result<std::string> readInputToEmptyLine() {
     std::string out;
+    TextDecoder decoder;
+    std::string text = "\n";  // The first line can be the empty one.
     for (char byte = 0; ::read(STDIN_FILENO, &byte, 1) == 1;) {
         out += byte;
-        if (out == "\n" || out.ends_with("\n\n")) break;
+        const std::size_t last = text.size() - 1;
+        text += decoder.decode({&byte, 1});
+        if (std::string_view(text).substr(last).contains("\n\n")) {
+            // The reader of the commands would get UTF-16 without its mark, or miss the byte after a carriage return.
+            if (byte == '\n' && !out.contains('\0')) break;
+            return Error{"standard input", "settings and commands must be UTF-8 with LF or CRLF line endings"};
+        }
         if (out.size() > io::MaxConfigBytes)
             return Error{"standard input", "expected an empty line after the settings"};
     }
@@ -28,8 +37,10 @@ Result<std::string> readInputToEmptyLine() {
 Result<void> readSettingsFromInput(QStringList& settings, SettingsEnd end) {
     if (settings.removeAll(u"-") == 0) return {};
 
-    const auto text =
+    const auto bytes =
         end == SettingsEnd::EmptyLine ? readInputToEmptyLine() : io::readStandardInput(io::MaxConfigBytes);
+    QS_TRY(bytes);
+    const auto text = decodeText(*bytes, "standard input");
     QS_TRY(text);
 
     const qsizetype given = settings.size();

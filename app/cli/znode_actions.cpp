@@ -26,6 +26,7 @@
 #include "app/model/znodes/subtree_sizes.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/overload.h"
+#include "engine/base/text_decoder.h"
 #include "engine/client/session/command_adapter.h"
 
 namespace qs::cli {
@@ -109,10 +110,12 @@ struct ZnodeInput {
 };
 
 Result<void> readCredentials(const QString& file, ZnodeInput& out) {
-    const auto text = readInput(file, io::MaxConfigBytes);
+    const auto bytes = readInput(file, io::MaxConfigBytes);
+    QS_TRY(bytes);
+    const auto text = decodeText(*bytes, file.toStdString());
     QS_TRY(text);
 
-    out.credentials.push_back(text->substr(0, text->find_first_of("\r\n")));
+    out.credentials.push_back(text->substr(0, text->find('\n')));
     if (out.credentials.back().contains(':')) return {};
     return fileError(file, u"expected USER:PASSWORD"_s);
 }
@@ -130,8 +133,10 @@ Result<void> readData(const DataArgument& data, ZnodeInput& out) {
 Result<void> readSubtree(const ImportZnodes& options, ZnodeInput& out) {
     const auto bytes = readInput(options.file, model::MaxSubtreeFileBytes);
     QS_TRY(bytes);
+    const auto text = decodeText(*bytes, options.file.toStdString());
+    QS_TRY(text);
 
-    auto subtree = model::parseSubtree(QByteArray::fromStdString(*bytes));
+    auto subtree = model::parseSubtree(QByteArray::fromRawData(text->data(), std::ssize(*text)));
     if (!subtree) return fileError(options.file, toQString(subtree.error().message()));
     out.subtree = std::make_shared<model::SubtreeFile>(std::move(subtree).value());
 

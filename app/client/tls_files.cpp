@@ -6,7 +6,7 @@
 #include <QSslKey>
 
 #include "app/common/strings/to_qstring.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 
 namespace qs::client {
 
@@ -23,7 +23,7 @@ public:
     const QString& error() const { return m_error; }
 
     QList<QSslCertificate> certificates(const QString& name) {
-        QList<QSslCertificate> out = QSslCertificate::fromData(contentOf(name));
+        QList<QSslCertificate> out = QSslCertificate::fromData(contentOf(name, io::readText));
         if (out.isEmpty()) setError(name, tr("no PEM certificate found"));
         return out;
     }
@@ -44,9 +44,9 @@ private:
         setError(name, m_passphrase.isEmpty() ? tr("the key requires a passphrase") : tr("incorrect passphrase"));
     }
 
-    QByteArray contentOf(const QString& name) {
+    QByteArray contentOf(const QString& name, decltype(&io::readFile) read = io::readFile) {
         constexpr std::size_t MaxBytes = 4UZ << 20U;
-        const auto content = io::readFile(name.toStdString(), MaxBytes);
+        const auto content = read(name.toStdString(), MaxBytes, io::PipePolicy::Refuse);
         if (!content) setError(name, toQString(content.error().text.english));
         return content ? QByteArray::fromStdString(*content) : QByteArray();
     }
@@ -66,7 +66,7 @@ private:
 
     /// Returns the private key in the file, trying each supported algorithm.
     QSslKey key(const QString& name) {
-        const QByteArray pem = contentOf(name);
+        const QByteArray pem = contentOf(name, io::readText);
         for (const auto kind : {QSsl::Rsa, QSsl::Ec, QSsl::Dsa}) {
             QSslKey out(pem, kind, QSsl::Pem, QSsl::PrivateKey, m_passphrase);
             if (!out.isNull()) return out;

@@ -106,10 +106,14 @@ foreach(library Kazoo Curator C)
               $<TARGET_FILE:quorumscope> ${library})
 endforeach()
 
-# One script tests copies on both kinds of server. It claims any free range of ports.
+# Each of these scripts tests both kinds of server, and claims any free range of ports.
 set(znode_copy ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_znode_copy.py $<TARGET_FILE:quorumscope>)
 qs_add_test(interop_znode_copy interop ${znode_copy} OurServers)
 qs_add_test(interop_apache_znode_copy "interop;zookeeper" ${znode_copy} ApacheServer)
+
+set(editor_forms ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_editor_forms.py $<TARGET_FILE:quorumscope>)
+qs_add_test(interop_editor_forms interop ${editor_forms} OurPrograms)
+qs_add_test(interop_apache_editor_forms "interop;zookeeper" ${editor_forms} ApacheServers)
 
 # No range of ports is left to reserve, so this script also claims any free one.
 qs_add_test(interop_window_resize interop ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_window_resize.py
@@ -139,6 +143,7 @@ qs_add_test(interop_pictures interop ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_
 # These tests use only subcommands that do not draw.
 set(headless commands vocabulary diagnostics harness headless kazoo lock recipes faults oracle kills monitoring cli_mt c_client java_client local
              external_client_faults ci code bad_bytes prometheus patroni apache_faults apache_scenarios znode
+             editor_forms apache_editor_forms
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
              recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings

@@ -6,12 +6,12 @@
 #include <QDir>
 #include <QProcess>
 #include <QRegularExpression>
-#include <QStringDecoder>
 
 #include "app/backend/recording_files/recording_files.h"
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/printable.h"
+#include "engine/base/text_decoder.h"
 
 namespace qs::backend {
 
@@ -61,15 +61,12 @@ Result<void> readCompressed(QFile& file, const QString& path, const ChunkSink& s
     return {};
 }
 
-Result<void> readFile(const QString& path, const ChunkSink& sink) {
+Result<void> readBytes(const QString& path, const ChunkSink& sink) {
     QFile file(path);
     if (!(path == u"-" ? file.open(STDIN_FILENO, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
         return fileError(path, file.errorString());
     if (file.peek(2) == "\x1f\x8b") return readCompressed(file, path, sink);
 
-    // PowerShell writes UTF-16 when it redirects the output of a command.
-    const bool isUtf16 = file.peek(2) == "\xff\xfe";
-    QStringDecoder decoder(QStringDecoder::Utf16LE);
     std::string chunk(ChunkBytes, '\0');
     for (qint64 position = 0;;) {
         const qint64 count = file.read(chunk.data(), ChunkBytes);
@@ -77,9 +74,22 @@ Result<void> readFile(const QString& path, const ChunkSink& sink) {
 
         position += count;
         const std::string_view bytes(chunk.data(), static_cast<std::size_t>(count));
-        const std::string decoded = isUtf16 ? QString(decoder(QByteArrayView(bytes))).toStdString() : std::string();
-        if (count == 0 || !sink(isUtf16 ? decoded : bytes, position)) return {};
+        if (count == 0 || !sink(bytes, position)) return {};
     }
+}
+
+Result<void> readFile(const QString& path, const ChunkSink& sink) {
+    TextDecoder decoder;
+    qint64 end = 0;
+    bool wantsMore = true;
+    QS_TRY(readBytes(path, [&](std::string_view bytes, qint64 position) {
+        end = position;
+        wantsMore = sink(bytes.empty() ? bytes : decoder.decode(bytes), position);
+        return wantsMore;
+    }));
+
+    if (wantsMore) sink(decoder.decode({}), end);
+    return {};
 }
 
 /// Our server logs its roles like Apache's, but none of the other lines that a diagnosis needs. `cluster logs`
@@ -184,7 +194,6 @@ Result<QStringList> readLogLines(const QString& path, std::uint64_t first, std::
             if (end == bytes.size()) break;
 
             std::ranges::replace(line, '\t', ' ');
-            if (line.ends_with('\r')) line.pop_back();
             if (number++ >= first) out << toQString(toPrintable(std::exchange(line, {})));
             bytes.remove_prefix(end + 1);
         }

@@ -12,6 +12,7 @@
 #include "app/common/save_file.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/io/output_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_hash.h"
@@ -23,7 +24,7 @@ namespace {
 Result<std::string> readText(const QString& file, io::PipePolicy pipes) {
     if (QFile resource(file); file.startsWith(builtInScenarioDirectory()) && resource.open(QIODevice::ReadOnly))
         return resource.readAll().toStdString();
-    return io::readFile(file.toStdString(), scenario::MaxScenarioBytes, pipes);
+    return io::readText(file.toStdString(), scenario::MaxScenarioBytes, pipes);
 }
 
 }  // namespace

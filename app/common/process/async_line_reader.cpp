@@ -25,18 +25,19 @@ void AsyncLineReader::read() {
     if (count < 0) {
         emit readFailed(errno);
         m_pending.clear();
+        return finish();
     }
-    if (count <= 0) return finish();
 
-    m_pending.append(buffer, static_cast<qsizetype>(count));
+    const std::string_view text = m_decoder.decode({buffer, static_cast<std::size_t>(count)});
+    m_pending.append(text.data(), std::ssize(text));
     splitLines();
+    if (count == 0) finish();
 }
 
 void AsyncLineReader::splitLines() {
     qsizetype from = 0;
     for (qsizetype end = m_pending.indexOf('\n'); end >= 0; end = m_pending.indexOf('\n', from)) {
-        QByteArray text = m_pending.mid(from, end - from);
-        if (text.endsWith('\r')) text.chop(1);
+        const QByteArray text = m_pending.mid(from, end - from);
         from = end + 1;
 
         if (m_skipping || text.size() > MaxLineBytes) {

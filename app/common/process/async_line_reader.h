@@ -5,6 +5,8 @@
 #include <QObject>
 #include <QSocketNotifier>
 
+#include "engine/base/text_decoder.h"
+
 namespace qs::process {
 
 class AsyncLineReader : public QObject {
@@ -34,6 +36,7 @@ private:
     void finish();
 
     QSocketNotifier m_notifier;
+    TextDecoder m_decoder;
     QByteArray m_pending;
     bool m_skipping = false;  ///< the rest of an overlong line is being skipped
     bool m_ended = false;

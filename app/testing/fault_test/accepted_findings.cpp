@@ -9,7 +9,7 @@
 #include "app/testing/fault_test/judgment.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::testing {
@@ -17,7 +17,7 @@ namespace qs::testing {
 namespace {
 
 Result<std::string> readOrCreateText(const QString& file) {
-    if (QFileInfo::exists(file)) return io::readFile(nativePath(file), io::MaxConfigBytes);
+    if (QFileInfo::exists(file)) return io::readText(nativePath(file), io::MaxConfigBytes);
     return std::string("# Accepted findings of quorumscope fault-test: SYMPTOM FAULT OPERATION PATH [DAMAGE]\n");
 }
 

@@ -2,7 +2,7 @@
 #include <iostream>
 
 #include "engine/base/io/output_file.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/simulation/cli/compare_report.h"
 #include "engine/simulation/cli/deployment_report.h"
 #include "engine/simulation/cli/subcommand.h"
@@ -20,7 +20,7 @@ struct CompareOptions {
 };
 
 Result<int> compareSystems(const CompareOptions& options) {
-    const auto text = io::readFile(options.file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
+    const auto text = io::readText(options.file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     QS_TRY(text);
     const auto plan = compare::parsePlan(*text, options.file);
     QS_TRY(plan);

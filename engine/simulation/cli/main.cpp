@@ -3,7 +3,7 @@
 #include <clocale>
 #include <iostream>
 
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/mutant.h"
 #include "engine/simulation/cli/fast_run.h"
@@ -21,7 +21,7 @@ constexpr const char* Program = "quorumscope-sim";
 #endif
 
 Result<int> playFile(const cli::FastRunOptions& options) {
-    const auto text = io::readFile(options.scenarioFile, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
+    const auto text = io::readText(options.scenarioFile, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     QS_TRY(text);
     const auto branches = scenario::parseBranches(*text, options.scenarioFile, options.selection);
     QS_TRY(branches);

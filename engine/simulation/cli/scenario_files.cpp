@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "engine/base/io/output_file.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 #include "engine/base/platform/installation.h"
 
 namespace qs::cli {
@@ -33,7 +33,7 @@ std::filesystem::path findResourceDirectory(const std::string& name) {
 }
 
 Result<scenario::Scenario> readScenario(const std::string& file, const scenario::ParameterOverrides& parameters) {
-    const auto text = io::readFile(file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
+    const auto text = io::readText(file, scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     QS_TRY(text);
     return scenario::parse(*text, file, parameters);
 }

@@ -29,7 +29,6 @@ constexpr std::size_t MaxTerms = 8;
 constexpr std::size_t MaxHints = 8;
 /// The timeout of a step that has no `within`.
 constexpr VirtualTime DefaultTimeout = VirtualTime::ofMs(10'000);
-constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 }  // namespace
 
@@ -38,11 +37,8 @@ public:
     Parser(std::string_view text, std::string file, ParameterOverrides settings, EnsembleCheck check)
         : m_text(text), m_settings(std::move(settings)), m_check(check) {
         m_out.file = std::move(file);
-        if (text.size() > MaxScenarioBytes) {
+        if (text.size() > MaxScenarioBytes)
             m_error = Error{m_out.file, makeText<Phrase::ScenarioTooLong>(MaxScenarioBytes >> 20U)};
-        } else if (text.starts_with(ByteOrderMark)) {
-            m_text.remove_prefix(ByteOrderMark.size());
-        }
     }
 
     bool parseMore(std::size_t bytes) {

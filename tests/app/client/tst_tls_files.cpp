@@ -3,6 +3,7 @@
 #include <QSslKey>
 #include <QSslServer>
 #include <QSslSocket>
+#include <QStringEncoder>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -63,6 +64,12 @@ private slots:
         QCOMPARE(loadError(u"t.pem"_s, u"t.key"_s), QString());
         QCOMPARE(loadError(u"both.pem"_s, {}), QString());
         QCOMPARE(loadError(u"t.pem"_s, u"locked.key"_s, u"open"_s), QString());
+    }
+
+    void loadsPemFileInUtf16() {
+        QStringEncoder encoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
+        write(u"utf16.pem"_s, encoder.encode(QString::fromLatin1(QByteArray(Certificate) + Key)));
+        QCOMPARE(loadError(u"utf16.pem"_s, {}), QString());
     }
 
     void errorsIncludeFileName() {

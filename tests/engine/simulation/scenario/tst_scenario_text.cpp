@@ -423,8 +423,7 @@ private slots:
                  QString("f.scenario: a scenario must not exceed 256 MiB"));
     }
 
-    void skipsByteOrderMark() {
-        QCOMPARE(message("\xef\xbb\xbfwait 1s\n"), QString("no error"));
+    void rejectsByteOrderMarkInsideText() {
         QCOMPARE(message("wait 1s\n\xef\xbb\xbfwait 1s\n").section(':', 0, 2), QString("f.scenario:2:1"));
     }
 

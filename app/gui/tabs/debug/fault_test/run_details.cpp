@@ -19,7 +19,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/ui/widgets/stable_scroll_area.h"
-#include "engine/base/io/read_file.h"
+#include "engine/base/io/read_text.h"
 
 namespace qs::tabs {
 
@@ -183,7 +183,7 @@ void RunDetails::saveAsTest() {
     constexpr std::size_t MaxScenarioBytes = 64UZ << 20U;
     const QJsonObject run = selected();
     const QString source = run[u"scenario"].toString();
-    const auto text = io::readFile(nativePath(m_session.absolutePath(source)), MaxScenarioBytes);
+    const auto text = io::readText(nativePath(m_session.absolutePath(source)), MaxScenarioBytes);
     if (!text) return showResult(text.error());
 
     const ui::FileRequest request{ui::FileRequest::Save, tr("Save as a test"), tr("Scenarios (*.scenario)"),
