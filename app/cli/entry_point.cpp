@@ -12,7 +12,7 @@
 #include "app/cli/settings_input.h"
 #include "app/cli/znode_actions.h"
 #include "app/cluster/daemon/daemon_main.h"
-#include "app/cluster/directory/cluster_config.h"
+#include "app/cluster/directory/private_settings.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/process/reaper.h"
 #include "app/common/strings/language_manager.h"
@@ -36,13 +36,13 @@ void setApplicationInfo() {
     QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
 }
 
-/// Overwrites the value of a secret zoo.cfg key in an argument, because any user can read the arguments with ps.
+/// Overwrites the value of a private setting in an argument, because any user can read the arguments with ps.
 /// The value is visible until then, so Quorumscope passes settings to its own processes on standard input.
 void maskSecret(char* argument) {
     constexpr std::string_view Prefix = "--set=";
     char* setting = std::string_view(argument).starts_with(Prefix) ? argument + Prefix.size() : argument;
     char* equals = std::strchr(setting, '=');
-    if (equals && cluster::isSecretSetting(QString::fromLatin1(setting)))
+    if (equals && cluster::isPrivateSetting(QString::fromLatin1(setting)))
         std::memset(equals + 1, 'x', std::strlen(equals + 1));
 }
 
@@ -173,13 +173,19 @@ int runCommandLine(int argc, char** argv, DrawingCommand draw) {
     process::escapeQtMessages();
     setApplicationInfo();
 
+    // A command that starts the desktop application passes on the originals.
+    std::vector<std::string> originals(argv, argv + argc);
+    std::vector<char*> originalArgv;
     QStringList arguments;
-    for (int i = 0; i < argc; ++i) {
-        arguments.append(QString::fromLocal8Bit(argv[i]));
-        maskSecret(argv[i]);
+    for (std::string& argument : originals) {
+        originalArgv.push_back(argument.data());
+        arguments.append(QString::fromLocal8Bit(argument.c_str()));
     }
+    originalArgv.push_back(nullptr);
+    for (int i = 1; i < argc; ++i)
+        maskSecret(argv[i]);
 
-    const int exitCode = dispatch(argc, argv, parseArguments(arguments), draw);
+    const int exitCode = dispatch(argc, originalArgv.data(), parseArguments(arguments), draw);
     return io::finishStandardOutput(ProgramName, exitCode, process::standardOutput().error());
 }
 

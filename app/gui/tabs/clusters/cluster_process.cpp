@@ -5,7 +5,7 @@
 #include <QSettings>
 
 #include "app/cluster/daemon/daemon_backend.h"
-#include "app/cluster/directory/cluster_config.h"
+#include "app/cluster/directory/private_settings.h"
 #include "app/common/process/command_error.h"
 #include "app/common/strings/language_manager.h"
 #include "app/common/strings/plain_text.h"
@@ -16,12 +16,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Replaces secret settings with "-", and returns them as the command's input. Other users can read a command line.
+/// Replaces private settings with "-", and returns them as the command's input. Other users can read a command line.
 QByteArray takeSecrets(QStringList& arguments) {
     QByteArray out;
     for (QString& argument : arguments)
-        if (argument.contains(u'=') && cluster::isSecretSetting(argument))
-            out += std::exchange(argument, u"-"_s).toUtf8() + '\n';
+        if (cluster::isPrivateSetting(argument)) out += std::exchange(argument, u"-"_s).toUtf8() + '\n';
     return out;
 }
 
