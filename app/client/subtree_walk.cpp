@@ -9,7 +9,6 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/subtree.h"
 #include "engine/zookeeper/tree/acl.h"
-#include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::client {
 
@@ -120,11 +119,10 @@ model::TreeReader remoteTreeReader(RemoteClient& client) {
 }
 
 std::optional<tree::Znode> znodeWithAcl(const Response& response) {
-    auto entries = tree::parseAcl(response.data);
-    if (!failureReason(response).isEmpty() || !entries) return std::nullopt;
+    if (!failureReason(response).isEmpty()) return std::nullopt;
 
     tree::Znode out = znodeOf(response.stat);
-    out.acl = tree::makeAcl(std::move(*entries));
+    out.acl = tree::makeAcl(response.acl);
     return out;
 }
 

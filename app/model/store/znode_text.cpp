@@ -101,7 +101,7 @@ namespace {
 QString aclAsRichText(const tree::AclList& acl) {
     if (!acl) return ZnodeText::tr("unknown", "an ACL");
     QString text = toQString(tree::formatAcl(*acl));
-    if (text.size() > MaxNameLength) text = toWrappableText(text.replace(u',', u'\n'), MaxAclLength);
+    if (text.size() > MaxNameLength) text = toWrappableText(toQString(tree::formatAcl(*acl, "\n")), MaxAclLength);
     return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
 }
 

@@ -39,7 +39,8 @@ Request requestOf(const command::ClientRequest& source) {
     out.container = source.container;
     out.ttlMs = source.ttlMs;
     out.recursive = source.recursive;
-    if (!source.acl.empty()) out.acl = tree::parseAcl(source.acl).value_or(std::vector<tree::Acl>());
+    // No entries would mean the open ACL. Every server rejects an entry without a scheme.
+    if (!source.acl.empty()) out.acl = tree::parseAcl(source.acl).value_or(std::vector{tree::Acl{}});
     for (const command::MultiOperation& p : source.parts) {
         out.operations.push_back({.verb = p.verb,
                                   .path = p.path,

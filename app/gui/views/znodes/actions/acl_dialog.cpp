@@ -142,9 +142,12 @@ void AclDialog::signIn() {
         refresh();
 
         if (std::ranges::any_of(m_model->entries(), model::isMaskedEntry)) return;
+        const auto namesUser = [prefix = user.toStdString() + ':'](const tree::Acl& entry) {
+            return entry.scheme == "digest" && entry.id.starts_with(prefix);
+        };
         if (std::ranges::contains(m_model->entries(), tree::digestIdentity(credentials), &tree::Acl::id)) {
             m_hint->setMessage(tr("The password for %1 matches the ACL.").arg(user), ui::Tone::Ok);
-        } else if (toQString(acl()).contains(u"digest:%1:"_s.arg(user))) {
+        } else if (std::ranges::any_of(m_model->entries(), namesUser)) {
             m_hint->setMessage(
                 tr("The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.")
                     .arg(user),
@@ -207,7 +210,7 @@ void AclDialog::showFailure(const RequestFailure& failure) {
         m_aversion = current->aversion;
         m_originalAcl = tree::formatAcl(*current->acl);
         message = tr("%1 Saving again will replace the current ACL: %2")
-                      .arg(message, toQString(m_originalAcl).replace(u',', u", "_s));
+                      .arg(message, toQString(tree::formatAcl(*current->acl, ", ")));
     }
 
     setError(message);

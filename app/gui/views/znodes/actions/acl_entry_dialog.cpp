@@ -71,15 +71,16 @@ TypedAcl AclEntryDialog::typedAcl() const {
     const QString user = m_user->text().trimmed();
     switch (m_kind->currentIndex()) {
         case User: {
-            if (user.isEmpty() || user.contains(u':') || user.contains(u','))
-                return {.error = tr("Enter a user name without colons or commas.")};
+            if (user.isEmpty() || user.contains(u':')) return {.error = tr("Enter a user name without colons.")};
             if (m_password->text().isEmpty()) return {.error = tr("Enter a password.")};
 
             const std::string identity = tree::digestIdentity((user + u':' + m_password->text()).toStdString());
             return {{{tree::AllPermissions, "digest", identity}}};
         }
         case Address:
-            return parseTypedAcl(u"ip:%1:r"_s.arg(m_address->text().trimmed()));
+            return checkedAcl({.perms = std::to_underlying(tree::AclPermission::Read),
+                               .scheme = "ip",
+                               .id = m_address->text().trimmed().toStdString()});
         case Anyone:
             return parseTypedAcl(u"world:anyone:r"_s);
         case SignedIn:

@@ -34,6 +34,14 @@ QString entryProblem(const tree::Acl& entry) {
     return {};
 }
 
+TypedAcl invalidEntry(std::string_view text, const QString& problem) {
+    return {.error = TypedAcl::tr("Invalid ACL entry \"%1\": %2.").arg(abbreviated(toQString(text)), problem)};
+}
+
+std::string_view withoutSeparators(std::string_view text) {
+    return text.substr(std::min(text.find_first_not_of(", \t"), text.size()));
+}
+
 bool grants(const tree::Acl& entry, tree::AclPermission perm) {
     return (entry.perms & static_cast<std::int32_t>(perm)) != 0;
 }
@@ -77,19 +85,24 @@ QString TypedAcl::describe(const tree::Acl& entry) {
     return tr("%1: %2").arg(whoIs(entry), allowed.isEmpty() ? tr("nothing") : allowed.join(tr(", ")));
 }
 
+TypedAcl checkedAcl(const tree::Acl& entry) {
+    const QString problem = entryProblem(entry);
+    return problem.isEmpty() ? TypedAcl{{entry}} : invalidEntry(tree::formatAcl({entry}), problem);
+}
+
 TypedAcl parseTypedAcl(const QString& text) {
     TypedAcl out;
-    for (const QString& part : QString(text).replace(u'\n', u',').split(u',')) {
-        const QString entry = part.trimmed();
-        if (entry.isEmpty()) continue;
+    for (const QString& line : text.split(u'\n')) {
+        const std::string bytes = line.trimmed().toStdString();
+        for (std::string_view rest = withoutSeparators(bytes); !rest.empty(); rest = withoutSeparators(rest)) {
+            const std::optional<tree::Acl> entry = tree::takeAclEntry(rest);
+            if (!entry)
+                return invalidEntry(
+                    rest, TypedAcl::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa"));
 
-        const auto parsed = tree::parseAcl(entry.toStdString());
-        const QString problem =
-            parsed ? entryProblem(parsed->front())
-                   : TypedAcl::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa");
-        if (!problem.isEmpty())
-            return {.error = TypedAcl::tr("Invalid ACL entry \"%1\": %2.").arg(abbreviated(entry), problem)};
-        out.entries.push_back(parsed->front());
+            if (TypedAcl checked = checkedAcl(*entry); !checked.error.isEmpty()) return checked;
+            out.entries.push_back(*entry);
+        }
     }
     return out;
 }

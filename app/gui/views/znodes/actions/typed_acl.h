@@ -29,6 +29,8 @@ struct TypedAcl {
     Q_DECLARE_TR_FUNCTIONS(TypedAcl)
 };
 
+/// Returns the entry, or what is wrong with it.
+TypedAcl checkedAcl(const tree::Acl& entry);
 /// Parses entries in the syntax of tree::parseAcl(), separated by commas or line breaks. Blank text has no entries.
 TypedAcl parseTypedAcl(const QString& text);
 

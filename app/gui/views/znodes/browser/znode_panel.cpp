@@ -53,8 +53,7 @@ constexpr int WideInCharacters = 90;
 
 /// Formats the ACL and the stat fields in which replicas can differ, one per line, using ZooKeeper's names.
 std::string metadataText(const tree::Znode& znode, model::TxnNotation notation) {
-    std::string acl = tree::formatAcl(*znode.acl);
-    std::ranges::replace(acl, ',', '\n');
+    const std::string acl = tree::formatAcl(*znode.acl, "\n");
     return acl + u"\nczxid %1\nmzxid %2\nversion %3\naversion %4\nephemeralOwner %5"_s
                      .arg(model::txnIdText(znode.czxid, notation), model::txnIdText(znode.mzxid, notation))
                      .arg(znode.version)

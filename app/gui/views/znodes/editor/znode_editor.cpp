@@ -70,11 +70,7 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
 }
 
 void ZnodeEditor::recordAcl(const std::string& path, const tree::AclList& acl) {
-    if (*acl == *tree::openAcl()) {
-        m_acls.erase(path);
-    } else {
-        m_acls[path] = acl;
-    }
+    m_acls[path] = acl;
 }
 
 void ZnodeEditor::showUnsavedText(const std::string& path) {
@@ -196,18 +192,20 @@ void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
 }
 
 ZnodeEditor::Offer ZnodeEditor::offerAfterDeletion() const {
-    return std::ranges::any_of(*valueOr(m_acls, path(), tree::openAcl()), model::isMaskedEntry) ? Offer::Discard
-                                                                                                : Offer::Create;
+    auto* acl = findValue(m_acls, path());
+    return acl && std::ranges::none_of(**acl, model::isMaskedEntry) ? Offer::Create : Offer::Discard;
 }
 
 void ZnodeEditor::showDeleted() {
     m_document.markDeleted();
     if (isDirty()) {
         const Offer offer = offerAfterDeletion();
-        QString acl = m_acls.contains(path()) ? tr("The znode can be recreated with its last known ACL.")
-                                              : tr("The znode can be recreated with the open ACL.");
-        if (offer != Offer::Create)
+        QString acl = tr("The znode can be recreated with its last known ACL.");
+        if (!m_acls.contains(path())) {
+            acl = tr("It cannot be recreated here, because its ACL is unknown.");
+        } else if (offer != Offer::Create) {
             acl = tr("It cannot be recreated here, because the server hid the password hashes in its ACL.");
+        }
         m_notice->showMessage(tr("This znode was deleted. Your changes have been kept. %1").arg(acl), offer);
     } else if (m_isHistorical) {
         m_notice->showMessage(tr("This znode does not exist at this point in the history."));
@@ -356,12 +354,12 @@ void ZnodeEditor::handleResponse(const std::string& path, const std::string& byt
 
 void ZnodeEditor::recreate() {
     const std::optional<std::string> bytes = m_text.bytes();
-    if (!bytes || m_document.latestZnode() || !confirmSyntax()) return;
+    if (!bytes || m_document.latestZnode() || offerAfterDeletion() != Offer::Create || !confirmSyntax()) return;
 
     m_document.beginSave(*bytes);
     m_notice->showSaveInProgress();
-    auto* acl = findValue(m_acls, path());
-    emit createRequested(path(), *bytes, !acl ? std::string() : tree::formatAcl(**acl));
+    const tree::AclList& acl = m_acls.at(path());
+    emit createRequested(path(), *bytes, *acl == *tree::openAcl() ? std::string() : tree::formatAcl(*acl));
 }
 
 void ZnodeEditor::compareWithLatest() {

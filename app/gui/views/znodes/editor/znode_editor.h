@@ -88,7 +88,7 @@ private:
     void reload();
     void load(const tree::Znode& znode);
     void applyUpdate(const tree::Znode& znode);
-    /// A znode is not recreated with a masked ACL, which would lock its users out.
+    /// A znode is not recreated with a masked ACL, which would lock its users out, or if its ACL is unknown.
     Offer offerAfterDeletion() const;
     void showDeleted();
     void showConflict();
@@ -107,7 +107,7 @@ private:
     ZnodeDocument m_document;
     /// The documents of other znodes whose edits are not known to be saved, keyed by path.
     std::map<std::string, ZnodeDocument> m_drafts;
-    /// The last known ACL of each znode that has been shown. Znodes with the open ACL are omitted.
+    /// The last known ACL of each znode that has been shown.
     std::map<std::string, tree::AclList> m_acls;
     bool m_isHistorical = false;  ///< True if the editor shows a read-only state from an earlier time.
     QString m_readOnly;

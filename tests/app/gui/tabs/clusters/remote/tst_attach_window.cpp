@@ -444,6 +444,29 @@ private slots:
         QCOMPARE(dataField()->toPlainText(), u"my two"_s);
     }
 
+    void showsAndRecreatesAclWithCommasInId() {
+        const QString acl = u"digest:CN=kafka,OU=eng:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa"_s;
+        allowChanges();
+        selectZnode("/app");
+        editAcl(acl + u", ip:127.0.0.1:cdrwa"_s);
+        QCOMPARE(part<AclDialog>()->acl(), acl.toStdString() + ",ip:127.0.0.1:cdrwa");
+        part<AclDialog>()->done(QDialog::Rejected);
+
+        execute(qPrintable(u"client ada: setacl /app/child %1,ip:127.0.0.1:cdrwa,world:anyone:ra"_s.arg(acl)));
+        execute("client ada: create /done \"\"");
+        EVENTUALLY_VERIFY(childNamesOf("/").contains(u"done"_s));
+        goTo("/app/child");
+        EVENTUALLY_COMPARE(firstAclEntry(), acl);
+        QTest::keyClicks(dataField(), u"my "_s);
+
+        execute("client ada: delete /app/child");
+        EVENTUALLY_VERIFY(part<QAbstractButton>("znodeCreateAgain")->isVisible());
+        clickButton("znodeCreateAgain");
+        EVENTUALLY_VERIFY(labelText("stat4").startsWith(acl) &&
+                          !part<QAbstractButton>("znodeCreateAgain")->isVisible());
+        EVENTUALLY_COMPARE(firstAclEntry(), acl);
+    }
+
     void lateCreateDoesNotInterruptEditing() {
         allowChanges();
         selectZnode("/app");

@@ -629,6 +629,17 @@ private slots:
         QVERIFY(editor.unsavedPaths().empty());
     }
 
+    void doesNotRecreateZnodeWithUnknownAcl() {
+        ShownEditor editor;
+        tree::Znode withoutAcl = znode("old", 0);
+        withoutAcl.acl = {};
+        editor.setZnode("/a", &withoutAcl);
+        editor.type("my ");
+        editor.setZnode("/a", nullptr);
+        QVERIFY(!child<QPushButton>(editor, "znodeCreateAgain").isVisible());
+        QCOMPARE(editor.shownText(), u"my old"_s);
+    }
+
     void reportsDeletedZnodeAndDisablesEditing() {
         ShownEditor editor;
         editor.open("a");
