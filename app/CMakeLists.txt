@@ -67,7 +67,7 @@ qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* en
 qs_module(model/recipes USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
           engine/analysis engine/client/recipes common/strings model/store model/state model/clients)
 qs_module(model/znodes USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
-          common/strings common model/store model/clients)
+          common/strings common model/store model/clients LINKS nlohmann_json::nlohmann_json)
 qs_module(model/text USES engine/base engine/trace/* engine/analysis engine/analysis/incidents common/strings
           model/store model/state model/index model/clients)
 qs_module(model/diagnostics USES engine/base engine/zookeeper/codec engine/trace/command engine/trace/record

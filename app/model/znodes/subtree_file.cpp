@@ -1,5 +1,6 @@
 #include "app/model/znodes/subtree_file.h"
 
+#include <fmt/ranges.h>
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -13,7 +14,10 @@
 #include "app/common/strings/plain_error.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/znodes/client_text.h"
+#include "app/model/znodes/json_keys.h"
+#include "engine/base/format.h"
 #include "engine/base/io/output_file.h"
+#include "engine/trace/command/tokens.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::model {
@@ -23,6 +27,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr auto FormatName = "quorumscope-znodes"_L1;
+/// A reader rejects a key that it does not know, so a new key needs a new version.
+constexpr int FormatVersion = 1;
 constexpr std::pair<tree::ZnodeKind, const char*> Kinds[] = {{tree::ZnodeKind::Persistent, "persistent"},
                                                              {tree::ZnodeKind::Ephemeral, "ephemeral"},
                                                              {tree::ZnodeKind::Container, "container"},
@@ -61,7 +67,10 @@ Result<void> checkExpandedPaths(const SubtreeFile& file) {
 }
 
 QJsonValue aclValue(const std::vector<tree::Acl>& acl) {
-    if (hasTextForm(acl)) return toQString(tree::formatAcl(acl));
+    // Other programs read these files too, and may split the text at commas.
+    const QString text = toQString(tree::formatAcl(acl));
+    const bool isSimple = text.count(u',') + 1 == std::ssize(acl) && !text.contains(u'"');
+    if (isSimple && hasTextForm(acl)) return text;
 
     QJsonArray entries;
     for (const tree::Acl& entry : acl) {
@@ -69,23 +78,6 @@ QJsonValue aclValue(const std::vector<tree::Acl>& acl) {
             {u"scheme"_s, toQString(entry.scheme)}, {u"id"_s, toQString(entry.id)}, {u"perms"_s, entry.perms}});
     }
     return entries;
-}
-
-/// The inverse of aclValue(). Returns nullopt if the value is malformed.
-std::optional<std::vector<tree::Acl>> aclOfValue(const QJsonValue& value) {
-    if (!value.isArray()) return tree::parseAcl(value.toString().toStdString());
-
-    std::vector<tree::Acl> out;
-    const QJsonArray entries = value.toArray();
-    for (const QJsonValue entry : entries) {
-        const QJsonValue scheme = entry["scheme"_L1];
-        const QJsonValue id = entry["id"_L1];
-        const QJsonValue perms = entry["perms"_L1];
-        if (!scheme.isString() || !id.isString() || !perms.isDouble()) return std::nullopt;
-        out.push_back({perms.toInt(), scheme.toString().toStdString(), id.toString().toStdString()});
-    }
-    if (out.empty()) return std::nullopt;
-    return out;
 }
 
 QJsonObject znodeValue(const SubtreeZnode& znode) {
@@ -100,6 +92,17 @@ QJsonObject znodeValue(const SubtreeZnode& znode) {
     return out;
 }
 
+/// Returns what is wrong with the first key that is not in `known`, or nullopt if there is none. A misspelled key would
+/// otherwise get its default, and the default ACL is open.
+std::optional<std::string> findUnknownKey(const QJsonObject& object, std::initializer_list<std::string_view> known) {
+    for (const QString& key : object.keys()) {
+        const std::string name = key.toStdString();
+        if (!std::ranges::contains(known, name))
+            return fmt::format("unknown key {}; expected one of: {}", command::quote(name), fmt::join(known, ", "));
+    }
+    return std::nullopt;
+}
+
 /// Parses one znode. problem() returns the first error, or an empty string on success.
 class ZnodeReader {
 public:
@@ -109,6 +112,8 @@ public:
     const std::string& problem() const { return m_problem; }
 
     SubtreeZnode read() {
+        checkKeys(m_value, {"path", "data", "acl", "kind", "ttlMs", "sequence", "quota"});
+
         SubtreeZnode out;
         out.path = m_value.value("path"_L1).toString().toStdString();
         const bool hasPath = m_value.value("path"_L1).isString();
@@ -120,6 +125,8 @@ public:
         out.acl = acl();
         out.kind = kind();
         if (out.kind == tree::ZnodeKind::Ttl) out.ttlMs = ttl();
+        if (!m_value.value("ttlMs"_L1).isDouble() && m_value.contains("ttlMs"_L1))
+            fail("expected \"ttlMs\" to be a number");
         out.sequence = sequence();
         out.quota = quota();
         return out;
@@ -130,11 +137,18 @@ private:
         if (m_problem.empty()) m_problem = text;
     }
 
+    void checkKeys(const QJsonObject& object, std::initializer_list<std::string_view> known) {
+        if (const auto problem = findUnknownKey(object, known)) fail(*problem);
+    }
+
     tree::Data data() {
         const QJsonValue value = m_value.value("data"_L1);
         if (value.isNull() || value.isUndefined()) return nullptr;
 
         const QJsonObject object = value.toObject();
+        checkKeys(object, {"text", "base64"});
+        if (object.size() > 1) fail("expected \"data\" to have either \"text\" or \"base64\"");
+
         if (object.value("text"_L1).isString()) return tree::Data(object.value("text"_L1).toString().toStdString());
         const QByteArray encoded = object.value("base64"_L1).toString().toLatin1();
         const auto decoded = QByteArray::fromBase64Encoding(encoded, QByteArray::AbortOnBase64DecodingErrors);
@@ -143,6 +157,25 @@ private:
             return nullptr;
         }
         return tree::Data((*decoded).toStdString());
+    }
+
+    /// The inverse of aclValue(). Returns nullopt if the value is malformed.
+    std::optional<std::vector<tree::Acl>> aclOfValue(const QJsonValue& value) {
+        if (!value.isArray()) return tree::parseAcl(value.toString().toStdString());
+
+        std::vector<tree::Acl> out;
+        const QJsonArray entries = value.toArray();
+        for (const QJsonValue entry : entries) {
+            checkKeys(entry.toObject(), {"scheme", "id", "perms"});
+            const QJsonValue scheme = entry["scheme"_L1];
+            const QJsonValue id = entry["id"_L1];
+            const QJsonValue perms = entry["perms"_L1];
+            const bool hasIntegerPerms = perms.isDouble() && perms.toInt() == perms.toDouble();
+            if (!scheme.isString() || !id.isString() || !hasIntegerPerms) return std::nullopt;
+            out.push_back({perms.toInt(), scheme.toString().toStdString(), id.toString().toStdString()});
+        }
+        if (out.empty()) return std::nullopt;
+        return out;
     }
 
     tree::AclList acl() {
@@ -235,6 +268,36 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
     return out;
 }
 
+/// Checks the format and the version first, because a newer file can have any keys.
+Result<void> checkOuterObject(const QJsonObject& document) {
+    const qint64 version = document.value("version"_L1).toInteger();
+    if (document.value("format"_L1).toString() != FormatName || version < 1)
+        return Error{"line 1", "not a version 1 znode export file"};
+    if (version > FormatVersion) {
+        return plainError(ExportText::tr("a newer release wrote this export in format version %1, but Quorumscope %2 "
+                                         "reads only version %3; upgrade Quorumscope")
+                              .arg(version)
+                              .arg(QLatin1StringView(QS_VERSION))
+                              .arg(FormatVersion));
+    }
+
+    const auto unknown = findUnknownKey(
+        document, {"format", "version", "root", "zxid", "hasKinds", "hasQuotas", "unreadable", "znodes"});
+    if (unknown) return Error{"top level", *unknown};
+
+    constexpr std::tuple<const char*, QJsonValue::Type, const char*> Types[] = {
+        {"zxid", QJsonValue::String, "expected a string such as \"1:17\""},
+        {"hasKinds", QJsonValue::Bool, "expected true or false"},
+        {"hasQuotas", QJsonValue::Bool, "expected true or false"},
+        {"unreadable", QJsonValue::Array, "expected an array of paths"},
+        {"znodes", QJsonValue::Array, "expected an array of znodes"}};
+    for (const auto& [key, type, problem] : Types) {
+        const QJsonValue value = document.value(QLatin1StringView(key));
+        if (!value.isUndefined() && value.type() != type) return Error{key, problem};
+    }
+    return {};
+}
+
 }  // namespace
 
 Result<SubtreeFile> exportSubtree(const tree::Tree& tree, const std::string& path, EnsembleAccess access) {
@@ -316,7 +379,7 @@ Result<QByteArray> serializeSubtree(const SubtreeFile& file) {
     for (const std::string& path : file.unreadablePaths)
         unreadable.append(toQString(path));
 
-    const QJsonObject document{{u"format"_s, QString(FormatName)},    {u"version"_s, 1},
+    const QJsonObject document{{u"format"_s, QString(FormatName)},    {u"version"_s, FormatVersion},
                                {u"root"_s, toQString(file.rootPath)}, {u"zxid"_s, toQString(file.zxid)},
                                {u"hasKinds"_s, file.hasKinds},        {u"hasQuotas"_s, file.hasQuotas},
                                {u"unreadable"_s, unreadable},         {u"znodes"_s, znodes}};
@@ -337,8 +400,8 @@ Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
         const auto line = bytes.left(error.offset).count('\n') + 1;
         return Error{"line " + std::to_string(line), error.errorString().toStdString()};
     }
-    if (document.value("format"_L1).toString() != FormatName || document.value("version"_L1).toInt() != 1)
-        return Error{"line 1", "not a version 1 znode export file"};
+    QS_TRY(checkOuterObject(document));
+    QS_TRY(checkUniqueKeys(toStringView(bytes)));
 
     SubtreeFile out;
     out.rootPath = document.value("root"_L1).toString().toStdString();

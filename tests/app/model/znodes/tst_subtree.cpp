@@ -2,6 +2,8 @@
 #include <QTest>
 
 #include "app/model/znodes/subtree_import.h"
+#include "engine/client/session/command_adapter.h"
+#include "engine/zookeeper/tree/acl.h"
 #include "tests/support/scripted_ensemble.h"
 
 namespace tst_subtree {
@@ -182,9 +184,28 @@ private slots:
         QVERIFY(causesOf(copy) == Causes({{"/a", WouldExposeNewData}, {"/a", WouldExposeOldData}}));
     }
 
-    void importListsAclThatCommandWouldMisread() {
+    void commandKeepsIdThatLooksLikeTwoEntries() {
         SubtreeImport copy =
             importOf("{\"path\":\"\",\"acl\":[{\"scheme\":\"sasl\",\"id\":\"bob:r,world:anyone\",\"perms\":1}]}", {});
+        const std::optional<client::Request> create = copy.nextRequest();
+        QVERIFY(create);
+
+        const auto recorded = command::parse(text(commandOf(*create)));
+        const std::vector<tree::Acl> expected{{1, "sasl", "bob:r,world:anyone"}};
+        QVERIFY(client::requestOf(std::get<command::ClientRequest>(*recorded)).acl == expected);
+    }
+
+    void malformedAclOfCommandIsNotOpen() {
+        command::ClientRequest create;
+        create.verb = command::ClientVerb::Create;
+        create.acl = "x509:CN=kafka";
+        const std::vector<tree::Acl> sent = client::requestOf(create).acl;
+        QVERIFY(!tree::permits(tree::makeAcl(sent), tree::AclPermission::Read, {}));
+    }
+
+    void importListsPermissionBitsThatCommandWouldLose() {
+        SubtreeImport copy =
+            importOf("{\"path\":\"\",\"acl\":[{\"scheme\":\"sasl\",\"id\":\"bob\",\"perms\":65}]}", {});
         QCOMPARE(runAnonymously(copy), QStringList());
         QVERIFY(causesOf(copy) == Causes({{"/a", CopyDifference::Cause::AclInCommand}}));
     }
@@ -193,6 +214,13 @@ private slots:
         const QByteArray items = "{\"path\":\"/item-0000000007\"},{\"path\":\"/time-1700000000\"}";
         QCOMPARE(read(fileWith("{\"path\":\"\"}," + items)).znodes.front().sequence, 8U);
         QCOMPARE(read(fileWith("{\"path\":\"\",\"sequence\":2}," + items)).znodes.front().sequence, 2U);
+    }
+
+    void namesBothVersionsOfNewerFile() {
+        const auto file = parseSubtree(fileWith("{\"path\":\"\",\"new\":1}").replace(":1,", ":2,\"new\":1,"));
+        QVERIFY(!file);
+        const std::string message = file.error().message();
+        QVERIFY2(message.contains("version 2") && message.contains("version 1"), message.c_str());
     }
 
     void rejectsInvalidFileWithLocation_data() {
@@ -216,6 +244,26 @@ private slots:
         for (int i = 0; i < 3000; ++i)
             many += ",{\"path\":\"/" + QByteArray::number(i) + "\"}";
         QTest::newRow("long root") << fileWith(many).replace("/a", "/" + QByteArray(30'000, 'a')) << QByteArray("root");
+        const auto addChild = [](const char* name, const QByteArray& members,
+                                 const QByteArray& location = "znodes[1]") {
+            QTest::newRow(name) << fileWith("{\"path\":\"\"},{\"path\":\"/x\"," + members + "}") << location;
+        };
+        addChild("unknown key", "\"ACL\":\"world:anyone:r\"");
+        addChild("duplicate key", "\"acl\":\"ip:10.0.0.1:r\",\"\\u0061cl\":\"world:anyone:r\"");
+        addChild("unknown key in data", "\"data\":{\"text\":\"x\",\"acl\":\"world:anyone:r\"}");
+        addChild("duplicate key in data", "\"data\":{\"text\":\"x\",\"text\":\"y\"}", "znodes[1].data");
+        addChild("text and base64", "\"data\":{\"text\":\"x\",\"base64\":\"\"}");
+        addChild("unknown key in entry", "\"acl\":[{\"scheme\":\"a\",\"id\":\"b\",\"perms\":1,\"deny\":true}]");
+        addChild("fractional perms", "\"acl\":[{\"scheme\":\"a\",\"id\":\"b\",\"perms\":1.5}]");
+        addChild("null acl", "\"acl\":null");
+        addChild("ttl as text", "\"ttlMs\":\"5s\"");
+        const auto addOuter = [](const char* name, const QByteArray& member, const QByteArray& location) {
+            QTest::newRow(name) << fileWith("{\"path\":\"\"}").insert(1, member + ",") << location;
+        };
+        addOuter("unknown outer key", "\"acl\":\"world:anyone:r\"", "top level");
+        addOuter("duplicate outer key", "\"znodes\":[]", "top level");
+        addOuter("hasKinds as text", "\"hasKinds\":\"false\"", "hasKinds");
+        addOuter("unreadable as text", "\"unreadable\":\"/x\"", "unreadable");
         QTest::newRow("not an object") << fileWith("7") << QByteArray("znodes[0]");
     }
     void rejectsInvalidFileWithLocation() {

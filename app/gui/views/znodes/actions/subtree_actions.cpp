@@ -301,11 +301,13 @@ void SubtreeActions::copySubtree() {
 void SubtreeActions::pasteSubtree() {
     const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
     const QByteArray bytes = mime ? mime->data(SubtreeMime) : QByteArray();
+    if (bytes.isEmpty())
+        return ui::showInformation(m_window, tr("Nothing to paste"),
+                                   tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
+
     const auto paste = [this, parent = m_path](Result<model::SubtreeFile> subtree) {
-        if (!subtree)
-            return ui::showInformation(
-                m_window, tr("Nothing to paste"),
-                tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
+        if (!subtree) return ui::showWarning(m_window, tr("Nothing was pasted"), toQString(subtree.error().message()));
+
         const std::string name(tree::baseName(subtree->rootPath));
         pasteAt(name.empty() ? parent : model::childPath(parent, name),
                 std::make_shared<model::SubtreeFile>(std::move(subtree).value()));
