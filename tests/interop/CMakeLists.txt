@@ -98,6 +98,8 @@ qs_interop_tests(interop quorumscope diagnostics diagnostics_multipaxos diagnost
 
 qs_add_test(interop_fault_evidence "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_fault_evidence.py
             $<TARGET_FILE:quorumscope>)
+qs_add_test(interop_protected_data interop ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_protected_data.py
+            $<TARGET_FILE:quorumscope>)
 
 # The examples of each client library take several minutes.
 foreach(library Kazoo Curator C)
@@ -149,7 +151,7 @@ set(headless commands vocabulary diagnostics harness headless kazoo lock recipes
              recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
              history_incidents history_causes history_gaps apache_history pytest_shared pytest_ecosystem fault_services fault_software
              instances instance_answers pytest_faults fault_examples_kazoo fault_examples_curator fault_examples_c
-             sites apache_sites workshop server_logs staged_logs fault_evidence pictures)
+             sites apache_sites workshop server_logs staged_logs fault_evidence pictures protected_data)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})

@@ -19,6 +19,7 @@
 #include "app/testing/fault_test/campaign_output.h"
 #include "app/testing/fault_test/finding_files.h"
 #include "app/testing/fault_test/footprint.h"
+#include "app/testing/fault_test/shareable_run.h"
 #include "app/testing/fault_test/trial_pool.h"
 #include "app/testing/fault_test/trial_steps.h"
 #include "app/testing/test_run/headless.h"
@@ -103,11 +104,15 @@ private:
     Result<std::size_t> runWithoutFaults(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs);
     Result<void> runToLearn(const QString& stage, std::size_t count, int jobs);
     Result<void> addFaultFreeRun(const RunResult& result);
+    Error errorWithoutFaults(const RunResult& result);
     ProgramHistory historyOf(const RunResult& result) const;
     ProgramTraits traits() const;
 
     Result<void> runWithFaults(const QString& stage, const Runs& runs, int jobs);
     Result<void> onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial);
+    /// Stores the first attempt in the run, without its protected values.
+    void describeAttempt(FaultRun& run, const Judgment& judgment, const RunResult& result,
+                         const ProtectedData& secrets);
     void reserveTimeToConfirm(const FaultRun& run);
     std::vector<TrialPool::Task> tasksFor(const Runs& runs) const;
     /// Returns the selected runs that have not reached their fault yet, the most valuable one first.
@@ -130,6 +135,9 @@ private:
     FindingFiles m_files;
     TrialPool m_pool;
     QStringList m_accepted;
+    /// The accepted lines that quote a protected value, and the lines that accept the same findings without it.
+    std::map<QString, QString> m_revealingLines;
+    ProtectedData m_secrets;  ///< Of the runs without faults.
     std::vector<ProgramHistory> m_faultFreeRuns;
     std::optional<Baseline> m_baseline;
     RestartBaselines m_restarts;
@@ -140,7 +148,8 @@ private:
     int m_jobs = 1;
     bool m_isSearching = false;  ///< The runs with faults are being made for the first time.
     bool m_hasViolation = false;
-    bool m_hasLongOutput = false;  ///< The output of some run was too long to be compared.
+    bool m_hasHiddenFailure = false;  ///< The report of some failed run leaves out protected values.
+    bool m_hasLongOutput = false;     ///< The output of some run was too long to be compared.
 };
 
 int Campaign::exec(JunitFile& junit) {
@@ -149,11 +158,24 @@ int Campaign::exec(JunitFile& junit) {
 
     if (const auto error = runStages().failure()) m_report.error = toQString(error->message());
     if (m_baseline) {
-        m_report.notes << notes().aboutLimits(*m_baseline, m_restarts, m_hasLongOutput);
+        m_report.notes << notes().aboutLimits(*m_baseline, m_restarts, m_hasLongOutput, m_secrets);
         m_report.notes << CampaignNotes::aboutAcceptances(m_accepted, m_report.runs);
     }
 
-    const auto saved = junit.save(m_report.toJunitXml(shellCommand(m_options.program)).toStdString());
+    if (m_hasHiddenFailure) {
+        m_report.notes << tr(
+            "The program uses ACLs or credentials, so this report hides protected values and the program's output. "
+            "The files of each finding have them, and only you can read those files.");
+    }
+    if (!m_revealingLines.empty()) {
+        m_report.notes << tr("%1 quotes protected values or output. Accept the findings again to replace those lines.")
+                              .arg(m_options.acceptedFile);
+    }
+
+    const bool showsArguments =
+        hasShareableArguments(m_options, m_hasHiddenFailure ? ProtectedData::everything() : m_secrets);
+    const QString suiteName = shellCommand(showsArguments ? m_options.program : m_options.program.first(1));
+    const auto saved = junit.save(m_report.toJunitXml(suiteName).toStdString());
     if (!saved.ok() && m_report.error.isEmpty()) m_report.error = toQString(saved.error().message());
 
     const bool wasCutShort = m_output.abortCode() != 0 && !m_report.error.isEmpty();
@@ -328,6 +350,7 @@ Result<void> Campaign::learnRestarts(const std::vector<InjectionPoint>& points, 
 
     std::map<std::size_t, std::vector<ProgramHistory>> passed;
     const auto keep = [&](std::size_t index, const RunResult& result, const FaultTrial&) {
+        m_secrets.merge(result.protectedData);
         const bool hasAllowedError =
             m_options.allowsErrors && result.ending == RunResult::Ending::Failed && result.failedProbes.empty();
         if (result.hasPassed() || hasAllowedError) passed[instanceOfTask[index]].push_back(result.history);
@@ -596,7 +619,8 @@ Result<void> Campaign::accept() {
     QStringList lines;
     for (const FaultRun& run : m_report.runs)
         if (m_report.counts(run)) lines << run.acceptanceLine();
-    QS_TRY(addAcceptedFindings(m_options.acceptedFile, lines));
+    QS_TRY(addAcceptedFindings(m_options.acceptedFile, lines, m_revealingLines));
+    m_revealingLines.clear();
 
     if (!lines.isEmpty()) m_report.notes << tr("Added to %1: %2").arg(m_options.acceptedFile, joinedForNote(lines));
     for (FaultRun& run : m_report.runs)
@@ -631,17 +655,8 @@ Result<void> Campaign::addFaultFreeRun(const RunResult& result) {
     if (mayExit && hasExitedNormally) m_options.hasSeenProgramExit = true;
 
     const ProgramHistory history = historyOf(result);
-    if (!result.hasPassed() || history.events.empty()) {
-        const QString problem = notes().aboutFailureWithoutFaults(result, m_faultFreeRuns.empty());
-        QStringList lines{problem, lastLinesOf(result.output())};
-
-        // The command shows whether the user's shell has expanded its variables too early.
-        std::map<Probe, QString> probes = result.failedProbes;
-        if (result.instances.leaders.size() > 1) probes[Probe::IsLeader].clear();
-        for (const auto& [probe, output] : probes)
-            lines << optionOf(probe) + u' ' + shellCommand({m_options.probes.at(probe)}) << lastLinesOf(output);
-        return plainError(lines.join(u'\n'));
-    }
+    m_secrets.merge(result.protectedData);
+    if (!result.hasPassed() || history.events.empty()) return errorWithoutFaults(result);
 
     // The runs with faults keep the limits and the steps with which they have started.
     if (m_report.runs.empty()) m_profile.add(history, result.duration, m_options);
@@ -649,6 +664,24 @@ Result<void> Campaign::addFaultFreeRun(const RunResult& result) {
     if (result.instances.lanes.hasLeader()) m_profile.hasSeenLeader = true;
     m_faultFreeRuns.push_back(history);
     return {};
+}
+
+Error Campaign::errorWithoutFaults(const RunResult& result) {
+    const QString problem = notes().aboutFailureWithoutFaults(result, m_faultFreeRuns.empty());
+    if (!m_secrets.isEmpty()) {
+        const auto log = m_files.keepOutput(result, u"without-faults"_s);
+        if (!log) return log.error();
+        return plainError(problem + u'\n' + tr("The output may have protected values, so it is only in %1").arg(*log));
+    }
+
+    QStringList lines{problem, lastLinesOf(result.output())};
+
+    // The command shows whether the user's shell has expanded its variables too early.
+    std::map<Probe, QString> probes = result.failedProbes;
+    if (result.instances.leaders.size() > 1) probes[Probe::IsLeader].clear();
+    for (const auto& [probe, output] : probes)
+        lines << optionOf(probe) + u' ' + shellCommand({m_options.probes.at(probe)}) << lastLinesOf(output);
+    return plainError(lines.join(u'\n'));
 }
 
 ProgramHistory Campaign::historyOf(const RunResult& result) const {
@@ -701,24 +734,44 @@ Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int
 Result<void> Campaign::onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial) {
     const Judgment judgment = judge(run.plan.inject, result, *m_baseline, m_options, m_restarts);
     const bool isFirst = run.attemptCount == 0;
-    if (isFirst) {
-        run.judgment = judgment;
-        run.explanation = explain(judgment, run.plan.inject, result, m_options);
-        run.output = lastLinesOf(result.output());
-        run.duration = result.duration;
-        run.wasWorkloadInterrupted = result.instances.wasWorkloadInterrupted;
-        run.undecidedProbes = result.instances.undecidedProbes;
-        run.isAccepted = m_accepted.contains(run.acceptanceLine());
-    }
+
+    // The other runs with faults do not count, because an accepted line must not depend on the order of the runs.
+    ProtectedData secrets = result.protectedData;
+    if (!secrets.isEmpty() || !m_secrets.isEmpty()) secrets.merge(m_secrets);
+    if (isFirst) describeAttempt(run, judgment, result, secrets);
 
     if (judgment.outcome != FaultOutcome::NotReached) ++run.attemptCount;
     if (isFailure(judgment.outcome) && judgment.outcome == run.judgment.outcome) ++run.failureCount;
 
     if (isFirst && isFailure(judgment.outcome))
-        QS_TRY(m_files.keep(run, result, trial.recordingPath(), steps().forFault(run.plan, judgment.differences)));
+        QS_TRY(m_files.keep(run, result, trial.recordingPath(), steps().forFault(run.plan, judgment.differences),
+                            secrets));
     if (isFirst && m_report.counts(run)) reserveTimeToConfirm(run);
     m_output.printRun(run);
     return {};
+}
+
+void Campaign::describeAttempt(FaultRun& run, const Judgment& judgment, const RunResult& result,
+                               const ProtectedData& secrets) {
+    const command::Inject& inject = run.plan.inject;
+    const Judgment shown =
+        secrets.isEmpty() ? judgment : judge(inject, result, *m_baseline, m_options, m_restarts, secrets);
+    const RunResult shownResult = shareableRun(result, *m_baseline, secrets);
+    if (!secrets.isEmpty() && isFailure(judgment.outcome)) m_hasHiddenFailure = true;
+
+    run.explanation = explain(shown, inject, shownResult, shareableOptions(m_options, secrets));
+    run.output = lastLinesOf(shownResult.output());
+    run.duration = result.duration;
+    run.wasWorkloadInterrupted = result.instances.wasWorkloadInterrupted;
+    run.undecidedProbes = result.instances.undecidedProbes;
+
+    // A line with the values also accepts the finding. It can date from before the program had ACLs.
+    run.judgment = judgment;
+    const QString exactLine = run.acceptanceLine();
+    run.judgment.damage = shown.damage;
+    const QString line = run.acceptanceLine();
+    run.isAccepted = m_accepted.contains(line) || m_accepted.contains(exactLine);
+    if (line != exactLine && m_accepted.contains(exactLine)) m_revealingLines[exactLine] = line;
 }
 
 /// A finding needs control runs and repetitions, but most of --max-time remains for the search.
@@ -757,6 +810,9 @@ Result<std::vector<std::size_t>> Campaign::runTasks(const QString& stage, const 
             const auto kept = m_files.keepRecording(trial.recordingPath(), u"violation"_s);
             if (kept) return Error{kept->toStdString(), result.error().text};
         }
+        // The lines after the first one can be output of the program.
+        if (!result && !m_secrets.isEmpty())
+            return plainError(toQString(result.error().message()).section(u'\n', 0, 0));
         QS_TRY(result);
 
         if (!result->history.printedLines) m_hasLongOutput = true;

@@ -114,8 +114,8 @@ QString CampaignNotes::reasonAgainst(RequestFault fault, const ProgramTraits& tr
                                  : tr("there is no second instance (--instances)");
 }
 
-QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBaselines& restarts,
-                                       bool hasLongOutput) const {
+QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBaselines& restarts, bool hasLongOutput,
+                                       const ProtectedData& secrets) const {
     QStringList out;
     if (m_profile.sessionTimeout == m_options.maxSessionTimeout()) {
         const QString limit = toQString(formatDuration(m_options.maxSessionTimeout()));
@@ -147,9 +147,13 @@ QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBa
     const OutputBaseline& output = baseline.output();
     addNote(tr("These znodes vary even without faults, so at most their shape was compared: %1"),
             baseline.variablePaths());
-    addNote(tr("These lines vary even without faults, so at most their shape was compared: %1"),
-            output.variableLines());
-    addNote(tr("These lines look like a log, so they were not compared: %1"), output.logLines());
+    const auto addNoteOfLines = [&](const QString& text, const auto& lines) {
+        if (secrets.isEmpty()) return addNote(text, lines);
+        if (!lines.empty()) out << text.arg(QLatin1StringView(HiddenValue));
+    };
+    addNoteOfLines(tr("These lines vary even without faults, so at most their shape was compared: %1"),
+                   output.variableLines());
+    addNoteOfLines(tr("These lines look like a log, so they were not compared: %1"), output.logLines());
     if (hasLongOutput) out << tr("The output of some runs was too long to be compared.");
 
     std::set<std::string> unfinished;
@@ -165,10 +169,14 @@ QStringList CampaignNotes::aboutAcceptances(const QStringList& accepted, const s
     QStringList obsolete;
     for (const QString& line : accepted) {
         std::set<FaultOutcome> outcomes;
+        QString place;
         const QString afterSymptom = line.section(u' ', 1) + u' ';
-        for (const FaultRun& run : runs)
-            if (afterSymptom.startsWith(run.place() + u' ')) outcomes.insert(run.judgment.outcome);
-        if (outcomes == std::set{FaultOutcome::Passed}) obsolete << line;
+        for (const FaultRun& run : runs) {
+            if (!afterSymptom.startsWith(run.place() + u' ')) continue;
+            outcomes.insert(run.judgment.outcome);
+            place = run.place();
+        }
+        if (outcomes == std::set{FaultOutcome::Passed}) obsolete << line.section(u' ', 0, 0) + u' ' + place;
     }
 
     if (obsolete.isEmpty()) return {};

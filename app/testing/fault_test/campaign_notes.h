@@ -21,8 +21,9 @@ public:
     /// Says which of the selected faults have no run in the plan.
     QStringList aboutInapplicableFaults(const std::vector<PlannedRun>& plans, const ProgramTraits& traits) const;
     /// Says what was shortened, tolerated or not compared.
-    QStringList aboutLimits(const Baseline& baseline, const RestartBaselines& restarts, bool hasLongOutput) const;
-    /// Says which of the accepted findings have not occurred.
+    QStringList aboutLimits(const Baseline& baseline, const RestartBaselines& restarts, bool hasLongOutput,
+                            const ProtectedData& secrets) const;
+    /// Says which of the accepted findings have not occurred. It leaves out their damage, which may be protected.
     static QStringList aboutAcceptances(const QStringList& accepted, const std::vector<FaultRun>& runs);
 
 private:

@@ -6,7 +6,7 @@
 #include <QRegularExpression>
 
 #include "app/backend/recording_files/recording_files.h"
-#include "app/cluster/directory/cluster_config.h"
+#include "app/cluster/directory/private_settings.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/save_file.h"
 #include "app/common/strings/plain_error.h"
@@ -36,7 +36,7 @@ Error errorFromOutput(const QString& output) {
 
 /// The command that reproduces a finding ends up in reports and in the logs of CI systems.
 QString withoutSecret(const QString& setting) {
-    return cluster::isSecretSetting(setting) ? setting.section(u'=', 0, 0) + u"=REPLACE_WITH_SECRET"_s : setting;
+    return cluster::isPrivateSetting(setting) ? setting.section(u'=', 0, 0) + u"=REPLACE_WITH_SECRET"_s : setting;
 }
 
 /// A run gets its settings on standard input, because every user can read a command line. It consumes the input before
@@ -250,7 +250,8 @@ Result<RunResult> FaultTrial::result() const {
                   .history = std::move(history).value(),
                   .standardOutput = QString::fromUtf8(printed),
                   .standardError = QString::fromUtf8(m_process.captured(QProcess::StandardError)),
-                  .duration = duration};
+                  .duration = duration,
+                  .protectedData = ProtectedData::of(recording)};
     // The output of pytest is its report. A test has assertions instead.
     out.history.printedLines = m_options.usesFixture ? PrintedLines() : printedLinesOf(printed);
     if (m_options.usesFixture) out.message = tr("the test failed");
@@ -259,6 +260,10 @@ Result<RunResult> FaultTrial::result() const {
         out.failedStep = reported->failedStep;
         out.stepEndTimes = reported->stepEndTimes;
         out.failedProbes = reported->failedProbes;
+        for (auto& [probe, output] : out.failedProbes) {
+            QFile hidden(probeOutputFile(recordingPath(), probe));
+            if (hidden.open(QIODevice::ReadOnly)) output = QString::fromUtf8(hidden.readAll());
+        }
         out.instances = reported->instances;
         out.message = describe(*reported, out.history);
     }

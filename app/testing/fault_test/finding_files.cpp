@@ -12,6 +12,7 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/fault_trial.h"
+#include "app/testing/fault_test/shareable_run.h"
 #include "engine/base/format.h"
 
 namespace qs::testing {
@@ -45,6 +46,20 @@ std::string scenarioTitleOf(const command::Inject& inject) {
     return fmt::format("The program survives the fault {} {}", toString(inject.fault), moment);
 }
 
+QString scriptFileOf(const QString& scenario) {
+    return scenario + u".sh"_s;
+}
+
+/// Returns a script that runs the command with the scenario, and any other options, in its own arguments.
+QString scriptFor(const QStringList& command, const QString& scenario) {
+    QStringList words;
+    for (const QString& word : command) {
+        const bool namesScenario = word == scenario || word.endsWith(u'=' + scenario);
+        words << (namesScenario ? word.chopped(scenario.size()) + u"\"$@\""_s : shellCommand({word}));
+    }
+    return u"exec "_s + words.join(u' ') + u'\n';
+}
+
 }  // namespace
 
 FindingFiles::FindingFiles(const FaultTestOptions& options) : m_options(options), m_directory(options.outputDirectory) {
@@ -60,7 +75,7 @@ QString FindingFiles::pathOf(const QString& name) const {
 }
 
 Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QString& recording,
-                                const std::string& steps) {
+                                const std::string& steps, const ProtectedData& secrets) {
     constexpr qint64 MaxSavedBytes = qint64{512} << 20U;
     const command::Inject& inject = run.plan.inject;
     const QString name = baseNameOf(run.plan);
@@ -68,7 +83,15 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     const QString scenario = pathOf(name + u".scenario"_s);
     QS_TRY(saveFile(scenario, trialScenario(m_options, scenarioTitleOf(inject), steps), io::FileAccess::OwnerOnly));
     run.scenarioFile = scenario;
-    run.reproduction = shellCommand(trialCommand(m_options, scenario));
+
+    QStringList reproduction = trialCommand(m_options, scenario);
+    const bool hasPrivateProbes = !secrets.isEmpty() && !m_options.probes.empty();
+    if (hasPrivateProbes || !hasShareableArguments(m_options, secrets)) {
+        const QString script = scriptFileOf(scenario);
+        QS_TRY(saveFile(script, scriptFor(reproduction, scenario).toUtf8(), io::FileAccess::OwnerOnly));
+        reproduction = {u"sh"_s, script, scenario};
+    }
+    run.reproduction = shellCommand(reproduction);
     if (m_savedBytes > MaxSavedBytes) return {};
 
     const ProgramHistory& history = result.history;
@@ -83,15 +106,23 @@ Result<void> FindingFiles::keep(FaultRun& run, const RunResult& result, const QS
     QS_TRY(copy);
     run.recordingFile = *copy;
 
+    m_savedBytes += QFileInfo(*copy).size();
+
+    const auto log = keepOutput(result, name);
+    QS_TRY(log);
+    run.outputFile = *log;
+    return {};
+}
+
+Result<QString> FindingFiles::keepOutput(const RunResult& result, const QString& name) {
     QString output = result.output();
     for (const auto& [probe, text] : result.failedProbes)
         output += u"\n%1:\n%2\n"_s.arg(optionOf(probe), text);
-    m_savedBytes += QFileInfo(*copy).size() + output.size();
+    m_savedBytes += output.size();
 
     const QString log = pathOf(name + u".log"_s);
     QS_TRY(saveFile(log, output.toUtf8(), io::FileAccess::OwnerOnly));
-    run.outputFile = log;
-    return {};
+    return log;
 }
 
 Result<QString> FindingFiles::keepRecording(const QString& recording, const QString& name,
@@ -104,6 +135,7 @@ Result<QString> FindingFiles::keepRecording(const QString& recording, const QStr
 }
 
 void FindingFiles::discard(const FaultRun& run) const {
+    if (!run.scenarioFile.isEmpty()) QFile::remove(scriptFileOf(run.scenarioFile));
     for (const QString& file : {run.scenarioFile, run.recordingFile, run.outputFile})
         if (!file.isEmpty()) QFile::remove(file);
     if (m_options.outputDirectory.isEmpty()) QDir().rmdir(m_directory);  // This fails unless it is empty.

@@ -13,8 +13,11 @@ public:
     explicit FindingFiles(const FaultTestOptions& options);
 
     /// Saves the files, and stores their names in `run`. The recording opens at the fault. After 512 MiB, only the
-    /// scenarios are saved.
-    Result<void> keep(FaultRun& run, const RunResult& result, const QString& recording, const std::string& steps);
+    /// scenarios are saved. If the command that reproduces the run may have one of the `secrets`, it becomes a script.
+    Result<void> keep(FaultRun& run, const RunResult& result, const QString& recording, const std::string& steps,
+                      const ProtectedData& secrets);
+    /// Saves the output of the program and of its failed probes. Returns the name of the file.
+    Result<QString> keepOutput(const RunResult& result, const QString& name);
     /// Copies a recording, with another verdict if one is given. Returns the name of the copy.
     Result<QString> keepRecording(const QString& recording, const QString& name,
                                   const std::optional<trace::Verdict>& verdict = {});

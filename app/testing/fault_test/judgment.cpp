@@ -7,6 +7,7 @@
 
 #include "app/common/strings/to_qstring.h"
 #include "app/testing/fault_test/foreign_output.h"
+#include "app/testing/fault_test/shareable_run.h"
 #include "app/testing/fault_test/skipped_numbers.h"
 #include "app/testing/test_run/value_pattern.h"
 #include "engine/base/containers.h"
@@ -98,13 +99,14 @@ std::optional<Symptom> symptomOfRetry(const ProgramHistory& history) {
 class Judge {
 public:
     Judge(const command::Inject& inject, const RunResult& run, const Baseline& baseline,
-          const FaultTestOptions& options, const RestartBaselines& restarts)
+          const FaultTestOptions& options, const RestartBaselines& restarts, const ProtectedData& secrets)
         : m_inject(inject),
           m_run(run),
           m_history(run.history),
           m_baseline(baseline),
           m_options(options),
-          m_restarts(restarts) {}
+          m_restarts(restarts),
+          m_secrets(secrets) {}
 
     Judgment judgeMissedFault() const;
     /// Requires: the run has reached its fault.
@@ -131,6 +133,7 @@ private:
     const Baseline& m_baseline;
     const FaultTestOptions& m_options;
     const RestartBaselines& m_restarts;
+    const ProtectedData& m_secrets;
 };
 
 Judgment Judge::judgeMissedFault() const {
@@ -143,7 +146,7 @@ Judgment Judge::judgeMissedFault() const {
 
     return {.outcome = m_run.ending == TimedOut ? FaultOutcome::Hang : FaultOutcome::Error,
             .symptom = Symptom::FailedBeforeFault,
-            .damage = damageOf(m_run.errorLine())};
+            .damage = damageOf(shareableLine(m_run.errorLine(), m_secrets))};
 }
 
 Judgment Judge::judgeEffect() const {
@@ -193,7 +196,8 @@ Judgment Judge::judgeService() const {
 Judgment Judge::judgeError() const {
     const QString errorLine = m_run.errorLine();
     const QString line = errorLine.isEmpty() ? lastMessageOf(m_run.standardError) : errorLine;
-    Judgment out{.outcome = FaultOutcome::Error, .cause = causeOf(line), .damage = damageOf(line)};
+    Judgment out{
+        .outcome = FaultOutcome::Error, .cause = causeOf(line), .damage = damageOf(shareableLine(line, m_secrets))};
     out.symptom = symptomOfRetry(m_history).value_or(Symptom::ProgramFailed);
 
     const bool sawConnectionBreak = !m_history.hasKeptConnections() && !killsInstance(m_inject.fault);
@@ -224,7 +228,10 @@ Judgment Judge::judgeHang() const {
 
 Judgment Judge::judgeProbe(FaultOutcome outcome, Symptom symptom, Probe probe) const {
     const QString message = m_run.messageOf(probe);
-    return {.outcome = outcome, .symptom = symptom, .cause = causeOf(message), .damage = damageOf(message)};
+    return {.outcome = outcome,
+            .symptom = symptom,
+            .cause = causeOf(message),
+            .damage = damageOf(shareableLine(message, m_secrets))};
 }
 
 /// Returns true if the handover at the end has taken another instance away, and the one that the fault has hit is left.
@@ -331,11 +338,13 @@ Judgment Judge::judgeRestart() const {
 
     Judgment out = judgeDifferences({.data = comparison.fromOneRun});
     const DataDifference& other = comparison.fromTwoRuns.front();
-    if (other.expected.path != comparison.fromOneRun.front().expected.path) out.differenceFromTwoRuns = other;
+    if (other.expected.path != comparison.fromOneRun.front().expected.path)
+        out.differenceFromTwoRuns = shareableDifference(other, m_secrets);
     return out;
 }
 
 Judgment Judge::judgeDifferences(Differences differences) const {
+    differences = shareableDifferences(std::move(differences), m_secrets);
     Judgment out{
         .outcome = FaultOutcome::Different, .symptom = symptomOf(differences), .damage = damageOf(differences)};
     out.hasDroppedRequest = m_history.hasDroppedFaultedRequest();
@@ -489,10 +498,10 @@ Wait waitOf(const ProgramHistory& history) {
 }
 
 Judgment judge(const command::Inject& inject, const RunResult& run, const Baseline& baseline,
-               const FaultTestOptions& options, const RestartBaselines& restarts) {
+               const FaultTestOptions& options, const RestartBaselines& restarts, const ProtectedData& secrets) {
     if (run.ending == RunResult::Ending::TooLarge) return {FaultOutcome::NotTested};
 
-    const Judge judge(inject, run, baseline, options, restarts);
+    const Judge judge(inject, run, baseline, options, restarts, secrets);
     if (!run.history.fault) return judge.judgeMissedFault();
 
     Judgment out = judge.judgeEffect();

@@ -7,6 +7,7 @@
 #include "app/testing/fault_test/baseline.h"
 #include "app/testing/fault_test/fault_test_options.h"
 #include "app/testing/fault_test/restart_baseline.h"
+#include "app/testing/test_run/protected_data.h"
 #include "app/testing/test_run/run_outcome.h"
 #include "engine/trace/command/command.h"
 
@@ -72,6 +73,7 @@ struct RunResult {
     QString standardOutput = {};  ///< Without its middle, if it is long.
     QString standardError = {};   ///< Without its middle, if it is long.
     VirtualTime duration = {};
+    ProtectedData protectedData = {};
 
     bool hasPassed() const { return ending == Ending::Succeeded && failedProbes.empty(); }
     /// Returns the standard output, followed by the standard error.
@@ -125,8 +127,10 @@ struct Judgment {
 };
 
 /// Compares a run with those without faults. The data and the output of a service are not compared, because it never
-/// finishes. After a crash, the data is compared with `restarts` instead.
+/// finishes. After a crash, the data is compared with `restarts` instead. `secrets` changes only the texts of the
+/// result, from whose damage and differences it removes the protected values.
 Judgment judge(const command::Inject& inject, const RunResult& run, const Baseline& baseline,
-               const FaultTestOptions& options, const RestartBaselines& restarts = {});
+               const FaultTestOptions& options, const RestartBaselines& restarts = {},
+               const ProtectedData& secrets = {});
 
 }  // namespace qs::testing

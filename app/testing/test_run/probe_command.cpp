@@ -32,6 +32,10 @@ QString optionOf(Probe probe) {
     return u"--"_s + toQString(probe);
 }
 
+QString probeOutputFile(const QString& recording, Probe probe) {
+    return u"%1.%2.log"_s.arg(recording, toQString(probe));
+}
+
 std::optional<Probe> probeOf(const scenario::StepAction& step) {
     using Condition = scenario::ExpectProgram::Condition;
     const auto* expected = std::get_if<scenario::ExpectProgram>(&step);

@@ -18,6 +18,8 @@ inline bool isMonitored(Probe probe) {
 std::string_view toString(Probe probe);
 /// Returns the option, such as "--ready".
 QString optionOf(Probe probe);
+/// Returns the file beside a recording that has the output of a failed probe, if the report hides that output.
+QString probeOutputFile(const QString& recording, Probe probe);
 /// Returns the probe that the step waits for, or nullopt if there is none.
 std::optional<Probe> probeOf(const scenario::StepAction& step);
 

@@ -37,7 +37,8 @@ void RunOutput::printFault(VirtualTime time, const std::string& command, bool pr
 
 void RunOutput::printProgramOutput(const QByteArray& bytes) {
     if (!m_options.programOutputFile.isEmpty()) {
-        if (const auto error = saveFile(m_options.programOutputFile, bytes).failure()) fail(error->message());
+        const Result<void> saved = saveFile(m_options.programOutputFile, bytes, io::FileAccess::OwnerOnly);
+        if (const auto error = saved.failure()) fail(error->message());
         return;
     }
 

@@ -64,8 +64,8 @@ void SafetyMonitor::finish(bool hasPassed) {
 
     if (!hasPassed || m_hasInvariantEverHeld) return;
     fail(VerdictKind::ProbeUnusable, m_trace.now(),
-         "nothing was tested: the --invariant command could never tell (exit code 125 or no answer)" +
-             quotedEnd(m_invariant->output()));
+         "nothing was tested: the --invariant command could never tell (exit code 125 or no answer)",
+         m_invariant->output());
 }
 
 void SafetyMonitor::poll() {
@@ -195,8 +195,8 @@ bool SafetyMonitor::pollInvariant() {
     } else if (attempt->exitCode == 0) {
         m_hasInvariantEverHeld = true;
     } else {
-        fail(VerdictKind::InvariantFailed, attempt->period.from,
-             "the --invariant command failed" + quotedEnd(m_invariant->output()));
+        fail(VerdictKind::InvariantFailed, attempt->period.from, "the --invariant command failed",
+             m_invariant->output());
     }
     return true;
 }
@@ -212,15 +212,22 @@ bool SafetyMonitor::rejectUnusable(Probe probe, const RepeatedCommand& command,
     if (!cannotRun && !hangs) return false;
 
     const std::string problem =
-        cannotRun ? "cannot run" + quotedEnd(command.output())
+        cannotRun ? "cannot run"
                   : fmt::format("did not finish within {}; it must answer at once, and is then repeated",
                                 formatDuration(RepeatedCommand::Timeout));
-    fail(VerdictKind::ProbeUnusable, attempt.period.from, fmt::format("the --{} command {}", toString(probe), problem));
+    fail(VerdictKind::ProbeUnusable, attempt.period.from, fmt::format("the --{} command {}", toString(probe), problem),
+         cannotRun ? command.output() : QString());
     return true;
 }
 
-void SafetyMonitor::fail(VerdictKind kind, VirtualTime time, const std::string& message) {
-    if (!m_failure) m_failure = {.kind = kind, .time = time, .message = message};
+void SafetyMonitor::fail(VerdictKind kind, VirtualTime time, const std::string& message, const QString& output) {
+    if (m_failure) return;
+    m_failure = {.kind = kind, .time = time, .message = message + quotedEnd(output)};
+    m_messageWithoutOutput = message;
+}
+
+void SafetyMonitor::hideOutput() {
+    if (m_failure) m_failure->message = m_messageWithoutOutput;
 }
 
 std::map<Probe, QString> SafetyMonitor::failedProbes(std::optional<Probe> ofFailedStep) const {

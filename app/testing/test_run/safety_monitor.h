@@ -43,6 +43,8 @@ public:
 
     /// Returns the first violation or unusable probe, or nullopt. It is final.
     const std::optional<Verdict>& failure() const { return m_failure; }
+    /// Removes what a command has printed from the message of failure().
+    void hideOutput();
     /// Returns the instances of a TwoLeaders failure. Otherwise, returns those that claim to lead.
     std::vector<std::size_t> leaders() const;
     /// Returns --invariant if it could not tell at the end, and --is-leader if it has ever exceeded its time.
@@ -67,7 +69,7 @@ private:
     void assignRoles(std::size_t leader);
     /// Fails the run and returns true if the command cannot run or hangs, although there has been no fault.
     bool rejectUnusable(Probe probe, const RepeatedCommand& command, const RepeatedCommand::Attempt& attempt);
-    void fail(VerdictKind kind, VirtualTime time, const std::string& message);
+    void fail(VerdictKind kind, VirtualTime time, const std::string& message, const QString& output = {});
 
     const RunOptions& m_options;
     const RunTrace& m_trace;
@@ -89,6 +91,7 @@ private:
     bool m_hasInvariantEverHeld = false;
     std::set<Probe> m_undecidedProbes;
     std::optional<Verdict> m_failure;
+    std::string m_messageWithoutOutput;  ///< Of `m_failure`.
 };
 
 }  // namespace qs::testing

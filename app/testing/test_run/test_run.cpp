@@ -14,6 +14,7 @@
 #include "app/common/net/peer_program.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/testing/test_run/hidden_values.h"
 #include "app/testing/test_run/program_history.h"
 #include "app/testing/test_run/report_output.h"
 #include "app/testing/test_run/run_setup.h"
@@ -317,6 +318,7 @@ void TestRun::warnOfOtherPrograms(const std::string& fault) const {
 }
 
 void TestRun::playSteps(const scenario::Scenario& steps) {
+    m_statementSteps = steps;
     for (const scenario::ScenarioStep& step : steps.steps)
         trackUnawaitedFault(step.action);
     if (!m_localRunner) return m_ensemble.backend().call(&backend::ScenarioControl::playSteps, steps);
@@ -456,11 +458,26 @@ Result<bool> TestRun::checkOutput(const scenario::ExpectProgram& step) const {
 void TestRun::onStepsEnded(const scenario::ScenarioReport& report) {
     if (m_stage > Stage::Playing) return;
     m_monitor.stopPolling();
+
+    scenario::ScenarioResult result{m_scenario.value_or(m_statementSteps), report};
+    const bool isReported = m_scenario || report.failure;
+    if (!isReported || !quotesValues(result.scenario, report)) return onStepsReported(result);
+
+    m_trace.await([this, result]() mutable {
+        hideValues(result, readProtectedData());
+        onStepsReported(result);
+    });
+}
+
+void TestRun::onStepsReported(const scenario::ScenarioResult& result) {
+    if (m_stage > Stage::Playing) return;
+
+    const scenario::ScenarioReport& report = result.report;
     if (m_statements) return m_statements->onStepsEnded(report);
 
     for (const scenario::ScenarioStep& step : m_scenario->steps)
         trackUnawaitedFault(step.action);
-    m_result = {*m_scenario, report};
+    m_result = result;
     if (report.failure) m_steps.failure = {m_startTime + report.endTime, report.failure->message()};
 
     // In the simulator, a short scenario can end before the first election. A program still waits for the leader.
@@ -577,6 +594,11 @@ RunState TestRun::state() const {
             .steps = m_steps};
 }
 
+ProtectedData TestRun::readProtectedData() const {
+    if (!m_options.isTest()) return {};
+    return m_trace.recording() ? ProtectedData::of(*m_trace.recording()) : ProtectedData::everything();
+}
+
 void TestRun::advance() {
     // Ctrl+C also reaches the program, whose death is then no failure.
     if (m_stage != Stage::Playing || process::QuitSignals::lastSignalNumber() != 0) return;
@@ -593,6 +615,7 @@ void TestRun::conclude() {
     if (m_stage == Stage::Leaving || m_hasEnsembleFailed) return;
     leave();
     m_monitor.finish(judgeRun(state(), *m_audit).hasPassed());
+    if (m_monitor.failure() && !readProtectedData().isEmpty()) m_monitor.hideOutput();
 
     const bool hadPassed = judgeRun(state(), *m_audit).hasPassed();
     RunOutcome outcome = judgeAndTerminate();
@@ -607,7 +630,7 @@ void TestRun::conclude() {
     const bool hasFailedStep =
         m_result && m_result->report.failure && m_result->report.completedStepCount < m_scenario->steps.size();
     if (m_result) outcome.stepEndTimes = m_result->report.stepEndTimes;
-    if (hasFailedStep) outcome.failedStep = m_scenario->steps[m_result->report.completedStepCount].action;
+    if (hasFailedStep) outcome.failedStep = m_result->scenario.steps[m_result->report.completedStepCount].action;
 
     // The check may also clean up for the next run.
     const std::optional<Probe> failedProbe = outcome.failedStep ? probeOf(*outcome.failedStep) : std::nullopt;
@@ -668,7 +691,10 @@ InstanceOutcome TestRun::describeInstances(const Verdict& verdict) const {
 }
 
 void TestRun::completeResult(const Verdict& verdict) {
-    if (!m_result) m_result = {*m_scenario, {}};
+    if (!m_result) {
+        m_result = {*m_scenario, {}};
+        if (quotesValues(*m_scenario, {})) hideValues(*m_result, readProtectedData());
+    }
     auto& [played, summary] = *m_result;
 
     // A report lists the violations by itself. Any other failure needs a step to which it belongs.
@@ -709,6 +735,10 @@ void TestRun::report(RunOutcome outcome) {
                                 "; choose another place with --failure-recording");
         }
     }
+
+    if (!outcome.failedProbes.empty() && !readProtectedData().isEmpty())
+        hideProbeOutputs(outcome.failedProbes,
+                         outcome.recording.isEmpty() ? m_options.recordingFile : outcome.recording);
 
     if (outcome.exitCode == 0 && m_output.hasFailed()) outcome.exitCode = process::ExitBadInput;
     m_exitCode = outcome.exitCode;

@@ -8,6 +8,7 @@
 
 #include "app/common/process/quit_signals.h"
 #include "app/testing/test_run/local_scenario_runner.h"
+#include "app/testing/test_run/protected_data.h"
 #include "app/testing/test_run/run_ensemble.h"
 #include "app/testing/test_run/run_output.h"
 #include "app/testing/test_run/safety_monitor.h"
@@ -70,6 +71,8 @@ private:
     Result<bool> checkFinalData(const scenario::ExpectProgram& step) const;
     Result<bool> checkOutput(const scenario::ExpectProgram& step) const;
     void onStepsEnded(const scenario::ScenarioReport& report);
+    /// `result` has no protected values.
+    void onStepsReported(const scenario::ScenarioResult& result);
     void onAllStepsEnded();
     void respondToQuery(StatementReader::Query query, const std::string& argument);
     void listSessions();
@@ -77,6 +80,8 @@ private:
     void endTest(const QString& recordingPath);
 
     RunState state() const;
+    /// Reads the recording. An interactive console hides nothing.
+    ProtectedData readProtectedData() const;
     /// Ends the run if it has failed, or has nothing left to wait for.
     void advance();
     void conclude();
@@ -111,6 +116,7 @@ private:
     Stage m_stage = Stage::Starting;
     VirtualTime m_startTime;  ///< See RunState::startTime.
     StepsState m_steps;
+    scenario::Scenario m_statementSteps;    ///< The steps that the statements have last requested.
     std::set<SessionId> m_sessionsAtFault;  ///< The program's sessions that were open at the last fault.
     command::NodeBindings m_nodeNames;      ///< The names that the steps bind. Their values are arbitrary.
     std::optional<scenario::ScenarioResult> m_result;

@@ -3,6 +3,7 @@
 #include <QTranslator>
 
 #include "app/testing/fault_test/fault_report.h"
+#include "app/testing/fault_test/fault_trial.h"
 
 namespace tst_judgment {
 
@@ -128,6 +129,14 @@ class TestJudgment : public QObject {
     }
 
 private slots:
+    void reproductionShowsOnlyHarmlessSettings() {
+        FaultTestOptions options;
+        options.settings = {u"plugin.token=abc"_s, u"jvmFlags=-Dkey=abc"_s, u"zookeeper.maxClientCnxns=70"_s};
+        QCOMPARE(trialCommand(options, u"a.scenario"_s).filter(u"--set"_s),
+                 (QStringList{u"--set=plugin.token=REPLACE_WITH_SECRET"_s, u"--set=jvmFlags=REPLACE_WITH_SECRET"_s,
+                              u"--set=zookeeper.maxClientCnxns=70"_s}));
+    }
+
     void endingFollowsVerdictOfRun() {
         QVERIFY(endingOf({}) == Ending::Succeeded);
         QVERIFY(endingOf({.verdict = {VerdictKind::ProgramFailed}, .hasProgramFailed = true}) == Ending::Failed);

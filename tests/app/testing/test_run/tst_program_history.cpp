@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "app/testing/test_run/program_history.h"
+#include "app/testing/test_run/protected_data.h"
 #include "tests/support/program_trace.h"
 #include "tests/support/recordings.h"
 
@@ -38,6 +39,12 @@ struct RecordedProgram : test::ProgramTrace {
         return *readProgramHistory(recorder.recording);
     }
 
+    ProtectedData protectedData() {
+        test::MemoryRecorder recorder({}, trace::Recorder::DefaultSegmentRecords);
+        recorder.recorder.append(takeBatch());
+        return ProtectedData::of(recorder.recording);
+    }
+
 private:
     std::string m_inject;
 };
@@ -45,6 +52,25 @@ private:
 class TestProgramHistory : public QObject {
     Q_OBJECT
 private slots:
+    void protectsPathThatWasEverUnreadable() {
+        const tree::AclList closed = tree::makeAcl({{31, "ip", "127.0.0.1"}, {2, "world", "anyone"}});
+        RecordedProgram program;
+        program.login(1);
+        program.commit(1, tree::CreateTxn{"/public", tree::Data("open"), tree::makeAcl({{1, "world", "anyone"}})});
+        program.commit(1, tree::CreateTxn{"/later", tree::Data("one"), tree::openAcl()});
+        program.commit(1, tree::SetAclTxn{"/later", closed, 1});
+        program.commit(1, tree::CreateTxn{"/earlier", tree::Data("two"), closed});
+        program.commit(1, tree::SetAclTxn{"/earlier", tree::openAcl(), 1});
+        program.commit(1, tree::MultiTxn{{tree::CreateTxn{"/deleted", tree::Data("three"), closed}}});
+        program.commit(1, tree::DeleteTxn{"/deleted"});
+        program.commit(1, tree::CreateTxn{"/copy", tree::Data("key=three;"), tree::openAcl()});
+
+        const ProtectedData secrets = program.protectedData();
+        for (const char* path : {"/later", "/earlier", "/deleted", "/copy", "/del*"})
+            QVERIFY2(secrets.covers(path), path);
+        QVERIFY(!secrets.covers("/public"));
+    }
+
     void findsRequestThatTriggeredFault() {
         RecordedProgram program;
         program.arm("inject response-lost client program on create /lock-* occurrence=2");

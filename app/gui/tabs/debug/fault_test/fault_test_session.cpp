@@ -186,7 +186,7 @@ Result<QString> FaultTestSession::accept(qsizetype run) {
 
     const QString file = absolutePath(faultTestSetting(u"accepted"_s));
     const QStringList lines = acceptanceLinesOf(run);
-    QS_TRY(testing::addAcceptedFindings(file, lines));
+    QS_TRY(testing::addAcceptedFindings(file, lines, {}));
 
     for (QJsonObject& each : m_runs)
         if (lines.contains(each.value(u"acceptLine").toString())) each.insert(u"accepted", true);

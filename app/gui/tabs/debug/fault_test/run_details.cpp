@@ -189,7 +189,8 @@ void RunDetails::saveAsTest() {
     const ui::FileRequest request{ui::FileRequest::Save, tr("Save as a test"), tr("Scenarios (*.scenario)"),
                                   QFileInfo(source).fileName(), m_session.absolutePath({})};
     ui::chooseFile(this, request, [this, run, source, text](const QString& file) {
-        if (const auto error = saveFile(file, *text).failure()) return showResult(*error);
+        // The steps can quote the value of a protected znode.
+        if (const auto error = saveFile(file, *text, io::FileAccess::OwnerOnly).failure()) return showResult(*error);
         showResult(tr("Saved. To run the test, use: %1")
                        .arg(run[u"reproduce"].toString().replace(shellCommand({source}), shellCommand({file}))));
     });
