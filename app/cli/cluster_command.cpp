@@ -201,10 +201,10 @@ void ClusterParser::addOtherActions() {
     addQuery(ShowStatus{}, "status", "Show the state of a cluster's servers",
              "  quorumscope cluster status demo\n"
              "  quorumscope cluster status zk1:2181,zk2:2181,zk3:2181\n\n"
-             "With a connect string, the exit code is 1 if no server is serving, or if the\n"
-             "servers are not one ensemble.\n\n"
+             "With a connect string, the exit code is 1 if no server is serving with a\n"
+             "quorum, if several are listed and none leads, or if they are not one ensemble.\n\n"
              "Otherwise, it is 0 if a leader and a quorum are serving, 1 if the cluster is\n"
-             "stopped or has no quorum, and 3 if an invariant was violated.");
+             "stopped or has no quorum, and 3 if an invariant was violated or data was lost.");
     addQuery(ShowAddress{}, "address", "Print the connect string of a running cluster",
              "  zkCli.sh -server \"$(quorumscope cluster address demo)\"");
 

@@ -109,6 +109,22 @@ QStringList warningsOf(const std::vector<RemoteServer>& servers) {
     return out;
 }
 
+bool hasLeader(const std::vector<RemoteServer>& servers) {
+    return std::ranges::any_of(servers, [](const RemoteServer& each) { return each.hasMode(u"leader"); });
+}
+
+/// Returns why the servers are not known to accept writes, or an empty string. One server speaks only for itself.
+std::string problemOf(const std::vector<RemoteServer>& servers) {
+    const auto unknownCount = std::ranges::count_if(servers, [](const RemoteServer& each) { return !each.report; });
+    if (unknownCount == std::ssize(servers)) return "no server reports that it is serving";
+    if (servers.size() == 1)
+        return servers.front().hasMode(u"read-only") ? "the server is read-only, because it has no quorum" : "";
+    if (hasLeader(servers)) return {};
+
+    if (unknownCount == 0) return "none of the servers is the leader; if the ensemble has more servers, list them all";
+    return "no server reports that it is the leader";
+}
+
 void print(const std::vector<RemoteServer>& servers, const QStringList& warnings, bool asJson) {
     QList<QStringList> rows{{u"SERVER"_s, u"MODE"_s, u"VERSION"_s, u"ZXID"_s, u"CONNECTIONS"_s, u"ZNODES"_s, {}}};
     QJsonArray json;
@@ -138,7 +154,9 @@ void print(const std::vector<RemoteServer>& servers, const QStringList& warnings
     }
 
     if (!asJson) return printTable(rows);
-    printJson(QJsonObject{{u"servers"_s, json}, {u"warnings"_s, QJsonArray::fromStringList(warnings)}});
+    printJson(QJsonObject{{u"servers"_s, json},
+                          {u"hasLeader"_s, hasLeader(servers)},
+                          {u"warnings"_s, QJsonArray::fromStringList(warnings)}});
 }
 
 }  // namespace
@@ -159,7 +177,6 @@ int printRemoteStatus(const QString& connectString, bool asJson) {
         asked.push_back(&server);
     ask(asked, "srvr", storeReport);
     std::erase_if(asked, [](const RemoteServer* each) { return !each->report; });
-    const bool isServing = !asked.empty();
     ask(asked, "conf", storeSettings);
 
     // A leader that is asked last cannot be behind its followers.
@@ -172,7 +189,8 @@ int printRemoteStatus(const QString& connectString, bool asJson) {
     for (const QString& warning : warnings)
         process::failWith("warning: " + warning.toStdString());
 
-    if (!isServing) return process::failWith("no server reports that it is serving", process::ExitRefused);
+    if (const std::string problem = problemOf(servers); !problem.empty())
+        return process::failWith(problem, process::ExitRefused);
     return warnings.isEmpty() ? 0 : process::ExitRefused;
 }
 
