@@ -94,6 +94,8 @@ QJsonArray jsonOfCauses(const std::vector<analysis::Cause>& causes, const Histor
 void addDetails(QJsonObject& out, const analysis::Symptom& symptom, const HistoryRun& run) {
     if (const auto* outage = symptom.as<analysis::Outage>()) {
         out.insert(u"nextLeader"_s, jsonOfNode(outage->nextLeader));
+    } else if (const auto* loss = symptom.as<analysis::DataLoss>()) {
+        out.insert(u"zxid"_s, toQString(toHex(loss->lastWrite)));
     } else if (const auto* expiry = symptom.as<analysis::Expiry>()) {
         out.insert(u"session"_s, toQString(expiry->session));
         out.insert(u"ephemeralCount"_s, jsonOfCount(expiry->ephemeralCount));

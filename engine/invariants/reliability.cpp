@@ -18,11 +18,11 @@ namespace {
 class Reliability : public TreeChecker {
 public:
     Reliability()
-        : TreeChecker(
-              "S-05", "Reliability",
-              "An acknowledged write is committed and persists in every later epoch. A rejected write never "
-              "takes effect.",
-              ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()) {}
+        : TreeChecker("S-05", "Reliability",
+                      "An acknowledged write is committed and persists in every later epoch. A rejected write never "
+                      "takes effect.",
+                      ReadOnlyServers::eventTypes() |
+                          trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn, trace::Notice>()) {}
 
     void check(const trace::Record& r, const trace::Tables& tables) override {
         m_readOnly.update(r);
@@ -40,6 +40,10 @@ public:
             if (later && !isHistoryPrefix(m_lastAcked, e->txn, tables)) {
                 reportViolation(r, makeText<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_lastAcked)));
             }
+        } else if (const auto* notice = trace::as<trace::Notice>(r)) {
+            // Only the supervisor of a local cluster knows the writes of the earlier runs.
+            const Text& text = tables.translatableText(notice->text);
+            if (text.phrase == Phrase::EpochMissingAckedWrite) reportViolation(r, text);
         }
     }
 

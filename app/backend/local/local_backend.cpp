@@ -54,6 +54,7 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
       m_responses(ControlAckTimeout),
       m_trace(settingsOf(options), std::bind_front(&LocalBackend::onBatch, this), this),
       m_servers(options.servers, m_trace, m_responses, this) {
+    m_trace.inherit(options.inheritedWrite);
     connectSignals();
 
     connect(&m_frameTimer, &QTimer::timeout, this, [this] {
@@ -188,6 +189,10 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
     constexpr std::size_t BytesPerBatch = 16'384;  // The statuses of the checkers, and reserved memory.
     m_unackedBytes.push_back(BytesPerBatch + trace::memorySize(*batch));
     emitBatch(std::move(batch));
+
+    if (m_trace.losses().lastWrite() == m_lastWrite) return;
+    m_lastWrite = m_trace.losses().lastWrite();
+    emit lastWriteChanged(m_lastWrite);
 }
 
 bool LocalBackend::canPublish() {
@@ -249,6 +254,13 @@ void LocalBackend::reportServers() {
     ServersReport report = m_servers.report();
     if (m_target) report.faults = m_target->activeFaults();
     if (m_target && !m_target->sites().empty()) report.sites = toQString(command::formatSites(m_target->sites()));
+
+    // The trace trails the servers. A cluster must not look healthy before its data has been examined.
+    if (m_trace.losses().isUndecided()) {
+        report.hasQuorum = false;
+        for (ServerStatus& server : report.servers)
+            server.isServing = false;
+    }
 
     report.violationCount = m_trace.violationCount();
     report.uncheckedReason = toQString(m_trace.uncheckedReason().english);

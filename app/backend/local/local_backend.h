@@ -20,6 +20,7 @@ struct LocalBackendOptions {
     QString programPath = serverProgramPath(servers);
     /// The sessions that the cluster's previous run has left open. The servers restore them, but not their owners.
     std::vector<analysis::TracedSession> inheritedSessions = {};
+    analysis::LastWrite inheritedWrite = {};  ///< The last write of the cluster's earlier runs.
 };
 
 /// Returns the membership and timeouts that checkers and views need to interpret the trace.
@@ -57,6 +58,10 @@ public:
     /// The origin never changes, so any thread may call this.
     std::optional<VirtualTime> clockOrigin() const override { return m_trace.origin(); }
 
+signals:
+    /// Follows the batch that has changed DataLossMonitor::lastWrite().
+    void lastWriteChanged(const qs::analysis::LastWrite& write);
+
 private:
     /// Emits commandFinished() once the servers have executed all control commands.
     void respond(const trace::CommandPtr& command, const Result<Text>& result);
@@ -75,6 +80,7 @@ private:
     std::optional<LocalFaultTarget> m_target;  ///< Set while the cluster is running.
     std::optional<RunScopes> m_runs;           ///< Set while the cluster is running.
     std::deque<std::size_t> m_unackedBytes;    ///< The size of each unacknowledged batch, oldest first.
+    analysis::LastWrite m_lastWrite = m_options.inheritedWrite;  ///< As last announced.
     QTimer m_frameTimer{this};
     QTimer m_admissionTimer{this};
     QTimer m_membershipTimer{this};

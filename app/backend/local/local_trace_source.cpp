@@ -59,12 +59,28 @@ VirtualTime LocalTraceSource::publish(VirtualTime upTo) {
 
     const Phrase reasonBefore = m_suite.uncheckedReason().phrase;
     m_suite.observe(batch, m_collector.tables());
+    detectLoss(batch);
     m_violationCount += batch.violations.size();
     if (m_suite.uncheckedReason().phrase != reasonBefore) emit messageLogged(m_suite.uncheckedReason());
 
     m_symptoms->annotate(batch, m_collector.tables());
     m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
     return reached;
+}
+
+void LocalTraceSource::detectLoss(trace::Batch& batch) {
+    const trace::Tables& tables = m_collector.tables();
+    for (const trace::Record& record : batch.records) {
+        if (const std::optional<Text> loss = m_losses.apply(record, tables))
+            m_collector.addEvent(monotonicNow(), record.node, {.event = trace::Notice{}, .text = loss});
+
+        // The checkers miss the notice if they have given up, as they do after a restore from unrelated snapshots.
+        const bool isUnreported = DataLossMonitor::reportsLoss(record, tables) &&
+                                  !std::ranges::contains(batch.violations, record.seq, &trace::Violation::recordSeq);
+        if (isUnreported)
+            batch.violations.push_back(
+                {"S-05", record.seq, tables.translatableText(trace::as<trace::Notice>(record)->text)});
+    }
 }
 
 void LocalTraceSource::recordClockJump() {

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "app/backend/local/data_loss_monitor.h"
 #include "app/common/monotonic_clock.h"
 #include "engine/invariants/checker.h"
 #include "engine/server/control/trace_collector.h"
@@ -54,6 +55,9 @@ public:
     std::uint64_t violationCount() const { return m_violationCount; }
     /// Returns why the invariants are no longer checked, or an empty text.
     const Text& uncheckedReason() const { return m_suite.uncheckedReason(); }
+    /// Makes the trace report it if the first leader lacks this write. Call it before the first publish().
+    void inherit(const analysis::LastWrite& write) { m_losses = DataLossMonitor(write); }
+    const DataLossMonitor& losses() const { return m_losses; }
 
     /// Passes all records up to the monotonic time `upTo` to the sink. Returns the monotonic time that it has reached,
     /// which is earlier if a server's records are still missing.
@@ -72,12 +76,14 @@ private:
     };
 
     void recordClockJump();
+    void detectLoss(trace::Batch& batch);
     void trackServer(const trace::Record& record);
     void measureRate(std::size_t records);
 
     const Sink m_sink;
     control::TraceCollector m_collector;
     invariants::CheckerSuite m_suite;
+    DataLossMonitor m_losses;
     const std::unique_ptr<analysis::SymptomDetector> m_symptoms;
     std::int64_t m_startUnixMs;  ///< The clock time of origin(), as last recorded.
     std::map<NodeId, Server> m_servers;

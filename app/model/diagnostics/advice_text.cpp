@@ -8,6 +8,7 @@ using namespace analysis;
 
 QStringList AdviceText::of(const Effect& effect) {
     const Symptom& symptom = effect.symptom;
+    if (symptom.as<DataLoss>()) return {};
     if (const auto* refusals = symptom.as<Refusals>()) return {ofRefusals(*refusals)};
     if (const auto* wrong = symptom.as<Misconfiguration>()) {
         return {wrong->peer == symptom.node

@@ -53,6 +53,8 @@ bool isUntimedElection(const Effect& effect) {
 QString IncidentText::label(IncidentKind kind) {
     using enum IncidentKind;
     switch (kind) {
+        case DataLoss:
+            return tr("Data loss");
         case NoQuorum:
             return tr("No quorum");
         case LeaderChanged:
@@ -89,7 +91,7 @@ std::vector<const Effect*> IncidentText::effectsOfMainType() const {
 }
 
 bool IncidentText::hasKnownDuration() const {
-    return !isUntimedElection(m_incident.mainEffect());
+    return m_incident.kind() != IncidentKind::DataLoss && !isUntimedElection(m_incident.mainEffect());
 }
 
 const TracedRequest* IncidentText::slowestRequest() const {
@@ -118,6 +120,7 @@ QString IncidentText::title() const {
                           : tr("%1 outages of up to %2").arg(QString::number(count), duration);
     }
 
+    if (symptom.as<DataLoss>()) return tr("Acknowledged writes were lost");
     if (symptom.as<Expiry>()) return titleOfExpiries();
     if (symptom.as<SlowRequests>()) return titleOfSlowRequests();
     if (symptom.as<Lag>()) return titleOfLags();
@@ -235,6 +238,10 @@ QString IncidentText::titleOfGrowth() const {
 QString IncidentText::summary() const {
     const Effect& effect = m_incident.mainEffect();
     const Symptom& symptom = effect.symptom;
+    if (const auto* loss = symptom.as<DataLoss>()) {
+        return tr("The cluster started without its last write, %1. Earlier writes may be missing too.")
+            .arg(RequestText::txnId(loss->lastWrite, m_run));
+    }
     if (const auto* herd = symptom.as<Herd>()) return describeHerd(*herd);
     if (symptom.as<Misconfiguration>()) return describeMisconfiguration(symptom);
     if (symptom.as<Growth>()) return describeGrowth(symptom);
@@ -274,6 +281,15 @@ QString IncidentText::describe(const Effect& effect) const {
 
     const QString start = time(symptom.start);
     const QString period = periodOf(symptom.start, symptom.end);
+    if (const auto* loss = symptom.as<DataLoss>()) {
+        return paragraphOf(
+            {tr("At %1, server %2 became the leader without %3, the last write of the cluster's earlier runs. Earlier "
+                "writes may be missing too.")
+                 .arg(start, toQString(symptom.node), RequestText::txnId(loss->lastWrite, m_run)),
+             tr("This happens if the data files of a stopped cluster are deleted, damaged or replaced with an older "
+                "backup. If that was not intended, stop the cluster before clients write to it, and restore the "
+                "files.")});
+    }
     if (const auto* herd = symptom.as<Herd>()) {
         return paragraphOf(
             {tr("At %1, one change by %2 sent a watch event to %3 sessions.")

@@ -110,7 +110,7 @@ std::vector<Effect> Diagnosis::effects() const {
     out.append_range(m_lags);
 
     for (const Symptom& symptom : m_symptoms) {
-        if (isRepeatedFailure(symptom) || isOneOf<Misconfiguration, Herd, Growth, Gap>(symptom.detail)) {
+        if (isRepeatedFailure(symptom) || isOneOf<DataLoss, Misconfiguration, Herd, Growth, Gap>(symptom.detail)) {
             out.push_back({symptom});
         } else if (symptom.as<Expiry>()) {
             out.push_back({symptom, causesOfExpiry(symptom)});

@@ -74,6 +74,14 @@ void EnsembleMonitor::apply(const trace::Record& record, TableView tables) {
         return;
     }
 
+    if (const auto* notice = trace::as<trace::Notice>(record); notice && record.node) {
+        const Text& text = tables.text(notice->text);
+        if (text.phrase == Phrase::EpochMissingAckedWrite) {
+            const DataLoss loss{parseZxid(text.parts.back().english).value_or(Zxid{})};
+            m_sink.report({.node = record.node, .start = record.at, .end = record.at, .detail = loss});
+        }
+    }
+
     if (const auto* sync = trace::as<trace::SyncChosen>(record))
         m_members[sync->learner.toByte()].rejoin = {.catchUp = catchUpOf(sync->mode), .missedTxns = sync->replayed};
     if (trace::MembershipTracker::isRelevant(record)) updateMembership(record);

@@ -1,5 +1,5 @@
 // Watches whether the ensemble has a serving leader, and whether each member keeps up with it. Reports Outage, Lag,
-// HeldRole and Reconfiguration.
+// HeldRole, Reconfiguration and DataLoss.
 #pragma once
 
 #include <deque>

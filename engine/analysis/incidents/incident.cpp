@@ -55,7 +55,7 @@ std::vector<Subject> subjectsOf(const Effect& effect, VirtualTime reactionTime) 
     const Symptom& symptom = effect.symptom;
     const Period period{symptom.start, symptom.end};
     std::vector<Subject> out;
-    if (isOneOf<Misconfiguration, Herd, Growth, Refusals, FailedRequests>(symptom.detail)) return out;
+    if (isOneOf<DataLoss, Misconfiguration, Herd, Growth, Refusals, FailedRequests>(symptom.detail)) return out;
 
     if (symptom.as<Outage>())
         out.push_back({subjectOf({.kind = CauseKind::Election, .start = symptom.start}, effect), period});
@@ -153,6 +153,7 @@ IncidentKind kindOf(const Effect& effect) {
         return hasChanged ? IncidentKind::LeaderChanged : IncidentKind::NoLeader;
     }
 
+    if (symptom.as<DataLoss>()) return IncidentKind::DataLoss;
     if (symptom.as<Expiry>()) return IncidentKind::SessionExpired;
     if (symptom.as<SlowRequests>()) return IncidentKind::SlowRequests;
     if (symptom.as<Lag>()) return IncidentKind::ServerBehind;
@@ -164,8 +165,9 @@ IncidentKind kindOf(const Effect& effect) {
 }
 
 std::string_view toString(IncidentKind kind) {
-    return enumName(kind, {"no-quorum", "leader-changed", "no-leader", "misconfiguration", "session-expired",
-                           "slow-requests", "server-behind", "herd", "growth", "refusals", "failed-requests", "gap"});
+    return enumName(kind,
+                    {"data-loss", "no-quorum", "leader-changed", "no-leader", "misconfiguration", "session-expired",
+                     "slow-requests", "server-behind", "herd", "growth", "refusals", "failed-requests", "gap"});
 }
 
 std::string_view toString(CauseKind kind) {

@@ -68,9 +68,9 @@ struct Cause {
 bool isUnresolved(const Cause& cause);
 
 struct Effect {
-    /// An Outage, Expiry, SlowRequests, Lag, Misconfiguration, Herd, Growth, Refusals, FailedRequests or Gap.
+    /// An Outage, Expiry, SlowRequests, Lag, DataLoss, Misconfiguration, Herd, Growth, Refusals, FailedRequests or Gap.
     Symptom symptom;
-    /// All of these have contributed, the latest first. Empty if the cause is unknown, and for the last six types,
+    /// All of these have contributed, the latest first. Empty if the cause is unknown, and for the last seven types,
     /// which need no further explanation.
     std::vector<Cause> causes = {};
     /// The cause is unknown, and the trace has a gap that may hide it, as well as the real start.
@@ -83,6 +83,7 @@ struct Effect {
 
 /// In the order of severity.
 enum class IncidentKind : std::uint8_t {
+    DataLoss,
     NoQuorum,
     LeaderChanged,
     NoLeader,  ///< The election has not ended, or the same server has won it.

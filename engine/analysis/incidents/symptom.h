@@ -222,6 +222,10 @@ struct Misconfiguration {
 };
 /// The trace lacks the node's messages and requests. See trace::TraceGap.
 struct Gap {};
+/// The node became the first leader of a run, but lacked a write of the cluster's earlier runs.
+struct DataLoss {
+    Zxid lastWrite = {};  ///< The newest of the lost writes.
+};
 
 // --- Context ---------------------------------------------------------------------------------------------------------
 
@@ -245,9 +249,10 @@ struct ClockJump {
 };
 
 struct Symptom {
-    using Detail = std::variant<Downtime, Stall, SlowDisk, SlowLink, ConnectionReset, Distance, FailedJoins,
-                                Reconfiguration, Outage, Expiry, SlowRequests, Lag, Herd, Growth, Refusals,
-                                FailedRequests, Gap, FaultCommand, Shutdown, ClockJump, Misconfiguration, HeldRole>;
+    using Detail =
+        std::variant<Downtime, Stall, SlowDisk, SlowLink, ConnectionReset, Distance, FailedJoins, Reconfiguration,
+                     Outage, Expiry, SlowRequests, Lag, Herd, Growth, Refusals, FailedRequests, Gap, FaultCommand,
+                     Shutdown, ClockJump, Misconfiguration, HeldRole, DataLoss>;
 
     /// A detector reports a symptom again with the same ID when it changes. 0 until the first report.
     std::uint64_t id = 0;

@@ -37,7 +37,7 @@ struct Validator {
     bool operator()(const Refusals& e) const { return e.reason <= RefusalReason::MalformedRequest; }
     bool operator()(const Misconfiguration& e) const { return node && e.peer; }
     bool operator()(const HeldRole& e) const { return node && e.role <= trace::Role::Observing; }
-    bool operator()(const Gap&) const { return static_cast<bool>(node); }
+    bool operator()(const OneOf<Gap, DataLoss> auto&) const { return static_cast<bool>(node); }
     bool operator()(const ClockJump& e) const {
         return e.startUnixMs >= 0 && e.startUnixMs <= trace::MemberReader::MaxMicroseconds / 1000;
     }

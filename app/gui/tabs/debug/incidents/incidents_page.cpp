@@ -26,6 +26,7 @@ const command::Command CrashOfLeader = command::Kill{{command::NodeSelector::lea
 ui::Tone toneOf(analysis::IncidentKind kind) {
     using enum analysis::IncidentKind;
     switch (kind) {
+        case DataLoss:
         case NoQuorum:
         case SessionExpired:
         case Refusals:
@@ -186,6 +187,7 @@ bool IncidentsPage::isUneventful() const {
     const HistorySummaryPtr& history = m_feed.summary();
     const bool hasQuestion = m_askedRequest || m_askedTime || !m_filter.text.isEmpty();
     if (!history || hasQuestion || !m_sink.disabledReason(CrashOfLeader).isEmpty()) return false;
+    if (!m_feed.limitations().isEmpty()) return false;
 
     const auto hasNoIncident = [](const HistorySummaryPtr& run) { return run->incidents.empty(); };
     return std::ranges::all_of(runsOf(history), hasNoIncident) &&
@@ -241,6 +243,8 @@ QString IncidentsPage::overviewText(const HistoryQuery& query, std::size_t match
     QStringList out;
     if (!query.text.isEmpty()) {
         out << (count == 0 ? tr("No incident matches the search.") : tr("%n incident(s) found.", nullptr, count));
+    } else if (count == 0 && !history.run.logs && !m_feed.limitations().isEmpty()) {
+        out << tr("No incidents in the recorded parts since %1.").arg(since);
     } else if (count == 0) {
         out << tr("No incidents since %1.").arg(since);
     } else {
