@@ -83,8 +83,8 @@ qs_module(client USES engine/base engine/base/io engine/base/platform engine/zoo
           engine/client/session common/strings common common/net model/znodes LINKS PkgConfig::libsasl2)
 
 qs_module(cluster/directory USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec
-          engine/zookeeper/config engine/trace/recording engine/invariants engine/server/storage engine/server/control
-          common/strings common common/net backend/local backend/recording_files)
+          engine/zookeeper/config engine/trace/recording engine/invariants engine/analysis/history
+          engine/server/storage engine/server/control common/strings common common/net backend/local backend/recording_files)
 qs_module(cluster/backup USES engine/base engine/trace/record engine/server/storage engine/server/files common/strings
           common)
 qs_module(cluster/daemon USES engine/base engine/base/platform engine/analysis/history engine/trace/stream

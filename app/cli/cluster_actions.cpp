@@ -190,7 +190,9 @@ private:
                     .arg(m_cluster.name()));
         }
 
-        if (const auto error = startOrRestart(lifecycle).failure()) {
+        const std::optional<Error> error = startOrRestart(lifecycle).failure();
+        warnOfDataLoss(m_cluster);
+        if (error) {
             cluster::logToCluster(m_cluster, cluster::LogEntry::Level::Warn, translated(*error));
             return refuse(*error);
         }

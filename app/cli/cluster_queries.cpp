@@ -223,7 +223,19 @@ QJsonObject statusJson(const Cluster& cluster, const ClusterStatus& status) {
     return out;
 }
 
+QString describeLoss(const Cluster& cluster, const DataLossReport& loss) {
+    return u"%1 For details, run 'quorumscope history explain %2 %3'."_s.arg(loss.text, cluster.name(),
+                                                                             loss.incidentId);
+}
+
 }  // namespace
+
+void warnOfDataLoss(const Cluster& cluster) {
+    const auto report = cluster::DaemonConnection::reportOf(cluster);
+    if (!report || report->violationCount == 0) return;
+
+    if (const auto loss = readDataLoss(cluster)) failWith("warning: " + describeLoss(cluster, *loss).toStdString());
+}
 
 void printLine(const QString& line) {
     std::puts(toPrintable(line.toStdString()).c_str());
@@ -255,8 +267,11 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
     const ClusterStatus status = cluster::readClusterStatus(cluster, cluster::DaemonConnection::DefaultTimeoutMs);
     if (status.error) return failWith(*status.error, process::ExitRefused);
 
+    const std::optional<DataLossReport> loss = status.report.violationCount == 0 ? std::nullopt : readDataLoss(cluster);
     if (asJson) {
-        printJson(statusJson(cluster, status));
+        QJsonObject json = statusJson(cluster, status);
+        if (loss) json.insert(u"dataLossIncident"_s, loss->incidentId);
+        printJson(json);
     } else {
         const auto set = cluster.servers();
         printStatusSummary(cluster, status, set);
@@ -267,6 +282,7 @@ int printClusterStatus(const Cluster& cluster, bool asJson) {
     if (status.state != Cluster::State::Running)
         return failWith(cluster::DaemonConnection::checkRunning(cluster).failure().value_or(Error{}),
                         process::ExitRefused);
+    if (loss) return failWith(describeLoss(cluster, *loss).toStdString(), process::ExitViolation);
     if (status.report.violationCount != 0)
         return failWith("an invariant was violated; see 'quorumscope cluster logs " + status.name.toStdString() + "'",
                         process::ExitViolation);

@@ -19,5 +19,7 @@ int printClusterAddress(const cluster::Cluster& cluster, bool asJson);
 int printClusterConfig(const cluster::Cluster& cluster, const QStringList& keys, bool asJson);
 /// Prints the log of one server, or all logs if `server` is null.
 int printClusterLogs(const cluster::Cluster& cluster, NodeId server, bool follows, bool asJson);
+/// Prints a warning if the running cluster has started without some of its acknowledged writes.
+void warnOfDataLoss(const cluster::Cluster& cluster);
 
 }  // namespace qs::cli

@@ -220,12 +220,23 @@ private:
         return isFound;
     }
 
+    /// Like search(), for an answer that any later part of the history could change. Reports those that are missing.
+    bool searchNewest(const HistorySource::Visitor& find) {
+        Period later;
+        const bool isFound = search([&](const HistoryRun& run) {
+            later.firstMs = run.period().firstMs;
+            return find(run);
+        });
+        if (isFound && m_source.cluster()) HistoryCoverage(m_source, later, m_output).visit([](const HistoryRun&) {});
+        return isFound;
+    }
+
     bool findById(const QString& subject, HistoryExplanation& explanation) {
         const std::string id = subject.toStdString();
         if (isIncidentId(subject))
             return search([&](const HistoryRun& run) { return explanation.findIncident(run, id); });
         if (subject.startsWith(u'/'))
-            return search([&](const HistoryRun& run) { return explanation.findLastChange(run, id); });
+            return searchNewest([&](const HistoryRun& run) { return explanation.findLastChange(run, id); });
 
         // A transaction is looked up first, because that reads only a few segments.
         const std::optional<Zxid> zxid = parseTransactionId(subject);
@@ -235,7 +246,7 @@ private:
         if (session) return search([&](const HistoryRun& run) { return explanation.findSession(run, *session); });
 
         const bool isClient = !zxid && !isHistoryTime(subject);
-        return isClient && search([&](const HistoryRun& run) { return explanation.findLastSessionOf(run, id); });
+        return isClient && searchNewest([&](const HistoryRun& run) { return explanation.findLastSessionOf(run, id); });
     }
 
     Result<void> explainMoment(const QString& subject, HistoryExplanation& explanation) {
@@ -299,10 +310,35 @@ Result<void> runOnHistory(const HistoryOptions& options, HistoryOutput& output) 
     return HistoryCommand(**source, options, output).run();
 }
 
+/// Reports what the recording lacks of the latest run of the cluster `name`, if that is a cluster.
+void noteMissingParts(const QString& name, trace::Recording& run, HistoryOutput& output) {
+    const auto cluster = cluster::Cluster::open(name);
+    if (!cluster) return;
+
+    const analysis::WallClock clock(run.header().startUnixMs);
+    const trace::SegmentSummary& first = run.summary(run.firstSegment());
+    if (first.firstSeq != 1) {
+        output.note(HistoryCommand::tr("The part of the run before %1 was dropped, is damaged or was not stored.")
+                        .arg(model::HistoryText::time(first.startTime, clock)));
+    }
+    if (cluster->state() == cluster::Cluster::State::Running) return;
+
+    const bool isDamaged = run.problem() && !run.isUnfinished();
+    if (isDamaged || cluster::MissingFiles(*cluster).areLast()) {
+        output.note(HistoryCommand::tr("The history after %1 was deleted, is damaged or was not stored.")
+                        .arg(model::HistoryText::time(run.summary(run.lastSegment()).endTime, clock)));
+    }
+
+    const QStringList paths = cluster::historyFiles(cluster->historyDirectory());
+    if (paths.isEmpty() || QFileInfo(paths.last()).size() == 0) return;
+    if (const auto header = backend::readTraceHeader(paths.last()); !header) output.warn(header.error());
+}
+
 /// Runs `trace`, `check` or `record`, and returns the exit code.
 int runOnLatestRun(const HistoryOptions& options, HistoryOutput& output) {
     const auto run = openLatestRun(options.sources.first());
     if (!run) return process::failWith(translated(run.error()).toStdString());
+    noteMissingParts(options.sources.first(), **run, output);
 
     if (const auto* save = std::get_if<SaveRecording>(&options.action))
         return process::exitCodeOf(saveRun(**run, save->outputPath, output));
@@ -350,6 +386,21 @@ QStringList readRecentIncidents(const cluster::Cluster& cluster) {
         return true;
     });
     return out;
+}
+
+std::optional<DataLossReport> readDataLoss(const cluster::Cluster& cluster) {
+    HistorySource source(cluster, {});
+    if (!source.connect(cluster::DaemonConnection::DefaultTimeoutMs)) return std::nullopt;
+
+    const HistoryRun& run = *source.openRun();
+    for (const analysis::Incident& incident : run.log().incidents()) {
+        if (incident.kind() != analysis::IncidentKind::DataLoss) continue;
+
+        const model::IncidentText text(incident, run.context());
+        return DataLossReport{.incidentId = toQString(incident.id),
+                              .text = HistoryCommand::tr("%1. %2").arg(text.title(), text.summary())};
+    }
+    return std::nullopt;
 }
 
 }  // namespace qs::cli

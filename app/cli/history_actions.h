@@ -14,4 +14,11 @@ int runHistoryCommand(const HistoryOptions& options, HistoryOutput& output);
 /// hour, and skips what is unreadable. Asks the daemon only if there are no files.
 QStringList readRecentIncidents(const cluster::Cluster& cluster);
 
+struct DataLossReport {
+    QString incidentId;
+    QString text;  ///< What was lost, in whole sentences.
+};
+/// Returns the loss with which the cluster's current run has begun, or nullopt if there is none or it is not running.
+std::optional<DataLossReport> readDataLoss(const cluster::Cluster& cluster);
+
 }  // namespace qs::cli

@@ -27,7 +27,7 @@ constexpr const char* HistoryHelp =
 constexpr const char* HistoryExitCodesHelp =
     "\n\nExit codes:\n"
     "  0  Success\n"
-    "  1  The output is incomplete, because a file is damaged or the daemon does not respond\n"
+    "  1  The output is incomplete, because a file is damaged or missing, or the daemon does not respond\n"
     "  2  The input is invalid, the history lacks the ID or time, or the output cannot be written";
 
 constexpr const char* IncidentsHelp =

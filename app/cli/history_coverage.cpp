@@ -52,6 +52,7 @@ Result<Period> requestedPeriod(const HistoryOptions& options, bool hasClockTimes
 }
 
 void HistoryCoverage::visit(const std::function<void(const HistoryRun&)>& read) {
+    findMissingFiles();
     m_source.visit(HistorySource::Order::OldestFirst, [&](const HistoryRun& run) {
         add(run);
         if (run.isLive() || run.period().overlaps(m_period)) read(run);
@@ -59,13 +60,23 @@ void HistoryCoverage::visit(const std::function<void(const HistoryRun&)>& read) 
     });
 
     for (const Error& error : m_source.takeUnreadable()) {
-        m_output.warn(error);
+        warn(error);
         m_hasUnreadable = true;
     }
     if (!m_runs.empty() && !m_source.daemon()) reportEnd();
 }
 
+void HistoryCoverage::findMissingFiles() {
+    if (m_source.cluster()) m_missing = cluster::MissingFiles(*m_source.cluster());
+}
+
+void HistoryCoverage::warn(const Error& error) {
+    m_output.warn(error);
+    m_isIncomplete = true;
+}
+
 void HistoryCoverage::add(const HistoryRun& run) {
+    if (run.isLive()) findMissingFiles();
     if (m_runs.empty()) {
         reportBeginning(run);
     } else {
@@ -82,7 +93,7 @@ void HistoryCoverage::add(const HistoryRun& run) {
 void HistoryCoverage::update(const HistoryRun& run) {
     m_runs.back() = run.period();
     if (!run.period().overlaps(m_period)) return;
-    if (run.logDamage()) m_output.warn(*run.logDamage());
+    if (run.logDamage()) warn(*run.logDamage());
 
     for (const analysis::Incident& incident : run.log().incidents()) {
         for (const analysis::Effect& effect : incident.effects) {
@@ -90,6 +101,7 @@ void HistoryCoverage::update(const HistoryRun& run) {
             const Period gap = run.periodOf(symptom.start, symptom.end);
             if (!symptom.as<analysis::Gap>() || !gap.overlaps(m_period)) continue;
 
+            m_isIncomplete = true;
             if (symptom.isOngoing()) {
                 m_output.note(tr("The recording has a gap from %1 on. Requests and incidents are missing.")
                                   .arg(time(gap.firstMs)));
@@ -105,11 +117,13 @@ void HistoryCoverage::reportBeginning(const HistoryRun& first) {
     const qint64 startMs = first.period().firstMs;
     if (m_period.firstMs >= startMs) return;
 
+    const bool lacksBeginning = !first.hasBeginning() || m_missing.precede(first.startUnixMs());
+    m_isIncomplete = m_isIncomplete || lacksBeginning;
     if (first.isLive() && first.part().paths.empty()) {
         m_output.note(tr("The history is not being stored, because it is turned off or the disk has no room. The "
                          "daemon has only the part from %1 on.")
                           .arg(time(startMs)));
-    } else if (!first.hasBeginning()) {
+    } else if (lacksBeginning) {
         m_output.note(tr("The history begins at %1. What precedes it was dropped or not stored.").arg(time(startMs)));
     } else if (m_period.firstMs != Period::Earliest) {
         m_output.note(tr("The history begins at %1.").arg(time(startMs)));
@@ -119,12 +133,13 @@ void HistoryCoverage::reportBeginning(const HistoryRun& first) {
 void HistoryCoverage::reportBreakBefore(const HistoryRun& run) {
     const Period gap{m_runs.back().lastMs, std::max(m_runs.back().lastMs, run.period().firstMs)};
     if (!gap.overlaps(m_period)) return;
-    if (m_damage) m_output.warn(*m_damage);
+    if (m_damage) warn(*m_damage);
 
     const bool isSameRun = run.startUnixMs() == m_startUnixMs;
+    const bool isLost = m_damage || isSameRun || !run.hasBeginning() || m_missing.precede(run.startUnixMs());
     QString remark = tr("The history has nothing from %1 to %2, when the cluster was started again.");
-    if (m_damage || isSameRun || !run.hasBeginning()) {
-        remark = tr("The history from %1 to %2 is damaged or was not stored.");
+    if (isLost) {
+        remark = tr("the history from %1 to %2 was deleted, is damaged or was not stored");
     } else if (m_wasKilled) {
         remark = tr("The history has nothing from %1, when the daemon exited unexpectedly, to %2.");
     }
@@ -132,14 +147,17 @@ void HistoryCoverage::reportBreakBefore(const HistoryRun& run) {
     constexpr qint64 ShortGapMs = 2000;  // In whole seconds, both ends of a shorter gap could look the same.
     const auto precision =
         gap.lastMs - gap.firstMs < ShortGapMs ? HistoryText::Precision::Milliseconds : HistoryText::Precision::Seconds;
-    m_output.note(
-        remark.arg(periodTimeText(gap.firstMs, true, precision), periodTimeText(gap.lastMs, true, precision)));
+    remark = remark.arg(periodTimeText(gap.firstMs, true, precision), periodTimeText(gap.lastMs, true, precision));
+    if (isLost) return warn(plainError(remark));
+    m_output.note(remark);
 }
 
 void HistoryCoverage::reportEnd() {
     const qint64 endMs = m_runs.back().lastMs;
     if (m_period.lastMs <= endMs) return;
-    if (m_damage) m_output.warn(*m_damage);
+    if (m_damage) warn(*m_damage);
+    if (m_missing.areLast())
+        return warn(plainError(tr("the history after %1 was deleted, is damaged or was not stored").arg(time(endMs))));
 
     const std::optional<cluster::Cluster>& cluster = m_source.cluster();
     if (cluster && cluster->state() != cluster::Cluster::State::Running) {
@@ -155,6 +173,8 @@ bool HistoryCoverage::covers(Period period) const {
 
 QString HistoryCoverage::describeHistory() const {
     if (m_runs.empty() && m_hasUnreadable) return tr("no part of the history can be read");
+    if (m_runs.empty() && m_missing.areLast())
+        return tr("the history is empty, because it was deleted, it is turned off, or the disk was full");
     if (m_runs.empty())
         return tr("the history is empty, because it is turned off, the disk was full, or the cluster has never run");
 
@@ -170,7 +190,7 @@ QString HistoryCoverage::describePeriod() const {
 
     const QString first = time(std::max(runs.front().firstMs, m_period.firstMs));
     const QString last = time(std::min(runs.back().lastMs, m_period.lastMs));
-    if (runs.size() == 1) return tr("from %1 to %2").arg(first, last);
+    if (runs.size() == 1 && !m_isIncomplete) return tr("from %1 to %2").arg(first, last);
     return tr("in the recorded parts of %1 to %2").arg(first, last);
 }
 

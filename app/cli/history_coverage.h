@@ -45,11 +45,16 @@ private:
     void reportBeginning(const HistoryRun& first);
     void reportBreakBefore(const HistoryRun& run);
     void reportEnd();
+    void findMissingFiles();
+    /// Reports a loss that the limits of the history do not explain.
+    void warn(const Error& error);
 
     HistorySource& m_source;
     const Period m_period;
     HistoryOutput& m_output;
     std::vector<Period> m_runs;
+    cluster::MissingFiles m_missing;
+    bool m_isIncomplete = false;  ///< Something is missing in the period.
 
     // These describe the last of m_runs.
     std::int64_t m_startUnixMs = 0;

@@ -10,5 +10,10 @@ class ChangedFiles(test_changed_files.ChangedFiles):
     test_directory_of_another_ensemble = None  # Apache ZooKeeper cannot recognize such data.
 
 
+class DataLoss(test_changed_files.DataLoss):
+    ARGUMENTS = ("--apache",)
+    ROUNDS = 5
+
+
 if __name__ == "__main__":
     main()

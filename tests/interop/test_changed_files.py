@@ -1,15 +1,21 @@
 """Tests the checkers when an operator changes a server's files outside Quorumscope, and the repairs that the guide recommends."""
 
+import json
 import os
 import pathlib
+import random
 import re
 import shutil
+import signal
 
 from harness import PROTOCOL, Cluster, free_block, main, require
+from history_queries import HistoryQueries
 from kazoo_clients import client, fresh, stop, write
 from named_cluster import ClusterCase
 
 CHANGED = "were changed outside Quorumscope"
+LOST = "Acknowledged writes were lost"
+SERVERS = (1, 2, 3)
 
 
 class ChangedFiles(ClusterCase):
@@ -172,6 +178,171 @@ class ChangedFiles(ClusterCase):
         text = (server.parent / "1" / "zoo.cfg").read_text().replace("/1/data", "/2/data")
         (server / "zoo.cfg").write_text(re.sub(r"clientPort=\d+", "clientPort=%d" % (self.port + 1), text))
         self.assert_nothing_lost(2)
+
+
+class DataLoss(HistoryQueries, ClusterCase):
+    """Changes the data of a stopped cluster. A loss must be reported exactly if an acknowledged write is gone."""
+
+    ARGUMENTS = ()
+    ROUNDS = 12
+
+    def begin(self, *arguments):
+        self.address = self.create(*self.ARGUMENTS, *arguments)
+        self.write("/first")
+
+    def write(self, path):
+        zk = client(self.address)
+        self.zxid = hex(zk.create(path, path.encode(), include_data=True)[1].czxid)
+        stop(zk)
+
+    def znodes(self):
+        zk = client(self.address)
+        names = set(fresh(zk).get_children("/"))
+        stop(zk)
+        return names
+
+    def data(self, server):
+        return pathlib.Path(self.cluster.directory, str(server), "data", "version-2")
+
+    def wipe(self, *servers):
+        for server in servers:
+            shutil.rmtree(self.data(server))
+
+    def back_up(self):
+        """Returns a function that copies the current files of all servers back."""
+        files = {file: file.read_bytes() for server in SERVERS for file in self.data(server).iterdir()}
+
+        def restore():
+            self.wipe(*SERVERS)
+            for file, content in files.items():
+                file.parent.mkdir(mode=0o700, exist_ok=True)
+                file.write_bytes(content)
+
+        return restore
+
+    def kill_everything(self):
+        progress = pathlib.Path(self.cluster.directory, "progress.json")
+        require(lambda: '"%s"' % self.zxid in progress.read_text(), "the daemon has seen the last write")
+        servers = [server["pid"] for server in json.loads(self.cluster("status", "--json").stdout)["servers"]]
+        os.kill(self.cluster.daemon(), signal.SIGKILL)  # The kernel then kills the servers.
+        require(lambda: all(map(has_exited, servers)) and "crashed" in self.cluster.ok("list"), "all have exited")
+
+    def start_reports_loss(self, exit_code=0):
+        """Starts the cluster, and returns whether it reports a loss. All reports must agree."""
+        started = self.cluster("start", "--owner", os.getpid())
+        self.assertEqual(started.returncode, exit_code, started.stderr)
+        is_lost = LOST in started.stderr
+
+        status = self.cluster("status", "--json")
+        self.assertEqual(status.returncode, 3 if is_lost else 0, status.stderr + self.cluster.ok("logs")[-3000:])
+        self.assertEqual("dataLossIncident" in json.loads(status.stdout), is_lost)
+        self.assertEqual(LOST in status.stderr, is_lost)
+        return is_lost
+
+    def test_deleted_data_is_reported_once_and_stays_in_the_history(self):
+        self.begin()
+        self.cluster.ok("stop")
+        self.wipe(*SERVERS)
+        self.assertTrue(self.start_reports_loss())
+
+        self.assertRegex(self.cluster("status").stdout, r"Invariants: +violated[\s\S]*Incidents: .*" + LOST)
+        self.assertIn("S-05", self.history("check", status=3).stdout)
+        [loss] = self.effects("data-loss")
+        self.assertEqual(loss["zxid"], self.zxid)
+        self.assertIn("older backup", self.history("explain", loss["id"]).stdout)
+
+        self.cluster.ok("stop")
+        self.assertFalse(self.start_reports_loss())
+        self.assertEqual(self.effects("data-loss"), [loss])
+
+    def test_majority_starts_without_the_only_server_that_has_the_data(self):
+        self.begin()
+        self.cluster.ok("stop")
+        self.wipe(1, 2)
+        self.data(3).with_name("myid").unlink()
+        self.assertTrue(self.start_reports_loss(exit_code=1))
+
+    def test_truncated_logs(self):
+        self.begin()
+        self.write("/torn-write")
+        self.cluster.ok("stop")
+        for file in [file for server in SERVERS for file in self.data(server).iterdir()]:
+            content = file.read_bytes()
+            if b"/torn-write" in content:
+                file.write_bytes(content[: content.index(b"/torn-write")])
+        self.assertTrue(self.start_reports_loss())
+        self.assertEqual(self.znodes(), {"first", "zookeeper"})
+
+    def test_history_that_has_reached_the_same_zxid_by_other_writes(self):
+        self.begin()
+        self.write("/second")
+        self.cluster.ok("stop")
+        restore = self.back_up()
+        self.wipe(*SERVERS)
+        self.assertTrue(self.start_reports_loss())
+
+        self.write("/other")
+        self.cluster.ok("stop")
+        restore()
+        self.assertTrue(self.start_reports_loss())
+
+    def test_without_a_history(self):
+        self.begin("--history-size", 0)
+        self.kill_everything()
+        self.wipe(*SERVERS)
+        self.assertTrue(self.start_reports_loss())
+
+    def test_earlier_release_has_left_only_a_history(self):
+        self.begin("--set", "snapCount=4")
+        for _ in range(6):  # The sessions push the write into a snapshot.
+            self.znodes()
+        for is_wiped in False, True:
+            self.cluster.ok("stop")
+            pathlib.Path(self.cluster.directory, "progress.json").unlink(missing_ok=True)
+            self.wipe(*SERVERS if is_wiped else ())
+            self.assertEqual(self.start_reports_loss(), is_wiped)
+
+    def test_sessions_and_failed_writes_are_no_data(self):
+        self.begin()
+        self.cluster.ok("stop")
+        restore = self.back_up()
+        self.cluster.start()
+        self.assertNotEqual(self.cluster.znode("create", "/first").returncode, 0)
+        self.cluster.ok("stop")
+        restore()
+        self.assertFalse(self.start_reports_loss())
+
+    def test_random_changes(self):
+        """The truth is whether a znode has disappeared."""
+        chance = random.Random(5)
+        self.begin()
+        backups = []
+        for number in range(self.ROUNDS):
+            writes = chance.random() < 0.7
+            if writes:
+                self.write("/n%d" % number)
+            before = self.znodes()
+            if writes and chance.random() < 0.5:
+                self.kill_everything()
+            else:
+                self.cluster.ok("stop")
+
+            change = chance.choice(["none", "wipe one", "wipe all", "restore", "restore"])
+            backups.append(self.back_up())
+            if change == "restore":
+                chance.choice(backups)()
+            elif change != "none":
+                self.wipe(*SERVERS if change == "wipe all" else [chance.choice(SERVERS)])
+
+            is_reported = self.start_reports_loss()
+            self.assertEqual(is_reported, bool(before - self.znodes()), (number, change))
+            if is_reported or change == "wipe all":
+                backups.clear()
+
+
+def has_exited(pid):
+    """A process that has exited has no executable, even before it has been reaped."""
+    return not os.path.exists("/proc/%d/exe" % pid)
 
 
 if __name__ == "__main__":

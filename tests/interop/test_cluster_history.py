@@ -87,6 +87,28 @@ class History(HistoryCase):
         self.cluster.ok("remove")
         self.assertFalse(os.path.exists(self.cluster.directory))
 
+    def test_leaves_the_files_of_a_newer_release_alone(self):
+        self.create()
+        self.cluster.ok("stop")
+        [file] = self.files()
+        newer = file.read_bytes()[:8] + struct.pack("<I", 999) + bytes(2 * MIB)
+        file.write_bytes(newer)
+        for action in "incidents", "trace":
+            self.assertRegex(run(PROGRAM, "history", action, "demo", env=self.cluster.environment).stderr, r"version 999\b.* \d")
+
+        marker = pathlib.Path(self.cluster.directory, "cluster.json")
+        settings = dict(json.loads(marker.read_text()), historyMiB=1)
+        marker.write_text(json.dumps(settings))
+        self.cluster.start()
+        self.cluster.ok("stop")
+        self.assertEqual(file.read_bytes(), newer)
+
+        marker.write_text(json.dumps({"format": 7}))
+        for action in "status", "start", "remove":
+            self.refused(2, "newer release; it has format version 7, and this release reads version 1", action)
+        self.assertIn("newer release", self.cluster.ok("list"))
+        self.assertEqual((marker.read_text(), len(self.files())), ('{"format": 7}', 2))
+
     def test_trace_option_writes_a_recording_that_can_be_exported(self):
         since = time.time()
         trace, diagram = os.path.join(self.home, "run.qsrec"), pathlib.Path(self.home, "run.mmd")
@@ -186,15 +208,16 @@ class History(HistoryCase):
         self.addCleanup(self.cluster, "stop")
         zk = self.client(self.create())
         write(zk, 3_000)
-        self.assertTrue(self.files())
+        files = self.files()
+        self.assertTrue(files)
         filler = pathlib.Path(disk, "filler")
         filler.write_bytes(b"x" * (shutil.disk_usage(disk).free - 12 * MIB))
         write(zk, 3_000)
-        self.assertEqual((self.files(), self.cluster.states()), ([], ["serving"] * 3))
+        self.assertEqual((self.files()[:len(files)], self.cluster.states()), (files, ["serving"] * 3))
         self.assertIn("the history is not being stored", self.cluster.ok("logs"))
         self.play("expect present path=/load on all", "verify S-01")
         filler.unlink()
-        require(lambda: write(zk, 1) or self.files(), "the history is stored again")
+        require(lambda: write(zk, 1) or "not stored" not in self.cluster.ok("status"), "the history is stored again")
 
 
 class Recovery(HistoryCase):
@@ -262,6 +285,15 @@ class OtherEnsembles(HistoryCase):
         done = self.status_of(address, self.create(cluster=other))
         self.assertEqual(done.returncode, 1)
         self.assertIn("different ensembles", done.stderr)
+
+    def test_several_servers_need_a_leader(self):
+        addresses = self.create().split(",")
+        leader = addresses.pop(self.cluster.leader()["id"] - 1)
+        unknown = "127.0.0.1:%d" % free_block(1)
+        for listed, status in (addresses, 1), ([addresses[0], unknown], 1), (addresses[:1], 0), ([leader, unknown], 0):
+            done = run(PROGRAM, "cluster", "status", ",".join(listed), "--json")
+            self.assertEqual((done.returncode, "the leader" in done.stderr), (status, status == 1), done.stderr)
+            self.assertEqual(json.loads(done.stdout)["hasLeader"], leader in listed)
 
     @unittest.skipUnless(PROTOCOL == "zab", "only ZAB has ZooKeeper's files")
     def test_data_directory_shows_who_wrote(self):

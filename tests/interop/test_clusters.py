@@ -56,6 +56,21 @@ class Subcommands(Case):
         window.send("@tab debug", "@click showIncidents")
         window.shows("incidentList", "No writes for")
 
+    def test_window_shows_lost_data_and_missing_history(self):
+        self.create()
+        self.cluster.ok("restart")
+        self.znode("create", "/lost")
+        self.cluster.ok("stop")
+        max(pathlib.Path(self.cluster.directory).glob("history/*")).unlink()
+        for file in list(pathlib.Path(self.cluster.directory).glob("*/data/version-2/*")):
+            file.unlink()
+        self.cluster.start()
+
+        window = Window(self, self.cluster.environment, "cluster", "open", "demo")
+        window.send("@tab debug", "@click showIncidents")
+        window.shows("incidentList", "Acknowledged writes were lost")
+        self.assertRegex(str(window.shown), "Part of the history before .* is missing")
+
     def test_gui_shows_each_change(self):
         demo = self.cluster
         self.assertEqual(json.loads(demo.ok("list", "--json")), [])

@@ -38,16 +38,104 @@ class Gaps(HistoryQueries, ClusterCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         return None
 
-    def await_no_files(self, zk):
-        require(lambda: write(zk, 1) or not list(pathlib.Path(self.cluster.directory).glob("history/*")), "the history is deleted")
+    def files(self):
+        return sorted(pathlib.Path(self.cluster.directory).glob("history/*"))
+
+    def await_not_stored(self, zk):
+        require(lambda: write(zk, 1) or "not stored" in self.cluster("status").stdout, "the history is not being stored")
+
+    def fill(self, disk, free_bytes):
+        filler = pathlib.Path(disk, "filler")
+        filler.write_bytes(bytes(shutil.disk_usage(disk).free - free_bytes))
+        return filler
+
+    def test_small_history_survives_low_disk(self):
+        if not (disk := self.on_small_disk()):
+            return
+        self.create()
+        self.znode("create", "/earlier-run")
+        zk = self.connect(self.cluster.ok("restart"))
+        zk.create("/before")
+        filler = self.fill(disk, 10 << 20)
+        self.await_not_stored(zk)
+        zk.create("/during")
+
+        filler.unlink()
+        require(lambda: write(zk, 1) or "not stored" not in self.cluster.ok("status"), "the history is stored again")
+        zk.create("/after")
+        for action in "status", "stop":
+            self.cluster.ok(action)
+            created = [each["path"] for each in self.listed("requests") if each["operation"].startswith("create")]
+            self.assertEqual(created, ["/earlier-run", "/before", "/during", "/after"])
+            self.assertNotIn("not stored", self.history("incidents").stderr)
+
+    def test_large_history_gives_way_only_as_far_as_needed(self):
+        if not (disk := self.on_small_disk()):
+            return
+        self.create()
+        for _ in range(5):
+            self.znode("create", "/run", "--sequential")
+            self.cluster.ok("restart")
+        self.cluster.ok("stop")
+        earlier = self.files()
+        for file in earlier:  # Readers take the padding for damage.
+            file.write_bytes(file.read_bytes() + bytes(3 << 20))
+
+        self.fill(disk, 14 << 20)
+        self.cluster.start()
+        self.assertEqual(self.files()[:-1], earlier[1:])
+        self.assertIn("What precedes it was dropped", self.history("incidents", status=1).stderr)
+
+    def test_stop_while_the_file_system_is_full(self):
+        if not (disk := self.on_small_disk()):
+            return
+        zk = self.connect(self.create())
+        zk.create("/stored")
+        self.fill(disk, 4 << 20)
+        self.await_not_stored(zk)
+        zk.create("/late")
+        self.cluster.ok("stop")
+        self.assertEqual(len(self.listed("requests", "--path", "/late")), 1)
+
+        zk = self.connect(self.cluster.start())
+        self.await_not_stored(zk)
+        self.cluster.ok("exec", "kill all")  # A server that stops gracefully frees some space.
+        rest = pathlib.Path(disk, "rest")
+        with contextlib.suppress(OSError):
+            rest.write_bytes(bytes(8 << 20))
+        self.cluster.ok("stop")
+        self.assertRegex(self.history("incidents", status=1).stderr, "the history after .* was not stored")
+        self.assertIn("was not stored", self.history("trace").stderr)
+
+        rest.unlink()
+        pathlib.Path(disk, "filler").unlink()
+        self.cluster.start()
+        self.assertRegex(self.history("incidents", status=1).stderr, "the history from .* to .* was not stored")
+
+    def test_deleted_files(self):
+        self.create()
+        for _ in range(4):
+            self.cluster.ok("restart")
+        self.cluster.ok("stop")
+        files = self.files()
+        self.assertNotRegex(self.history("incidents").stderr, "deleted|dropped")
+
+        for number, status, remark in (0, 0, "What precedes it was dropped"), (2, 1, "history from"), (4, 1, "history after"):
+            files[number].unlink()
+            for action in ["incidents"], ["incidents", "--json"], ["requests"], ["sessions"]:
+                self.assertIn(remark, self.history(*action, status=status).stderr)
+
+        shutil.rmtree(files[0].parent)
+        self.assertIn("it was deleted", self.history("incidents", status=2).stderr)
+        self.cluster.start()
+        self.assertRegex(self.history("incidents").stderr, r"What precedes it was dropped[\s\S]*No incidents in the recorded parts")
 
     def test_full_file_system(self):
         if not (disk := self.on_small_disk()):
             return
         zk = self.connect(self.create())
-        filler = pathlib.Path(disk, "filler")
-        filler.write_bytes(bytes(shutil.disk_usage(disk).free - (4 << 20)))
-        self.await_no_files(zk)
+        filler = self.fill(disk, 4 << 20)
+        self.await_not_stored(zk)
 
         def has_no_quorum_after_write():
             with contextlib.suppress(KazooException, zk.handler.timeout_exception):
@@ -56,8 +144,7 @@ class Gaps(HistoryQueries, ClusterCase):
 
         require(has_no_quorum_after_write, "two servers have run out of space")
         effect = self.await_effect("no-quorum", lambda each: has_cause(each, "disk-full"))
-        self.assertIn("The history is not being stored", self.history("incidents").stderr)
-        self.assertIn("Incidents:", self.cluster("status").stdout)
+        self.assertRegex(self.cluster("status").stdout, r"History: +not stored[\s\S]*Incidents:")
 
         filler.unlink()
         self.cluster.ok("stop")
@@ -74,9 +161,8 @@ class Gaps(HistoryQueries, ClusterCase):
         if not (disk := self.on_small_disk()):
             return
         zk = self.connect(self.create())
-        filler = pathlib.Path(disk, "filler")
-        filler.write_bytes(bytes(shutil.disk_usage(disk).free - (12 << 20)))
-        self.await_no_files(zk)
+        filler = self.fill(disk, 12 << 20)
+        self.await_not_stored(zk)
 
         zk.create("/early")
         write(zk, 1_500)

@@ -7,11 +7,13 @@
 #include <QFileSystemWatcher>
 #include <QTimer>
 #include <cerrno>
+#include <ranges>
 
 #include "app/backend/local/local_backend.h"
 #include "app/cluster/daemon/daemon_server.h"
 #include "app/cluster/directory/cluster_history.h"
 #include "app/cluster/directory/cluster_log.h"
+#include "app/cluster/directory/cluster_progress.h"
 #include "app/common/monotonic_clock.h"
 #include "app/common/process/cleanup_process.h"
 #include "app/common/process/diagnostic.h"
@@ -42,21 +44,28 @@ void redirect(int descriptor, const QString& path, int flags) {
 class Daemon : public QObject {
 public:
     /// Writes the exit code for the calling process to `readyPipe`.
-    Daemon(const Cluster& cluster, const FileLock& lock, const backend::LocalBackendOptions& options, int readyPipe)
+    Daemon(const Cluster& cluster, const FileLock& lock, const backend::LocalBackendOptions& options,
+           const ClusterProgress& progress, int readyPipe)
         : m_cluster(cluster),
           m_lock(lock),
           m_lockWatcher({cluster.daemonLockPath()}),
           m_backend(std::make_unique<backend::LocalBackend>(options)),
           m_dispatcher(m_backend),
           m_history(cluster.historyDirectory(), {settingsOf(options), unixMsAt(*m_backend.backend().clockOrigin())},
-                    cluster.maxHistoryBytes()),
+                    cluster.maxHistoryBytes(), progress.historyFile),
+          m_lastWrite(progress.lastWrite),
+          m_progress(cluster),
           m_server(cluster, m_history.recording(), m_backend, m_dispatcher),
           m_readyPipe(readyPipe) {
-        const backend::Backend* backend = &m_backend.backend();
+        const auto* backend = qobject_cast<const backend::LocalBackend*>(&m_backend.backend());
         connect(backend, &backend::Backend::endpointsChanged, this, &Daemon::listen);
         connect(backend, &backend::Backend::startFailed, this, &Daemon::fail);
         connect(backend, &backend::Backend::failed, this, &Daemon::fail);
         connect(backend, &backend::Backend::batchReady, this, &Daemon::onBatch);
+        connect(backend, &backend::LocalBackend::lastWriteChanged, this, [this](const analysis::LastWrite& write) {
+            m_lastWrite = write;
+            saveProgress();
+        });
         connect(backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
             if (line.phrase != Phrase::ClientResponse) log(LogEntry::Level::Warn, line.english);
         });
@@ -88,6 +97,8 @@ public:
         m_backend.stop();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
         m_server.announceStop(m_failure.empty() ? makeText<Phrase::ClusterStopped>() : m_failure);
+        m_history.close();
+        saveProgress();
         log(LogEntry::Level::Info, "the cluster has stopped");
         return status;
     }
@@ -137,6 +148,7 @@ private:
             log(LogEntry::Level::Error, "invariant " + each.checkerId + " violated: " + each.text.english);
 
         m_history.append(*batch);
+        saveProgress();
         const std::string problem = m_history.problem();
         if (problem != m_historyProblem) {
             m_historyProblem = problem;
@@ -145,6 +157,8 @@ private:
         }
         m_server.publishTrace();
     }
+
+    void saveProgress() { m_progress.save({.lastWrite = m_lastWrite, .historyFile = m_history.fileNumber()}); }
 
     /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
     /// so nothing more may be written there. The kernel kills the servers when this process exits.
@@ -172,6 +186,8 @@ private:
     backend::BackendHandle m_backend;
     backend::CommandDispatcher m_dispatcher;
     HistoryWriter m_history;
+    analysis::LastWrite m_lastWrite;
+    ProgressWriter m_progress;
     DaemonServer m_server;
     QTimer m_ownerTimer;
     int m_readyPipe;  ///< -1 once the daemon is listening
@@ -187,6 +203,21 @@ std::vector<analysis::TracedSession> sessionsLeftOpen(const Cluster& cluster) {
 
     const auto sessions = analysis::findOpenSessions(*previous->recording);
     return sessions ? *sessions : std::vector<analysis::TracedSession>();
+}
+
+/// Returns the last write of the newest readable run in which a server has served.
+analysis::LastWrite lastWriteInHistory(const Cluster& cluster) {
+    std::vector<StoredRun> runs = groupByRun(historyFiles(cluster.historyDirectory()));
+    for (StoredRun& run : runs | std::views::reverse) {
+        while (!run.paths.isEmpty()) {
+            const Result<HistoryPart> part = takeLastPart(run.paths);
+            if (!part) continue;
+
+            const auto write = analysis::findLastWrite(*part->recording);
+            if (write && *write) return **write;
+        }
+    }
+    return {};
 }
 
 }  // namespace
@@ -221,8 +252,12 @@ int runDaemon(const Cluster& cluster, int argc, char** argv) {
     const auto servers = cluster.servers();
     if (!servers) return process::failWith(servers.error());
     (*lock)->setNote(Cluster::daemonLockNote(servers->membership));
-    return Daemon(cluster, **lock, {.servers = *servers, .inheritedSessions = sessionsLeftOpen(cluster)}, ready[1])
-        .run();
+
+    const std::optional<ClusterProgress> saved = readProgress(cluster);
+    const ClusterProgress progress = saved ? *saved : ClusterProgress{.lastWrite = lastWriteInHistory(cluster)};
+    const backend::LocalBackendOptions options{
+        .servers = *servers, .inheritedSessions = sessionsLeftOpen(cluster), .inheritedWrite = progress.lastWrite};
+    return Daemon(cluster, **lock, options, progress, ready[1]).run();
 }
 
 }  // namespace qs::cluster

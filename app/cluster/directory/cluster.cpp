@@ -14,6 +14,7 @@
 #include <cerrno>
 
 #include "app/cluster/directory/cluster_ports.h"
+#include "app/cluster/directory/cluster_progress.h"
 #include "app/cluster/directory/server_files.h"
 #include "app/common/save_file.h"
 #include "app/common/strings/plain_error.h"
@@ -31,6 +32,9 @@ namespace {
 
 constexpr QLatin1String MarkerName("/cluster.json");
 constexpr QLatin1String NewMarkerName("/cluster.new");
+/// The version of the directory's layout and of its JSON files. A marker without the key has version 1.
+constexpr int DirectoryFormat = 1;
+constexpr QLatin1String FormatKey("format");
 constexpr QLatin1String HistoryKey("historyMiB");
 constexpr QLatin1String PendingChangeName("/config.pending");
 constexpr QLatin1String OwnerName("/owner");
@@ -39,7 +43,23 @@ constexpr QLatin1String IncompleteKey("incompleteServer");
 /// Matches the file that an interrupted io::saveFile() leaves.
 const QString TemporaryFiles = u".quorumscope-*"_s;
 
+/// Fails for the directory of a newer release, whose files this one must neither interpret nor change.
+Result<void> checkFormat(const QString& directory) {
+    const auto text = backend::readConfigFile(directory + MarkerName);
+    if (!text) return {};
+
+    const int format = QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object().value(FormatKey).toInt();
+    if (format <= DirectoryFormat) return {};
+    return fileError(directory + MarkerName,
+                     QCoreApplication::translate("Cluster",
+                                                 "the cluster is from a newer release; it has format version %1, and "
+                                                 "this release reads version %2")
+                         .arg(format)
+                         .arg(DirectoryFormat));
+}
+
 Result<QJsonObject> readMarker(const QString& directory) {
+    QS_TRY(checkFormat(directory));
     const auto text = backend::readConfigFile(directory + MarkerName);
     QS_TRY(text);
 
@@ -54,7 +74,8 @@ Result<void> saveJson(const QString& path, const QJsonObject& object) {
 
 QJsonObject markerFor(const QString& directory, const QString& workingDirectory, const QStringList& configPaths,
                       const ClusterPlan& plan) {
-    return {{u"directory"_s, directory},
+    return {{FormatKey, DirectoryFormat},
+            {u"directory"_s, directory},
             {u"workingDirectory"_s, workingDirectory},
             {u"configs"_s, QJsonArray::fromStringList(configPaths)},
             {HistoryKey, plan.historyMiB.value_or(Cluster::DefaultHistoryMiB)}};
@@ -173,7 +194,10 @@ Result<Cluster> Cluster::open(const QString& name) {
     if (const auto error = io::checkTrustedPath(nativePath(out.directory())).failure()) return withHomeAdvice(*error);
 
     const QStringList known = names();
-    if (known.contains(name)) return out;
+    if (known.contains(name)) {
+        QS_TRY(checkFormat(out.directory()));
+        return out;
+    }
     if (known.isEmpty())
         return plainError(tr("no cluster is named '%1'; create it with 'quorumscope cluster create %1'").arg(name));
     return plainError(tr("no cluster is named '%1'; the clusters are: %2").arg(name, known.join(u", ")));
@@ -473,6 +497,8 @@ Result<void> Cluster::checkEntries() const {
 }
 
 Result<void> Cluster::remove() const {
+    QS_TRY(checkFormat(m_directory));
+
     std::optional<Error> failure;
     const auto marker = readMarker(m_directory);
     const auto isOwnServer = [&marker](const QString& name) {
@@ -498,6 +524,7 @@ Result<void> Cluster::remove() const {
     }
     if (failure) return failure;
 
+    removeMatching(m_directory, {ProgressFileName}, failure);
     removeMatching(m_directory,
                    {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
                     OwnerName.mid(1), PendingChangeName.mid(1), TemporaryFiles},

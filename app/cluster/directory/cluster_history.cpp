@@ -3,8 +3,10 @@
 #include <QDateTime>
 #include <QDir>
 #include <algorithm>
+#include <ranges>
 
 #include "app/backend/recording_files/recording_files.h"
+#include "app/cluster/directory/cluster_progress.h"
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/overload.h"
 #include "engine/invariants/checker.h"
@@ -18,9 +20,22 @@ namespace {
 
 /// Each file of an earlier run takes a file descriptor.
 constexpr qsizetype MaxEarlierFiles = 50;
+/// The history is never cut below this size for lack of space. The rest would hardly help the servers.
+constexpr std::uint64_t MinUsefulBytes = std::uint64_t{4} << 20U;
 
 int numberOf(const QString& path) {
     return QFileInfo(path).fileName().section(u'-', 0, 0).toInt();
+}
+
+int highestNumberIn(const QString& directory) {
+    const QStringList paths = historyFiles(directory);
+    return paths.isEmpty() ? 0 : numberOf(paths.last());
+}
+
+/// Whether the file begins at or after this record, so that a file that begins there has replaced all its segments.
+bool beginsFrom(const QString& path, std::uint64_t seq) {
+    const auto recording = backend::openTrace(path);
+    return recording && recording->summary(recording->firstSegment()).firstSeq >= seq;
 }
 
 /// An idle ensemble produces only these records.
@@ -57,6 +72,27 @@ QStringList filesOfRun(const QString& directory, const trace::RecordingHeader& h
     for (const StoredRun& run : groupByRun(historyFiles(directory)))
         if (run.startUnixMs == header.startUnixMs) out << run.paths;
     return out;
+}
+
+MissingFiles::MissingFiles(const Cluster& cluster) {
+    // The progress is read first, so that a file that the daemon creates in between does not count as missing.
+    const int expectedNumber = readProgress(cluster).value_or(ClusterProgress()).historyFile;
+
+    int lastReadable = 0;
+    int highest = expectedNumber;
+    for (const StoredRun& run : groupByRun(historyFiles(cluster.historyDirectory()))) {
+        highest = std::max(highest, numberOf(run.paths.last()));
+        if (run.startUnixMs == 0) continue;
+
+        m_precedeRun.try_emplace(run.startUnixMs, numberOf(run.paths.first()) > lastReadable + 1);
+        lastReadable = numberOf(run.paths.last());
+    }
+    m_lastCount = highest - lastReadable;
+}
+
+bool MissingFiles::precede(std::int64_t startUnixMs) const {
+    const auto run = m_precedeRun.find(startUnixMs);
+    return run != m_precedeRun.end() ? run->second : m_lastCount > 1;  // The last one is the running run's own.
 }
 
 Error HistoryPart::locate(const Error& error, VirtualTime time) const {
@@ -99,6 +135,8 @@ Result<HistoryPart> takeLastPart(QStringList& paths) {
     if (pathIndexOf(saved.lastSegment()) != paths.size() - 1) out.paths[VirtualTime::never()] = paths.last();
 
     paths.resize(pathIndexOf(saved.firstSegment()));
+    while (!paths.isEmpty() && beginsFrom(paths.last(), saved.summary(saved.firstSegment()).firstSeq))
+        paths.removeLast();
     return out;
 }
 
@@ -112,48 +150,108 @@ HistoryPart takePartToContinue(QStringList& paths, const trace::RecordingHeader&
 
 Result<HistoryPart> openHistory(const QString& directory) {
     std::vector<StoredRun> runs = groupByRun(historyFiles(directory));
-    std::erase_if(runs, [](const StoredRun& run) { return run.startUnixMs == 0; });
+    const auto isUnreadable = [](const StoredRun& run) { return run.startUnixMs == 0; };
+    // If no file is readable, the error of the newest one says why.
+    if (!std::ranges::all_of(runs, isUnreadable)) std::erase_if(runs, isUnreadable);
     if (runs.empty()) return Error{directory.toStdString(), "the cluster has no history"};
 
     return takeLastPart(runs.back().paths);
 }
 
-HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& header, std::uint64_t maxBytes)
+/// A recording drops its files when it exceeds its limit, and also when it cannot write. Only the former deletes them.
+class HistoryWriter::File final : public trace::RecordingFile {
+public:
+    File(HistoryWriter& writer, trace::RecordingFilePtr file) : m_writer(writer), m_file(std::move(file)) {}
+
+    std::uint64_t size() const override { return m_file->size(); }
+    Result<std::string> read(std::uint64_t offset, std::size_t count) const override {
+        return m_file->read(offset, count);
+    }
+    Result<void> append(std::string_view bytes) override { return m_file->append(bytes); }
+
+    void discard() override {
+        const bool cannotWrite = m_writer.m_isDiskFull || m_writer.m_recording.problem();
+        const bool hasRecords = size() > m_writer.m_headerBytes;
+        if (cannotWrite && hasRecords) {
+            m_writer.m_keptBytes += size();
+        } else {
+            m_file->discard();
+        }
+    }
+
+private:
+    HistoryWriter& m_writer;  ///< Only its recording calls discard().
+    const trace::RecordingFilePtr m_file;
+};
+
+HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& header, std::uint64_t maxBytes,
+                             int earlierFileNumber)
     : m_directory(std::move(directory)),
       m_maxBytes(maxBytes),
+      m_headerBytes(trace::encodeRecordingHeader(header).size()),
+      m_earlierNumber(std::max(earlierFileNumber, highestNumberIn(m_directory))),
+      m_lastNumber(m_earlierNumber),
       m_recording(header, std::bind_front(&HistoryWriter::createFile, this), maxBytes),
       m_recorder(m_recording, trace::Recorder::LongSegmentRecords, trace::Recorder::Checkpoints::Rare) {
-    const QStringList earlier = historyFiles(m_directory);
-    if (!earlier.isEmpty()) m_lastNumber = numberOf(earlier.last());
+    adoptFiles();
+    updateLimit();
+}
 
-    for (qsizetype age = 0; age < earlier.size(); ++age) {
-        const auto file = backend::openRecordingFile(earlier[earlier.size() - 1 - age], backend::FileOwnership::Owned);
+void HistoryWriter::adoptFiles() {
+    m_keptBytes = 0;
+    qsizetype earlierCount = 0;
+    const QStringList paths = historyFiles(m_directory);
+    for (const QString& path : paths | std::views::reverse) {
+        const auto file = backend::openRecordingFile(path, backend::FileOwnership::Owned);
         if (!file) continue;
 
-        if (age < MaxEarlierFiles) {
-            m_recording.addOlderFile(*file);
+        // It may be from a newer release, which can still read it.
+        const bool isUnreadable = (*file)->size() > 0 && !trace::readRecordingHeader(**file);
+        if (isUnreadable) continue;
+
+        if (numberOf(path) <= m_earlierNumber) ++earlierCount;
+        if (earlierCount <= MaxEarlierFiles) {
+            m_recording.addOlderFile(std::make_shared<File>(*this, *file));
         } else {
             (*file)->discard();
         }
     }
-
-    m_recording.setMaxDiskBytes(allowedBytes());
 }
 
 Result<trace::RecordingFilePtr> HistoryWriter::createFile() {
     QDir().mkdir(m_directory, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    const int number = std::max(m_earlierNumber, highestNumberIn(m_directory)) + 1;
     const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmmss");
-    return backend::createRecordingFile(m_directory +
-                                        u"/%1-%2.qsrec"_s.arg(++m_lastNumber, 6, 10, QLatin1Char('0')).arg(time));
+    const auto file =
+        backend::createRecordingFile(m_directory + u"/%1-%2.qsrec"_s.arg(number, 6, 10, QLatin1Char('0')).arg(time));
+    QS_TRY(file);
+
+    m_lastNumber = number;
+    return trace::RecordingFilePtr(std::make_shared<File>(*this, *file));
 }
 
-std::uint64_t HistoryWriter::allowedBytes() const {
-    const std::uint64_t room = backend::freeBytesIn(QFileInfo(m_directory).path()) + m_recording.diskBytes();
+void HistoryWriter::updateLimit() {
+    const std::uint64_t freeBytes = backend::freeBytesIn(QFileInfo(m_directory).path());
+    const std::uint64_t usedBytes = m_recording.diskBytes() + m_keptBytes;
+    m_peakBytes = std::max(m_peakBytes, usedBytes);
+
+    const std::uint64_t room = freeBytes + usedBytes;
     const std::uint64_t unreserved = room - std::min(room, backend::ReservedDiskBytes);
-    return std::min(m_maxBytes, unreserved / 4);
+    m_isDiskFull = unreserved < std::min(m_maxBytes, MinUsefulBytes);
+
+    std::uint64_t limit = 0;
+    if (!m_isDiskFull) {
+        limit = std::max({unreserved / 4, std::min(m_peakBytes, unreserved), MinUsefulBytes});
+    } else if (m_isClosed) {
+        limit = m_recording.diskBytes() + freeBytes / 2;  // The servers need the other half for their next start.
+    }
+    m_recording.setMaxDiskBytes(std::min(m_maxBytes, limit));
 }
 
-HistoryWriter::~HistoryWriter() {
+void HistoryWriter::close() {
+    if (m_isClosed) return;
+
+    m_isClosed = true;
     m_nextRetry = QDeadlineTimer(0);
     flush();
     m_recording.close();
@@ -165,7 +263,7 @@ void HistoryWriter::append(const trace::Batch& batch) {
     const bool hasSymptoms = batch.symptoms && !batch.symptoms->empty();
     if (hasSymptoms || !std::ranges::all_of(batch.records, isRoutine))
         m_nextFlush = std::min(m_nextFlush, QDeadlineTimer(100ms));
-    if (m_nextFlush.hasExpired()) flush();
+    if (m_nextFlush.hasExpired() || !batch.violations.empty()) flush();
 }
 
 void HistoryWriter::flush() {
@@ -175,9 +273,15 @@ void HistoryWriter::flush() {
         m_recording.setFileFactory(std::bind_front(&HistoryWriter::createFile, this));
     }
 
-    m_recording.setMaxDiskBytes(allowedBytes());
+    updateLimit();
     const bool hasOnlyMemory = !m_isStored && m_recording.diskBytes() == 0;
     if (hasOnlyMemory && !m_recording.problem()) storeBacklog();
+
+    const bool canResume = m_keptBytes > 0 && !m_isDiskFull && !m_recording.problem();
+    if (canResume && m_recording.diskBytes() == 0) {
+        adoptFiles();
+        updateLimit();
+    }
     m_recording.flush();
     m_isStored = m_recording.isStored();
 }
@@ -202,7 +306,7 @@ void HistoryWriter::storeBacklog() {
     const auto file = createFile();
     if (!file) return;
     if (!(*file)->append(bytes)) return (*file)->discard();
-    m_recording.addOlderFile(*file);
+    m_keptBytes += bytes.size();
 }
 
 std::string HistoryWriter::problem() const {

@@ -46,20 +46,39 @@ tabs::ClusterHooks clusterHooksOf(MainWindow& window, ClusterLauncher& launcher)
             .remoteAddress = remoteAddress};
 }
 
-std::vector<tabs::RunOpener> earlierRunsOf(const QString& name, std::int64_t startUnixMs) {
-    const auto cluster = cluster::Cluster::open(name);
-    if (!cluster) return {};
-
+/// Returns the parts of a run, newest first. Each is opened again on demand, so that its files are not kept open.
+std::vector<tabs::RunOpener> partsOf(QStringList paths, std::vector<Error>& unreadable) {
     std::vector<tabs::RunOpener> out;
-    for (const cluster::StoredRun& run : cluster::groupByRun(cluster::historyFiles(cluster->historyDirectory()))) {
-        if (run.startUnixMs == startUnixMs) break;
+    while (!paths.isEmpty()) {
+        const QStringList upToPart = paths;
+        if (const auto last = cluster::takeLastPart(paths); !last) {
+            if (QFileInfo::exists(upToPart.last()))
+                unreadable.push_back(last.error());  // The daemon deletes old files.
+            continue;
+        }
 
-        out.insert(out.begin(), [run]() -> Result<std::shared_ptr<trace::Recording>> {
-            QStringList paths = run.paths;
-            const Result<cluster::HistoryPart> part = cluster::takeLastPart(paths);
+        out.emplace_back([upToPart]() -> Result<std::shared_ptr<trace::Recording>> {
+            QStringList files = upToPart;
+            const Result<cluster::HistoryPart> part = cluster::takeLastPart(files);
             QS_TRY(part);
             return part->recording;
         });
+    }
+    return out;
+}
+
+tabs::EarlierHistory earlierRunsOf(const QString& name, std::int64_t startUnixMs) {
+    const auto cluster = cluster::Cluster::open(name);
+    if (!cluster || startUnixMs == 0) return {};
+
+    tabs::EarlierHistory out;
+    const cluster::MissingFiles missing(*cluster);
+    if (missing.precede(startUnixMs)) out.runsAfterMissingFiles.insert(startUnixMs);
+    for (const cluster::StoredRun& run : cluster::groupByRun(cluster::historyFiles(cluster->historyDirectory()))) {
+        if (run.startUnixMs == startUnixMs) break;
+
+        if (missing.precede(run.startUnixMs)) out.runsAfterMissingFiles.insert(run.startUnixMs);
+        out.runs.insert_range(out.runs.begin(), partsOf(run.paths, out.unreadableFiles));
     }
     return out;
 }

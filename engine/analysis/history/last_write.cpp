@@ -21,6 +21,19 @@ LastWrite lastWriteIn(const tree::Tree& snapshot) {
     return {.zxid = newest};
 }
 
+/// Whether a znode shows that the zxid of the write was given to another one.
+bool contradicts(const tree::Tree& snapshot, const LastWrite& write) {
+    if (write.timeMs == 0) return false;
+
+    bool hasOtherWrite = false;
+    snapshot.forEach([&](std::string_view path, const tree::Znode& znode) {
+        if (path == tree::ConfigZnodePath) return;
+        if (znode.czxid == write.zxid && znode.ctimeMs != write.timeMs) hasOtherWrite = true;
+        if (znode.mzxid == write.zxid && znode.mtimeMs != write.timeMs) hasOtherWrite = true;
+    });
+    return hasOtherWrite;
+}
+
 /// `snapshotAfter` returns the tree that the tables have in place of the transactions up to its argument, or null.
 LastWrite lastWriteInHistory(trace::TxnRef last, const auto& tables, const auto& snapshotAfter) {
     for (trace::TxnRef at = last; at; at = tables.previous(at)) {
@@ -44,19 +57,15 @@ LastWrite lastWriteUpTo(trace::TxnRef txn, const trace::Tables& tables) {
 }
 
 bool lacksWrite(trace::TxnRef txn, const LastWrite& write, const trace::Tables& tables) {
-    trace::TxnRef at = txn;
-    while (tables.zxid(at) > write.zxid) {
-        const tree::TxnPtr& later = tables.txn(at);
-        const bool hidesPredecessors = !tables.previous(at) || (later && tree::isPlaceholder(*later));
-        if (hidesPredecessors) return false;
+    for (trace::TxnRef at = txn; tables.zxid(at) >= write.zxid; at = tables.previous(at)) {
+        if (const trace::TreePtr& snapshot = tables.treeAfter(at)) return contradicts(*snapshot, write);
 
-        at = tables.previous(at);
+        const tree::TxnPtr& known = tables.txn(at);
+        if (known && tree::isPlaceholder(*known)) return false;
+        if (tables.zxid(at) == write.zxid) return known && write.timeMs != 0 && known->timeMs != write.timeMs;
+        if (!tables.previous(at)) return false;
     }
-    if (tables.zxid(at) < write.zxid) return true;
-
-    const tree::TxnPtr& found = tables.txn(at);
-    const bool isComparable = write.timeMs != 0 && found && !tree::isPlaceholder(*found);
-    return isComparable && found->timeMs != write.timeMs;
+    return true;
 }
 
 Result<std::optional<LastWrite>> findLastWrite(trace::Recording& recording) {

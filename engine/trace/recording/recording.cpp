@@ -117,6 +117,11 @@ Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::u
     QS_TRY(index);
     const SegmentSummary& summary = index->summary;
     const bool isFirstInFile = m_entries.empty() || m_entries.back().blocks.file != file;
+    // A writer that has had to give up a file stores the segments that it has in memory again, and then whole.
+    const bool mayRepeat = isFirstInFile && !layout->isContinuation;
+    for (; mayRepeat && !m_entries.empty() && m_entries.back().summary.firstSeq >= summary.firstSeq;
+         m_entries.pop_back())
+        m_violations.resize(m_entries.back().earlierViolations);
     const bool follows = !m_entries.empty() && summary.follows(m_entries.back().summary);
     if (layout->isContinuation ? isFirstInFile || !summary.extends(m_entries.back().summary)
                                : !isFirstInFile && !follows)

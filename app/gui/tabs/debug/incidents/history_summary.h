@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 
 #include "app/model/diagnostics/history_text.h"
 #include "engine/analysis/incidents/incident_log.h"
@@ -19,9 +20,15 @@ struct HistorySummary;
 using HistorySummaryPtr = std::shared_ptr<const HistorySummary>;
 /// Opens the files of a run that has ended. Any thread may call it.
 using RunOpener = std::function<Result<std::shared_ptr<trace::Recording>>()>;
-/// Returns the cluster's other runs than the one that has started at `startUnixMs`, newest first. Any thread may call
-/// it.
-using EarlierRuns = std::function<std::vector<RunOpener>(std::int64_t startUnixMs)>;
+/// What a cluster has stored before a run.
+struct EarlierHistory {
+    std::vector<RunOpener> runs;  ///< Newest first. A run with a break has an entry for each part.
+    /// The runs, by their start, before which files are missing. The later run itself can be among them.
+    std::set<std::int64_t> runsAfterMissingFiles;
+    std::vector<Error> unreadableFiles;
+};
+/// Returns what precedes the cluster's run that has started at `startUnixMs`. Any thread may call it.
+using EarlierRuns = std::function<EarlierHistory(std::int64_t startUnixMs)>;
 
 struct HistorySummary {
     model::RunContext run;
@@ -29,7 +36,9 @@ struct HistorySummary {
     std::vector<ListedIncident> incidents;  ///< Oldest first.
     std::vector<analysis::Sample> samples;
     std::vector<analysis::Symptom> heldRoles;
-    std::optional<Error> problem;                ///< Why the history could not be read beyond `run.now`.
+    std::optional<Error> problem;  ///< Why the history could not be read beyond `run.now`.
+    bool followsMissingFiles = false;
+    std::vector<Error> unreadableFiles;          ///< Of the earlier runs.
     std::vector<HistorySummaryPtr> earlierRuns;  ///< Newest first.
     RunOpener open;                              ///< Set only in an earlier run, which the window cannot replay.
 

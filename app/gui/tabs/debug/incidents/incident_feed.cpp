@@ -12,19 +12,21 @@ namespace {
 /// What the feed has read so far.
 struct Progress {
     analysis::IncidentLog log;
-    std::optional<std::vector<HistorySummaryPtr>> earlierRuns;
+    std::optional<EarlierHistory> earlier;
+    std::vector<HistorySummaryPtr> earlierRuns;
 };
 
-std::vector<HistorySummaryPtr> summarizeAll(const std::vector<RunOpener>& runs) {
+std::vector<HistorySummaryPtr> summarizeAll(const EarlierHistory& earlier) {
     std::vector<HistorySummaryPtr> out;
-    for (const RunOpener& open : runs) {
+    for (const RunOpener& open : earlier.runs) {
         const auto recording = open();
         if (!recording) continue;  // The daemon deletes old files at any time.
 
         analysis::IncidentLog log;
         const std::optional<Error> problem = log.read(**recording).failure();
         HistorySummary summary = summarize(log, {(*recording)->header().settings});
-        summary.problem = problem;
+        summary.problem = (problem || (*recording)->isUnfinished()) ? problem : (*recording)->problem();
+        summary.followsMissingFiles = earlier.runsAfterMissingFiles.contains((*recording)->header().startUnixMs);
         summary.open = open;
         out.push_back(std::make_shared<const HistorySummary>(std::move(summary)));
     }
@@ -78,8 +80,11 @@ void IncidentFeed::restart() {
                     publish(summary, {});
                 }};
         }
-        if (!progress->earlierRuns && earlierRuns)
-            progress->earlierRuns = summarizeAll(earlierRuns(recording.header().startUnixMs));
+        const std::int64_t startUnixMs = recording.header().startUnixMs;
+        if (!progress->earlier) {
+            progress->earlier = earlierRuns ? earlierRuns(startUnixMs) : EarlierHistory();
+            progress->earlierRuns = summarizeAll(*progress->earlier);
+        }
 
         analysis::IncidentLog& log = progress->log;
         const QDeadlineTimer deadline(HistoryFollower::StepMs);
@@ -97,7 +102,9 @@ void IncidentFeed::restart() {
         const auto summary = std::make_shared<HistorySummary>(
             summarize(log, {.settings = recording.header().settings, .isLive = isLive}));
         if (!hasRead) summary->problem = hasRead.error();
-        summary->earlierRuns = progress->earlierRuns.value_or(std::vector<HistorySummaryPtr>());
+        summary->earlierRuns = progress->earlierRuns;
+        summary->followsMissingFiles = progress->earlier->runsAfterMissingFiles.contains(startUnixMs);
+        summary->unreadableFiles = progress->earlier->unreadableFiles;
         step.present = [this, summary] { publish(summary, {}); };
         return step;
     });
@@ -114,15 +121,22 @@ QStringList IncidentFeed::limitations() const {
     QStringList out;
     if (!m_summary) return out;
 
-    for (const HistorySummaryPtr& run : runsOf(m_summary)) {
-        if (run->startTime > VirtualTime{})
-            out << tr("The history before %1 is no longer stored.").arg(run->timeText(run->startTime));
+    const std::vector<HistorySummaryPtr> runs = runsOf(m_summary);
+    for (const HistorySummaryPtr& run : runs) {
+        const bool hasEarlierRun = run != runs.back();
+        if (run->startTime > VirtualTime{} || run->followsMissingFiles) {
+            out << (hasEarlierRun ? tr("Part of the history before %1 is missing.")
+                                  : tr("The history before %1 is no longer stored."))
+                       .arg(run->timeText(run->startTime));
+        }
         if (run->problem) {
             out << tr("The recording is damaged after %1 (%2). Later incidents are unknown.")
                        .arg(run->timeText(run->run.now), translated(*run->problem));
         }
     }
 
+    // A newer release can have left dozens of files, all with the same problem.
+    if (!m_summary->unreadableFiles.empty()) out << errorText(m_summary->unreadableFiles.back());
     if (m_logs) out << model::LogText::remarks(*m_logs);
     if (!m_summary->problem && m_index.extent().isIncomplete) {
         out << tr("The recording is damaged or incomplete, so incidents may be missing.");
