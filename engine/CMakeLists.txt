@@ -51,6 +51,7 @@ qs_precompile(std_O1 HEADERS <fmt/format.h>)
 qs_precompile(trace_O1 HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
 set(linux_only server/files server/net server/program server/apache)
+list(APPEND unused_modules server/guard)  # It is a shared library of its own.
 
 set(precompiled std)
 qs_module(base LINKS fmt::fmt)
@@ -101,13 +102,14 @@ qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/comm
 qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab)
 qs_module(server/files USES base base/io zookeeper/config protocols/zab server/replica server/storage)
 qs_module(server/control USES base base/io zookeeper/tree trace/record trace/stream)
-qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab protocols/request_log protocols/registry
-          server/replica server/wire server/files server/control LINKS qs_asio)
+qs_module(server/net USES base base/platform zookeeper/codec zookeeper/config protocols/zab protocols/request_log
+          protocols/registry server/replica server/wire server/files server/control LINKS qs_asio)
 qs_module(server/program USES base base/cli base/io zookeeper/tree zookeeper/codec zookeeper/config trace/record trace/stream
           protocols/common protocols/zab protocols/request_log server/replica server/storage server/files server/control server/net
           LINKS qs_allocator nlohmann_json::nlohmann_json)
 qs_module(server/apache USES base base/cli base/io base/platform zookeeper/tree zookeeper/codec zookeeper/config server/replica
           server/storage server/wire server/files server/control server/net server/program)
+qs_module(server/guard USES base/platform)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
 qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record analysis client/session
@@ -143,6 +145,17 @@ if(QS_LOCAL_CLUSTERS)
   target_link_libraries(quorumscope-replica PRIVATE engine_server_program)
   add_executable(quorumscope-proxy server/apache/main.cpp)
   target_link_libraries(quorumscope-proxy PRIVATE engine_server_apache)
+
+  # The port guard runs inside the user's Java runtime, so it links neither the C++ library nor a sanitizer.
+  add_library(quorumscope-guard MODULE server/guard/port_guard.cpp base/platform/socket_owner_linux.cpp)
+  set_target_properties(quorumscope-guard PROPERTIES PREFIX "" UNITY_BUILD OFF CXX_VISIBILITY_PRESET hidden
+                        LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+                        LINK_OPTIONS "-nostdlib++;LINKER:-z,defs,-z,relro,-z,now")
+  target_compile_options(quorumscope-guard PRIVATE -fPIC -fno-exceptions -Wall -Wextra -Wconversion -Wshadow)
+  target_compile_definitions(quorumscope-guard PRIVATE _GLIBCXX_NO_ASSERTIONS)
+  target_include_directories(quorumscope-guard PRIVATE ${CMAKE_SOURCE_DIR})
+  target_link_libraries(quorumscope-guard PRIVATE ${CMAKE_DL_LIBS})
+  add_dependencies(quorumscope-proxy quorumscope-guard)
 endif()
 
 foreach(target ${cold_targets} precompiled_std_O1 precompiled_trace_O1)

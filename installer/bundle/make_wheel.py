@@ -13,7 +13,8 @@ from pathlib import Path
 
 from make_bundle import HERE, MAX_GLIBC, Bundle, run
 
-PROGRAMS = "bin/quorumscope", "bin/quorumscope-replica", "libexec/quorumscope/quorumscope-proxy"
+PROGRAMS = ("bin/quorumscope", "bin/quorumscope-replica", "libexec/quorumscope/quorumscope-proxy",
+            "libexec/quorumscope/quorumscope-guard.so")
 # The package declares this command only when it contains the programs.
 SCRIPTS = """
 [project.scripts]

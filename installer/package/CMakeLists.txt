@@ -32,6 +32,7 @@ set_target_properties(${public_programs} PROPERTIES INSTALL_RPATH $ORIGIN/../${p
 set_target_properties(${internal_programs} PROPERTIES INSTALL_RPATH $ORIGIN/../../${private_libraries})
 install(TARGETS ${public_programs} RUNTIME DESTINATION bin)
 install(TARGETS ${internal_programs} RUNTIME DESTINATION libexec/quorumscope)
+install(TARGETS quorumscope-guard LIBRARY DESTINATION libexec/quorumscope)
 
 configure_file(quorumscope.desktop.in quorumscope.desktop @ONLY)
 configure_file(quorumscope.metainfo.xml.in org.quorumscope.quorumscope.metainfo.xml @ONLY)

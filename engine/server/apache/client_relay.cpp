@@ -5,6 +5,7 @@
 
 #include "engine/base/containers.h"
 #include "engine/base/phrases.h"
+#include "engine/zookeeper/codec/path_listings.h"
 
 namespace qs::apache {
 
@@ -112,21 +113,52 @@ void ClientRelay::becomeOpaque(const std::string& problem) {
     if (!problem.empty()) reportUndecodable(makeText<Phrase::UndecodableClientData>(control::portOf(m_id), problem));
 }
 
+void ClientRelay::refuse(std::string_view response) {
+    forward(Server, response);
+    close(Server);
+}
+
+/// Forwards the first request only if it is understood, because the server would accept the unkeyed password.
+void ClientRelay::readConnectRequest() {
+    const std::string word = m_requests.bufferedBytes().substr(0, codec::LengthPrefixBytes);
+    if (codec::listsPaths(word) &&
+        !server::admitsAccepted(server::PeerPolicy::CurrentUser, stream(Remote).descriptor()))
+        return refuse(codec::pathListingRefusal(word));
+    if (codec::isFourLetterWord(word)) {
+        becomeOpaque({});
+        return setRemoteHeld(true);  // A client such as nc closes its side before it has read the response.
+    }
+
+    // Decode a copy, because a held request must stay in the buffer.
+    codec::FrameReader copy(m_requests);
+    const auto payload = copy.next();
+    if (!payload && !copy.isBroken()) return;
+
+    const auto decoded = payload ? codec::decodeConnectRequest(*payload) : Error{{}, "invalid frame length"};
+    if (!decoded) {
+        reportUndecodable(makeText<Phrase::RefusingClient>(m_address, decoded.error().message()));
+        return close(Server);
+    }
+
+    // The server must not see a wrong password, because it closes the session's connection before it checks that.
+    codec::ConnectRequest request = *decoded;
+    if (request.session && request.password != codec::sessionPassword(request.session, m_context.config.sessionSecret))
+        return refuse(
+            codec::encodeConnectResponse({.session = {}, .password = {}, .hasReadOnlyByte = request.hasReadOnlyByte}));
+
+    onConnectRequest(request);
+    if (m_stage == Stage::Held) return;
+
+    m_requests = std::move(copy);
+    if (request.session) request.password = codec::sessionPassword(request.session);
+    forward(Remote, codec::encodeConnectRequest(request));
+}
+
 void ClientRelay::readRequests() {
     if (m_stage == Stage::Held) return setRemoteHeld(true);  // The client does not wait for the connect response.
     if (m_stage == Stage::New) {
-        if (codec::isFourLetterWord(std::string_view(m_requests.bufferedBytes()).substr(0, codec::LengthPrefixBytes))) {
-            becomeOpaque({});
-            return setRemoteHeld(true);  // A client such as nc closes its side before it has read the response.
-        }
-        // Decode a copy, because a held request must stay in the buffer.
-        const auto first = codec::FrameReader(m_requests).next();
-        if (const auto request = first ? std::optional(codec::decodeConnectRequest(*first)) : std::nullopt) {
-            if (!*request) return becomeOpaque(request->error().message());
-            onConnectRequest(**request);
-            if (m_stage == Stage::Held) return;
-            forwardFrame(Remote, *m_requests.next());
-        }
+        readConnectRequest();
+        if (m_stage != Stage::Connecting) return;
     }
     while (!m_gate.blocksRequests() && !m_hasHadTurn) {
         const auto payload = m_requests.next();
@@ -157,8 +189,24 @@ void ClientRelay::passRequest(const std::string& payload) {
     if (m_gate.isShut()) m_settings.requestAdmission(m_id);
 }
 
+void ClientRelay::passConnectResponse(const std::string& payload) {
+    const auto decoded = codec::decodeConnectResponse(payload);
+    if (!decoded) return drop(decoded.error().message());
+
+    codec::ConnectResponse response = *decoded;
+    onConnectResponse(response);
+    if (m_hasSession) response.password = codec::sessionPassword(m_session, m_context.config.sessionSecret);
+    forward(Server, codec::encodeConnectResponse(response));
+}
+
 void ClientRelay::readResponses() {
     while (const auto payload = m_responses.next()) {
+        if (m_stage != Stage::Open) {
+            passConnectResponse(*payload);
+            if (isClosed()) return;
+            continue;
+        }
+
         const auto error = onResponse(*payload).failure();
         if (isClosed()) return;
         if (m_gate.isShut()) continue;
@@ -238,12 +286,6 @@ void ClientRelay::onConnectResponse(const codec::ConnectResponse& response) {
 }
 
 Result<void> ClientRelay::onResponse(const std::string& payload) {
-    if (m_stage != Stage::Open) {
-        const auto response = codec::decodeConnectResponse(payload);
-        QS_TRY(response);
-        onConnectResponse(*response);
-        return {};
-    }
     const auto header = codec::decodeReplyHeader(payload);
     QS_TRY(header);
     if (header->xid == codec::XidNotification) {

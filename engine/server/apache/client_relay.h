@@ -1,5 +1,6 @@
 // A proxied client connection. It traces the requests, responses and watches, and applies the client faults.
-// Source: zookeeper-protocol.md 2.
+// The client sees a password that is derived from a secret, in place of the one that ZooKeeper derives from the
+// session ID alone. Source: zookeeper-protocol.md 2.
 #pragma once
 
 #include <deque>
@@ -66,7 +67,11 @@ private:
     void onBytes(Side from, std::string_view bytes) override;
     void onClosed(Side by) override;
     void readRequests();
+    void readConnectRequest();
+    /// Responds in place of the server, and closes the connection.
+    void refuse(std::string_view response);
     void passRequest(const std::string& payload);
+    void passConnectResponse(const std::string& payload);
     void readResponses();
     void forwardFrame(Side from, const std::string& payload);
     /// Forwards all further bytes without decoding them. `problem` is empty if there is nothing to report.

@@ -6,21 +6,22 @@
 
 namespace qs::apache {
 
+using server::PeerPolicy;
 using std::chrono::milliseconds;
 
 PeerProxy::PeerProxy(const ProxyContext& context)
     : m_context(context),
       m_own(context.config.ensemble.servers.at(context.self)),
       m_serverAddress(privateAddress(context.self, context.self)),
-      m_electionPort(context.loop, PublicAddress, m_own.electionAddress.port,
+      m_electionPort(context.loop, PublicAddress, m_own.electionAddress.port, PeerPolicy::CurrentUser,
                      [this](server::StreamPtr accepted) {
                          acceptElection({m_faults, std::move(accepted)});
                      }),
-      m_quorumPort(context.loop, PublicAddress, m_own.quorumAddress.port,
+      m_quorumPort(context.loop, PublicAddress, m_own.quorumAddress.port, PeerPolicy::CurrentUser,
                    [this](server::StreamPtr accepted) {
                        acceptQuorum({m_faults, std::move(accepted)});
                    }),
-      m_startupPort(context.loop, startupAddress(context.self), m_own.electionAddress.port,
+      m_startupPort(context.loop, startupAddress(context.self), m_own.electionAddress.port, PeerPolicy::Anyone,
                     [](const server::StreamPtr&) {}) {}
 
 void PeerProxy::poll() {
@@ -29,8 +30,8 @@ void PeerProxy::poll() {
     for (const auto& [id, line] : m_context.replica.knownServers()) {
         if (id == m_context.self || !id.canBeTraced()) continue;
         for (const std::uint16_t port : {line.electionAddress.port, line.quorumAddress.port}) {
-            const auto onAccept = [this, peer = id, port,
-                                   isElection = port == line.electionAddress.port](server::StreamPtr accepted) {
+            const bool isElection = port == line.electionAddress.port;
+            const auto onAccept = [this, peer = id, port, isElection](server::StreamPtr accepted) {
                 const PeerRelay::Setup setup{m_faults, std::move(accepted), peer, port};
                 if (isElection) {
                     acceptElection(setup);
@@ -38,7 +39,12 @@ void PeerProxy::poll() {
                     acceptQuorum(setup);
                 }
             };
-            m_peerPorts.try_emplace({id, port}, m_context.loop, privateAddress(m_context.self, id), port, onAccept)
+            // The server asks a peer with a larger ID to connect back, and closes at once. Its socket may then have no
+            // owner any more, so acceptElection() decides.
+            const bool closesAtOnce = isElection && id > m_context.self;
+            const PeerPolicy policy = closesAtOnce ? PeerPolicy::Anyone : PeerPolicy::CurrentUser;
+            m_peerPorts
+                .try_emplace({id, port}, m_context.loop, privateAddress(m_context.self, id), port, policy, onAccept)
                 .first->second.setOpen(true);
         }
     }
@@ -83,6 +89,10 @@ void PeerProxy::pollQuorumPort() {
 }
 
 void PeerProxy::acceptElection(PeerRelay::Setup setup) {
+    const platform::SocketOwner owner = platform::ownerOfAcceptedPeer(setup.accepted->descriptor());
+    if (owner == platform::SocketOwner::OtherUser) return setup.accepted->close();
+    setup.isAnonymous = setup.dialedPeer > m_context.self && owner == platform::SocketOwner::Unknown;
+
     // Like the server, keep only the newest connection to each peer.
     setup.onOpened = [this](const PeerRelay& newest) {
         for (const auto& other : m_election)

@@ -9,12 +9,15 @@ namespace {
 
 /// Set in the byte that names the dialing server. The first byte of common protocols does not have this bit.
 constexpr unsigned IdMark = 0x80;
+/// See ElectionRelay::readHandshake().
+constexpr const char* WildcardAddress = "0.0.0.0:1";
 
 }  // namespace
 
 PeerRelay::PeerRelay(const ProxyContext& context, const Setup& setup)
     : Relay(context, setup.dialedPeer ? Server : Remote, setup.accepted, true),
       m_onOpened(setup.onOpened),
+      m_isAnonymous(setup.isAnonymous),
       m_faults(setup.faults),
       m_dialedPort(setup.dialedPort),
       m_peer(setup.dialedPeer) {
@@ -72,8 +75,18 @@ void ElectionRelay::onOpened(control::LinkName link) {
 }
 
 void ElectionRelay::onPayload(Side from, std::string_view bytes) {
+    if (m_isAnonymous) return requestConnection();
+
     const Side dialer = isOutgoing() ? Server : Remote;
     from == dialer&& m_handshake ? readHandshake(from, bytes) : readVotes(from, bytes);
+}
+
+/// Asks the peer to connect back, which is all that the server would have sent. No anonymous byte reaches the peer.
+void ElectionRelay::requestConnection() {
+    if (!m_handshake) return;
+
+    m_handshake.reset();
+    forward(Server, codec::encodeElectionHandshake({m_context.self.value, WildcardAddress}));
 }
 
 /// Replaces the address in the handshake with a wildcard. The receiver would otherwise connect back to that address and
@@ -84,7 +97,7 @@ void ElectionRelay::readHandshake(Side from, std::string_view bytes) {
     if (handshake && !*handshake) return;
     const std::string received = *std::exchange(m_handshake, std::nullopt);
     if (handshake) {
-        forward(from, codec::encodeElectionHandshake({(*handshake)->sid, "0.0.0.0:1"}));
+        forward(from, codec::encodeElectionHandshake({(*handshake)->sid, WildcardAddress}));
     } else {
         length = 0;
         m_directions.at(from).isOpaque = true;

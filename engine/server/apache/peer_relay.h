@@ -16,6 +16,8 @@ public:
         server::StreamPtr accepted;
         NodeId dialedPeer = {};        ///< Set if this proxy's server opened the connection.
         std::uint16_t dialedPort = 0;  ///< The port of `dialedPeer`.
+        /// The connection was closed before its owner was checked, so it may not come from the server.
+        bool isAnonymous = false;
         /// Called when the connection starts to carry messages.
         std::function<void(const PeerRelay&)> onOpened = {};
     };
@@ -37,6 +39,7 @@ protected:
     void reportUndecodableFrom(Side from, const std::string& problem);
 
     const std::function<void(const PeerRelay&)> m_onOpened;
+    const bool m_isAnonymous;
 
 private:
     void onConnected() final;
@@ -64,6 +67,7 @@ private:
     void onOpened(control::LinkName link) override;
     void onPayload(Side from, std::string_view bytes) override;
     void onClosed(Side) override {}
+    void requestConnection();
     void readHandshake(Side from, std::string_view bytes);
     void readVotes(Side from, std::string_view bytes);
 

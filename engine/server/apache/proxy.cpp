@@ -28,7 +28,8 @@ Proxy::Proxy(asio::io_context& loop, server::ControlLink& supervisor, control::T
       m_gate([this] { flushSoon(); }),
       m_context{loop, config, self, m_recorder, m_replica, m_gate},
       m_peers(m_context),
-      m_clientPort(loop, PublicAddress, config.clientAddress->port, std::bind_front(&Proxy::acceptClient, this)),
+      m_clientPort(loop, PublicAddress, config.clientAddress->port, server::PeerPolicy::Anyone,
+                   std::bind_front(&Proxy::acceptClient, this)),
       m_pollTimer(loop) {}
 
 /// A port of the proxy is open only while the server's port is open. Clients and peers react differently to a refused

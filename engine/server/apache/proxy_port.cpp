@@ -16,15 +16,19 @@ bool hasListener(asio::io_context& loop, const std::string& address, std::uint16
     return error == asio::error::address_in_use;
 }
 
-ProxyPort::ProxyPort(asio::io_context& loop, const std::string& address, std::uint16_t port,
+ProxyPort::ProxyPort(asio::io_context& loop, const std::string& address, std::uint16_t port, server::PeerPolicy policy,
                      server::Listener::OnAccept onAccept)
-    : m_loop(loop), m_endpoint(asio::ip::make_address(address), port), m_onAccept(std::move(onAccept)) {}
+    : m_loop(loop),
+      m_endpoint(asio::ip::make_address(address), port),
+      m_policy(policy),
+      m_onAccept(std::move(onAccept)) {}
 
 void ProxyPort::setOpen(bool on) {
     constexpr std::chrono::seconds Timeout{3};
     if (!on) m_listener.reset();
-    const Result<void> opened =
-        on && !m_listener ? server::Listener::open(m_loop, m_endpoint, m_onAccept, m_listener) : Result<void>();
+    const Result<void> opened = on && !m_listener
+                                    ? server::Listener::open(m_loop, m_endpoint, m_onAccept, m_listener, m_policy)
+                                    : Result<void>();
     if (opened.ok()) return m_failingSince.reset();
     const auto now = std::chrono::steady_clock::now();
     if (!m_failingSince) m_failingSince = now;

@@ -14,7 +14,7 @@ bool hasListener(asio::io_context& loop, const std::string& address, std::uint16
 class ProxyPort {
 public:
     /// The port is closed at first. `address` is an IP address.
-    ProxyPort(asio::io_context& loop, const std::string& address, std::uint16_t port,
+    ProxyPort(asio::io_context& loop, const std::string& address, std::uint16_t port, server::PeerPolicy policy,
               server::Listener::OnAccept onAccept);
 
     bool isOpen() const { return m_listener != nullptr; }
@@ -25,6 +25,7 @@ public:
 private:
     asio::io_context& m_loop;
     const asio::ip::tcp::endpoint m_endpoint;
+    const server::PeerPolicy m_policy;
     const server::Listener::OnAccept m_onAccept;
     std::unique_ptr<server::Listener> m_listener;
     std::optional<std::chrono::steady_clock::time_point> m_failingSince;

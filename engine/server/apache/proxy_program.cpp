@@ -1,5 +1,6 @@
 #include "engine/server/apache/proxy_program.h"
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <cstring>
@@ -9,11 +10,13 @@
 #include "engine/base/io/read_text.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/parse_integer.h"
+#include "engine/base/platform/installation.h"
 #include "engine/base/platform/platform.h"
 #include "engine/base/printable.h"
 #include "engine/server/apache/marked_files.h"
 #include "engine/server/apache/proxy.h"
 #include "engine/server/apache/server_files.h"
+#include "engine/server/control/session_secret.h"
 #include "engine/server/files/config_file.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
@@ -32,7 +35,8 @@ int failStartup(const Error& error) {
 }
 
 /// Runs until the supervisor closes the control channel. If the proxy exits first, the supervisor kills the server.
-int runProxy(const config::ZooConfig& config, NodeId self, Result<storage::RecoveryResult> found) {
+int runProxy(config::ZooConfig config, NodeId self, Result<storage::RecoveryResult> found) {
+    if (config.sessionSecret.empty()) config.sessionSecret = control::clusterSessionSecret();
     server::raiseOpenFileLimit();
     asio::io_context loop(1);
     const auto link = server::ControlLink::open(loop, [&loop] { loop.stop(); });
@@ -74,11 +78,26 @@ std::vector<char*> pointersTo(std::vector<std::string>& words) {
     return out;
 }
 
+/// Opens the port guard (engine/server/guard) for the server to inherit, and returns the path of that descriptor.
+/// LD_PRELOAD cannot name the file itself if its path contains a space.
+Result<std::string> openPortGuard() {
+    const std::filesystem::path library = platform::siblingProgram("quorumscope-guard.so");
+    const int descriptor = ::open(library.c_str(), O_RDONLY);
+    if (descriptor < 0) return Error{library.string(), std::strerror(errno)};
+    return fmt::format("/proc/self/fd/{}", descriptor);
+}
+
 /// Returns only on failure.
 int becomeServer(std::vector<std::string> command, int controlDescriptor) {
     ::close(controlDescriptor);
     ::dup2(STDERR_FILENO, STDOUT_FILENO);  // Java reports some startup errors on standard output.
     std::vector<std::string> environment = serverEnvironment();
+
+    const auto guard = openPortGuard();
+    if (!guard) return failStartup(guard.error());
+    environment.push_back("LD_PRELOAD=" + *guard);
+    command.insert(command.begin() + 1, "-agentpath:" + *guard);
+
     ::execve(command.front().c_str(), pointersTo(command).data(), pointersTo(environment).data());
     return failStartup({command.front(), std::strerror(errno)});
 }

@@ -46,7 +46,8 @@ void Relay::dial(const std::string& host, std::uint16_t port, std::chrono::milli
         start(Remote);
         onConnected();
     };
-    m_dialer = std::make_unique<server::Dialer>(m_context.loop, host, port, server::DialTimeout, onDone, retryFor);
+    m_dialer = std::make_unique<server::Dialer>(m_context.loop, host, port, server::PeerPolicy::CurrentUser,
+                                                server::DialTimeout, onDone, retryFor);
 }
 
 void Relay::start(Side side) {

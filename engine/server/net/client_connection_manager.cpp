@@ -11,6 +11,7 @@
 #include "engine/server/files/log.h"
 #include "engine/server/net/time_slicer.h"
 #include "engine/zookeeper/codec/jute.h"
+#include "engine/zookeeper/codec/path_listings.h"
 
 namespace qs::server {
 
@@ -58,9 +59,11 @@ rlim_t clientDescriptorLimit() {
 }  // namespace
 
 ClientConnectionManager::ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
-                                                 OnInput onInput, OnRefused onRefused, const replica::Replica& replica)
+                                                 PeerPolicy pathListingPolicy, OnInput onInput, OnRefused onRefused,
+                                                 const replica::Replica& replica)
     : m_loop(loop),
       m_config(config),
+      m_pathListingPolicy(pathListingPolicy),
       m_onInput(std::move(onInput)),
       m_onRefused(std::move(onRefused)),
       m_replica(replica),
@@ -206,12 +209,25 @@ bool ClientConnectionManager::inspectConnectRequest(ConnectionId connection, Lin
     return fault->delay.us > 0;
 }
 
+void ClientConnectionManager::refusePathListing(ConnectionId connection, const std::string& word) {
+    Stream& stream = *m_links.at(connection).stream;
+    stream.write(codec::pathListingRefusal(word));
+    stream.flush();
+    close(connection);
+    m_onInput(replica::ClientClosed{connection, {}});
+}
+
 void ClientConnectionManager::onClientData(ConnectionId connection, std::string_view bytes) {
     Link& link = m_links.at(connection);
     // Apply a simulated link delay to the connect request as well. Otherwise, reconnecting would keep the delayed
     // client's session alive.
     if (!link.handshakeDone && inspectConnectRequest(connection, link, bytes))
         return link.stream->redeliverAfterReadDelay(bytes);
+
+    const std::string_view word = std::string_view(link.handshake).substr(0, codec::LengthPrefixBytes);
+    if (codec::listsPaths(word) && !admitsAccepted(m_pathListingPolicy, link.stream->descriptor()))
+        return refusePathListing(connection, std::string(word));
+
     if (link.handshakeDone) {
         link.lastActivity = std::chrono::steady_clock::now();
     } else if ((link.preHandshakeBytes += bytes.size()) > MaxBufferedInput) {

@@ -27,8 +27,9 @@ public:
     /// Receives a Phrase::RefusingClient for a connection that exceeds a limit, at most ten times per second.
     using OnRefused = std::function<void(const Text&)>;
 
-    ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config, OnInput onInput,
-                            OnRefused onRefused, const replica::Replica& replica);
+    /// Only the clients that `pathListingPolicy` admits may send the words of codec::listsPaths().
+    ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config, PeerPolicy pathListingPolicy,
+                            OnInput onInput, OnRefused onRefused, const replica::Replica& replica);
     /// Moves the listener to `at`. On failure, it reopens the
     /// previous address if possible.
     Result<void> listen(const config::HostPort& at);
@@ -108,6 +109,7 @@ private:
     };
 
     bool inspectConnectRequest(ConnectionId connection, Link& link, std::string_view bytes);
+    void refusePathListing(ConnectionId connection, const std::string& word);
     void onAccepted(const StreamPtr& stream);
     void refuse(Stream& stream, const Text& reason, const std::string& warning);
     void onEnd(ConnectionId connection);
@@ -134,6 +136,7 @@ private:
 
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;
+    const PeerPolicy m_pathListingPolicy;
     OnInput m_onInput;
     OnRefused m_onRefused;
     const replica::Replica& m_replica;

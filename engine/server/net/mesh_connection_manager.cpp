@@ -23,11 +23,12 @@ constexpr std::size_t MaxBacklogBytes = 256UZ << 20U;
 
 }  // namespace
 
-MeshConnectionManager::MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, NodeId self,
-                                             const request_log::Formats& formats, const LinkFaults& faults,
-                                             Callbacks callbacks)
+MeshConnectionManager::MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
+                                             PeerPolicy peerPolicy, NodeId self, const request_log::Formats& formats,
+                                             const LinkFaults& faults, Callbacks callbacks)
     : m_loop(loop),
       m_config(config),
+      m_peerPolicy(peerPolicy),
       m_self(self),
       m_formats(formats),
       m_members(request_log::describeMembers(config.ensemble.membership())),
@@ -46,7 +47,7 @@ Result<void> MeshConnectionManager::listen() {
         redialLater(id);
     keepAlive();
     return Listener::open(
-        m_loop, *at, [this](const StreamPtr& stream) { adopt(stream, {}); }, m_listener);
+        m_loop, *at, [this](const StreamPtr& stream) { adopt(stream, {}); }, m_listener, m_peerPolicy);
 }
 
 // --- Opening and closing -------------------------------------------------------------------------------------------
@@ -56,14 +57,15 @@ void MeshConnectionManager::dial(NodeId id) {
     const bool hasLink = std::ranges::any_of(m_links, [id](const auto& link) { return link.second.peer == id; });
     if (id > m_self || hasLink || peer.dialer || m_faults.blocksDialing(id)) return;
     const config::HostPort& at = m_config.ensemble.servers.at(id).electionAddress;
-    peer.dialer = std::make_unique<Dialer>(m_loop, at.host, at.port, DialTimeout, [this, id](const StreamPtr& stream) {
-        if (stream) {
-            adopt(stream, id);
-        } else {
-            redialLater(id);
-        }
-        m_peers.at(id).dialer.reset();
-    });
+    peer.dialer = std::make_unique<Dialer>(m_loop, at.host, at.port, m_peerPolicy, DialTimeout,
+                                           [this, id](const StreamPtr& stream) {
+                                               if (stream) {
+                                                   adopt(stream, id);
+                                               } else {
+                                                   redialLater(id);
+                                               }
+                                               m_peers.at(id).dialer.reset();
+                                           });
 }
 
 void MeshConnectionManager::redialLater(NodeId id) {

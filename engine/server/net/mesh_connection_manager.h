@@ -30,7 +30,7 @@ public:
         std::function<void()> flushSoon;
     };
 
-    MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, NodeId self,
+    MeshConnectionManager(asio::io_context& loop, const config::ZooConfig& config, PeerPolicy peerPolicy, NodeId self,
                           const request_log::Formats& formats, const LinkFaults& faults, Callbacks callbacks);
     /// Opens the port and starts dialing.
     Result<void> listen();
@@ -81,6 +81,7 @@ private:
 
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;
+    const PeerPolicy m_peerPolicy;
     NodeId m_self;
     const request_log::Formats& m_formats;
     std::string m_members;  ///< See request_log::Hello::members.

@@ -23,10 +23,12 @@ void warnAbout(const Stream& stream, std::string_view text) {
 }  // namespace
 
 QuorumConnectionManager::QuorumConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
-                                                 const wire::SenderInfo& sender, const PeerAddressBook& members,
-                                                 const LinkFaults& faults, TimeSlicer& timeSlicer, OnInput onInput)
+                                                 PeerPolicy peerPolicy, const wire::SenderInfo& sender,
+                                                 const PeerAddressBook& members, const LinkFaults& faults,
+                                                 TimeSlicer& timeSlicer, OnInput onInput)
     : m_loop(loop),
       m_config(config),
+      m_peerPolicy(peerPolicy),
       m_sender(sender),
       m_members(members),
       m_faults(faults),
@@ -49,7 +51,7 @@ Result<void> QuorumConnectionManager::setListening(bool on) {
         return {};
     }
     return Listener::open(
-        m_loop, m_own, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
+        m_loop, m_own, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener, m_peerPolicy);
 }
 
 void QuorumConnectionManager::dial(NodeId peer) {
@@ -61,8 +63,8 @@ void QuorumConnectionManager::dial(NodeId peer) {
     }
     const config::HostPort& at = line->quorumAddress;
     m_dialers[peer] = std::make_unique<Dialer>(
-        m_loop, at.host, at.port, DialTimeout, [this, peer](const StreamPtr& stream) { onDialed(peer, stream); },
-        LeaderListenGrace);
+        m_loop, at.host, at.port, m_peerPolicy, DialTimeout,
+        [this, peer](const StreamPtr& stream) { onDialed(peer, stream); }, LeaderListenGrace);
 }
 
 void QuorumConnectionManager::cancelDial(NodeId peer) {

@@ -29,9 +29,9 @@ class QuorumConnectionManager {
 public:
     using OnInput = std::function<void(zab::Input)>;
 
-    QuorumConnectionManager(asio::io_context& loop, const config::ZooConfig& config, const wire::SenderInfo& sender,
-                            const PeerAddressBook& members, const LinkFaults& faults, TimeSlicer& timeSlicer,
-                            OnInput onInput);
+    QuorumConnectionManager(asio::io_context& loop, const config::ZooConfig& config, PeerPolicy peerPolicy,
+                            const wire::SenderInfo& sender, const PeerAddressBook& members, const LinkFaults& faults,
+                            TimeSlicer& timeSlicer, OnInput onInput);
     /// Resolves this server's quorum address, which may block on DNS. Closes the quorum port so that setListening()
     /// reopens it at the new address.
     Result<void> resolveOwnAddress();
@@ -92,6 +92,7 @@ private:
 
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;
+    const PeerPolicy m_peerPolicy;
     const wire::SenderInfo& m_sender;
     const PeerAddressBook& m_members;
     const LinkFaults& m_faults;

@@ -10,12 +10,12 @@ Result<std::string> SocketTransport::listen(const config::HostPort& at, bool any
     const auto resolved = resolveListenAddress(m_loop, at, false);
     QS_TRY(resolved);
     const tcp::endpoint where = anyAddress ? tcp::endpoint(tcp::v4(), at.port) : *resolved;
-    QS_TRY(Listener::open(m_loop, where, std::move(onAccept), m_listener));
+    QS_TRY(Listener::open(m_loop, where, std::move(onAccept), m_listener, m_peerPolicy));
     return config::formatHostPort({resolved->address().to_string(), at.port});
 }
 
 Transport::OperationHandle SocketTransport::dial(const config::HostPort& to, OnConnection onDone) {
-    return std::make_shared<Dialer>(m_loop, to.host, to.port, DialTimeout, std::move(onDone));
+    return std::make_shared<Dialer>(m_loop, to.host, to.port, m_peerPolicy, DialTimeout, std::move(onDone));
 }
 
 Transport::OperationHandle SocketTransport::startTimer(std::chrono::milliseconds pause, std::function<void()> then) {

@@ -7,7 +7,8 @@ namespace qs::server {
 
 class SocketTransport : public Transport {
 public:
-    explicit SocketTransport(asio::io_context& loop) : m_loop(loop) {}
+    explicit SocketTransport(asio::io_context& loop, PeerPolicy peers = PeerPolicy::Anyone)
+        : m_loop(loop), m_peerPolicy(peers) {}
     /// Blocks during host name resolution.
     Result<std::string> listen(const config::HostPort& at, bool anyAddress, OnConnection onAccept) override;
     OperationHandle dial(const config::HostPort& to, OnConnection onDone) override;
@@ -16,6 +17,7 @@ public:
 
 private:
     asio::io_context& m_loop;
+    const PeerPolicy m_peerPolicy;
     std::unique_ptr<Listener> m_listener;
 };
 

@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/server/files/log.h"
 
 namespace qs::server {
 
@@ -92,6 +93,7 @@ void Stream::onReadable() {
     asio::error_code error;
     const std::size_t count = m_socket.read_some(asio::buffer(buffer), error);
     if (error == asio::error::would_block) return;
+    m_awaitsOwnerCheck = false;
     if (!error && !isDelayed()) return deliver(std::string_view(buffer.data(), count));
     if (!isDelayed()) return end(error.message());
     if (error) stopReading();
@@ -301,7 +303,7 @@ void Stream::closeGracefully() {
 /// lose the last responses in flight.
 void Stream::endWriting() {
     if (m_shut) return;
-    if (unackedBytes() == 0) return close();
+    if (unackedBytes() == 0 && !m_awaitsOwnerCheck) return close();
     m_shut = true;
     asio::error_code ignored;
     m_socket.shutdown(tcp::socket::shutdown_send, ignored);
@@ -355,15 +357,32 @@ Result<tcp::endpoint> resolveListenAddress(asio::io_context& loop, const config:
 }
 
 struct Listener::State : std::enable_shared_from_this<Listener::State> {
-    State(asio::io_context& loop, OnAccept f) : acceptor(loop), retryTimer(loop), onAccept(std::move(f)) {}
+    State(asio::io_context& loop, OnAccept f, PeerPolicy admitted)
+        : acceptor(loop), retryTimer(loop), onAccept(std::move(f)), policy(admitted) {}
 
     void accept() {
         acceptor.async_accept([self = shared_from_this()](const asio::error_code& error, tcp::socket socket) {
             if (error == asio::error::operation_aborted || !self->acceptor.is_open()) return;
             if (error) return self->acceptLater();
-            self->onAccept(std::make_shared<Stream>(std::move(socket)));
+            if (admitsAccepted(self->policy, socket.native_handle())) {
+                self->onAccept(std::make_shared<Stream>(std::move(socket)));
+            } else {
+                self->logRefusal(socket);
+            }
             self->accept();
         });
+    }
+    /// Logs only the first refusal, so that another user cannot flood the log. A socket without an owner is usually
+    /// that of a server that has exited.
+    void logRefusal(tcp::socket& socket) {
+        if (hasLoggedRefusal) return;
+        if (platform::ownerOfAcceptedPeer(socket.native_handle()) != platform::SocketOwner::OtherUser) return;
+
+        hasLoggedRefusal = true;
+        asio::error_code ignored;
+        logLine(LogLevel::Warn, fmt::format("refusing connections from another user on port {}, which is only for the "
+                                            "servers of this cluster",
+                                            acceptor.local_endpoint(ignored).port()));
     }
     void acceptLater() {
         retryTimer.expires_after(AcceptRetryDelay);
@@ -375,6 +394,8 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
     tcp::acceptor acceptor;
     asio::steady_timer retryTimer;
     OnAccept onAccept;
+    PeerPolicy policy;
+    bool hasLoggedRefusal = false;
 };
 
 Listener::Listener(std::shared_ptr<State> state) : m_state(std::move(state)) {}
@@ -386,8 +407,9 @@ Listener::~Listener() {
     m_state->acceptor.close(ignored);
 }
 
-Result<std::unique_ptr<Listener>> Listener::at(asio::io_context& loop, const tcp::endpoint& where, OnAccept onAccept) {
-    auto state = std::make_shared<State>(loop, std::move(onAccept));
+Result<std::unique_ptr<Listener>> Listener::at(asio::io_context& loop, const tcp::endpoint& where, OnAccept onAccept,
+                                               PeerPolicy policy) {
+    auto state = std::make_shared<State>(loop, std::move(onAccept), policy);
     const auto listenAt = [&acceptor = state->acceptor](const tcp::endpoint& endpoint) {
         asio::error_code error;
         acceptor.open(endpoint.protocol(), error);
@@ -411,16 +433,16 @@ Result<std::unique_ptr<Listener>> Listener::at(asio::io_context& loop, const tcp
 }
 
 Result<void> Listener::open(asio::io_context& loop, const tcp::endpoint& where, const OnAccept& onAccept,
-                            std::unique_ptr<Listener>& out) {
-    auto made = at(loop, where, onAccept);
+                            std::unique_ptr<Listener>& out, PeerPolicy policy) {
+    auto made = at(loop, where, onAccept, policy);
     asio::error_code ignored;
     const tcp::endpoint before = out ? out->m_state->acceptor.local_endpoint(ignored) : tcp::endpoint();
     // The old listener may be blocking the new address, since both use the same port.
     if (!made && out && before.port() == where.port()) {
         out.reset();
-        made = at(loop, where, onAccept);
+        made = at(loop, where, onAccept, policy);
         if (!made) {
-            if (auto previous = at(loop, before, onAccept)) out = std::move(previous).value();
+            if (auto previous = at(loop, before, onAccept, policy)) out = std::move(previous).value();
         }
     }
     QS_TRY(made);
@@ -431,8 +453,8 @@ Result<void> Listener::open(asio::io_context& loop, const tcp::endpoint& where, 
 // --- Dialer --------------------------------------------------------------------------------------------------------
 
 struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
-    State(asio::io_context& loop, OnDone f)
-        : resolver(loop), socket(loop), timeoutTimer(loop), pause(loop), onDone(std::move(f)) {}
+    State(asio::io_context& loop, OnDone f, PeerPolicy admitted)
+        : resolver(loop), socket(loop), timeoutTimer(loop), pause(loop), onDone(std::move(f)), policy(admitted) {}
 
     void start(const std::string& host, std::uint16_t port, std::chrono::milliseconds maxWait,
                std::chrono::milliseconds retryFor) {
@@ -470,7 +492,12 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     void done(bool connected) {
         const OnDone f = std::exchange(onDone, nullptr);
         cancel();
-        if (f) f(connected ? std::make_shared<Stream>(std::move(socket)) : nullptr);
+        if (!f) return;
+        if (!connected || !admitsDialed(policy, socket.native_handle())) return f(nullptr);
+
+        const auto stream = std::make_shared<Stream>(std::move(socket));
+        if (policy == PeerPolicy::CurrentUser) stream->stayOpenForOwnerCheck();
+        f(stream);
     }
     /// Cancels all pending operations. A connected socket stays open.
     void cancel() {
@@ -486,11 +513,12 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     asio::steady_timer pause;  ///< delay between attempts
     std::chrono::steady_clock::time_point tryUntil;
     OnDone onDone;
+    PeerPolicy policy;
 };
 
-Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds timeout,
-               OnDone onDone, std::chrono::milliseconds retryFor)
-    : m_state(std::make_shared<State>(loop, std::move(onDone))) {
+Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, PeerPolicy policy,
+               std::chrono::milliseconds timeout, OnDone onDone, std::chrono::milliseconds retryFor)
+    : m_state(std::make_shared<State>(loop, std::move(onDone), policy)) {
     m_state->start(host, port, timeout, retryFor);
 }
 

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/server/net/peer_policy.h"
 #include "engine/server/net/read_poller.h"
 #include "engine/server/net/transport.h"
 
@@ -57,6 +58,9 @@ public:
     void setLinkCut(bool on);
     void close() override;
     void closeGracefully() override;
+    /// Until the peer has sent something, closeGracefully() keeps the socket open and waits for the peer to close. A
+    /// peer with PeerPolicy::CurrentUser would refuse a closed socket, which has no owner.
+    void stayOpenForOwnerCheck() { m_awaitsOwnerCheck = true; }
 
     const std::string& peerAddress() const override { return m_address; }
     /// Returns true if the peer has closed its end, and all its data has been read from the socket.
@@ -124,6 +128,7 @@ private:
     bool m_finishing = false;
     bool m_shut = false;  ///< all data has been written after closeGracefully(), and the write side is shut down
     bool m_closed = false;
+    bool m_awaitsOwnerCheck = false;  ///< See stayOpenForOwnerCheck().
 };
 using StreamPtr = std::shared_ptr<Stream>;
 
@@ -143,16 +148,17 @@ class Listener {
 public:
     using OnAccept = std::function<void(StreamPtr)>;
     /// Opens a listener and stores it in `out`. On failure,
-    /// `out` listens on its previous address, or is null if that cannot be reopened.
+    /// `out` listens on its previous address, or is null if that cannot be reopened. Connections that `policy` does not
+    /// admit are closed before anything is read from them.
     static Result<void> open(asio::io_context& loop, const asio::ip::tcp::endpoint& where, const OnAccept& onAccept,
-                             std::unique_ptr<Listener>& out);
+                             std::unique_ptr<Listener>& out, PeerPolicy policy = PeerPolicy::Anyone);
     ~Listener();  // NOLINT(bugprone-exception-escape)
 
 private:
     struct State;
     explicit Listener(std::shared_ptr<State> state);
     static Result<std::unique_ptr<Listener>> at(asio::io_context& loop, const asio::ip::tcp::endpoint& where,
-                                                OnAccept onAccept);
+                                                OnAccept onAccept, PeerPolicy policy);
     std::shared_ptr<State> m_state;
 };
 
@@ -161,12 +167,13 @@ inline constexpr std::chrono::milliseconds DialTimeout{5000};
 
 /// Resolves a host name and connects within `timeout`. On failure, `onDone` receives null. A refused connection is
 /// retried for the duration `retryFor`, because the other server may be about to listen. Destroying the Dialer cancels
-/// the attempt without calling `onDone`. The callback may destroy the Dialer.
+/// the attempt without calling `onDone`. The callback may destroy the Dialer. A peer that `policy` does not admit
+/// counts as a failure, and receives nothing.
 class Dialer {
 public:
     using OnDone = std::function<void(StreamPtr)>;
-    Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds timeout,
-           OnDone onDone, std::chrono::milliseconds retryFor = {});
+    Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, PeerPolicy policy,
+           std::chrono::milliseconds timeout, OnDone onDone, std::chrono::milliseconds retryFor = {});
     ~Dialer();  // NOLINT(bugprone-exception-escape)
 
 private:

@@ -54,7 +54,7 @@ void HttpServer::serve(const std::shared_ptr<Connection>& connection) {
     });
     const auto onRequest = [this, connection](const asio::error_code& error, std::size_t) {
         if (error) return;
-        connection->bytes = respondTo(connection->bytes);
+        connection->bytes = respondTo(connection->bytes, connection->socket.native_handle());
         asio::async_write(connection->socket, asio::buffer(connection->bytes),
                           [connection](const asio::error_code&, std::size_t) {});
     };
@@ -62,11 +62,11 @@ void HttpServer::serve(const std::shared_ptr<Connection>& connection) {
                            onRequest);
 }
 
-std::string HttpServer::respondTo(std::string_view request) const {
+std::string HttpServer::respondTo(std::string_view request, int socket) const {
     constexpr std::string_view Method = "GET ";
     const bool isGet = request.starts_with(Method);
     const std::string_view target = request.substr(Method.size());  // A request has at least four bytes.
-    const auto found = isGet ? m_handler(target.substr(0, target.find_first_of(" ?\r"))) : std::nullopt;
+    const auto found = isGet ? m_handler(target.substr(0, target.find_first_of(" ?\r")), socket) : std::nullopt;
     const char* status = found ? "200 OK" : isGet ? "404 Not Found" : "405 Method Not Allowed";
     const HttpResponse response = found.value_or(HttpResponse{"text/plain", fmt::format("{}\n", status)});
     return fmt::format(

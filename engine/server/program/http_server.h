@@ -21,8 +21,9 @@ struct HttpResponse {
 
 class HttpServer {
 public:
-    /// Receives the request's path without its query. Returns nullopt if there is no such resource.
-    using Handler = std::function<std::optional<HttpResponse>(std::string_view path)>;
+    /// Receives the request's path without its query, and the connection's socket. Returns nullopt if there is no such
+    /// resource.
+    using Handler = std::function<std::optional<HttpResponse>(std::string_view path, int socket)>;
 
     /// The event loop must not run after this object has been destroyed.
     HttpServer(asio::io_context& loop, Handler handler);
@@ -33,7 +34,7 @@ private:
 
     void accept();
     void serve(const std::shared_ptr<Connection>& connection);
-    std::string respondTo(std::string_view request) const;
+    std::string respondTo(std::string_view request, int socket) const;
 
     const Handler m_handler;
     asio::ip::tcp::acceptor m_acceptor;

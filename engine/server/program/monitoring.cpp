@@ -10,6 +10,7 @@
 #include "engine/server/replica/client_connections.h"
 #include "engine/server/replica/session_manager.h"
 #include "engine/server/replica/watch_manager.h"
+#include "engine/zookeeper/codec/path_listings.h"
 
 namespace qs::server {
 
@@ -198,6 +199,8 @@ struct AdminCommand {
     std::string_view alias;
     Json (*run)(const MonitoredServer&);
     bool requiresService = true;
+
+    bool listsPaths() const { return codec::listsPaths(name) || codec::listsPaths(alias); }
 };
 
 constexpr AdminCommand HttpCommands[] = {
@@ -257,6 +260,8 @@ std::optional<HttpResponse> adminResponse(std::string_view path, const Monitored
     Json out = Json::object();
     if (!isKnown) {
         out["error"] = fmt::format("Unknown command: {}", name);
+    } else if (command->listsPaths() && !server.mayListPaths()) {
+        out["error"] = "Only the user who runs this server can use this command";
     } else if (command->requiresService && !replication.acceptsClients(server.replica.config) &&
                !replication.isReadOnly()) {
         out["error"] = "This ZooKeeper instance is not currently serving requests";

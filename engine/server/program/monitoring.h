@@ -14,6 +14,8 @@ struct MonitoredServer {
     const replica::ProcessEnvironment& environment;
     const config::ServerList& members;  ///< empty for a standalone server
     NodeId leader;
+    /// Returns true if the requester may see znode paths regardless of ACLs.
+    std::function<bool()> mayListPaths;
 };
 
 /// Responds to /commands, which lists the commands, and to /commands/NAME.

@@ -13,6 +13,7 @@
 #include "engine/base/io/read_text.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
+#include "engine/server/control/session_secret.h"
 #include "engine/server/files/config_file.h"
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/log.h"
@@ -43,7 +44,7 @@ void useBatchScheduling() {
 
 /// Runs the server. Returns its exit code, or nullopt if it must restart with the full transaction log.
 /// `controlCommandCount` lasts across such restarts, because the supervisor counts from the start of the process.
-std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::HistoryScope history,
+std::optional<int> serve(config::ZooConfig config, NodeId self, Server::HistoryScope history,
                          std::uint64_t& controlCommandCount) {
     asio::io_context loop(1);
     asio::signal_set signals(loop, SIGTERM, SIGINT);
@@ -74,7 +75,11 @@ std::optional<int> serve(const config::ZooConfig& config, NodeId self, Server::H
         if (!queue) return failStartup(queue.error());
         supervisor.traceQueue = std::move(queue).value();
     }
-    auto server = Server::start(loop, config, self, history, std::move(supervisor));
+    if (const std::string secret = control::clusterSessionSecret(); !secret.empty()) {
+        supervisor.peerPolicy = PeerPolicy::CurrentUser;
+        if (config.sessionSecret.empty()) config.sessionSecret = secret;
+    }
+    auto server = Server::start(loop, std::move(config), self, history, std::move(supervisor));
     if (!server) return failStartup(server.error());
     if (*control)
         (*control)->setCommandHandler(

@@ -78,7 +78,7 @@ RequestLogServer<Consensus>::RequestLogServer(Startup& startup, const typename S
     callbacks.canReceive = [this] { return m_timeSlicer.canProcessInput() && !isDiskBehind(); };
     callbacks.ensembleId = [this] { return peer().state().ensembleId; };
     callbacks.flushSoon = [this] { flushSoon(); };
-    m_mesh = std::make_unique<MeshConnectionManager>(m_loop, m_config, peer().config().self,
+    m_mesh = std::make_unique<MeshConnectionManager>(m_loop, m_config, m_supervisor.peerPolicy, peer().config().self,
                                                      Consensus::FileAndWireFormats, m_faults, std::move(callbacks));
 }
 

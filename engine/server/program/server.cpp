@@ -108,7 +108,7 @@ Server::Server(Startup& startup, replica::Replica&& replica)
       m_members(startup.replica.peer.self, m_config.ensemble),
       m_replica(std::move(replica)),
       m_clients(
-          m_loop, m_config, [this](const replica::Input& input) { feed(input); },
+          m_loop, m_config, startup.supervisor.peerPolicy, [this](const replica::Input& input) { feed(input); },
           [this](const Text& notice) { traceNotice(notice); }, m_replica),
       m_timeSlicer(m_loop, maxHold(m_config),
                    {[this] { m_clients.serveReadyConnections(); },
@@ -327,11 +327,13 @@ void Server::traceNotice(const Text& notice) {
 
 HttpServer::Handler Server::httpHandler(std::optional<HttpResponse> (*respond)(std::string_view,
                                                                                const MonitoredServer&)) {
-    return [this, respond](std::string_view path) {
+    return [this, respond](std::string_view path, int socket) {
         const replica::ProcessEnvironment environment = processEnvironment();
         return m_replica.inspect([&](const replica::StepContext& ctx) {
             const auto members = config::parseServerList(ctx.replication.status().configText);
-            return respond(path, {ctx, environment, members ? *members : m_config.ensemble, m_status.leader});
+            const auto mayListPaths = [&] { return admitsAccepted(m_supervisor.peerPolicy, socket); };
+            return respond(path,
+                           {ctx, environment, members ? *members : m_config.ensemble, m_status.leader, mayListPaths});
         });
     };
 }

@@ -38,6 +38,8 @@ public:
         trace::TraceLevel traceLevel = trace::TraceLevel::Off;
         std::vector<control::ControlCommand> startupCommands = {};  ///< applied at startup
         std::function<void(ConnectionId)> requestAdmission = {};    ///< See control::RequireAdmission.
+        /// Who may act as a server of the ensemble, and list paths regardless of ACLs.
+        PeerPolicy peerPolicy = PeerPolicy::Anyone;
     };
 
     /// How much of the log a ZAB server keeps in memory: only the newest transactions, which followers may need, or

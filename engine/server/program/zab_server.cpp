@@ -32,7 +32,7 @@ ZabServer::ZabServer(Startup& startup, const storage::RecoveryResult& found)
     : Server(startup, replica::Replica(startup.replica, found.state, VirtualTime{})),
       m_sender{startup.replica.peer.self,
                startup.replica.peer.ensemble ? startup.replica.peer.ensemble->text : std::string()},
-      m_electionPort(m_loop),
+      m_electionPort(m_loop, m_supervisor.peerPolicy),
       m_sinceSnapshot(found.txnsSinceSnapshot) {
     const zab::Core& core = m_replica.peer().core();
     if (const zab::EnsemblePtr& active = core.ensemble()) {
@@ -67,7 +67,8 @@ ZabServer::ZabServer(Startup& startup, const storage::RecoveryResult& found)
     };
     m_election = std::make_unique<ElectionConnectionManager>(m_electionPort, m_config, m_sender, m_members, m_faults,
                                                              std::move(votes));
-    m_quorum = std::make_unique<QuorumConnectionManager>(m_loop, m_config, m_sender, m_members, m_faults, m_timeSlicer,
+    m_quorum = std::make_unique<QuorumConnectionManager>(m_loop, m_config, m_supervisor.peerPolicy, m_sender, m_members,
+                                                         m_faults, m_timeSlicer,
                                                          [this](zab::Input input) { feedPeerInput(std::move(input)); });
 }
 

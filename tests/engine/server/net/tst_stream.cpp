@@ -140,8 +140,8 @@ private slots:
         acceptor.close();
         std::optional<bool> connected;
         const Dialer dialer(
-            loop, "127.0.0.1", at.port(), 20s, [&](const StreamPtr& stream) { connected = stream != nullptr; },
-            std::chrono::milliseconds(again));
+            loop, "127.0.0.1", at.port(), PeerPolicy::CurrentUser, 20s,
+            [&](const StreamPtr& stream) { connected = stream != nullptr; }, std::chrono::milliseconds(again));
         constexpr int Handlers = 10;  // The lookup takes one handler, and each refused attempt takes two.
         for (int i = 0; i < Handlers && !connected; ++i)
             loop.run_one();
