@@ -45,8 +45,8 @@ qs_module(common/theme LINKS Qt6::Gui fmt::fmt)
 
 qs_module(backend/api USES engine/base engine/trace/* engine/server/control engine/simulation/simulator
           engine/simulation/scenario common)
-qs_module(backend/gateway USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/command common/net
-          backend/api common/strings)
+qs_module(backend/gateway USES engine/base engine/base/platform engine/zookeeper/tree engine/zookeeper/codec
+          engine/trace/command common/net backend/api common/strings)
 qs_module(backend/simulator USES engine/base engine/base/io engine/trace/* engine/simulation/simulator
           engine/simulation/scenario common/strings common common/net backend/api backend/gateway)
 qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*

@@ -117,6 +117,15 @@ set(editor_forms ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_editor_forms.py $<TA
 qs_add_test(interop_editor_forms interop ${editor_forms} OurPrograms)
 qs_add_test(interop_apache_editor_forms "interop;zookeeper" ${editor_forms} ApacheServers)
 
+# This script claims any free range of ports too. Most of its cases need root, and are skipped without it.
+set(other_users ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_other_users.py $<TARGET_FILE:quorumscope>)
+qs_add_test(interop_other_users interop ${other_users} OurServers ZabServers Simulator)
+qs_add_test(interop_other_users_multipaxos interop ${other_users} OurServers ENVIRONMENT QS_PROTOCOL=multipaxos)
+qs_add_test(interop_other_users_raft interop ${other_users} OurServers ENVIRONMENT QS_PROTOCOL=raft)
+qs_add_test(interop_apache_other_users "interop;zookeeper" ${other_users} ApacheServers)
+set_tests_properties(interop_other_users interop_other_users_multipaxos interop_other_users_raft
+                     interop_apache_other_users PROPERTIES SKIP_RETURN_CODE 77)
+
 # No range of ports is left to reserve, so this script also claims any free one.
 qs_add_test(interop_window_resize interop ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_window_resize.py
             $<TARGET_FILE:quorumscope>)
@@ -148,6 +157,7 @@ set(headless commands vocabulary diagnostics harness headless kazoo lock recipes
              editor_forms apache_editor_forms
              cluster_repair cluster_environment cluster_restore interrupted_changes apache_interrupted_changes
              apache_recovery pytest_plugin junit_extension pytest_parallel inject apache_inject fault_answers
+             other_users apache_other_users
              recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
              history_incidents history_causes history_gaps apache_history pytest_shared pytest_ecosystem fault_services fault_software
              instances instance_answers pytest_faults fault_examples_kazoo fault_examples_curator fault_examples_c

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/phrases.h"
+#include "engine/zookeeper/codec/path_listings.h"
 #include "engine/zookeeper/tree/acl.h"
 
 namespace qs::backend {
@@ -33,16 +34,6 @@ const std::string& pingFrame() {
 
 std::string pingReply(Zxid zxid) {
     return codec::encodeReply({codec::XidPing, zxid, tree::ErrorCode::Ok}, std::to_underlying(codec::Opcode::Ping), {});
-}
-
-/// Applies the mask to the password of a connect request or response, or removes it again.
-template <class Handshake>
-Handshake withMaskToggled(Handshake handshake, std::uint64_t mask) {
-    for (char& byte : handshake.password) {
-        byte = static_cast<char>(static_cast<std::uint8_t>(byte) ^ mask);
-        mask >>= 8U;
-    }
-    return handshake;
 }
 
 /// Returns the auth request without its plaintext password. The replica responds as it would to the original request,
@@ -183,9 +174,14 @@ void ExternalConnection::detectProtocol() {
     const std::string& bytes = m_fromClient.bufferedBytes();
     if (bytes.size() < codec::LengthPrefixBytes) return;
 
-    if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthPrefixBytes))) {
+    const std::string word = bytes.substr(0, codec::LengthPrefixBytes);
+    if (codec::listsPaths(word) && !m_mayListPaths) {
+        m_toClient += codec::pathListingRefusal(word);
+        return end(Phase::Closed, {});
+    }
+    if (codec::isFourLetterWord(word)) {
         m_phase = Phase::FourLetterWord;
-        forward(bytes.substr(0, codec::LengthPrefixBytes));
+        forward(word);
         m_fromClient = {};
         return;
     }
@@ -209,7 +205,11 @@ void ExternalConnection::handleConnectRequest(const std::string& payload) {
     const auto request = codec::decodeConnectRequest(payload);
 
     if (!request || !request->session) return forward(frameOf(payload));
-    forward(codec::encodeConnectRequest(withMaskToggled(*request, m_passwordMask)));
+
+    codec::ConnectRequest translated = *request;
+    const bool isCorrect = request->password == codec::sessionPassword(request->session, m_sessionSecret);
+    translated.password = isCorrect ? codec::sessionPassword(request->session) : std::string();
+    forward(codec::encodeConnectRequest(translated));
 }
 
 void ExternalConnection::handleRequest(const std::string& payload) {
@@ -233,7 +233,11 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
         const auto response = codec::decodeConnectResponse(payload);
         QS_CHECK(response.ok());
         establish(*response, now, virtualNow);
-        m_toClient += codec::encodeConnectResponse(m_session ? withMaskToggled(*response, m_passwordMask) : *response);
+
+        codec::ConnectResponse translated = *response;
+        if (m_session && !m_sessionSecret.empty())
+            translated.password = codec::sessionPassword(m_session, m_sessionSecret);
+        m_toClient += codec::encodeConnectResponse(translated);
         return;
     }
 

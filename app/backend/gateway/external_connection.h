@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "engine/base/virtual_time.h"
@@ -45,10 +46,11 @@ public:
     /// Estimated response size until the first response arrives.
     static constexpr std::size_t InitialResponseEstimate = ResponseBudgetBytes / 16;
 
-    /// The client sees session passwords XORed with `passwordMask`, which must be unique to the run. Every simulation
-    /// issues the same session IDs and passwords, so a client of an earlier run could otherwise take over a session.
-    ExternalConnection(ConnectionId id, NodeId node, WallMs now, std::uint64_t passwordMask = 0)
-        : m_id(id), m_node(node), m_opened(now), m_passwordMask(passwordMask), m_lastReceived(now) {}
+    /// The client sees session passwords that are derived from `sessionSecret`, which must be unique to the run. The
+    /// simulator's own passwords are a public function of the session ID, which keeps its traces deterministic. If the
+    /// secret is empty, the client sees those.
+    ExternalConnection(ConnectionId id, NodeId node, WallMs now, std::string sessionSecret = {})
+        : m_id(id), m_node(node), m_opened(now), m_sessionSecret(std::move(sessionSecret)), m_lastReceived(now) {}
 
     NodeId node() const { return m_node; }
     /// The client's session, or 0 until the replica has granted one.
@@ -56,6 +58,8 @@ public:
     std::int32_t timeoutMs() const { return m_timeoutMs; }
 
     // --- inputs
+    /// Refuses the words of codec::listsPaths(), because the client may belong to another user.
+    void denyPathListings() { m_mayListPaths = false; }
     void onClientBytes(std::string_view bytes, WallMs now);
     /// `closed` means that the replica closed the connection after these bytes.
     void onReplicaBytes(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow);
@@ -119,7 +123,8 @@ private:
     const ConnectionId m_id;
     const NodeId m_node;
     const WallMs m_opened;
-    const std::uint64_t m_passwordMask;
+    const std::string m_sessionSecret;
+    bool m_mayListPaths = true;
     Phase m_phase = Phase::Handshake;
     WallMs m_lastReceived;
     codec::FrameReader m_fromClient;                              ///< unprocessed bytes

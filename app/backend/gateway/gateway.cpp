@@ -11,6 +11,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/containers.h"
 #include "engine/base/phrases.h"
+#include "engine/base/platform/socket_owner.h"
 
 namespace qs::backend {
 
@@ -212,7 +213,9 @@ void Gateway::accept(NodeId node) {
         m_nextConnection += 2;
         socket->setReadBufferSize(ReadBuffer);
         socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
-        ExternalConnection logic(id, node, m_clock.elapsed(), m_passwordMask);
+        ExternalConnection logic(id, node, m_clock.elapsed(), m_sessionSecret);
+        const platform::SocketOwner owner = platform::ownerOfAcceptedPeer(static_cast<int>(socket->socketDescriptor()));
+        if (owner != platform::SocketOwner::CurrentUser) logic.denyPathListings();
         Client& client = m_clients.emplace(id, Client{std::move(logic), socket, address}).first->second;
         client.logic.setFrozen(port.isSilent());
 

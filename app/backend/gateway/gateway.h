@@ -50,8 +50,8 @@ public:
     void closeAll();
     /// Reserves the connection IDs up to `upTo` for a scenario's connections.
     void reserveConnectionIds(ConnectionId upTo);
-    /// Sets the mask for the session passwords of later connections. See ExternalConnection.
-    void setPasswordMask(std::uint64_t mask) { m_passwordMask = mask; }
+    /// Sets the secret for the session passwords of later connections. See ExternalConnection.
+    void setSessionSecret(const std::string& secret) { m_sessionSecret = secret; }
     QList<ReplicaEndpoint> endpoints() const;
     QList<ExternalClient> clients() const;
     /// Returns the program that owns the connection. See PeerProgramFinder::find().
@@ -125,7 +125,7 @@ private:
     void emitPendingSignals();
 
     const QHostAddress m_address;
-    std::uint64_t m_passwordMask = 0;
+    std::string m_sessionSecret;
     std::vector<Port> m_ports;
     std::optional<net::PortReservation> m_reservation;  ///< Set if the kernel chooses the ports.
     std::map<ConnectionId, Client> m_clients;

@@ -1,9 +1,12 @@
 #include "app/backend/local/ensemble_files.h"
 
+#include <QFileInfo>
 #include <filesystem>
 
+#include "app/common/random_secret.h"
 #include "app/common/save_file.h"
 #include "app/common/strings/plain_error.h"
+#include "engine/base/io/output_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/zookeeper/config/properties.h"
 
@@ -20,6 +23,22 @@ EnsembleFiles::Settings EnsembleFiles::readSettings(NodeId server) const {
          config::readProperties(config::withoutServerList(text ? *text : "", /*withoutClientPort=*/true)))
         if (each.key != "peerType") out[each.key] = each.value;
     return out;
+}
+
+Result<std::string> EnsembleFiles::sessionSecret() {
+    if (!m_sessionSecret.empty()) return m_sessionSecret;
+
+    const QString& path = m_set.secretPath;
+    const auto stored = QFileInfo::exists(path) ? readConfigFile(path) : std::string();
+    QS_TRY(stored);
+
+    // A truncated secret could be guessed. Replacing it only ends the sessions of the previous run.
+    const std::string generated = randomSecret();
+    const bool isIntact = stored->size() == generated.size();
+    if (!isIntact) QS_TRY(io::saveFile(nativePath(path), generated, io::FileAccess::OwnerOnly));
+
+    m_sessionSecret = isIntact ? *stored : generated;
+    return m_sessionSecret;
 }
 
 Result<ServerSet> EnsembleFiles::reread() {

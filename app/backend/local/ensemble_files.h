@@ -24,6 +24,9 @@ public:
     /// Returns the settings in the server's configuration file, without the addresses, which the server rewrites.
     Settings readSettings(NodeId server) const;
 
+    /// Returns the secret from which the servers derive session passwords, and creates its file if necessary. The
+    /// secret is stored because sessions outlive a restart of the cluster.
+    Result<std::string> sessionSecret();
     /// Fails if the files no longer allow the server to join the others.
     Result<void> recheck(NodeId server);
     /// Fails if the addresses of a member are unknown.
@@ -40,6 +43,7 @@ private:
     Result<ServerSet> reread();
 
     ServerSet m_set;
+    std::string m_sessionSecret;  ///< Empty until the first call of sessionSecret().
 };
 
 }  // namespace qs::backend

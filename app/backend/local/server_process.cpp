@@ -17,6 +17,7 @@
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
+#include "engine/server/control/session_secret.h"
 
 namespace qs::backend {
 
@@ -73,7 +74,8 @@ ServerProcess::~ServerProcess() {
     kill();
 }
 
-Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& commands) {
+Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& commands,
+                                  const std::string& sessionSecret) {
     m_hasShutDown = false;
     m_channel = std::make_unique<Channel>();
     if (!m_channel->ok()) return Error{"cannot create the control channel", std::strerror(errno)};
@@ -92,6 +94,7 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
     environment.insert(QString::fromLatin1(control::TraceDescriptorEnvVar),
                        QString::number(m_traceQueue->descriptor()));
     environment.insert(QString::fromLatin1(control::CommandsEnvVar), QString::fromLatin1(frames.toHex()));
+    environment.insert(QString::fromLatin1(control::SessionSecretEnvVar), toQString(sessionSecret));
     m_process.setProcessEnvironment(environment);
 
     // Runs in the child between fork and exec, so it must not allocate.
@@ -100,7 +103,7 @@ Result<void> ServerProcess::start(const std::vector<control::ControlCommand>& co
             platform::exitWithParent(parent);
             ::fcntl(childFd, F_SETFD, 0);
             ::fcntl(traceFd, F_SETFD, 0);
-            ::umask(::umask(0) | S_IWGRP | S_IWOTH);  // Data that others can modify would be refused at the next start.
+            ::umask(S_IRWXG | S_IRWXO);  // Logs and snapshots contain every znode, whatever its ACL.
         });
     m_process.start();
     if (!m_process.waitForStarted(StartTimeoutMs)) return Error{{}, m_process.errorString().toStdString()};

@@ -34,7 +34,7 @@ public:
     qint64 pid() const { return m_process.processId(); }
 
     /// Starts the child with the faults in `commands` already active. The child must not be running.
-    Result<void> start(const std::vector<control::ControlCommand>& commands);
+    Result<void> start(const std::vector<control::ControlCommand>& commands, const std::string& sessionSecret);
     /// Rotates the log if it is too large. Call this periodically.
     void rotateLog();
     /// Handles the lines that have arrived on the control channel. The event loop also does that.

@@ -72,6 +72,7 @@ struct ServerSet {
     config::ServerList newestList = {};  ///< the source of `membership`; empty unless `isReconfigEnabled` is true
     ServerProvisioner provisioner = {};  ///< set if `ownsData` is true
     std::function<QString(NodeId)> logPathOf = {};  ///< also for servers that do not exist yet; set by Cluster
+    QString secretPath = {};                        ///< the file for EnsembleFiles::sessionSecret(); set by Cluster
     /// The installation of Apache ZooKeeper that runs the servers, or an empty string for quorumscope-replica.
     QString apacheHome = {};
 

@@ -236,6 +236,8 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
             if (!entry.problem && !m_servers.at(id).claims.claim(port, net::PortReservation::Claim::Running))
                 return Error{{}, makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, id)};
     if (serverSet().ownsData) QS_TRY(serverSet().provisioner.prepare(server));
+    const auto sessionSecret = m_files.sessionSecret();
+    QS_TRY(sessionSecret);
 
     if (state.dataFiles.onStarting({m_files.entryOf(server).dataDir, m_files.entryOf(server).dataLogDir})) {
         m_trace.collector().onFilesChanged(server);
@@ -256,7 +258,7 @@ Result<void> ServerSupervisor::launch(NodeId server, std::vector<control::Contro
     state.ports.release();
     if (serverSet().isApache()) state.apacheLog.emplace(m_files.entryOf(server).logPath);
     m_trace.onServerStarting(server);
-    const Result<void> started = state.process->start(commands);
+    const Result<void> started = state.process->start(commands, *sessionSecret);
     if (!started.ok()) onExited(server);
     return started;
 }

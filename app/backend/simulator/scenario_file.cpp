@@ -94,7 +94,8 @@ Result<void> writeScenario(const QString& file, const QString& text) {
     const QByteArray bytes = text.toUtf8();
     if (static_cast<std::size_t>(bytes.size()) > scenario::MaxScenarioBytes)
         return Error{file.toStdString(), makeText<Phrase::ScenarioTooLong>(scenario::MaxScenarioBytes >> 20U)};
-    return io::saveFile(nativePath(file), bytes.toStdString());
+    // A saved run contains all that its clients have written, whatever the ACLs.
+    return io::saveFile(nativePath(file), bytes.toStdString(), io::FileAccess::OwnerOnly);
 }
 
 namespace {

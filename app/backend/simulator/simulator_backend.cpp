@@ -133,7 +133,7 @@ bool SimulatorBackend::openPorts() {
     auto bridge = std::make_unique<GatewayBridge>(*m_parts.run, m_options, *this);
     connect(&bridge->gateway(), &Gateway::commandsAvailable, this,
             [this] { guarded([this] { m_pacer.onRequestsPending(); }); });
-    bridge->gateway().setPasswordMask(m_passwordMask);
+    bridge->gateway().setSessionSecret(m_sessionSecret);
     error = bridge->listenAndUpdatePort(m_options);
     m_parts.ports = std::move(bridge);
 #else

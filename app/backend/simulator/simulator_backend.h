@@ -3,7 +3,6 @@
 // failed assertion (QS_CHECK) stops only this backend.
 #pragma once
 
-#include <QRandomGenerator>
 #include <functional>
 #include <optional>
 
@@ -12,6 +11,7 @@
 #include "app/backend/simulator/run_checkpoints.h"
 #include "app/backend/simulator/simulator_pacer.h"
 #include "app/common/attempt_start.h"
+#include "app/common/random_secret.h"
 
 namespace qs::backend {
 
@@ -107,7 +107,7 @@ private:
     SimulatorParts m_parts;                       ///< start() creates them on the backend's thread
     SimulatorPacer m_pacer;
     /// See ExternalConnection. All branches share it, so that a client can resume its session in another branch.
-    std::uint64_t m_passwordMask = QRandomGenerator::system()->generate64();
+    std::string m_sessionSecret = randomSecret();
     bool m_stopped = false;
 };
 

@@ -38,6 +38,7 @@ constexpr QLatin1String FormatKey("format");
 constexpr QLatin1String HistoryKey("historyMiB");
 constexpr QLatin1String PendingChangeName("/config.pending");
 constexpr QLatin1String OwnerName("/owner");
+constexpr QLatin1String SecretName("/session.secret");
 /// The marker's key for the ID of a server that is not in the cluster, but may have files.
 constexpr QLatin1String IncompleteKey("incompleteServer");
 /// Matches the file that an interrupted io::saveFile() leaves.
@@ -433,6 +434,7 @@ Result<backend::ServerSet> Cluster::servers() const {
 
     backend::ServerSet out = std::move(read).value();
     out.logPathOf = [cluster = *this](NodeId server) { return cluster.serverLogPath(server); };
+    out.secretPath = m_directory + SecretName;
     out.ownsData = true;
     for (auto& [id, server] : out.servers) {
         server.logPath = serverLogPath(id);
@@ -527,7 +529,7 @@ Result<void> Cluster::remove() const {
     removeMatching(m_directory, {ProgressFileName}, failure);
     removeMatching(m_directory,
                    {u"cluster.log"_s, u"cluster.log.1"_s, u"daemon.lock"_s, u"command.lock"_s, SocketName,
-                    OwnerName.mid(1), PendingChangeName.mid(1), TemporaryFiles},
+                    OwnerName.mid(1), SecretName.mid(1), PendingChangeName.mid(1), TemporaryFiles},
                    failure);
     // The marker is deleted last, so that an interrupted call can be repeated.
     if (!failure) removeMatching(m_directory, {MarkerName.mid(1)}, failure);

@@ -210,6 +210,12 @@ class TestSavedRuns : public QObject {
     QTemporaryDir m_directory;
 
 private slots:
+    void savedRunIsPrivate() {
+        const QString file = m_directory.filePath(u"private.scenario"_s);
+        QVERIFY(writeScenario(file, u"client ada: create /diary Monday auth::cdrwa\n"_s).ok());
+        QVERIFY(!QFile::permissions(file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+    }
+
     /// A client that authenticated still has access in the replay, although neither the trace nor the file contains the
     /// password.
     void savedRunContainsNoPassword() {
