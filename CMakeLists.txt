@@ -45,7 +45,7 @@ if(MOLD AND LINUX)
   add_link_options(-fuse-ld=mold)
 endif()
 
-# Hardening, as in goal G14 of resources/docs/reference/verification.md. _FORTIFY_SOURCE requires optimization.
+# Hardening, as in verification.md 6. _FORTIFY_SOURCE requires optimization.
 if(NOT EMSCRIPTEN)
   add_compile_options(-fstack-protector-strong $<$<NOT:$<CONFIG:Debug>>:-D_FORTIFY_SOURCE=2>)
 endif()

@@ -1,4 +1,4 @@
-"""Checks that programs are built as goal G14 of resources/docs/reference/verification.md states.
+"""Checks that programs are built as verification.md 6 states.
 
 usage: hardening.py READELF PROGRAM..."""
 
