@@ -2,7 +2,7 @@
 set(python ${Python3_EXECUTABLE} -B)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
-foreach(check layers portable protocols commands core classes files cited terms translations)
+foreach(check layers portable protocols commands core classes files cited tables terms translations)
   qs_add_test(tidy_${check} tidy ${python} ${here}/${check}.py ${CMAKE_SOURCE_DIR})
 endforeach()
 qs_add_test(tidy_formatted "tidy;clang_format" ${python} ${here}/formatted.py ${CMAKE_SOURCE_DIR})

@@ -13,6 +13,7 @@ import formatted
 import layers
 import portable
 import protocols
+import tables
 import terms
 import translations
 
@@ -308,6 +309,41 @@ class Cited(Tree):
     def test_link_from_a_page(self):
         self.assertEqual(self.findings("see [it](engine/base/wire.md#frames)\n", "README.md"), [])
         self.assert_one_finding(self.findings("see [it](wire.md)\n", "README.md"), "README.md: path not found: wire.md")
+
+
+class Tables(Tree):
+    CODE = {
+        "engine/invariants/order.cpp": 'Order() : Checker(\n    "Z-03", "Agreement", "Nothing overtakes.") {}  // "Z-04"\n',
+        "tests/operator_fuzz/history.h": '{"O-01", "every leader has all writes"},\n',
+        tables.FAULTS: 'FAULT(Dead, .name = "dead")\n'
+                       'FAULT(Full, .syntax = {.keyword = "disk", .word = "full"}, .support = FaultSupport::OwnServers)\n'
+                       'FAULT(Timers, .syntax = {.keyword = "hold timers", .clearKeyword = "release timers"})\n',
+        tables.MUTANTS: '{"EpochFirst", "a follower writes the epoch first", "Z-03", "R1,Z10b"},\n',
+    }
+    PAGE = ("| ID | Invariant |\n|---|---|\n| Z-03 | Agreement |\n\n| ID | Statement |\n|---|---|\n| O-01 | All writes. |\n\n"
+            "| Lasting fault | Our servers | Apache |\n|---|---|---|\n"
+            "| `disk NODES full` | yes | no |\n| `hold timers NODES` | no | no |\n\n"
+            "| ID | Bug |\n|---|---|\n| R1 | One |\n| Z10b | Another |\n")
+
+    def findings(self, old="", new=""):
+        return tables.check(self.tree(**self.CODE, **{tables.PAGE: self.PAGE.replace(old, new)}))
+
+    def test_page_that_agrees(self):
+        self.assertEqual(self.findings(), [])
+
+    def test_missing_row(self):
+        for row, key in (("| Z-03 | Agreement |", "Z-03"), ("| `hold timers NODES` | no | no |", "hold timers"), ("| R1 | One |", "R1")):
+            self.assert_one_finding(self.findings(row + "\n"), key + " is missing")
+
+    def test_row_that_the_code_lacks(self):
+        for row, added in (("Agreement |\n", "| Z-04 | Order |\n"), ("yes | no |\n", "| `clog LINK` | no | no |\n"), ("One |\n", "| R2 | Two |\n")):
+            self.assert_one_finding(self.findings(row, row + added), "is not in the code")
+
+    def test_wrong_name(self):
+        self.assert_one_finding(self.findings("Agreement", "Total order"), "Z-03", 'the code has "Agreement"')
+
+    def test_fault_that_a_backend_refuses(self):
+        self.assert_one_finding(self.findings("yes | no", "yes | yes"), "disk full", 'the code has "yes, no"')
 
 
 TS = '<?xml version="1.0" encoding="utf-8"?><!DOCTYPE TS><TS version="2.1" language="%s">%s</TS>'
