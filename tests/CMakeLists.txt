@@ -123,7 +123,7 @@ set_source_files_properties(engine/protocols/zab/tst_ensemble_id.cpp engine/simu
 set(test_engine_analysis_uses engine_simulation_simulator)
 set(test_engine_protocols_uses engine_trace_text)
 set(test_engine_simulation_uses engine_server_files)
-set(test_engine_trace_uses engine_simulation_simulator)
+set(test_engine_trace_uses engine_simulation_scenario)
 set(test_app_model_uses engine_simulation_scenario)
 set(test_app_gui_views_uses app_backend)
 

@@ -81,9 +81,10 @@ Result<void> Recording::indexFile(const RecordingFilePtr& file) {
     const auto start = file->read(0, MaxRecordingHeaderBytes);
     QS_TRY(start);
     std::size_t headerBytes = 0;
-    const auto header = decodeRecordingHeader(*start, headerBytes);
+    const auto header = decodeRecordingHeader(*start, headerBytes, &m_migration);
     QS_TRY(header);
     m_header = *header;
+    m_savedHeader = {file, 0, headerBytes};
     for (std::uint64_t offset = headerBytes;;) {
         const auto size = indexBlock(file, offset);
         QS_TRY(size);
@@ -106,6 +107,8 @@ Result<std::uint64_t> Recording::indexBlock(const RecordingFilePtr& file, std::u
         const auto verdict = rest ? decodeVerdict(*rest, offset, size) : rest.error();
         QS_TRY(verdict);
         m_verdict = *verdict;
+        for (Verdict::InjectedFault& fault : m_verdict->faults)
+            fault.command = m_migration.convertCommand(fault.command);
         return std::uint64_t{size};
     }
     const auto layout = decodeBlockLayout(*prefix, offset);
@@ -191,7 +194,7 @@ Result<SegmentPtr> Recording::segment(std::size_t number) {
         const auto layout = decodeBlockLayout(rest, blocks.offset + at);
         QS_TRY(layout);
         const std::string_view block = rest.substr(0, layout->totalBytes);
-        QS_TRY(decodeBlock(block, blocks.offset + at, m_header.settings, m_checkers, *out));
+        QS_TRY(decodeBlock(block, blocks.offset + at, m_header.settings, m_checkers, *out, m_migration));
         at += block.size();
     }
     if (bytes->empty() || !isWanted(out->summary))
@@ -335,7 +338,7 @@ void Recording::makeRoom(std::uint64_t neededBytes) {
 }
 
 Result<std::vector<FileRange>> Recording::contents() const {
-    std::vector<FileRange> out{rangeInMemory(encodeRecordingHeader(m_header))};
+    std::vector<FileRange> out{m_migration.isNeeded() ? m_savedHeader : rangeInMemory(encodeRecordingHeader(m_header))};
     for (std::size_t number = firstSegment(); number <= lastSegment(); ++number) {
         const bool isCurrent = number == lastSegment() && !m_recent.empty();
         if (const FileRange& blocks = m_entries[number - m_firstSegment].blocks; blocks.file && !isCurrent) {

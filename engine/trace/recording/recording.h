@@ -109,7 +109,8 @@ public:
     /// Returns true if the last flush() has left the current segment on disk.
     bool isStored() const { return m_entries.back().blocks.file != nullptr; }
 
-    /// Returns the bytes of a file that contains the recording as it is now. Another thread may read them.
+    /// Returns the bytes of a file that contains the recording as it is now. Another thread may read them. A recording
+    /// in an earlier format keeps that format.
     Result<std::vector<FileRange>> contents() const;
 
 private:
@@ -132,6 +133,8 @@ private:
     void makeRoom(std::uint64_t neededBytes = 0);
 
     RecordingHeader m_header;
+    Migration m_migration;    ///< For the blocks of the files that open() has read.
+    FileRange m_savedHeader;  ///< The header of the last of those files.
     FileFactory m_createFile;
     std::uint64_t m_maxDiskBytes;
     std::vector<CheckerStatus> m_checkers;

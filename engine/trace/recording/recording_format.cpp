@@ -16,7 +16,6 @@ namespace qs::trace {
 
 namespace {
 
-constexpr std::uint32_t FormatVersion = 6;
 constexpr std::string_view BlockMagic = "QSEG";
 constexpr std::string_view ContinuationMagic = "QCON";
 constexpr std::size_t MaxSummaryBytes = 16UZ << 20U;
@@ -199,9 +198,12 @@ Text decodeText(Decoder& in, int depth = 0) {
 
 class PayloadDecoder {
 public:
-    PayloadDecoder(std::string_view payload, const EnsembleSettings& settings, Segment& out)
+    PayloadDecoder(std::string_view payload, const EnsembleSettings& settings, const Migration& migration, Segment& out)
         : m_in(payload, 0),
-          m_limits{settings.membership.allMembers().unite(out.servers), settings.protocol},
+          m_limits{.members = settings.membership.allMembers().unite(out.servers),
+                   .protocol = settings.protocol,
+                   .mayLackFields = true},
+          m_migration(migration),
           m_out(out) {}
 
     /// `summary` is that of the block. Returns the first error. Its location is an offset in the payload.
@@ -268,9 +270,8 @@ private:
 
     /// Reads records whose sequence numbers and times are in the given closed ranges.
     std::vector<Record> readRecords(std::uint64_t firstSeq, std::uint64_t lastSeq, VirtualTime from, VirtualTime to) {
-        std::vector<Record> out;
         Record record;
-        const auto read = [&](Decoder& in) {
+        const auto readPrefix = [&](Decoder& in) {
             const auto distance = in.integer<std::uint64_t>();
             if (distance == 0 || distance > lastSeq - record.seq || record.seq + distance < firstSeq)
                 return in.fail("invalid record number");
@@ -281,20 +282,45 @@ private:
             const auto causeDistance = in.integer<std::uint64_t>();
             if (causeDistance >= record.seq) return in.fail("invalid cause");
             record.cause = causeDistance == 0 ? 0 : record.seq - causeDistance;
-            in.event(record, m_limits);
-            const auto check = [this](auto ref) { checkDefined(ref); };
-            forEachReference(record.event, check, check);
-            m_out.tables.parseCommand(record);
-            out.push_back(record);
         };
 
+        const Migration::RecordList list = m_migration.readRecordList(m_in);
+        if (list.count > MaxSegmentEntries) m_in.fail("list is too long");
+
+        std::vector<Record> out;
         RecordPacker packer;
-        decodeList(m_in, [&] {
-            Decoder unpacked(packer.unpack(m_in), 0);
-            read(unpacked);
-            if (!unpacked.ok()) m_in.fail(unpacked.error().text.english);
-        });
+        std::string plain;
+        for (std::uint32_t i = 0; i < list.count && m_in.ok(); ++i) {
+            if (!list.isPacked) plain = Migration::readPlainRecord(m_in, m_limits.protocol);
+            const std::string_view bytes = list.isPacked ? packer.unpack(m_in) : plain;
+
+            Decoder prefix(bytes, 0);
+            readPrefix(prefix);
+            if (!prefix.ok()) m_in.fail(prefix.error().text.english);
+            if (!m_in.ok()) break;
+
+            readEvent(bytes.substr(prefix.at()), record);
+            out.push_back(record);
+        }
         return out;
+    }
+
+    /// Requires: `record` has its time.
+    void readEvent(std::string_view bytes, Record& record) {
+        std::string converted;
+        if (m_migration.isNeeded()) {
+            converted = Migration::convertEvent(bytes, record.at);
+            bytes = converted;
+        }
+
+        Decoder in(bytes, 0);
+        in.event(record, m_limits);
+        if (!in.ok()) return m_in.fail(in.error().text.english);
+
+        const auto check = [this](auto ref) { checkDefined(ref); };
+        forEachReference(record.event, check, check);
+        if (m_migration.isNeeded()) m_migration.convertRecord(record, m_out.tables);
+        m_out.tables.parseCommand(record);
     }
 
     void readLogPosition() {
@@ -328,14 +354,16 @@ private:
             for (std::uint64_t* count : {&status.evaluationCount, &status.exercisedCount, &status.violationCount})
                 *count = m_in.integer<std::uint64_t>();
         });
+        const bool hasFlags = !m_in.atEnd();
         for (CheckerStatus& status : out)
-            status.isObservable = m_in.boolean();
+            status.isObservable = hasFlags ? m_in.boolean() : status.isObservable;
         std::erase_if(out, [](const CheckerStatus& status) { return status.id.empty(); });
         return out;
     }
 
     Decoder m_in;
     FieldLimits m_limits;
+    Migration m_migration;
     Segment& m_out;
 };
 
@@ -370,7 +398,7 @@ BlockPrefix decodePrefix(Decoder& in) {
 std::string encodeRecordingHeader(const RecordingHeader& header) {
     std::string bytes(RecordingMagic);
     Encoder out(bytes);
-    out.integer(FormatVersion);
+    out.integer(RecordingVersion);
     out.integer(header.startUnixMs);
     out.field(header.tracesAllReads);
     out.field(!header.settings.coverage.isComplete());
@@ -379,20 +407,28 @@ std::string encodeRecordingHeader(const RecordingHeader& header) {
     return bytes;
 }
 
-Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size) {
+Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size, Migration* migration) {
     if (!bytes.starts_with(RecordingMagic)) return errorAt(0, "not a recording: missing QSRECORD signature");
     Decoder in(bytes, RecordingMagic.size());
     const auto version = in.integer<std::uint32_t>();
-    if (version != FormatVersion)
-        in.fail(fmt::format("the recording has format version {}, and this build reads version {}", version,
-                            FormatVersion));
+    if (version == 0) in.fail("invalid format version");
+    if (version > RecordingVersion)
+        in.fail(
+            fmt::format("the recording is from a newer release: it has format version {}, and Quorumscope {} reads "
+                        "versions 1 to {}",
+                        version, QS_VERSION, RecordingVersion));
+    if (!in.ok()) return in.error();
+
     RecordingHeader out;
     out.startUnixMs = in.timestamp().us;
     out.tracesAllReads = in.boolean();
-    out.settings = in.settings(in.boolean());
+    const Migration needed(version, out.startUnixMs != 0);
+    out.settings = needed.readSettings(in);
     in.verifyChecksum(0);
     if (!in.ok()) return in.error();
+
     size = in.at();
+    if (migration) *migration = needed;
     return out;
 }
 
@@ -468,10 +504,13 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
     decodeList(in, [&] {
         out.violations.push_back({std::string(in.bytes()), in.integer<std::uint64_t>(), decodeText(in)});
     });
-    for (auto* times : {&summary.electionTimes, &summary.faultTimes})
-        decodeList(in, [&] { times->push_back(std::clamp(in.timestamp(), summary.startTime, summary.endTime)); });
-    const bool hasSymptoms = in.at() + sizeof(std::uint32_t) < prefix.indexBytes();
-    if (hasSymptoms) out.symptoms = in.bytes();
+
+    const auto hasMoreFields = [&] { return in.at() + sizeof(std::uint32_t) < prefix.indexBytes(); };
+    if (hasMoreFields()) {
+        for (auto* times : {&summary.electionTimes, &summary.faultTimes})
+            decodeList(in, [&] { times->push_back(std::clamp(in.timestamp(), summary.startTime, summary.endTime)); });
+    }
+    if (hasMoreFields()) out.symptoms = in.bytes();
     in.verifyChecksum(0);
     if (in.at() != prefix.indexBytes()) in.fail("block summary has the wrong length", 0);
     if (!in.ok()) return in.error();
@@ -479,7 +518,7 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset) {
 }
 
 Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
-                         const std::vector<CheckerStatus>& checkers, Segment& segment) {
+                         const std::vector<CheckerStatus>& checkers, Segment& segment, const Migration& migration) {
     const auto index = decodeBlockIndex(bytes, offset);
     QS_TRY(index);
     Decoder in(bytes, 0, offset);
@@ -498,7 +537,7 @@ Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const Ens
     if (libdeflate_deflate_decompress(decompressor.get(), compressed.data(), compressed.size(), payload.data(),
                                       payload.size(), nullptr) != LIBDEFLATE_SUCCESS)
         return errorAt(payloadOffset, "invalid compressed data");
-    if (const auto error = PayloadDecoder(payload, settings, segment)
+    if (const auto error = PayloadDecoder(payload, settings, migration, segment)
                                .decode(index->summary, prefix.isContinuation, checkers)
                                .failure())
         return errorAt(payloadOffset, fmt::format("{} (at {} of the uncompressed block)", error->text.english,

@@ -10,6 +10,7 @@
 
 #include "engine/base/result.h"
 #include "engine/trace/record/ensemble_settings.h"
+#include "engine/trace/recording/migration.h"
 #include "engine/trace/recording/segment.h"
 
 namespace qs::trace {
@@ -32,8 +33,10 @@ struct RecordingHeader {
 };
 
 std::string encodeRecordingHeader(const RecordingHeader& header);
-/// Decodes the header at the start of `bytes`, and stores its length in `size`.
-Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size);
+/// Decodes the header at the start of `bytes`, and stores its length in `size`. If `migration` is not null, it receives
+/// the migration for the rest of that file.
+Result<RecordingHeader> decodeRecordingHeader(std::string_view bytes, std::size_t& size,
+                                              Migration* migration = nullptr);
 
 /// Why a test run failed. It is the last part of that run's recording.
 struct Verdict {
@@ -73,6 +76,6 @@ Result<Segment> decodeBlockIndex(std::string_view bytes, std::uint64_t offset);
 /// Adds the block to `segment`, which must be empty unless the block is a continuation. `checkers` provides the names
 /// of the invariants. The statuses of other invariants are omitted. After an error, no records have been added.
 Result<void> decodeBlock(std::string_view bytes, std::uint64_t offset, const EnsembleSettings& settings,
-                         const std::vector<CheckerStatus>& checkers, Segment& segment);
+                         const std::vector<CheckerStatus>& checkers, Segment& segment, const Migration& migration = {});
 
 }  // namespace qs::trace

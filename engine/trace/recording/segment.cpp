@@ -16,6 +16,10 @@ void SegmentTables::add(TxnDefinition txn) {
     m_txns.push_back(std::move(txn));
 }
 
+void SegmentTables::replace(TextRef ref, std::string text) {
+    m_texts[m_textPositions.at(ref.index)].entry.text = std::move(text);
+}
+
 void SegmentTables::parseCommand(const Record& record) {
     const TextRef text = commandTextOf(record);
     const auto position = text.index != 0 ? m_textPositions.find(text.index) : m_textPositions.end();

@@ -54,6 +54,8 @@ public:
     void add(TextDefinition text);
     /// Requires: the transaction has no predecessor, has a tree, or its predecessor has been added.
     void add(TxnDefinition txn);
+    /// Requires: the text has been added, and has not been parsed as a command.
+    void replace(TextRef ref, std::string text);
     /// Parses the record's command, if it has one. Call it for each record of the segment and of its checkpoint.
     void parseCommand(const Record& record);
 

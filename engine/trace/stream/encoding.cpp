@@ -85,44 +85,45 @@ public:
 
     /// Accepts None in every field.
     void allowMissingNodes() { m_allowsMissingNodes = true; }
-    template <class T>
-    T read() {
-        T out{};
-        (*this)({}, out);
-        return out;
-    }
 
-    void operator()(std::string_view, bool& v) { v = m_in.boolean(); }
-    void operator()(std::string_view, TextRef& v) { v.index = index(m_limits.textCount, "text"); }
-    void operator()(std::string_view, TxnRef& v) { v.index = index(m_limits.txnCount, "transaction"); }
+    void operator()(std::string_view, bool& v) { v = isLacking() ? v : m_in.boolean(); }
+    void operator()(std::string_view, TextRef& v) { v.index = index(stored(v), m_limits.textCount, "text"); }
+    void operator()(std::string_view, TxnRef& v) { v.index = index(stored(v), m_limits.txnCount, "transaction"); }
     void operator()(std::string_view, VirtualTime& v) {
-        v.us = m_in.integer<std::int64_t>();
+        v.us = stored(v);
         if (v.us < -VirtualTime::never().us) m_in.fail("invalid time");
     }
     /// Reads a node ID, which must belong to the ensemble. Only the fields `voteFor`, `leader` and `reporter` may be
     /// None.
     void operator()(std::string_view name, NodeId& v) {
-        v = NodeId::fromByte(m_in.integer<std::uint8_t>());
+        v = NodeId::fromByte(stored(v));
         if (!v && (m_allowsMissingNodes || name == "voteFor" || name == "leader" || name == "reporter")) return;
         if (!isMember(v)) m_in.fail("node is not a member of the ensemble");
     }
     template <class T>
     void operator()(std::string_view, T& v) {
         if constexpr (std::is_enum_v<T>) {
-            v = static_cast<T>(m_in.integer<std::underlying_type_t<T>>());
+            v = static_cast<T>(stored(v));
             if (!isKnown(v)) m_in.fail("invalid enum value");
         } else if constexpr (std::is_integral_v<T>) {
-            v = m_in.integer<T>();
+            v = stored(v);
         } else {
-            v.value = m_in.integer<decltype(v.value)>();
+            v.value = stored(v);
         }
     }
 
     bool isMember(NodeId n) const { return n.canBeTraced() && m_limits.members.contains(n); }
 
 private:
-    std::uint32_t index(std::uint32_t count, const char* what) {
-        const auto v = m_in.integer<std::uint32_t>();
+    bool isLacking() const { return m_limits.mayLackFields && m_in.atEnd(); }
+
+    /// Reads the integer that represents the field. If the event lacks it, returns that of the field's default.
+    template <class T>
+    auto stored(const T& field) -> decltype(integerOf(field)) {
+        return isLacking() ? integerOf(field) : m_in.integer<decltype(integerOf(field))>();
+    }
+
+    std::uint32_t index(std::uint32_t v, std::uint32_t count, const char* what) {
         if (v >= count) m_in.fail(fmt::format("reference to an undefined {}", what));
         return m_in.ok() ? v : 0;
     }

@@ -88,6 +88,7 @@ struct FieldLimits {
     Protocol protocol = DefaultProtocol;   ///< Determines the content of the messages that two protocols share.
     std::uint32_t textCount = UINT32_MAX;  ///< Every TextRef is less than this.
     std::uint32_t txnCount = UINT32_MAX;   ///< Every TxnRef is less than this.
+    bool mayLackFields = false;            ///< The input is one event. The fields beyond its end keep their defaults.
 };
 
 /// Reads the output of Encoder from untrusted bytes. It records the first error, after which all reads return 0.

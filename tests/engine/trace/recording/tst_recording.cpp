@@ -1,6 +1,5 @@
-// Tests recordings: round trips, damaged files, the disk quota, write errors, and the golden file of each format
-// version.
-#include <QFile>
+// Tests recordings: round trips, damaged files, the disk quota, write errors, and the golden files of the current
+// format.
 #include <QTest>
 
 #include "engine/base/format.h"
@@ -11,6 +10,7 @@
 #include "engine/trace/stream/encoding.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/codec/client_protocol.h"
+#include "tests/engine/trace/recording/recording_dump.h"
 #include "tests/support/handwritten_trace.h"
 #include "tests/support/recordings.h"
 #include "tests/support/simulated_ensemble.h"
@@ -19,6 +19,10 @@ namespace tst_recording {
 
 using namespace qs;
 using namespace qs::trace;
+using test::dump;
+using test::golden;
+using test::openBytes;
+using test::openRecording;
 
 namespace {
 
@@ -56,30 +60,6 @@ Trace traceOf(int writes) {
     return out;
 }
 
-/// Describes each record in one line, with its texts and transactions resolved.
-std::string dump(const std::vector<Batch>& batches) {
-    std::string out;
-    Tables tables;
-    for (const Batch& batch : batches) {
-        tables.append(batch);
-        for (Record record : batch.records) {
-            out += fmt::format("{} {} {} {} {}", record.seq, record.at.us, record.cause, record.node.toByte(),
-                               eventName(record.event));
-            visitFields(record.event, [&]<class Field>(const char* name, const Field& field) {
-                std::string bytes;
-                Encoder(bytes).field(field);
-                std::string value = std::to_string(readLittleEndian(bytes));
-                if constexpr (std::is_same_v<Field, TextRef>) value = tables.text(field);
-                if constexpr (std::is_same_v<Field, TxnRef>)
-                    value = field ? fmt::format("{}/{}", tables.zxid(field), tables.txn(field)->treeDigest) : "none";
-                out += fmt::format(" {}={}", name, value);
-            });
-            out += '\n';
-        }
-    }
-    return out;
-}
-
 std::string contentsOf(const RecordingFilePtr& file) {
     return file->read(0, file->size()).value();
 }
@@ -105,19 +85,7 @@ std::string recordingOf(const Trace& trace, std::size_t segmentRecords) {
     return memory.bytes();
 }
 
-Result<Recording> openRecording(const std::vector<RecordingFilePtr>& files) {
-    return Recording::open(files, invariants::initialStatuses(Protocol::Zab));
-}
-
-Result<Recording> openBytes(std::string bytes) {
-    return openRecording({makeMemoryFile(std::move(bytes))});
-}
-
-std::string dump(Recording recording) {
-    return dump({TraceWindow(recording, recording.firstSegment()).read(SIZE_MAX).batch});
-}
-
-/// Lists every event number with its fields, their sizes and their enumerators.
+/// Lists every event number with its fields, their sizes and their enumerators, and the enumerators of the header.
 std::string describeFormat() {
     std::string out;
     const auto describe = [&out]<class Field>(const char* name, const Field& field) {
@@ -125,7 +93,7 @@ std::string describeFormat() {
         Encoder(bytes).field(field);
         out += fmt::format(" {}:{}", name, bytes.size());
         if constexpr (std::is_enum_v<Field> && sizeof(Field) == 1 && requires { toString(field); }) {
-            for (int value = 0; value < 64; ++value)
+            for (int value = 0; value <= UINT8_MAX; ++value)
                 if (const auto text = toString(static_cast<Field>(value)); text != "?")
                     out += fmt::format(",{}={}", value, text);
         }
@@ -145,18 +113,11 @@ std::string describeFormat() {
         visitFields(event, describe);
         out += '\n';
     }
-    return out;
-}
 
-/// Returns a golden file. If QS_UPDATE_GOLDEN is set, a missing file is created. An existing one never changes, because
-/// users have files of that version.
-std::string golden(const char* name, const std::string& content) {
-    QFile file(QStringLiteral(QS_SOURCE_DIR "/tests/engine/trace/recording/golden/") + QLatin1String(name));
-    if (!file.exists() && qEnvironmentVariableIsSet("QS_UPDATE_GOLDEN") && file.open(QIODevice::WriteOnly)) {
-        file.write(QByteArray::fromStdString(content));
-        file.close();
-    }
-    return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : "missing";
+    out += "header";
+    describe("rule", Rule{});
+    describe("protocol", Protocol{});
+    return out + '\n';
 }
 
 }  // namespace
@@ -255,7 +216,8 @@ private slots:
         std::string bytes = recordingOf(traceOf(0), 100);
         bytes[RecordingMagic.size()] = 7;  // The version follows the signature.
         QCOMPARE(openBytes(bytes).error().message(),
-                 "byte 8: the recording has format version 7, and this build reads version 6");
+                 "byte 8: the recording is from a newer release: it has format version 7, and Quorumscope " QS_VERSION
+                 " reads versions 1 to 6");
     }
 
     void traceStreamIsNotARecording() {
@@ -461,15 +423,16 @@ private slots:
         QVERIFY(recording.contents().ok());
     }
 
-    /// New events and enumerators may be added, but no existing one may change.
+    /// Events, fields and enumerators may be appended, but no existing one may change.
     void eventNumbersAndFieldsAreStable() {
         const QStringList current = QString::fromStdString(describeFormat()).split(u'\n');
         for (const QString& line : QString::fromStdString(golden("events.txt", describeFormat())).split(u'\n')) {
             const QStringList words = line.split(u' ');
             const auto isSame = [&words](const QString& other) {
-                return std::ranges::equal(words, other.split(u' '), [](const QString& before, const QString& now) {
-                    return now == before || now.startsWith(before + u',');
-                });
+                return std::ranges::equal(words, other.split(u' ').mid(0, words.size()),
+                                          [](const QString& before, const QString& now) {
+                                              return now == before || now.startsWith(before + u',');
+                                          });
             };
             QVERIFY2(std::ranges::any_of(current, isSame), qPrintable(line));
         }
