@@ -149,6 +149,12 @@ qs_add_test(interop_server_logs interop ${python} ${CMAKE_CURRENT_SOURCE_DIR}/te
 qs_add_test(interop_staged_logs "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_staged_logs.py
             $<TARGET_FILE:quorumscope>)
 
+# The frozen clusters have fixed ports.
+set(frozen_files ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_frozen_files.py $<TARGET_FILE:quorumscope>)
+qs_add_test(interop_frozen_files interop ${frozen_files} Files OurServers)
+qs_add_test(interop_apache_frozen_files "interop;zookeeper" ${frozen_files} ApacheServers)
+set_tests_properties(interop_frozen_files interop_apache_frozen_files PROPERTIES RESOURCE_LOCK frozen_ports)
+
 qs_add_test(interop_pictures interop ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_pictures.py $<TARGET_FILE:quorumscope>)
 
 # These tests use only subcommands that do not draw.
@@ -161,7 +167,8 @@ set(headless commands vocabulary diagnostics harness headless kazoo lock recipes
              recorder apache_recorder znode_copy apache_znode_copy changed_files apache_changed_files apache_settings
              history_incidents history_causes history_gaps apache_history pytest_shared pytest_ecosystem fault_services fault_software
              instances instance_answers pytest_faults fault_examples_kazoo fault_examples_curator fault_examples_c
-             sites apache_sites workshop server_logs staged_logs fault_evidence pictures protected_data)
+             sites apache_sites workshop server_logs staged_logs fault_evidence pictures protected_data
+             frozen_files apache_frozen_files)
 list(JOIN headless "|" headless)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test ${tests})
