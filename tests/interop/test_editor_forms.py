@@ -1,7 +1,6 @@
 """Tests that every kind of text file, as an editor saves it, gives the result of a clean one or names the cause."""
 
 import codecs
-import contextlib
 import dataclasses
 import gzip
 import json
@@ -33,7 +32,7 @@ REFUSED_FORMS = {
     "truncated UTF-16": lambda text: text.encode("utf-16")[:-1],
 }
 SCENARIO = 'scenario "选举"\n# A comment\nensemble zab replicas=3\nwait 2s\nkill leader\nwait 2s\n'
-COMPARISON = 'system zab replicas=3\nsystem eventual replicas=3\nscenario "选举"\nload from=1s until=2s\nat 3s\n'
+COMPARISON = 'system zab replicas=3\nsystem eventual replicas=3\nscenario "选举"\nload from=3s until=4s\nat 5s\n'
 EXPORT = {"format": "quorumscope-znodes", "version": 1, "root": "/copy",
           "znodes": [{"path": "", "data": {"text": "选举\r\n"}}]}
 
@@ -120,9 +119,10 @@ class OurPrograms(ClusterCase):
         accepted = "applied-twice response-lost setData /counter\n# A comment\n\nnonsense\n"
         self.assert_forms_agree(
             Kind("scenario", SCENARIO, self.with_file("run", "input", "--fast"), "选举"),
-            Kind("comparison", COMPARISON, self.with_file("compare", "input"), "选举"),
+            Kind("comparison", COMPARISON, self.with_file("compare", "input"), "linearizable"),
             Kind("statements", "wait 10ms\n# A comment\nkill 1\n",
-                 lambda content: self.program("run", "-", "--backend", "sim", stdin=content), "0\n", is_stream=True),
+                 lambda content: self.program("run", "-", "--port", self.port, stdin=content), "ok\nok killed 1",
+                 is_stream=True),
             Kind("accepted findings", accepted, self.with_file("fault-test", "--accepted", "input", "--", "true"),
                  "input:4: expected"),
             Kind("log", stored_log(), logs, "0\n", is_stream=True),
@@ -169,10 +169,13 @@ class OurPrograms(ClusterCase):
             self.assertEqual(self.znode("get", f"/{index}"), save("a\nb\n"))
 
     def test_settings_before_statements(self):
-        text = "snapCount=55\n\nwait 10ms\n"
-        self.assertRegex(self.program("run", "-", "--set", "-", stdin=FORMS["CRLF"](text)), r"\A0\n")
+        def run(form):
+            return self.program("run", "-", "--backend", "local", "--servers", 1, "--port", self.port, "--set", "-",
+                                stdin=FORMS[form]("snapCount=55\n\nwait 10ms\n"))
+
+        self.assertRegex(run("CRLF"), r"\A0\n")
         for form in ("UTF-16BE", "CR"):
-            self.assertIn("must be UTF-8 with LF or CRLF", self.program("run", "-", "--set", "-", stdin=FORMS[form](text)))
+            self.assertIn("must be UTF-8 with LF or CRLF", run(form))
 
     def test_comment_in_a_legacy_encoding(self):
         clean = self.serve({})
@@ -190,12 +193,11 @@ class OurPrograms(ClusterCase):
 
     def test_cluster_in_a_directory_with_a_number_sign(self):
         cluster = Cluster(os.path.join(self.home, "course #1 ; 2"))
-        with contextlib.ExitStack() as stack:
-            stack.callback(cluster, "stop")
-            self.create(cluster=cluster)
-            self.znode("create", "/kept", "data", cluster=cluster)
-            cluster.ok("restart")
-            self.assertEqual(self.znode("get", "/kept", cluster=cluster), b"data")
+        self.addCleanup(cluster, "stop")
+        self.create(cluster=cluster)
+        self.znode("create", "/kept", "data", cluster=cluster)
+        cluster.ok("restart")
+        self.assertEqual(self.znode("get", "/kept", cluster=cluster), b"data")
 
 
 class ApacheServers(ApacheCase):
