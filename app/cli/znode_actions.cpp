@@ -115,8 +115,10 @@ Result<void> readCredentials(const QString& file, ZnodeInput& out) {
     const auto text = decodeText(*bytes, file.toStdString());
     QS_TRY(text);
 
-    out.credentials.push_back(text->substr(0, text->find('\n')));
-    if (out.credentials.back().contains(':')) return {};
+    const std::string& line = out.credentials.emplace_back(text->substr(0, text->find('\n')));
+    if (line.ends_with(' ') || line.ends_with('\t') || line.ends_with("\u00a0"))
+        process::printError(file.toStdString() + ": the line ends with white space, which is part of the password");
+    if (line.contains(':')) return {};
     return fileError(file, u"expected USER:PASSWORD"_s);
 }
 

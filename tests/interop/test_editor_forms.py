@@ -151,6 +151,7 @@ class OurPrograms(ClusterCase):
         credentials = pathlib.Path(self.home, "input")
         credentials.write_text("amy:密码 # 1 \n")
         self.znode("create", "/secret", "hidden", "--acl", "auth::cdrwa", "--auth", credentials)
+        self.assertIn("ends with white space", self.program("znode", "get", "demo", "/secret", "--auth", credentials))
 
         def import_subtree(content):
             self.cluster.znode("delete", "/copy")
