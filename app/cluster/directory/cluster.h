@@ -14,6 +14,8 @@
 //   socket          the daemon's socket
 //   owner           the ID of the process whose exit stops the cluster, if there is one
 //   history         what has happened in the cluster, as recordings that the daemon writes and deletes
+//   progress.json   the last write, and the number of the history's newest file
+//   session.secret  the secret from which the servers derive session passwords
 //   recordings      recordings saved from the Clusters tab
 // The configuration files are written once and then belong to the user. They alone define the servers.
 #pragma once
