@@ -23,6 +23,7 @@
 #include "app/gui/window/branch_dialog.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
+#include "engine/simulation/scenario/saved_by.h"
 
 #if QS_LOCAL_CLUSTERS
 #include "app/backend/server_logs/log_files.h"
@@ -371,7 +372,8 @@ QString RunFiles::defaultFileName() const {
     return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }
 
-void RunFiles::save(const QString& text) {
+void RunFiles::save(const QString& steps) {
+    const QString text = toQString(scenario::savedByLine()) + steps;
     if (m_afterKeeping) return keepRun(text);
 
     ui::FileRequest request{ui::FileRequest::Save, tr("Save run"), tr("Scenarios (*.scenario)"),

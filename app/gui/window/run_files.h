@@ -65,7 +65,7 @@ public:
     void requestOpen(const OpenRequest& request);
     /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the text, saves it
     /// to the folder of recent runs instead.
-    void save(const QString& text);
+    void save(const QString& steps);
     /// Saves scenario text to the folder of recent runs.
     void keepRun(const QString& text);
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if

@@ -12,6 +12,7 @@
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/line_reader.h"
+#include "engine/simulation/scenario/saved_by.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/given_state.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -35,7 +36,7 @@ constexpr VirtualTime DefaultTimeout = VirtualTime::ofMs(10'000);
 class IncrementalParser::Parser {
 public:
     Parser(std::string_view text, std::string file, ParameterOverrides settings, EnsembleCheck check)
-        : m_text(text), m_settings(std::move(settings)), m_check(check) {
+        : m_text(text), m_newerRelease(newerReleaseOf(text)), m_settings(std::move(settings)), m_check(check) {
         m_out.file = std::move(file);
         if (text.size() > MaxScenarioBytes)
             m_error = Error{m_out.file, makeText<Phrase::ScenarioTooLong>(MaxScenarioBytes >> 20U)};
@@ -84,7 +85,9 @@ public:
 
 private:
     Error inFile(const Error& e) const {
-        return {m_out.file.empty() ? e.location : m_out.file + ":" + e.location.english, e.text};
+        const Text text =
+            m_newerRelease ? makeText<Phrase::RunFromNewerRelease>(*m_newerRelease, QS_VERSION, e.text) : e.text;
+        return {m_out.file.empty() ? e.location : m_out.file + ":" + e.location.english, text};
     }
 
     void parseLine(LineReader& in) {
@@ -595,6 +598,7 @@ private:
     }
 
     std::string_view m_text;  ///< The remaining input.
+    const std::optional<std::string> m_newerRelease;
     const ParameterOverrides m_settings;
     EnsembleCheck m_check;
     std::optional<Error> m_error;

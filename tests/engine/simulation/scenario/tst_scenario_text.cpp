@@ -6,6 +6,7 @@
 #include "app/common/strings/translation.h"
 #include "engine/base/utf8.h"
 #include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/simulation/scenario/saved_by.h"
 #include "engine/simulation/scenario/scenario.h"
 
 namespace tst_scenario_text {
@@ -158,6 +159,19 @@ private slots:
         named.sort();
         known.sort();
         QCOMPARE(named, known);
+    }
+
+    void errorNamesTheNewerReleaseThatSavedTheRun() {
+        const auto errorOf = [](const std::string& firstLine) {
+            return scenario::parse(firstLine + "teleport 1\n", "run").error().message();
+        };
+        const std::string newer = "# Saved by Quorumscope 10.2.0\n";
+        QVERIFY(errorOf(newer).starts_with(
+            "run:2:1: the run is from the newer release 10.2.0, and this is Quorumscope " QS_VERSION));
+        QVERIFY(scenario::parse(newer + "kill 1\n", "run").ok());
+
+        for (const std::string& line : {scenario::savedByLine(), std::string("# Saved by Quorumscope 0.10.0\n")})
+            QCOMPARE(errorOf(line), errorOf("\n"));
     }
 
     void parsesHeader() {
