@@ -183,10 +183,6 @@
         <translation>显示(&amp;S)</translation>
     </message>
     <message>
-        <source>Enter a user name without colons or commas.</source>
-        <translation>请输入不含冒号和逗号的用户名。</translation>
-    </message>
-    <message>
         <source>Enter a password.</source>
         <translation>请输入密码。</translation>
     </message>
@@ -201,6 +197,10 @@
     <message>
         <source>New &amp;password</source>
         <translation>新密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Enter a user name without colons.</source>
+        <translation>请输入不含冒号的用户名。</translation>
     </message>
 </context>
 <context>
@@ -1205,6 +1205,18 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>the program failed when its leader was taken away: %1; the faults crash and isolate show how</source>
         <translation>移除 Leader 后程序失败：%1；故障 crash 和 isolate 可以显示具体过程</translation>
+    </message>
+    <message>
+        <source>The program uses ACLs or credentials, so this report hides protected values and the program&apos;s output. The files of each finding have them, and only you can read those files.</source>
+        <translation>程序使用了 ACL 或凭据，因此本报告隐藏了受保护的值和程序的输出。每个问题的文件中含有这些内容，且只有你能读取。</translation>
+    </message>
+    <message>
+        <source>%1 quotes protected values or output. Accept the findings again to replace those lines.</source>
+        <translation>%1 引用了受保护的值或输出。请重新接受这些问题，以替换相应的行。</translation>
+    </message>
+    <message>
+        <source>The output may have protected values, so it is only in %1</source>
+        <translation>输出可能含有受保护的值，因此只保存在 %1 中</translation>
     </message>
 </context>
 <context>
@@ -4153,6 +4165,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Apache ZooKeeper needs a path of ASCII characters without colons and backslashes; set %1 to such a directory</source>
         <translation>Apache ZooKeeper 要求路径仅包含 ASCII 字符，且不含冒号和反斜杠；请将 %1 设为这样的目录</translation>
+    </message>
+    <message>
+        <source>the cluster is from a newer release; it has format version %1, and this release reads version %2</source>
+        <translation>该集群来自更新的版本；其格式版本为 %1，而当前版本读取的是版本 %2</translation>
     </message>
 </context>
 <context>
@@ -8605,6 +8621,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>The export would exceed the limit of %1 MiB. Export smaller subtrees.</source>
         <translation>导出内容将超过 %1 MiB 的上限。请导出较小的子树。</translation>
     </message>
+    <message>
+        <source>a newer release wrote this export in format version %1, but Quorumscope %2 reads only version %3; upgrade Quorumscope</source>
+        <translation>此导出文件由较新的版本以格式版本 %1 写入，而 Quorumscope %2 只能读取版本 %3；请升级 Quorumscope</translation>
+    </message>
 </context>
 <context>
     <name>FaultArgument</name>
@@ -9921,6 +9941,18 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>Read %1 of %2 MiB...</source>
         <translation>已读取 %1 MiB，共 %2 MiB...</translation>
     </message>
+    <message>
+        <source>The part of the run before %1 was dropped, is damaged or was not stored.</source>
+        <translation>本次运行在 %1 之前的部分已被丢弃、已损坏或未曾存储。</translation>
+    </message>
+    <message>
+        <source>The history after %1 was deleted, is damaged or was not stored.</source>
+        <translation>%1 之后的历史记录已被删除、已损坏或未曾存储。</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
 </context>
 <context>
     <name>HistoryCoverage</name>
@@ -9947,10 +9979,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>The history has nothing from %1 to %2, when the cluster was started again.</source>
         <translation>从 %1 到 %2 集群再次启动之间没有历史记录。</translation>
-    </message>
-    <message>
-        <source>The history from %1 to %2 is damaged or was not stored.</source>
-        <translation>%1 至 %2 的历史记录已损坏或未曾存储。</translation>
     </message>
     <message>
         <source>The history has nothing from %1, when the daemon exited unexpectedly, to %2.</source>
@@ -9999,6 +10027,18 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>--since %1 is later than --until %2</source>
         <translation>--since %1 晚于 --until %2</translation>
+    </message>
+    <message>
+        <source>the history from %1 to %2 was deleted, is damaged or was not stored</source>
+        <translation>%1 至 %2 的历史记录已被删除、已损坏或未曾存储</translation>
+    </message>
+    <message>
+        <source>the history after %1 was deleted, is damaged or was not stored</source>
+        <translation>%1 之后的历史记录已被删除、已损坏或未曾存储</translation>
+    </message>
+    <message>
+        <source>the history is empty, because it was deleted, it is turned off, or the disk was full</source>
+        <translation>历史记录为空，原因是它已被删除、该功能已关闭，或磁盘曾被写满</translation>
     </message>
 </context>
 <context>
@@ -10510,6 +10550,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>The recording is damaged or incomplete, so incidents may be missing.</source>
         <translation>录制文件已损坏或不完整，因此可能遗漏异常事件。</translation>
+    </message>
+    <message>
+        <source>Part of the history before %1 is missing.</source>
+        <translation>%1 之前的历史记录缺少一部分。</translation>
     </message>
 </context>
 <context>
@@ -11075,6 +11119,26 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>Server %1 has been out of service since %2.</source>
         <translation>服务器 %1 自 %2 起无法提供服务。</translation>
     </message>
+    <message>
+        <source>Data loss</source>
+        <translation>数据丢失</translation>
+    </message>
+    <message>
+        <source>Acknowledged writes were lost</source>
+        <translation>已确认的写入丢失了</translation>
+    </message>
+    <message>
+        <source>The cluster started without its last write, %1. Earlier writes may be missing too.</source>
+        <translation>集群启动时缺少其最后一次写入（%1）。更早的写入可能也已丢失。</translation>
+    </message>
+    <message>
+        <source>At %1, server %2 became the leader without %3, the last write of the cluster&apos;s earlier runs. Earlier writes may be missing too.</source>
+        <translation>%1，服务器 %2 成为 Leader，但缺少 %3，即集群以往运行的最后一次写入。更早的写入可能也已丢失。</translation>
+    </message>
+    <message>
+        <source>This happens if the data files of a stopped cluster are deleted, damaged or replaced with an older backup. If that was not intended, stop the cluster before clients write to it, and restore the files.</source>
+        <translation>如果已停止集群的数据文件被删除、损坏或被较旧的备份替换，就会出现这种情况。如果这不是有意为之，请在客户端写入之前停止集群，并恢复这些文件。</translation>
+    </message>
 </context>
 <context>
     <name>IncidentsPage</name>
@@ -11147,6 +11211,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Crash the leader</source>
         <translation>让 Leader 崩溃</translation>
+    </message>
+    <message>
+        <source>No incidents in the recorded parts since %1.</source>
+        <translation>自 %1 以来，已记录的部分没有异常事件。</translation>
     </message>
 </context>
 <context>
@@ -16359,6 +16427,10 @@ token (czxid) %4</source>
         <source>ballot %1 has another value than &quot;%2&quot;, which was or can still be chosen in ballot %3. Every later ballot must then propose that value</source>
         <translation>提案编号 %1 的值不是“%2”，而该值已经或仍可能在提案编号 %3 中被选定。此后的每个提案编号都必须提议该值</translation>
     </message>
+    <message>
+        <source>the run is from the newer release %1, and this is Quorumscope %2: %3</source>
+        <translation>这次运行由更新的版本 %1 保存，而当前是 Quorumscope %2：%3</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -21039,6 +21111,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 cannot be deleted.</source>
         <translation>无法删除 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted</source>
+        <translation>未粘贴任何内容</translation>
     </message>
 </context>
 <context>
@@ -25761,10 +25837,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>可使用最近一次获取的 ACL 重新创建该 znode。</translation>
     </message>
     <message>
-        <source>The znode can be recreated with the open ACL.</source>
-        <translation>可使用对所有人开放的 ACL 重新创建该 znode。</translation>
-    </message>
-    <message>
         <source>This znode was deleted. Your changes have been kept. %1</source>
         <translation>该 znode 已被删除，你的更改已保留。%1</translation>
     </message>
@@ -25839,6 +25911,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>It cannot be recreated here, because the server hid the password hashes in its ACL.</source>
         <translation>服务器隐藏了其 ACL 中的密码哈希，因此无法在此重新创建。</translation>
+    </message>
+    <message>
+        <source>It cannot be recreated here, because its ACL is unknown.</source>
+        <translation>它的 ACL 未知，因此无法在此重新创建。</translation>
     </message>
 </context>
 <context>
