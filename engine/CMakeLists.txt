@@ -80,7 +80,8 @@ qs_module(invariants USES base zookeeper/tree zookeeper/config trace/command tra
 
 qs_module(analysis USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording invariants)
 qs_module(analysis/history USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording analysis)
-qs_module(analysis/incidents USES base zookeeper/codec trace/command trace/record trace/stream analysis analysis/history)
+qs_module(analysis/incidents USES base zookeeper/codec trace/command trace/record trace/stream trace/recording analysis
+          analysis/history)
 qs_module(analysis/logs USES base trace/record trace/recording analysis/history analysis/incidents)
 
 qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)

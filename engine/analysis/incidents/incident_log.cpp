@@ -4,6 +4,7 @@
 
 #include "engine/analysis/incidents/symptom_codec.h"
 #include "engine/analysis/incidents/symptom_detector.h"
+#include "engine/trace/recording/final_shutdown.h"
 
 namespace qs::analysis {
 
@@ -37,6 +38,10 @@ void thinOut(std::vector<Sample>& samples) {
     samples = std::move(out);
 }
 
+std::unique_ptr<SymptomDetector> detectorFor(trace::Recording& recording) {
+    return std::make_unique<SymptomDetector>(recording.header().settings, trace::findFinalShutdown(recording));
+}
+
 }  // namespace
 
 IncidentLog::IncidentLog() = default;
@@ -58,8 +63,7 @@ void IncidentLog::begin(trace::Recording& recording) {
     const trace::SegmentSummary& first = recording.summary(recording.firstSegment());
     m_startTime = m_endTime = first.startTime;
     m_stored.segmentFirstSeq = first.firstSeq;
-    if (!recording.symptoms(recording.firstSegment()))
-        m_detector = std::make_unique<SymptomDetector>(m_header.settings);
+    if (!recording.symptoms(recording.firstSegment())) m_detector = detectorFor(recording);
 }
 
 bool IncidentLog::isOvertaken(const trace::Recording& recording) const {
@@ -76,7 +80,7 @@ Result<bool> IncidentLog::readMore(trace::Recording& recording) {
     if (const std::optional<bool> hasRead = readStored(recording)) return *hasRead;
 
     begin(recording);
-    m_detector = std::make_unique<SymptomDetector>(m_header.settings);
+    m_detector = detectorFor(recording);
     return readRecords(recording);
 }
 

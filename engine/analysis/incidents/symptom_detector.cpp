@@ -42,7 +42,7 @@ void SymptomDetector::apply(const trace::Record& record, TableView tables) {
     if (record.at >= m_nextCheck) advance(record.at, tables);
     if (m_hasShutDown) return;
 
-    if (trace::as<trace::ClusterStopping>(record)) {
+    if (trace::as<trace::ClusterStopping>(record) || record.seq == m_stopSeq) {
         check(record.at, tables);
         m_sink.report({.start = record.at, .end = record.at, .detail = Shutdown{}});
         m_hasShutDown = true;

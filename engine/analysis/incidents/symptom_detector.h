@@ -15,8 +15,9 @@ namespace qs::analysis {
 
 class SymptomDetector final : public RecordConsumer {
 public:
-    /// Requires: hasIncidents(settings.protocol).
-    explicit SymptomDetector(const trace::EnsembleSettings& settings) : m_settings(withSlack(settings)) {}
+    /// The record `stopSeq` counts as a trace::ClusterStopping. Requires: hasIncidents(settings.protocol).
+    explicit SymptomDetector(const trace::EnsembleSettings& settings, std::optional<std::uint64_t> stopSeq = {})
+        : m_settings(withSlack(settings)), m_stopSeq(stopSeq) {}
     SymptomDetector(const SymptomDetector&) = delete;
     SymptomDetector& operator=(const SymptomDetector&) = delete;
 
@@ -36,6 +37,7 @@ private:
     void applyClockJump(const trace::Record& record);
 
     const trace::EnsembleSettings m_settings;
+    const std::optional<std::uint64_t> m_stopSeq;
     SymptomSink m_sink;
     SessionDirectory m_sessions;
     ProcessMonitor m_processes{m_settings, m_sink};
