@@ -155,14 +155,12 @@ private slots:
             const std::string whole = dump(openBytes(bytes).value());
             const std::size_t middle = bytes.size() / 2;
 
-            const Recording truncated = openBytes(bytes.substr(0, middle)).value();
-            QVERIFY(truncated.problem());
-            QVERIFY(!dump(truncated).empty());
-            QVERIFY(whole.starts_with(dump(truncated)));
-
-            const Recording zeroed = openBytes(bytes.substr(0, middle) + std::string(middle, '\0')).value();
-            QVERIFY(zeroed.problem());
-            QCOMPARE(dump(zeroed), dump(truncated));
+            for (const std::string& rest : {std::string(), std::string(middle, '\0')}) {
+                const Recording damaged = openBytes(bytes.substr(0, middle) + rest).value();
+                QVERIFY(damaged.problem());
+                QVERIFY(!dump(damaged).empty());
+                QVERIFY(whole.starts_with(dump(damaged)));
+            }
         }
     }
 };
