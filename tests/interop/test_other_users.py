@@ -164,14 +164,16 @@ class ProtectedCluster(ClientPortChecks, ClusterCase):
                  "extendedTypesEnabled=true", *server_lines]
         (directory / "zoo.cfg").write_text("\n".join(lines) + "\n")
         (directory / "myid").write_text("%d\n" % server)
-        process = subprocess.Popen([replica, directory / "zoo.cfg"], user=NOBODY, group=NOBODY, extra_groups=[],
-                                   stderr=subprocess.DEVNULL)
+        process = subprocess.Popen([replica, directory / "zoo.cfg"], user=NOBODY, group=NOBODY, extra_groups=[])
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
         return directory
 
     def server_lines(self, *servers):
         return ["server.%d=%s:%d:%d" % (each, LOOPBACK, *self.peer_ports(each)) for each in servers]
+
+    def server_logs(self):
+        return "".join(each.read_text() for each in pathlib.Path(self.cluster.directory).glob("*/log"))
 
     def assert_is_refused(self, intruder):
         def has_data():
@@ -181,7 +183,7 @@ class ProtectedCluster(ClientPortChecks, ClusterCase):
                         return True
             return False
 
-        require(lambda: has_data() or "refusing connections from another user" in self.cluster.ok("logs"),
+        require(lambda: has_data() or "refusing connections from another user" in self.server_logs(),
                 "the intruder is refused or has the data")
         self.assertFalse(has_data())
 
@@ -210,20 +212,14 @@ class CommonCases:
 
     @needs_root
     def test_other_user_on_the_port_of_a_stopped_server_receives_nothing(self):
-        self.start()
-        self.cluster.ok("exec", "kill 1")
-        self.cluster.ok("exec", "kill 2")
+        """The daemon reserves the ports of a server that has exited, but not of one that has never started."""
+        self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, *self.backend)
+        pathlib.Path(self.cluster.directory, "1", "data", "myid").unlink()
         with socket_of(NOBODY) as listener:
             listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-
-            def is_bound():
-                with contextlib.suppress(OSError):
-                    return listener.bind((LOOPBACK, self.peer_ports(1)[1])) is None
-                return False
-
-            require(is_bound, "the killed server has released its port")
+            listener.bind((LOOPBACK, self.peer_ports(1)[1]))
             listener.listen()
-            self.cluster.ok("exec", "restart 2")
+            self.assertEqual(self.cluster("start", "--owner", os.getpid()).returncode, 1)
             with listener.accept()[0] as link:
                 link.settimeout(DEADLINE)
                 self.assertEqual(link.recv(1), b"")
@@ -234,7 +230,9 @@ class OurServers(CommonCases, ProtectedCluster):
     def assert_member_id_is_refused(self):
         self.protect_data(self.address)
         self.cluster.ok("exec", "kill 3")
-        self.assert_is_refused(self.start_intruder(3, self.server_lines(1, 2, 3)))
+        own = free_block(2, self.port + 30)
+        lines = [*self.server_lines(1, 2), "server.3=%s:%d:%d" % (LOOPBACK, own, own + 1)]
+        self.assert_is_refused(self.start_intruder(3, lines))
 
     @needs_root
     def test_other_user_cannot_join_under_the_id_of_a_member(self):
@@ -409,7 +407,7 @@ class ApacheServers(CommonCases, ProtectedCluster):
         self.cluster.environment["JAVA_HOME"] = str(java.parents[1])
         self.cluster.ok("create", "--port", self.port, "--apache")
         self.assertNotEqual(self.cluster("start", "--owner", os.getpid()).returncode, 0)
-        self.assertIn("ignores LD_PRELOAD", self.cluster.ok("logs"))
+        self.assertIn("ignores LD_PRELOAD", self.server_logs())
 
 
 if __name__ == "__main__":
