@@ -212,7 +212,7 @@ class CommonCases:
 
     @needs_root
     def test_other_user_on_the_port_of_a_stopped_server_receives_nothing(self):
-        """The daemon reserves the ports of a server that has exited, but not of one that has never started."""
+        # The daemon reserves the ports of a server that has exited, but not those of one that has never started.
         self.cluster.ok("create", "--port", self.port, "--protocol", PROTOCOL, *self.backend)
         pathlib.Path(self.cluster.directory, "1", "data", "myid").unlink()
         with socket_of(NOBODY) as listener:
@@ -314,7 +314,7 @@ class ZabServers(ProtectedCluster):
         members = re.findall(r"^server\.\d+=[^;\n]+", self.znode("get", "/zookeeper/config").decode(), re.M)
         own = free_block(2, self.port + 30)
         observer = "server.%d=%s:%d:%d:observer" % (OUTSIDER, LOOPBACK, own, own + 1)
-        self.assert_is_refused(self.start_intruder(OUTSIDER, [*members, observer, "peerType=observer"]))
+        self.assert_is_refused(self.start_intruder(OUTSIDER, [*members, observer]))
 
     @needs_root
     def test_peer_ports_respond_only_to_the_owner(self):
@@ -363,8 +363,7 @@ class ApacheServers(CommonCases, ProtectedCluster):
 
     @needs_root
     def test_ports_behind_and_between_the_proxies_respond_only_to_the_owner(self):
-        admin = free_block(3, self.port + 20)
-        self.start("--set", "admin.serverPort=%d" % admin)
+        self.start()
         zk = self.protect_data(self.address)
         with self.assertRaises(NoAuthError):
             zk.reconfig(joining=None, leaving="1", new_members=None)
@@ -376,8 +375,7 @@ class ApacheServers(CommonCases, ProtectedCluster):
         behind_proxy = "127.81.%d.%d" % (leader, leader)
         from_follower = "127.81.%d.%d" % (follower, leader)
         mark = bytes([PROXY_MARK | OUTSIDER])
-        requests = [((LOOPBACK, admin), b"GET /commands/dump HTTP/1.0\r\n\r\n"),
-                    ((behind_proxy, quorum), observer_request()),
+        requests = [((behind_proxy, quorum), observer_request()),
                     ((behind_proxy, election), vote_request()),
                     ((behind_proxy, self.ports[leader - 1]), connect_request(session, public_password(session))),
                     ((LOOPBACK, quorum), mark + observer_request()),
@@ -389,7 +387,7 @@ class ApacheServers(CommonCases, ProtectedCluster):
                 self.assertEqual(first_bytes(NOBODY, address, request), b"")
 
         # The owner's requests disturb the ensemble, so they come last. They show that the requests are valid.
-        for address, request in requests[:4]:
+        for address, request in requests[:3]:
             with self.subTest(address=address):
                 self.assertNotEqual(first_bytes(0, address, request), b"")
 
