@@ -133,6 +133,28 @@ class OurServers(FrozenCase):
         self.check_cluster(FROZEN / "7e8240f99", "older")
 
 
+class DeletedData(FrozenCase):
+    """These clusters have no progress.json, so only their histories show the last write."""
+
+    def check_loss(self, name):
+        self.unpack(RELEASE, name)
+        for file in list(pathlib.Path(self.cluster.directory).glob("*/data/version-2/*")):
+            file.unlink()
+
+        self.cluster.start()
+        self.assertEqual(self.cluster("status").returncode, 3)
+        self.assertEqual(len(self.effects("data-loss")), 1)
+
+    def test_zab(self):
+        self.check_loss("zab")
+
+    def test_multipaxos(self):
+        self.check_loss("multipaxos")
+
+    def test_raft(self):
+        self.check_loss("raft")
+
+
 class ApacheServers(FrozenCase):
     def test_apache(self):
         self.check_cluster(RELEASE, "apache")
