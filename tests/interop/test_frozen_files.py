@@ -7,9 +7,10 @@ import sys
 import tempfile
 import unittest
 
+from kazoo.exceptions import NoAuthError
+
 from harness import DEADLINE, PROGRAM, Cluster, claim_range, main, require
 from history_queries import HistoryQueries
-from kazoo.exceptions import NoAuthError
 from kazoo_clients import client, stop
 
 FROZEN = pathlib.Path(__file__).resolve().parent.parent / "frozen"

@@ -152,7 +152,7 @@ class ProtectedCluster(ClientPortChecks, ClusterCase):
         """Returns the server's quorum port and election port."""
         files = pathlib.Path(self.cluster.directory, str(server)).glob("zoo.cfg*")
         text = "".join(each.read_text() for each in files if each.suffix not in (".tmp", ".next"))
-        return tuple(map(int, re.search(r"^server\.%d=[^:]+:(\d+):(\d+)" % server, text, re.M).groups()))
+        return tuple(map(int, re.search(r"^server\.%d=[^:]+:(\d+):(\d+)" % server, text, re.MULTILINE).groups()))
 
     def start_intruder(self, server, server_lines):
         """Runs quorumscope-replica as another user. Returns its directory."""
@@ -311,7 +311,7 @@ class ZabServers(ProtectedCluster):
     def test_other_user_cannot_join_as_an_observer(self):
         self.start("--listen", "0.0.0.0")
         self.protect_data("%s:%d" % (LOOPBACK, self.port))
-        members = re.findall(r"^server\.\d+=[^;\n]+", self.znode("get", "/zookeeper/config").decode(), re.M)
+        members = re.findall(r"^server\.\d+=[^;\n]+", self.znode("get", "/zookeeper/config").decode(), re.MULTILINE)
         own = free_block(2, self.port + 30)
         observer = "server.%d=%s:%d:%d:observer" % (OUTSIDER, LOOPBACK, own, own + 1)
         self.assert_is_refused(self.start_intruder(OUTSIDER, [*members, observer]))

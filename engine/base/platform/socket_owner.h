@@ -5,9 +5,9 @@
 // (engine/server/guard) uses them inside a Java runtime.
 #pragma once
 
-#include <cstdint>
+#include <sys/socket.h>
 
-struct sockaddr;
+#include <cstdint>
 
 namespace qs::platform {
 
