@@ -117,7 +117,7 @@ Result<void> readCredentials(const QString& file, ZnodeInput& out) {
 
     const std::string& line = out.credentials.emplace_back(text->substr(0, text->find('\n')));
     if (line.ends_with(' ') || line.ends_with('\t') || line.ends_with("\u00a0"))
-        process::printError(file.toStdString() + ": the line ends with white space, which is part of the password");
+        process::printDiagnostic(file + u": the line ends with white space, which is part of the password"_s);
     if (line.contains(':')) return {};
     return fileError(file, u"expected USER:PASSWORD"_s);
 }
