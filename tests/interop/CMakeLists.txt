@@ -151,7 +151,7 @@ qs_add_test(interop_staged_logs "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_
 
 # The frozen clusters have fixed ports.
 set(frozen_files ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_frozen_files.py $<TARGET_FILE:quorumscope>)
-qs_add_test(interop_frozen_files interop ${frozen_files} Files OurServers)
+qs_add_test(interop_frozen_files interop ${frozen_files} Files OurServers DeletedData)
 qs_add_test(interop_apache_frozen_files "interop;zookeeper" ${frozen_files} ApacheServers)
 set_tests_properties(interop_frozen_files interop_apache_frozen_files PROPERTIES RESOURCE_LOCK frozen_ports)
 
