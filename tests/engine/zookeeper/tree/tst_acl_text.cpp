@@ -76,14 +76,14 @@ private slots:
     void readsCommaInId() {
         const std::vector<Acl> acl{
             {AllPermissions, "x509", "CN=kafka,OU=eng,O=Acme"}, {1, "digest", "Doe, J:hash="}, {2, "sasl", "a:r,\"b"}};
-        const std::string text = R"(x509:CN=kafka,OU=eng,O=Acme:cdrwa,digest:Doe, J:hash=:r,"sasl":"a:r,\"b":w)";
+        const std::string text = "x509:CN=kafka,OU=eng,O=Acme:cdrwa,digest:Doe, J:hash=:r,\"sasl\":\"a:r,\\\"b\":w";
         QVERIFY(parseAcl(text) == acl);
         QCOMPARE(formatAcl(acl), text);
     }
 
     void doesNotTakeMistypedEntryForPartOfId() {
         for (const char* text : {"sasl:bob,world:anyone:r", "sasl:bob:rx,sasl:eve:r", "sasl:bob,auth::cdrwa",
-                                 "x509:CN=a,O=b", "world:anyone:r,", "", R"("sasl":"a:b,c:r)"})
+                                 "x509:CN=a,O=b", "world:anyone:r,", "", "\"sasl\":\"a:b,c:r"})
             QVERIFY2(!parseAcl(text), text);
     }
 };
