@@ -98,7 +98,8 @@ TypedAcl parseTypedAcl(const QString& text) {
             const std::optional<tree::Acl> entry = tree::takeAclEntry(rest);
             if (!entry)
                 return invalidEntry(
-                    rest, TypedAcl::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa"));
+                    rest.substr(0, rest.find(',')),
+                    TypedAcl::tr("expected SCHEME:ID:PERMISSIONS, with permissions from the letters cdrwa"));
 
             if (TypedAcl checked = checkedAcl(*entry); !checked.error.isEmpty()) return checked;
             out.entries.push_back(*entry);

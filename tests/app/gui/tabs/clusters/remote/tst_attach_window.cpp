@@ -462,8 +462,7 @@ private slots:
         execute("client ada: delete /app/child");
         EVENTUALLY_VERIFY(part<QAbstractButton>("znodeCreateAgain")->isVisible());
         clickButton("znodeCreateAgain");
-        EVENTUALLY_VERIFY(labelText("stat4").startsWith(acl) &&
-                          !part<QAbstractButton>("znodeCreateAgain")->isVisible());
+        EVENTUALLY_VERIFY(labelText("stat4").endsWith(u"version 0"));  // The deleted znode had ACL version 1.
         EVENTUALLY_COMPARE(firstAclEntry(), acl);
     }
 
