@@ -21,7 +21,7 @@ constexpr auto InvisibleCharacters = std::to_array<std::string_view>(
     {"\u00a0", "\u2002", "\u2003", "\u2007", "\u2009", "\u200b", "\u200e", "\u202f", "\u2060", "\u3000", "\ufeff"});
 constexpr std::string_view Latin1NoBreakSpace = "\xa0";
 constexpr auto Quotes = std::to_array<std::string_view>({"\"", "'", "\u201c", "\u201d", "\u2018", "\u2019"});
-constexpr auto CommentSigns = std::to_array<std::string_view>({"#", ";", "//"});
+constexpr auto CommentSigns = std::to_array<std::string_view>({"#", "!", ";", "//"});
 
 struct StrayText {
     std::size_t offset = 0;  ///< Where the stray text starts in the value.
@@ -63,7 +63,7 @@ std::optional<StrayText> findComment(const Property& property) {
         const std::string_view before = text.substr(0, at);
         const bool followsSpace =
             before.ends_with(' ') || before.ends_with('\t') || !suffixAmong(InvisibleCharacters, before).empty();
-        const bool needsNoSpace = sign == "#" && (at == 0 || isPathKey(property.key));
+        const bool needsNoSpace = isPathKey(property.key) ? sign == "#" || sign == ";" : sign == "#" && at == 0;
         if (!followsSpace && !needsNoSpace) continue;
 
         return StrayText{.offset = at,
@@ -101,9 +101,21 @@ std::optional<StrayText> findInvisibleCharacter(const Property& property) {
                                             trailing > 0 ? "ends" : "starts")};
 }
 
+/// Finds a path that only a shell or Windows understands. A server would create it in its working directory.
+std::optional<StrayText> findForeignPath(const Property& property) {
+    const std::string_view text = property.maskedValue;
+    const bool hasDrive = text.size() > 1 && text[1] == ':';
+    const bool needsExpansion = text.starts_with('~') || text.starts_with('$') || text.starts_with('%');
+    if (!isPathKey(property.key) || !(hasDrive || needsExpansion)) return std::nullopt;
+
+    return StrayText{.intended = {},
+                     .message = hasDrive ? "this is a Windows path; write a path such as /var/lib/zookeeper"
+                                         : "~ and variables are not expanded; write the full path"};
+}
+
 std::vector<StrayText> findStrayText(const Property& property) {
     std::vector<StrayText> out;
-    for (const auto find : {findComment, findQuotes, findInvisibleCharacter})
+    for (const auto find : {findComment, findQuotes, findInvisibleCharacter, findForeignPath})
         if (const std::optional<StrayText> found = find(property)) out.push_back(*found);
     return out;
 }

@@ -100,6 +100,22 @@ private slots:
         QVERIFY(isRefused(problemOf("dataDir=/a #1/data # note", {"/a #1", "/a #1/data"}), "comment"));
     }
 
+    void refusesEveryCommentSignAfterPath() {
+        for (const char* line : {"dataDir=/d ! note", "dataDir=/d;note", "dataDir=/d // note"})
+            QVERIFY2(isRefused(problemOf(line), "comment"), line);
+        QCOMPARE(problemOf("dataDir=/a!b//c"), QString());
+    }
+
+    void refusesPathOfShellOrWindowsUnlessItExists() {
+        for (const char* line : {"dataDir=~/zk", "dataDir=$HOME/zk", "dataDir=${ZOO_DATA}", "dataLogDir=%TEMP%"})
+            QVERIFY2(isRefused(problemOf(line), "not expanded"), line);
+        for (const char* line : {"dataDir=C:\\zookeeper\\data", "dataDir=d:/zookeeper"})
+            QVERIFY2(isRefused(problemOf(line), "Windows"), line);
+
+        QCOMPARE(problemOf("dataDir=~/zk", {"~"}), QString());
+        QCOMPARE(problemOf("dataDir=/a/~b/$c"), QString());
+    }
+
     void warnsAboutSecretWithoutShowingIt() {
         QCOMPARE(problemOf("sessionSecret=hush#1"), QString());
         const QString problem = problemOf("sessionSecret=hush #1");
