@@ -33,7 +33,7 @@ APPEND = """
 zk.retry(lambda: zk.set("/secret", zk.get("/secret")[0] + b"+"))
 """
 RELEASED_LINE = f'applied-twice response-lost setData /secret "/secret = {SECRET}++"'
-HIDDEN_LINE = 'applied-twice response-lost setData /secret "/secret = <hidden>"'
+HIDDEN_LINE = 'applied-twice response-lost setData /secret "/secret = <hidden, longer>"'
 
 
 class ProtectedValues(FaultTestCase):
@@ -56,7 +56,7 @@ class ProtectedValues(FaultTestCase):
     def test_value_is_hidden_and_finding_reproduces(self):
         program = python(START + SIGN_IN + CREATE + APPEND + 'zk.set("/public", b"%d" % zk.exists("/secret").version)')
         [run] = self.fault_test(1, *LOST, *program)["findings"][0]["runs"]
-        self.assertEqual([row["actual"] for row in run["data"]], ['"2"', '"<hidden>"'])
+        self.assertEqual([row["actual"] for row in run["data"]], ['"2"', '"<hidden, longer>"'])
 
         for options in ([], ["--json"]):
             printed = self.expect(1, *shlex.split(run["reproduce"]), "--junit=run.xml", *options)
@@ -75,6 +75,12 @@ else:
 """
         self.fault_test(0, "--accepted=accepted.txt", "--accept", *LOST, *python(program))
         self.assertIn("/secret = <hidden>", (self.folder / "accepted.txt").read_text())
+
+    def test_other_kind_of_damage_is_a_new_finding(self):
+        (self.folder / "accepted.txt").write_text(HIDDEN_LINE + "\n")
+        empties = 'zk.retry(lambda: zk.set("/secret", b"" if zk.get("/secret")[1].version else SECRET + b"+"))'
+        report = self.fault_test(1, "--accepted=accepted.txt", *LOST, *python(START + BY_ADDRESS + CREATE + empties))
+        self.assertIn("<hidden, empty>", report["findings"][0]["runs"][0]["acceptLine"])
 
     def test_output_is_hidden(self):
         echo = """

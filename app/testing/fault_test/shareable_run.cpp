@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "app/testing/fault_test/foreign_output.h"
+#include "app/testing/test_run/value_pattern.h"
 
 namespace qs::testing {
 
@@ -16,6 +17,14 @@ namespace {
 QString shareableOutput(const QString& output, const ProtectedData& secrets) {
     const QString error = errorLineOf(output);
     return shareableLine(error.isEmpty() ? lastMessageOf(output) : error, secrets);
+}
+
+/// Tells kinds of damage apart without revealing the value, so that accepting one does not accept the others.
+std::string hiddenDamage(const std::string& expectedPattern, const std::string& actual) {
+    const ValuePattern expected(expectedPattern, ValuePattern::Subject::Data);
+    if (actual.empty()) return "<hidden, empty>";
+    if (expected.hasWildcards() || actual.size() == expected.prefix().size()) return HiddenValue;
+    return actual.size() > expected.prefix().size() ? "<hidden, longer>" : "<hidden, shorter>";
 }
 
 }  // namespace
@@ -32,8 +41,8 @@ QString shareableLine(const QString& line, const ProtectedData& secrets) {
 DataDifference shareableDifference(DataDifference difference, const ProtectedData& secrets) {
     if (!difference.expected.data || !secrets.covers(difference.expected.path)) return difference;
 
+    difference.example.data = hiddenDamage(*difference.expected.data, difference.example.data);
     difference.expected.data = HiddenValue;
-    difference.example.data = HiddenValue;
     difference.example.previousData.reset();
     return difference;
 }

@@ -24,7 +24,7 @@ bool isReportedStep(const scenario::Scenario& played, std::size_t index, const s
 std::string hiddenFailureOf(const scenario::StepAction& step, const scenario::StepAction& hidden,
                             const std::string& message) {
     const auto* run = std::get_if<scenario::RunCommand>(&step);
-    if (!run) return scenario::format(hidden) + " failed; the values may be protected, so only the recording has them";
+    if (!run) return scenario::format(hidden) + " failed; the values may be protected, so see the recording for them";
 
     // The reason for a refusal has no values, but the message also quotes the command.
     const QString replacement = toQString(std::get<scenario::RunCommand>(hidden).text);
