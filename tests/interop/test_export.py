@@ -87,6 +87,10 @@ class Export(unittest.TestCase):
         with open(self.export("b.mmd"), encoding="utf-8") as file:
             self.assertNotIn("<", file.read())
 
+    def test_files_are_private(self):
+        for name in "a.svg", "a.mmd":
+            self.assertEqual(os.stat(self.export(name)).st_mode & 0o077, 0)
+
     def test_failed_expectation_is_reported(self):
         with open(self.path("run.scenario"), "w", encoding="ascii") as file:
             file.write("wait 1s\nexpect no leader within 10ms\n")

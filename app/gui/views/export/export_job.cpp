@@ -34,7 +34,7 @@ Result<void> ExportJob::write() {
     m_bytes = *bytes;
 
     if (m_path.isEmpty()) return {};
-    return saveFile(m_path, m_bytes);
+    return saveFile(m_path, m_bytes, io::FileAccess::OwnerOnly);  // It shows values, whatever their ACLs.
 }
 
 }  // namespace qs::views
