@@ -75,6 +75,15 @@ class ChangedFiles(ClusterCase):
         self.assert_nothing_lost(server)
         self.assertEqual(self.cluster.ok("logs").count("server %d %s" % (server, CHANGED)), 1)
 
+    def test_status_shows_the_zxid_of_a_repaired_server(self):
+        self.cluster.ok("stop")
+        self.cluster.start()
+        server = self.follower()
+        self.cluster.ok("stop", server)
+        shutil.rmtree(self.data(server))
+        self.cluster.ok("start", server)
+        require(lambda: self.cluster.servers()[server - 1]["lastZxid"] != "0x0", "the status has the server's zxid")
+
     def test_directory_deleted_while_running(self):
         server = self.follower()
         self.cluster.ok("exec", "freeze %d" % server)
@@ -254,6 +263,16 @@ class DataLoss(HistoryQueries, ClusterCase):
         self.cluster.ok("stop")
         self.assertFalse(self.start_reports_loss())
         self.assertEqual(self.effects("data-loss"), [loss])
+
+    def test_data_is_deleted_while_the_daemon_runs(self):
+        self.begin()
+        self.cluster.ok("restart")
+        self.cluster.ok("exec", "stop all")
+        self.wipe(*SERVERS)
+        self.cluster("start")
+
+        self.assertEqual(self.await_effect("data-loss")["zxid"], self.zxid)
+        self.assertEqual(self.cluster("status").returncode, 3)
 
     def test_majority_starts_without_the_only_server_that_has_the_data(self):
         self.begin()

@@ -46,7 +46,8 @@ std::optional<Text> DataLossMonitor::onLeaderServing(const trace::ServingStarted
     // An Apache server can name a zxid for which the trace has no transaction.
     const bool isLost =
         serving.txn ? analysis::lacksWrite(serving.txn, m_lastWrite, tables) : serving.zxid < m_lastWrite.zxid;
-    if (m_state == State::AwaitingLeader && isLost) {
+    const bool mayHaveOtherData = m_state == State::AwaitingLeader || m_hasLostDisk;
+    if (isLost && mayHaveOtherData) {
         m_state = State::AwaitingNotice;
         m_survivingWrite = analysis::lastWriteUpTo(serving.txn, tables);
         return makeText<Phrase::EpochMissingAckedWrite>(serving.epoch, toHex(m_lastWrite.zxid));
@@ -55,7 +56,7 @@ std::optional<Text> DataLossMonitor::onLeaderServing(const trace::ServingStarted
     // The leader can have newer writes, such as those of a restored backup, or the last ones before a crash.
     m_state = State::Tracking;
     const analysis::LastWrite served = analysis::lastWriteUpTo(serving.txn, tables);
-    if (served.zxid > m_lastWrite.zxid || (isLost && m_hasLostDisk)) m_lastWrite = served;
+    if (served.zxid > m_lastWrite.zxid) m_lastWrite = served;
     return std::nullopt;
 }
 

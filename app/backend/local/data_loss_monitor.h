@@ -1,5 +1,6 @@
-// Compares the history with which a cluster begins to serve to the last write of its earlier runs. The checkers cannot
-// do that, because they see only one run. A single server that lacks data is no loss, so only the leader is examined.
+// Compares the history with which a leader begins to serve to the cluster's last write, at the start of a run and after
+// a server has lost its files. The checkers cannot do that, because they see only one run.
+// A single server that lacks data is no loss, so only the leader is examined.
 #pragma once
 
 #include "engine/analysis/history/last_write.h"
@@ -11,7 +12,7 @@ public:
     /// `inherited` is the last write of the earlier runs.
     explicit DataLossMonitor(const analysis::LastWrite& inherited = {});
 
-    /// Applies the next record. If it shows that the inherited write is lost, returns the text of a Notice, which the
+    /// Applies the next record. If it shows that the last write is lost, returns the text of a Notice, which the
     /// caller must add to the trace.
     std::optional<Text> apply(const trace::Record& record, const trace::Tables& tables);
     /// Whether the record is such a Notice.
@@ -33,7 +34,7 @@ private:
     NodeSet m_leading;
     NodeSet m_serving;
     bool m_hasGap = false;
-    bool m_hasLostDisk = false;  ///< The checkers report the writes that are lost within a run.
+    bool m_hasLostDisk = false;  ///< The files of a server have been deleted or replaced during this run.
 };
 
 }  // namespace qs::backend

@@ -103,6 +103,7 @@ void LocalTraceSource::trackServer(const trace::Record& record) {
     if (const auto* durable = trace::as<trace::Persisted>(record))
         last = durable->what == trace::PersistedKind::Truncation ? durable->zxid : std::max(last, durable->zxid);
     if (const auto* executed = trace::as<trace::SlotExecuted>(record)) last = Zxid{executed->slot};
+    if (const auto* reset = trace::as<trace::TreeReset>(record)) last = std::max(last, reset->zxid);
     if (trace::as<trace::DiskLost>(record)) last = {};
 }
 

@@ -239,7 +239,7 @@ QString IncidentText::summary() const {
     const Effect& effect = m_incident.mainEffect();
     const Symptom& symptom = effect.symptom;
     if (const auto* loss = symptom.as<DataLoss>()) {
-        return tr("The cluster started without its last write, %1. Earlier writes may be missing too.")
+        return tr("The cluster has lost its last write, %1. Earlier writes may be missing too.")
             .arg(RequestText::txnId(loss->lastWrite, m_run));
     }
     if (const auto* herd = symptom.as<Herd>()) return describeHerd(*herd);
@@ -283,12 +283,12 @@ QString IncidentText::describe(const Effect& effect) const {
     const QString period = periodOf(symptom.start, symptom.end);
     if (const auto* loss = symptom.as<DataLoss>()) {
         return paragraphOf(
-            {tr("At %1, server %2 became the leader without %3, the last write of the cluster's earlier runs. Earlier "
+            {tr("At %1, server %2 became the leader without %3, the cluster's last write. Earlier "
                 "writes may be missing too.")
                  .arg(start, toQString(symptom.node), RequestText::txnId(loss->lastWrite, m_run)),
-             tr("This happens if the data files of a stopped cluster are deleted, damaged or replaced with an older "
+             tr("This happens if the data files of a quorum are deleted, damaged or replaced with an older "
                 "backup. If that was not intended, stop the cluster before clients write to it, and restore the "
-                "files.")});
+                "files. Otherwise, stop and start the cluster to accept the loss.")});
     }
     if (const auto* herd = symptom.as<Herd>()) {
         return paragraphOf(

@@ -246,7 +246,7 @@ void ClusterPage::updateBanner() {
                broken != report.servers.end()) {
         text = tr("Server %1 cannot start: %2").arg(broken->id.value).arg(broken->problem);
     } else if (report.violationCount > 0) {
-        text = tr("An invariant was violated. The log has the details.");
+        text = tr("An invariant was violated, or data was lost. The Debug tab and the log have the details.");
     } else if (report.needsClusterRestart || std::ranges::any_of(report.servers, &ServerStatus::needsRestart)) {
         text = tr("The configuration has changed. The servers must restart to apply it.");
         button = canRestartRolling() ? tr("Rolling restart") : tr("Restart cluster");
