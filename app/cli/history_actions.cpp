@@ -310,10 +310,11 @@ Result<void> runOnHistory(const HistoryOptions& options, HistoryOutput& output) 
     return HistoryCommand(**source, options, output).run();
 }
 
-/// Reports what the recording lacks of the latest run of the cluster `name`, if that is a cluster.
-void noteMissingParts(const QString& name, trace::Recording& run, HistoryOutput& output) {
+/// Reports what the recording lacks of the latest run of the cluster `name`, if that is a cluster. Returns true if the
+/// end of the history is missing, so that the recording may be that of an earlier run.
+bool noteMissingParts(const QString& name, trace::Recording& run, HistoryOutput& output) {
     const auto cluster = cluster::Cluster::open(name);
-    if (!cluster) return;
+    if (!cluster) return false;
 
     const analysis::WallClock clock(run.header().startUnixMs);
     const trace::SegmentSummary& first = run.summary(run.firstSegment());
@@ -321,33 +322,36 @@ void noteMissingParts(const QString& name, trace::Recording& run, HistoryOutput&
         output.note(HistoryCommand::tr("The part of the run before %1 was dropped, is damaged or was not stored.")
                         .arg(model::HistoryText::time(first.startTime, clock)));
     }
-    if (cluster->state() == cluster::Cluster::State::Running) return;
+    if (cluster->state() == cluster::Cluster::State::Running) return false;
 
     const bool isDamaged = run.problem() && !run.isUnfinished();
-    if (isDamaged || cluster::MissingFiles(*cluster).areLast()) {
+    const bool lacksEnd = isDamaged || cluster::MissingFiles(*cluster).areLast();
+    if (lacksEnd) {
         output.note(HistoryCommand::tr("The history after %1 was deleted, is damaged or was not stored.")
                         .arg(model::HistoryText::time(run.summary(run.lastSegment()).endTime, clock)));
     }
 
     const QStringList paths = cluster::historyFiles(cluster->historyDirectory());
-    if (paths.isEmpty() || QFileInfo(paths.last()).size() == 0) return;
+    if (paths.isEmpty() || QFileInfo(paths.last()).size() == 0) return lacksEnd;
     if (const auto header = backend::readTraceHeader(paths.last()); !header) output.warn(header.error());
+    return lacksEnd;
 }
 
 /// Runs `trace`, `check` or `record`, and returns the exit code.
 int runOnLatestRun(const HistoryOptions& options, HistoryOutput& output) {
     const auto run = openLatestRun(options.sources.first());
     if (!run) return process::failWith(translated(run.error()).toStdString());
-    noteMissingParts(options.sources.first(), **run, output);
+    const bool lacksEnd = noteMissingParts(options.sources.first(), **run, output);
+    const auto unlessIncomplete = [lacksEnd](int code) { return code == 0 && lacksEnd ? process::ExitRefused : code; };
 
     if (const auto* save = std::get_if<SaveRecording>(&options.action))
-        return process::exitCodeOf(saveRun(**run, save->outputPath, output));
+        return unlessIncomplete(process::exitCodeOf(saveRun(**run, save->outputPath, output)));
 
     return runAction("quorumscope", [&]() -> Result<int> {
         const auto read = isOneOf<PrintTrace>(options.action) ? printTrace : checkTrace;
         const Result<int> exitCode = read(**run, options.printsJson, std::cout);
         if (!exitCode) return Error{options.sources.first().toStdString(), exitCode.error().message()};
-        return *exitCode;
+        return unlessIncomplete(*exitCode);
     });
 }
 

@@ -120,7 +120,7 @@ void HistoryCoverage::reportBeginning(const HistoryRun& first) {
     const bool lacksBeginning = !first.hasBeginning() || m_missing.precede(first.startUnixMs());
     m_isIncomplete = m_isIncomplete || lacksBeginning;
     if (first.isLive() && first.part().paths.empty()) {
-        m_output.note(tr("The history is not being stored, because it is turned off or the disk has no room. The "
+        m_output.note(tr("The history is not being stored, because it is turned off or does not fit. The "
                          "daemon has only the part from %1 on.")
                           .arg(time(startMs)));
     } else if (lacksBeginning) {

@@ -86,6 +86,32 @@ class Gaps(HistoryQueries, ClusterCase):
         self.assertEqual(self.files()[:-1], earlier[1:])
         self.assertIn("What precedes it was dropped", self.history("incidents", status=1).stderr)
 
+    def test_small_file_does_not_give_way(self):
+        if not (disk := self.on_small_disk()):
+            return
+        self.create()
+        for _ in range(2):
+            self.cluster.ok("restart")
+        self.cluster.ok("stop")
+        small, *large = self.files()
+        for file in large:
+            file.write_bytes(file.read_bytes() + bytes(7 << 20))
+
+        self.fill(disk, 10 << 20)
+        self.cluster.start()
+        self.assertEqual(self.files()[:2], [small, large[1]])
+
+    def test_turning_the_history_off_deletes_nothing(self):
+        self.create()
+        self.cluster.ok("stop")
+        files = self.files()
+        marker = pathlib.Path(self.cluster.directory, "cluster.json")
+        marker.write_text(json.dumps(dict(json.loads(marker.read_text()), historyMiB=0)))
+
+        self.cluster.start()
+        self.cluster.ok("stop")
+        self.assertEqual(self.files(), files)
+
     def test_stop_while_the_file_system_is_full(self):
         if not (disk := self.on_small_disk()):
             return
@@ -105,7 +131,7 @@ class Gaps(HistoryQueries, ClusterCase):
             rest.write_bytes(bytes(8 << 20))
         self.cluster.ok("stop")
         self.assertRegex(self.history("incidents", status=1).stderr, "the history after .* was not stored")
-        self.assertIn("was not stored", self.history("trace").stderr)
+        self.assertIn("was not stored", self.history("trace", status=1).stderr)
 
         rest.unlink()
         pathlib.Path(disk, "filler").unlink()
@@ -124,6 +150,7 @@ class Gaps(HistoryQueries, ClusterCase):
             files[number].unlink()
             for action in ["incidents"], ["incidents", "--json"], ["requests"], ["sessions"]:
                 self.assertIn(remark, self.history(*action, status=status).stderr)
+        self.assertIn("history after", self.history("check", status=1).stderr)
 
         shutil.rmtree(files[0].parent)
         self.assertIn("it was deleted", self.history("incidents", status=2).stderr)

@@ -22,6 +22,8 @@ namespace {
 constexpr qsizetype MaxEarlierFiles = 50;
 /// The history is never cut below this size for lack of space. The rest would hardly help the servers.
 constexpr std::uint64_t MinUsefulBytes = std::uint64_t{4} << 20U;
+/// Deleting a smaller file for lack of space would not help either, although it can hold a whole run.
+constexpr std::uint64_t MinDeletedBytes = std::uint64_t{256} << 10U;
 
 int numberOf(const QString& path) {
     return QFileInfo(path).fileName().section(u'-', 0, 0).toInt();
@@ -171,8 +173,10 @@ public:
 
     void discard() override {
         const bool cannotWrite = m_writer.m_isDiskFull || m_writer.m_recording.problem();
+        const bool lacksSpace = m_writer.m_recording.maxDiskBytes() < m_writer.m_maxBytes;
+        const bool isTooSmallToHelp = lacksSpace && size() < MinDeletedBytes;
         const bool hasRecords = size() > m_writer.m_headerBytes;
-        if (cannotWrite && hasRecords) {
+        if ((cannotWrite || isTooSmallToHelp) && hasRecords) {
             m_writer.m_keptBytes += size();
         } else {
             m_file->discard();
@@ -193,7 +197,7 @@ HistoryWriter::HistoryWriter(QString directory, const trace::RecordingHeader& he
       m_lastNumber(m_earlierNumber),
       m_recording(header, std::bind_front(&HistoryWriter::createFile, this), maxBytes),
       m_recorder(m_recording, trace::Recorder::LongSegmentRecords, trace::Recorder::Checkpoints::Rare) {
-    adoptFiles();
+    if (m_maxBytes != 0) adoptFiles();  // Turning the history off deletes nothing.
     updateLimit();
 }
 
@@ -313,7 +317,7 @@ std::string HistoryWriter::problem() const {
     if (m_isStored || m_maxBytes == 0) return {};
     if (const auto& error = m_recording.problem()) return error->message();
     if (m_recording.maxDiskBytes() < m_maxBytes) return "the disk has too little free space";
-    return "the tree is too large for the history's limit of " + std::to_string(m_maxBytes >> 20U) +
+    return "the tree and its log are too large for the history's limit of " + std::to_string(m_maxBytes >> 20U) +
            " MiB; raise historyMiB in cluster.json, and restart the cluster";
 }
 
