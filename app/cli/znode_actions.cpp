@@ -471,7 +471,7 @@ private:
         const std::uint64_t count = plan.sequenceIncrease;
         if (count == 0) return;
         process::printDiagnostic(
-            u"to raise the sequence counters, the import creates and deletes a temporary child %1 times; recursive watches receive %2 events"_s
+            u"to raise the sequence counters, the import creates and deletes temporary children (%1 in all); recursive watches receive %2 events"_s
                 .arg(count)
                 .arg(2 * count));
     }

@@ -115,7 +115,7 @@ void ZnodeParser::addCreate() {
         return entries && std::ranges::none_of(*entries, model::hasPlainPassword);
     };
     create.addOption(
-        "--acl", "ACL", "SCHEME:ID:PERMS[,...], such as x509:CN=kafka,O=Acme:r (default: world:anyone:cdrwa)",
+        "--acl", "ACL", "SCHEME:ID:PERMS[,...], such as auth::cdrwa,world:anyone:r (default: world:anyone:cdrwa)",
         storedBy(acl, u"an ACL such as world:anyone:r or digest:USER:HASH:cdrwa, without a plain password"_s));
 }
 

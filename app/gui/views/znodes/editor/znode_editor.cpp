@@ -200,13 +200,13 @@ void ZnodeEditor::showDeleted() {
     m_document.markDeleted();
     if (isDirty()) {
         const Offer offer = offerAfterDeletion();
-        QString acl = tr("The znode can be recreated with its last known ACL.");
+        QString message = tr("This znode was deleted. Recreate restores it with your text and its ACL.");
         if (!m_acls.contains(path())) {
-            acl = tr("It cannot be recreated here, because its ACL is unknown.");
+            message = tr("This znode was deleted. Its ACL is unknown, so it cannot be recreated.");
         } else if (offer != Offer::Create) {
-            acl = tr("It cannot be recreated here, because the server hid the password hashes in its ACL.");
+            message = tr("This znode was deleted. Its ACL was masked, so it cannot be recreated.");
         }
-        m_notice->showMessage(tr("This znode was deleted. Your changes have been kept. %1").arg(acl), offer);
+        m_notice->showMessage(message, offer);
     } else if (m_isHistorical) {
         m_notice->showMessage(tr("This znode does not exist at this point in the history."));
     } else {
