@@ -4647,10 +4647,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>An invariant was violated. The log has the details.</source>
-        <translation>有不变式被违反。详情见日志。</translation>
-    </message>
-    <message>
         <source>The configuration has changed. The servers must restart to apply it.</source>
         <translation>配置已更改。服务器重启后才会生效。</translation>
     </message>
@@ -4741,6 +4737,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Saved on %1</source>
         <translation>保存于 %1</translation>
+    </message>
+    <message>
+        <source>An invariant was violated, or data was lost. The Debug tab and the log have the details.</source>
+        <translation>有不变式被违反，或者有数据丢失。详情见“调试”选项卡和日志。</translation>
     </message>
 </context>
 <context>
@@ -9965,10 +9965,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>记录在 %1 至 %2 有缺口，其中的请求和异常事件缺失。</translation>
     </message>
     <message>
-        <source>The history is not being stored, because it is turned off or the disk has no room. The daemon has only the part from %1 on.</source>
-        <translation>历史记录已关闭或磁盘空间不足，因此没有存储。守护进程只保留了 %1 之后的部分。</translation>
-    </message>
-    <message>
         <source>The history begins at %1. What precedes it was dropped or not stored.</source>
         <translation>历史记录始于 %1。更早的部分已被丢弃或未曾存储。</translation>
     </message>
@@ -10039,6 +10035,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>the history is empty, because it was deleted, it is turned off, or the disk was full</source>
         <translation>历史记录为空，原因是它已被删除、该功能已关闭，或磁盘曾被写满</translation>
+    </message>
+    <message>
+        <source>The history is not being stored, because it is turned off or does not fit. The daemon has only the part from %1 on.</source>
+        <translation>历史记录已关闭或容纳不下，因此没有存储。守护进程只保留了 %1 之后的部分。</translation>
     </message>
 </context>
 <context>
@@ -11128,16 +11128,16 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>已确认的写入丢失了</translation>
     </message>
     <message>
-        <source>The cluster started without its last write, %1. Earlier writes may be missing too.</source>
-        <translation>集群启动时缺少其最后一次写入（%1）。更早的写入可能也已丢失。</translation>
+        <source>The cluster has lost its last write, %1. Earlier writes may be missing too.</source>
+        <translation>集群丢失了最后一次写入（%1）。更早的写入可能也已丢失。</translation>
     </message>
     <message>
-        <source>At %1, server %2 became the leader without %3, the last write of the cluster&apos;s earlier runs. Earlier writes may be missing too.</source>
-        <translation>%1，服务器 %2 成为 Leader，但缺少 %3，即集群以往运行的最后一次写入。更早的写入可能也已丢失。</translation>
+        <source>At %1, server %2 became the leader without %3, the cluster&apos;s last write. Earlier writes may be missing too.</source>
+        <translation>%1，服务器 %2 成为 Leader，但缺少 %3，即集群的最后一次写入。更早的写入可能也已丢失。</translation>
     </message>
     <message>
-        <source>This happens if the data files of a stopped cluster are deleted, damaged or replaced with an older backup. If that was not intended, stop the cluster before clients write to it, and restore the files.</source>
-        <translation>如果已停止集群的数据文件被删除、损坏或被较旧的备份替换，就会出现这种情况。如果这不是有意为之，请在客户端写入之前停止集群，并恢复这些文件。</translation>
+        <source>This happens if the data files of a quorum are deleted, damaged or replaced with an older backup. If that was not intended, stop the cluster before clients write to it, and restore the files. Otherwise, stop and start the cluster to accept the loss.</source>
+        <translation>如果多数派的数据文件被删除、损坏或被较旧的备份替换，就会出现这种情况。如果这不是有意为之，请在客户端写入之前停止集群，并恢复这些文件。否则，请停止集群后再启动，以接受这次丢失。</translation>
     </message>
 </context>
 <context>
@@ -25833,14 +25833,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>已保存为版本 %1，此后所做的更改尚未保存。</translation>
     </message>
     <message>
-        <source>The znode can be recreated with its last known ACL.</source>
-        <translation>可使用最近一次获取的 ACL 重新创建该 znode。</translation>
-    </message>
-    <message>
-        <source>This znode was deleted. Your changes have been kept. %1</source>
-        <translation>该 znode 已被删除，你的更改已保留。%1</translation>
-    </message>
-    <message>
         <source>This znode no longer exists on the selected node.</source>
         <translation>该 znode 在所选节点上已不存在。</translation>
     </message>
@@ -25909,12 +25901,16 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>你编辑版本 %2 期间，另一个客户端保存了版本 %1。</translation>
     </message>
     <message>
-        <source>It cannot be recreated here, because the server hid the password hashes in its ACL.</source>
-        <translation>服务器隐藏了其 ACL 中的密码哈希，因此无法在此重新创建。</translation>
+        <source>This znode was deleted. Recreate restores it with your text and its ACL.</source>
+        <translation>该 znode 已被删除。重新创建会使用你的文本和它原有的 ACL。</translation>
     </message>
     <message>
-        <source>It cannot be recreated here, because its ACL is unknown.</source>
-        <translation>它的 ACL 未知，因此无法在此重新创建。</translation>
+        <source>This znode was deleted. Its ACL is unknown, so it cannot be recreated.</source>
+        <translation>该 znode 已被删除。它的 ACL 未知，因此无法重新创建。</translation>
+    </message>
+    <message>
+        <source>This znode was deleted. Its ACL was masked, so it cannot be recreated.</source>
+        <translation>该 znode 已被删除。它的 ACL 被服务器遮蔽，因此无法重新创建。</translation>
     </message>
 </context>
 <context>
