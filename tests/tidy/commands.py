@@ -1,5 +1,6 @@
-"""Checks that commands stay typed. Only the parsers and the console may inspect the text of a command. Other code in
-engine/ and app/ takes the command from commandOf() (engine/trace/record/tables.h), or parses what a user wrote.
+"""Checks that commands stay typed. Only the parsers, the console and the migration of old syntax may inspect the text
+of a command. Other code in engine/ and app/ takes the command from commandOf() (engine/trace/record/tables.h), or
+parses what a user wrote.
 
 It reports a search for a command's keyword in a string, a function that parses the text of a CommandIssued record, and
 a search in a command that has just been formatted or looked up.
@@ -12,7 +13,7 @@ import sys
 import sources
 
 READERS = re.compile(r"engine/trace/command/|engine/simulation/scenario/(parse|line_reader)\.|"
-                     r"app/gui/views/events/(command_console|completion)\.")
+                     r"app/gui/views/events/(command_console|completion)\.|engine/trace/recording/migration\.")
 SEARCH = r"(?:starts_?[wW]ith|ends_?[wW]ith|r?find|contains|\w*[iI]ndexOf|section|split|substr|compare|replace|remove)"
 CUT = r"(?:%s|left|mid|right|chop)" % SEARCH
 LITERAL = r'\s*(?:\w+\()?u?" ?'
