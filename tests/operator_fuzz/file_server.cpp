@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/base/io/read_file.h"
 #include "engine/base/overload.h"
 #include "engine/protocols/common/outbox.h"
 #include "engine/server/files/ensemble_files.h"
@@ -37,6 +38,12 @@ struct RecordingFileSystem : server::FileSystem {
 };
 
 }  // namespace
+
+std::string readBytes(const fs::path& file) {
+    constexpr std::size_t MaxBytes = 256UZ << 20U;
+    const auto bytes = io::readFile(file.string(), MaxBytes);
+    return bytes ? *bytes : std::string();
+}
 
 struct FileServer::Process {
     /// The connection of the server's only client.
@@ -375,7 +382,7 @@ void FileServer::losePendingSteps() {
     const std::vector<std::string> names = m_process->files.fileNames().value();
     for (const std::string& name : names) {
         model.execute(storage::Create{name});
-        model.overwrite(name, server::readFileOrEmpty(dataDirectory() / name));
+        model.overwrite(name, readBytes(dataDirectory() / name));
     }
     model.execute(storage::SyncDirectory{});
     for (std::size_t i = 0; i < done; ++i)

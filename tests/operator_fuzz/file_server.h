@@ -16,6 +16,9 @@
 
 namespace qs::fuzz {
 
+/// Returns the bytes of a file, or an empty string if it cannot be read.
+std::string readBytes(const std::filesystem::path& file);
+
 class FileServer {
 public:
     /// Member joins the ensemble normally. WholeLog also joins the ensemble, but reads the whole log into memory.

@@ -364,7 +364,7 @@ Result<HistoryEnd> endOf(const fs::path& disk, const std::string& without, const
 /// Returns true if the log identifies the preceding transaction. After a crash or a power failure, a new log may have a
 /// missing or partial header.
 bool namesPreviousTxn(const fs::path& log) {
-    const std::string bytes = server::readFileOrEmpty(log);
+    const std::string bytes = readBytes(log);
     const auto content = codec::readLog(bytes, true);
     return !content || !content->records.empty() ||
            (content->validBytes > 0 && bytes[codec::LogHeaderBytes - 1] != '\0');
