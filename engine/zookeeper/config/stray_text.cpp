@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cstddef>
 #include <optional>
 
@@ -21,7 +22,7 @@ constexpr auto InvisibleCharacters = std::to_array<std::string_view>(
     {"\u00a0", "\u2002", "\u2003", "\u2007", "\u2009", "\u200b", "\u200e", "\u202f", "\u2060", "\u3000", "\ufeff"});
 constexpr std::string_view Latin1NoBreakSpace = "\xa0";
 constexpr auto Quotes = std::to_array<std::string_view>({"\"", "'", "\u201c", "\u201d", "\u2018", "\u2019"});
-constexpr auto CommentSigns = std::to_array<std::string_view>({"#", "!", ";", "//"});
+constexpr auto CommentSigns = std::to_array<std::string_view>({"#", "!", ";", "//", "/*"});
 
 struct StrayText {
     std::size_t offset = 0;  ///< Where the stray text starts in the value.
@@ -101,21 +102,36 @@ std::optional<StrayText> findInvisibleCharacter(const Property& property) {
                                             trailing > 0 ? "ends" : "starts")};
 }
 
-/// Finds a path that only a shell or Windows understands. A server would create it in its working directory.
-std::optional<StrayText> findForeignPath(const Property& property) {
+/// Finds a path that only a shell understands.
+std::optional<StrayText> findVariable(const Property& property) {
     const std::string_view text = property.maskedValue;
-    const bool hasDrive = text.size() > 1 && text[1] == ':';
-    const bool needsExpansion = text.starts_with('~') || text.starts_with('$') || text.starts_with('%');
-    if (!isPathKey(property.key) || !(hasDrive || needsExpansion)) return std::nullopt;
+    const std::size_t offset = text.starts_with('~') || text.starts_with('%') ? 0 : text.find('$');
+    if (!isPathKey(property.key) || offset == std::string_view::npos) return std::nullopt;
 
-    return StrayText{.intended = {},
-                     .message = hasDrive ? "this is a Windows path; write a path such as /var/lib/zookeeper"
-                                         : "~ and variables are not expanded; write the full path"};
+    return StrayText{
+        .offset = offset, .intended = {}, .message = "~ and variables are not expanded; write the full path"};
+}
+
+/// Finds a drive, or a backslash before a name. The backslash is dropped, or makes a tab or a line break of the letter.
+std::optional<StrayText> findWindowsPath(const Property& property) {
+    if (!isPathKey(property.key)) return std::nullopt;
+
+    const std::string& text = property.value;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const bool isEscaped = text[at] != property.maskedValue[at];
+        const auto c = static_cast<unsigned char>(text[at]);
+        const bool isDrive = at == 1 && c == ':';
+        if (isDrive || (isEscaped && (std::isalnum(c) != 0 || std::iscntrl(c) != 0)))
+            return StrayText{.offset = at,
+                             .intended = {},
+                             .message = "this is a Windows path; write a path such as /var/lib/zookeeper"};
+    }
+    return std::nullopt;
 }
 
 std::vector<StrayText> findStrayText(const Property& property) {
     std::vector<StrayText> out;
-    for (const auto find : {findComment, findQuotes, findInvisibleCharacter, findForeignPath})
+    for (const auto find : {findComment, findQuotes, findInvisibleCharacter, findVariable, findWindowsPath})
         if (const std::optional<StrayText> found = find(property)) out.push_back(*found);
     return out;
 }

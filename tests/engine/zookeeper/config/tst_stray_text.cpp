@@ -83,7 +83,7 @@ private slots:
 
     void acceptsTextThatIsMeant() {
         for (const char* line :
-             {"dataDir=/a \\#1", "dataDir=\\\"a\"", "dataDir=/voilà", "dataDir=/a;b//c", "snapCount=#10",
+             {"dataDir=/a \\#1", "dataDir=\\\"a\"", "dataDir=/voilà", "dataDir=/a\\;b//c", "snapCount=#10",
               "DigestAuthenticationProvider.superDigest=a#b:c", "\u00a0", "\u00a0# note", "集群配置"})
             QVERIFY2(problemOf(line).isEmpty(), line);
     }
@@ -101,19 +101,20 @@ private slots:
     }
 
     void refusesEveryCommentSignAfterPath() {
-        for (const char* line : {"dataDir=/d ! note", "dataDir=/d;note", "dataDir=/d // note"})
+        for (const char* line : {"dataDir=/d ! note", "dataDir=/d;note", "dataDir=/d // note", "dataDir=/d /* note */"})
             QVERIFY2(isRefused(problemOf(line), "comment"), line);
         QCOMPARE(problemOf("dataDir=/a!b//c"), QString());
     }
 
     void refusesPathOfShellOrWindowsUnlessItExists() {
-        for (const char* line : {"dataDir=~/zk", "dataDir=$HOME/zk", "dataDir=${ZOO_DATA}", "dataLogDir=%TEMP%"})
+        for (const char* line : {"dataDir=~/zk", "dataDir=$HOME/zk", "dataDir=/srv/${USER}/zk", "dataLogDir=%TEMP%"})
             QVERIFY2(isRefused(problemOf(line), "not expanded"), line);
-        for (const char* line : {"dataDir=C:\\zookeeper\\data", "dataDir=d:/zookeeper"})
+        for (const char* line : {"dataDir=C:\\zookeeper\\data", "dataDir=d:/zookeeper", "dataDir=C\\:/zk",
+                                 "dataDir=.\\data", "dataDir=..\\tmp"})
             QVERIFY2(isRefused(problemOf(line), "Windows"), line);
 
         QCOMPARE(problemOf("dataDir=~/zk", {"~"}), QString());
-        QCOMPARE(problemOf("dataDir=/a/~b/$c"), QString());
+        QCOMPARE(problemOf("dataDir=/a/~b/\\$c"), QString());
     }
 
     void warnsAboutSecretWithoutShowingIt() {
