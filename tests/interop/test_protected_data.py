@@ -82,6 +82,12 @@ else:
         report = self.fault_test(1, "--accepted=accepted.txt", *LOST, *python(START + BY_ADDRESS + CREATE + empties))
         self.assertIn("<hidden, empty>", report["findings"][0]["runs"][0]["acceptLine"])
 
+    def test_opened_acl_is_reported_beside_accepted_damage(self):
+        (self.folder / "accepted.txt").write_text(HIDDEN_LINE + "\n")
+        opens = 'if zk.exists("/secret").version > 1: zk.set_acls("/secret", [make_acl("world", "anyone", all=True)])'
+        report = self.fault_test(1, "--accepted=accepted.txt", *LOST, *python(START + BY_ADDRESS + CREATE + APPEND + opens))
+        self.assertIn("has the ACL world:anyone", report["findings"][0]["runs"][0]["acceptLine"])
+
     def test_output_is_hidden(self):
         echo = """
 value = zk.get("/secret")[0]

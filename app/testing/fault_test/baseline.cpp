@@ -187,7 +187,7 @@ bool Baseline::isIgnored(std::string_view path) const {
 Differences Baseline::compare(const ProgramHistory& run) const {
     Differences out{.output = m_output.compare(run)};
     for (const auto& [role, expectations] : m_expectations)
-        if (const auto difference = findUnmetExpectation(role, run.data)) out.data.push_back(*difference);
+        out.data.append_range(findDifferences(role, run.data));
     std::ranges::move(findUnknownZnodes(run.data), std::back_inserter(out.data));
 
     // A lost update is reported only if nothing else differs.
@@ -195,10 +195,25 @@ Differences Baseline::compare(const ProgramHistory& run) const {
     return out;
 }
 
-std::optional<DataDifference> Baseline::findUnmetExpectation(const std::string& role, const FinalData& znodes) const {
+std::vector<DataDifference> Baseline::findDifferences(const std::string& role, const FinalData& znodes) const {
+    const std::vector<ZnodeCount>& expectations = m_expectations.at(role);
+    const std::optional<DataDifference> first = findUnmetExpectation(role, expectations, znodes);
+    if (!first) return {};
+    if (!first->expected.data) return {*first};
+
+    // learn() adds the ACLs last.
+    const auto acls = std::ranges::find_if(expectations, [](const ZnodeCount& each) { return each.acl.has_value(); });
+    const std::optional<DataDifference> second = findUnmetExpectation(role, {acls, expectations.end()}, znodes);
+    if (!second) return {*first};
+    return {*first, *second};
+}
+
+std::optional<DataDifference> Baseline::findUnmetExpectation(const std::string& role,
+                                                             std::span<const ZnodeCount> expectations,
+                                                             const FinalData& znodes) const {
     std::optional<DataDifference> out;
     std::set<std::string_view> hasKnownData;
-    for (const ZnodeCount& expected : m_expectations.at(role)) {
+    for (const ZnodeCount& expected : expectations) {
         if (expected.data && expected.count > 0) {
             for (const auto& znode : findZnodes(znodes, expected.path, expected.data))
                 hasKnownData.insert(znode->first);

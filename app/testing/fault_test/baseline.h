@@ -3,6 +3,7 @@
 #pragma once
 
 #include <set>
+#include <span>
 
 #include "app/testing/fault_test/output_baseline.h"
 #include "app/testing/fault_test/vocabulary.h"
@@ -60,7 +61,11 @@ private:
     bool learnCount(const std::string& role, const std::string& path, const std::optional<std::string>& data);
     /// Returns true if this holds after every fault-free run.
     bool expects(const ZnodeCount& expected) const;
-    std::optional<DataDifference> findUnmetExpectation(const std::string& role, const FinalData& znodes) const;
+    /// Returns the first difference of the role's znodes. If that is one of their data, also returns one of their ACLs.
+    std::vector<DataDifference> findDifferences(const std::string& role, const FinalData& znodes) const;
+    std::optional<DataDifference> findUnmetExpectation(const std::string& role,
+                                                       std::span<const ZnodeCount> expectations,
+                                                       const FinalData& znodes) const;
     std::optional<DataDifference> findLostUpdate(const ProgramHistory& run) const;
     /// Returns the znodes whose paths no run without faults has had.
     std::vector<DataDifference> findUnknownZnodes(const FinalData& znodes) const;
