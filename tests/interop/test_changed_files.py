@@ -266,13 +266,31 @@ class DataLoss(HistoryQueries, ClusterCase):
 
     def test_data_is_deleted_while_the_daemon_runs(self):
         self.begin()
-        self.cluster.ok("restart")
+        for _ in range(3):  # The epoch must be higher than that of the first leader after the loss.
+            self.cluster.ok("restart")
         self.cluster.ok("exec", "stop all")
         self.wipe(*SERVERS)
         self.cluster("start")
 
         self.assertEqual(self.await_effect("data-loss")["zxid"], self.zxid)
         self.assertEqual(self.cluster("status").returncode, 3)
+        require(lambda: all(incident["end"] for incident in self.listed("incidents")), "the outage has ended")
+
+    def test_write_that_reuses_a_lost_zxid_is_no_second_loss(self):
+        self.begin()
+        self.cluster.ok("stop")
+        restore = self.back_up()
+        self.cluster.start()
+        self.write("/lost")
+        self.cluster.ok("restart")
+        self.cluster.ok("exec", "stop all")
+        restore()
+        self.cluster("start")
+        self.await_effect("data-loss")
+
+        self.write("/after")
+        self.cluster.ok("stop")
+        self.assertFalse(self.start_reports_loss())
 
     def test_majority_starts_without_the_only_server_that_has_the_data(self):
         self.begin()

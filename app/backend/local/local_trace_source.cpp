@@ -53,7 +53,7 @@ VirtualTime LocalTraceSource::publish(VirtualTime upTo) {
 
     static const auto tracked =
         trace::EventTypeSet::of<trace::ClientConnected, trace::ClientDisconnected, trace::NodeKilled, trace::TxnLogged,
-                                trace::Persisted, trace::SlotExecuted, trace::DiskLost>();
+                                trace::Persisted, trace::SlotExecuted, trace::TreeReset, trace::DiskLost>();
     for (const trace::Record& record : batch.records)
         if (tracked.contains(record.event.index())) trackServer(record);
 

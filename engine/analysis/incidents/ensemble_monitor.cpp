@@ -56,7 +56,7 @@ void EnsembleMonitor::begin(const trace::Checkpoint& checkpoint) {
 trace::EventTypeSet EnsembleMonitor::eventTypes() {
     using namespace trace;
     return EventTypeSet::of<Applied, MessageReceived, SyncChosen, RoleChanged, ServingStarted, ServingStopped,
-                            NodeKilled, Notice>() |
+                            NodeKilled, Notice, DiskLost>() |
            MembershipTracker::eventTypes();
 }
 
@@ -79,8 +79,12 @@ void EnsembleMonitor::apply(const trace::Record& record, TableView tables) {
         if (text.phrase == Phrase::EpochMissingAckedWrite) {
             const DataLoss loss{parseZxid(text.parts.back().english).value_or(Zxid{})};
             m_sink.report({.node = record.node, .start = record.at, .end = record.at, .detail = loss});
+            m_highestApplied = m_members[record.node.toByte()].applied;
         }
     }
+
+    // Servers that have lost their files count their epochs from the beginning again.
+    if (trace::as<trace::DiskLost>(record)) m_highestRank = 0;
 
     if (const auto* sync = trace::as<trace::SyncChosen>(record))
         m_members[sync->learner.toByte()].rejoin = {.catchUp = catchUpOf(sync->mode), .missedTxns = sync->replayed};

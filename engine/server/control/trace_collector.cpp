@@ -7,6 +7,7 @@
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/stream/stream_writer.h"
+#include "engine/zookeeper/tree/content_hash.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::control {
@@ -52,6 +53,12 @@ std::optional<trace::TxnRef> committedTxnFor(const trace::TxnEntry& entry, trace
 
     const bool isFound = tables.txn(at) && tables.zxid(at) == zxid && !tree::isPlaceholder(*tables.txn(at));
     return isFound ? std::optional(at) : std::nullopt;
+}
+
+/// A cluster that has lost data gives the zxids of the lost transactions to new ones. `earlier` may be null.
+bool reusesZxid(const tree::Txn& txn, const tree::TxnPtr& earlier) {
+    if (!earlier || tree::isPlaceholder(txn) || tree::isPlaceholder(*earlier)) return false;
+    return tree::fingerprint(txn) != tree::fingerprint(*earlier);
 }
 
 bool isVoteOrPromise(const Record& record) {
@@ -406,6 +413,10 @@ void TraceCollector::internNext(Run& run) {
     const trace::TxnEntry& entry = run.entries.front();
     const Zxid zxid = entry.txn->zxid;
     auto* known = findValue(m_txnsByZxid, zxid);
+    if (known && reusesZxid(*entry.txn, m_journal.tables().txn(*known))) {
+        m_txnsByZxid.erase(zxid);
+        known = nullptr;
+    }
     const std::optional<trace::TxnRef> existing =
         known ? *known : committedTxnFor(entry, m_committed, m_journal.tables());
     const trace::TxnRef txn =
