@@ -340,6 +340,7 @@ private slots:
         constexpr std::size_t Total = 12 * trace::Recorder::LongSegmentRecords;
         m_server.reset();
         startDaemon(0);
+        const QStringList earlierFiles = historyFiles(m_options.cluster.historyDirectory());
         DaemonClient client(m_options);
         feedRecords(1);
         EVENTUALLY_COMPARE(client.records.size(), 1U);
@@ -347,7 +348,7 @@ private slots:
         feedRecords(Total - 1);
         EVENTUALLY_COMPARE(client.records.back(), Total);
         QVERIFY(client.records.size() < Total / 2);
-        QVERIFY(historyFiles(m_options.cluster.historyDirectory()).isEmpty());
+        QCOMPARE(historyFiles(m_options.cluster.historyDirectory()), earlierFiles);
     }
 
     void sharesReadTracingBetweenGuis() {

@@ -46,7 +46,7 @@ QList<QStringList> userCommandsIn(const scenario::Scenario& run) {
 }
 
 void verifyRun(const scenario::Scenario& run) {
-    const QList<QStringList> expected{{u"client you at all"_s, u"client you: set /hello b"_s, u"kill leader"_s},
+    const QList<QStringList> expected{{u"client you at all"_s, u"client you: set /hello \"b\""_s, u"kill leader"_s},
                                       {u"cut minority<->majority"_s}};
     QCOMPARE(userCommandsIn(run), expected);
     QCOMPARE(run.view.value().branch, 1UZ);
