@@ -34,6 +34,9 @@ class Evidence(FaultTestCase):
         counts = self.report(0, *options, *twin)["counts"]
         self.assertEqual((counts["passed"] > 0, counts["not-reached"], counts["not-tested"]), (True, 0, 0))
         command = shlex.split(run["reproduce"])
+        if command[0] == "sh":  # The arguments of a program with protected data are in a private script.
+            _, script, scenario = command
+            command = [word.replace("$@", scenario) for word in shlex.split((self.folder / script).read_text())[1:]]
         self.expect(0, *command[:command.index("--")], *twin)
         return run
 
