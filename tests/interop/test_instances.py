@@ -109,8 +109,9 @@ while True:
         self.assertIn("could never tell", self.play(2, "expect exit", "--invariant=exit 125", *program))
 
     def test_suspended_program_handles_sigterm(self):
-        program = python("signal.signal(signal.SIGTERM, lambda *_: os._exit(0)); connect(); "
-                         "os.kill(os.getpid(), signal.SIGSTOP); time.sleep(600)")
+        # After SIGCONT, any thread can receive the signal, and a Python handler would then wait for the main thread.
+        program = python("signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM]); connect(); "
+                         "os.kill(os.getpid(), signal.SIGSTOP); signal.sigwait([signal.SIGTERM]); os._exit(0)")
         has_stopped = "--ready=grep -qs '(python.*) T' $(grep -ls \"$QUORUMSCOPE_RUN_DIR\" /proc/[0-9]*/environ | sed s/environ/stat/)"
         self.assertNotIn("killing the program", self.play(0, "expect ready", "--terminate", has_stopped, *program))
 
