@@ -19929,6 +19929,14 @@ token (czxid) %4</source>
         <source>&amp;Ask before quitting stops a local cluster</source>
         <translation>退出会停止本地集群时先询问(&amp;A)</translation>
     </message>
+    <message>
+        <source>The language changes when Quorumscope starts again.</source>
+        <translation>语言将在 Quorumscope 下次启动时切换。</translation>
+    </message>
+    <message>
+        <source>&amp;Restart now</source>
+        <translation>立即重启(&amp;R)</translation>
+    </message>
 </context>
 <context>
     <name>ShortcutsDialog</name>

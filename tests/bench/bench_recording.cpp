@@ -8,9 +8,7 @@
 
 #include "app/common/net/port_block.h"
 #include "app/common/strings/language_manager.h"
-#include "app/gui/window/host_window.h"
 #include "app/gui/window/live_session.h"
-#include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/rng.h"
@@ -98,7 +96,8 @@ private slots:
     void writesWithTheGui() {
         const quint16 port = findFreePortBlock(23'000, 9);
         const Cluster cluster = startCluster(u"gui"_s, port).value();
-        LiveSession session(DaemonBackendOptions{cluster, *cluster.servers()}, m_host, m_theme, m_language, {});
+        LiveSession session(DaemonBackendOptions{cluster, *cluster.servers()}, m_window);
+        m_window.show();
         const TraceIndex& index = session.run().index;
         EVENTUALLY_VERIFY(index.leader());
         QElapsedTimer clock;
@@ -123,7 +122,8 @@ private slots:
     void openAndSeek() {
         QElapsedTimer clock;
         clock.start();
-        LiveSession session(readFileBackendOptions(recordingPath()).value(), m_host, m_theme, m_language, {});
+        LiveSession session(readFileBackendOptions(recordingPath()).value(), m_window);
+        m_window.show();
         Run& run = const_cast<Run&>(session.run());
         const auto waitUntil = [&](auto isShown) {
             while (!isShown())
@@ -214,7 +214,7 @@ private:
     QTemporaryDir m_directory;
     LanguageManager m_language{u"en"_s};
     ThemeManager m_theme;
-    HostWindow m_host;
+    MainWindow m_window{m_theme, m_language};
 };
 
 QTEST_MAIN(BenchRecording)

@@ -18,9 +18,7 @@
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "app/gui/views/znodes/editor/znode_editor.h"
-#include "app/gui/window/host_window.h"
 #include "app/gui/window/live_session.h"
-#include "app/gui/window/main_window.h"
 #include "app/gui/window/theme_manager.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "tests/support/allocations.h"
@@ -179,7 +177,8 @@ private slots:
             qs::SpeedSettings{false, qs::Pace::Fixed, 1};  // in slow motion, an election takes ten seconds
         FirstPaint paint;
         qApp->installEventFilter(&paint);
-        LiveSession session(simulator, m_screen, m_theme, m_language, {});
+        LiveSession session(simulator, m_window);
+        m_window.show();
         EVENTUALLY_VERIFY(paint.ms > 0);
         qApp->removeEventFilter(&paint);
         EVENTUALLY_VERIFY(session.run().index.leader());
@@ -202,10 +201,11 @@ private slots:
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
         if (!isSlowMotion) simulator.speed = SpeedSettings{false, Pace::Fixed, 1};
-        LiveSession session(simulator, m_screen, m_theme, m_language, {});
+        LiveSession session(simulator, m_window);
+        m_window.show();
         EVENTUALLY_VERIFY(session.run().index.leader());
         runEventLoop(isSlowMotion ? 15'000 : 3000);  // lets the followers synchronize and the animations end
-        const FrameCounter counter(*session.window().window());
+        const FrameCounter counter(session.window());
         const std::clock_t before = std::clock();
         runEventLoop(Millis);
         const double cpuMs = 1000.0 * static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
@@ -229,14 +229,15 @@ private slots:
             steps += "client ada: set /counter \"" + std::to_string(i) + "\"\nwait 10ms\n";
         SimulatorBackendOptions simulator = optionsFor(steps, 5);
         if (isSlowMotion) simulator.speed = SimulatorBackendOptions().speed;
-        LiveSession session(simulator, m_screen, m_theme, m_language, {});
-        session.window().window()->resize(size);
+        LiveSession session(simulator, m_window);
+        m_window.show();
+        session.window().resize(size);
         QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/counter"), 120'000);
         const auto measureFrameMs = [&session](const QString& panel) {
             session.window().frame().panelColumn().closePanel();
             session.window().frame().panelColumn().open(panel);
             runEventLoop(1000);
-            const FrameCounter counter(*session.window().window());
+            const FrameCounter counter(session.window());
             const double before = test::cpuMs();
             runEventLoop(5000);
             return std::pair((test::cpuMs() - before) / counter.frames, counter.frames);
@@ -254,7 +255,8 @@ private slots:
         simulator.clientPort = 0;
         simulator.scenario = busyRun();
         simulator.speed = SpeedSettings{false, Pace::Fixed, 1000};
-        LiveSession session(simulator, m_screen, m_theme, m_language, {});
+        LiveSession session(simulator, m_window);
+        m_window.show();
         QElapsedTimer sinceIteration;
         double cpuAtIteration = 0;
         double longestCpu = 0;
@@ -305,8 +307,8 @@ private slots:
         std::string value;
         while (value.size() < ValueBytes)
             value += "订单 of the day, with a port and more in its line\\n";
-        LiveSession session(optionsFor("client ada: create /large \"" + value + "\"\n"), m_screen, m_theme, m_language,
-                            {});
+        LiveSession session(optionsFor("client ada: create /large \"" + value + "\"\n"), m_window);
+        m_window.show();
         EVENTUALLY_VERIFY(atLeader(session, "/large"));
         auto* editor = showZnode(session, "/large").findChild<ZnodeEditor*>();
         editor->editBytesWithConfirmation(std::string(ValueBytes, 'x'));
@@ -337,7 +339,8 @@ private slots:
             steps += "repeat 10 " + multi + "\nwait 10ms\n";
         for (int i = 0; i < 6000; ++i)  // 500 writes per second
             steps += "repeat 5 client ada: create -s /folder/新- \"v\"\nwait 10ms\n";
-        LiveSession session(optionsFor(steps), m_screen, m_theme, m_language, {});
+        LiveSession session(optionsFor(steps), m_window);
+        m_window.show();
         const auto children = [&session] {
             const tree::Znode* folder = atLeader(session, "/folder");
             return folder ? folder->childCount : 0;
@@ -364,7 +367,8 @@ private slots:
         }
         for (int i = 0; i < 6000; ++i)
             steps += "client ada: set /folder \"v\"\nwait 10ms\n";
-        LiveSession session(optionsFor(steps), m_screen, m_theme, m_language, {});
+        LiveSession session(optionsFor(steps), m_window);
+        m_window.show();
         QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/folder") && atLeader(session, "/folder")->childCount == Sessions,
                                  300'000);
         auto* view = showZnode(session, "/folder").findChild<QTreeView*>(u"znodeTree"_s);
@@ -376,8 +380,8 @@ private slots:
 private:
     test::TemporarySettings m_settings;
     ThemeManager m_theme;
-    HostWindow m_screen;
     LanguageManager m_language{u"en"_s};
+    MainWindow m_window{m_theme, m_language};
 };
 
 QTEST_MAIN(BenchWindow)

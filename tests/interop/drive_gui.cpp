@@ -46,7 +46,7 @@ namespace {
 
 MainWindow& mainWindow() {
     for (QWidget* each : QApplication::topLevelWidgets())
-        if (auto* window = each->findChild<MainWindow*>()) return *window;
+        if (auto* window = qobject_cast<MainWindow*>(each)) return *window;
     qFatal("no window is open");
 }
 
@@ -138,8 +138,8 @@ void execute(const QString& line) {
     if (line.startsWith(u"@choose")) return choose(argument, line.section(u' ', 2));
     if (line.startsWith(u"@type")) return mainWindow().findChild<QLineEdit*>(argument)->setText(line.section(u' ', 2));
     if (line.startsWith(u"@path")) return enterPath(argument);
-    if (line.startsWith(u"@width")) return mainWindow().window()->resize(argument.toInt(), mainWindow().height());
-    if (line == u"@close") return void(mainWindow().window()->close());
+    if (line.startsWith(u"@width")) return mainWindow().resize(argument.toInt(), mainWindow().height());
+    if (line == u"@close") return void(mainWindow().close());
     if (line == u"@show") return show();
     press(line);
 }

@@ -141,7 +141,7 @@ class PointerTour : public QObject {
     UiSettings m_ui{u"en"_s, u"light"_s};
     std::optional<SessionSwitcher> m_sessions;
 
-    MainWindow& window() { return m_sessions->session().window(); }
+    MainWindow& window() { return m_sessions->window(); }
     const TraceIndex& index() { return window().context().run.index; }
     const Replay* replay() { return window().context().run.viewState.replay(); }
     TopologyCanvas& canvas() { return *find<TopologyCanvas>("picture"); }
@@ -198,12 +198,12 @@ class PointerTour : public QObject {
                std::ranges::all_of(index().inFlightMessages(), isQuiet);
     }
 
-    /// Selects an item from the menu of a button in the header, and waits for the window of the new ensemble.
+    /// Selects an item from the menu of a button in the header, and waits for the views of the new ensemble.
     void switchEnsemble(const char* button, const QString& item) {
         STEP(click(button));
         AWAIT(QApplication::activePopupWidget());
         auto& menu = *qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        const QPointer<MainWindow> before = &window();
+        const QPointer<RunViews> before = &window().runViews();
         clickAt(menu, menu.actionGeometry(menu.findChild<QAction*>(item)).center());
         AWAIT(!before);
     }
@@ -360,8 +360,8 @@ private slots:
         options.clientPort = test::firstOwnPort();
         m_sessions.emplace(m_ui, options, options.clientPort);
         m_sessions->start(options, LiveSession::StartMode::Immediately);
-        m_sessions->hostWindow().resize(1280, 720);
-        QVERIFY(QTest::qWaitForWindowExposed(&m_sessions->hostWindow()));
+        m_sessions->window().resize(1280, 720);
+        QVERIFY(QTest::qWaitForWindowExposed(&m_sessions->window()));
     }
 
     void cleanup() {

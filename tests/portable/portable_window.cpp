@@ -21,7 +21,7 @@ private slots:
         UiSettings ui;
         SessionSwitcher sessions(ui);
         sessions.start(SimulatorBackendOptions(), LiveSession::StartMode::Immediately);
-        WindowFrame& frame = sessions.session().window().frame();
+        WindowFrame& frame = sessions.window().frame();
         EVENTUALLY_VERIFY(frame.findChild<QWidget*>(u"largeCrash"_s)->isEnabled());
         for (const QString& tab : {u"debug"_s, u"clusters"_s}) {
             frame.open(tab);

@@ -22,8 +22,9 @@ struct FileMenu : private TemporarySettings {
         preferences.emplace();
         window.emplace();
 
-        files = new window::RunFiles(*run, *preferences, *window);
-        new window::ClusterLauncher(*files, *run, *window);
+        files = new window::RunFiles(*preferences, *window);
+        files->setRun(*run);
+        new window::ClusterLauncher(*files, *window);
         QObject::connect(files, &window::RunFiles::openRequested,
                          [this](const window::OpenRequest& request) { requests << request; });
 

@@ -32,15 +32,15 @@ public:
     ui::WindowFrame& frame() { return window().frame(); }
     ui::PanelColumn& panels() { return frame().panelColumn(); }
 
-    /// Returns the first object of type T with this name in the top-level window or its dialogs, or null.
+    /// Returns the first object of type T with this name in the window or its dialogs, or null.
     template <class T = QWidget>
     T* find(QAnyStringView name = {}) {
-        return window().window()->findChild<T*>(name.toString());
+        return window().findChild<T*>(name.toString());
     }
     /// Like find(), but aborts the test if there is no such object.
     template <class T = QWidget>
     T& child(QAnyStringView name = {}) {
-        return test::child<T>(*window().window(), name.empty() ? nullptr : qPrintable(name.toString()));
+        return test::child<T>(window(), name.empty() ? nullptr : qPrintable(name.toString()));
     }
 
     void click(QAnyStringView button) { child<QAbstractButton>(button).click(); }
@@ -82,17 +82,16 @@ public:
         open(window::withScenario(options, {file, true, 1, file.view ? file.view->branch : 0}));
         if (!eventually([this] { return isReady(); })) qFatal("the saved run was never replayed");
     }
-    /// Calls `action`, and returns whether another main window then replaces this one.
+    /// Calls `action`, and returns whether another run then replaces this one.
     [[nodiscard]] bool isReplacedBy(const std::function<void()>& action) {
-        const QPointer before = &window();
+        const QPointer before = &window().runViews();
         action();
         return eventually([&] { return before.isNull(); });
     }
     /// Submits a command as a view would.
     void submit(const std::string& line) { window().context().sink.submit(command::parse(line).value()); }
 
-    window::MainWindow& window() override { return sessions.session().window(); }
-    window::HostWindow& host() { return sessions.hostWindow(); }
+    window::MainWindow& window() override { return sessions.window(); }
     model::Run& run() { return window().context().run; }
     const model::TraceIndex& index() { return run().index; }
     model::LiveStatus& live() { return window().context().live; }
@@ -115,14 +114,17 @@ private:
 /// An active window that lists the commands of its views in `submitted`, without executing them.
 class OfflineWindow : public WindowDriver, public ViewedRun {
 public:
-    explicit OfflineWindow(const trace::EnsembleSettings& settings, const window::WindowInfo& info = {})
-        : ViewedRun(settings) {
+    explicit OfflineWindow(const trace::EnsembleSettings& settings, const window::WindowInfo& info = {},
+                           const QString& language = QStringLiteral("en"))
+        : WindowDriver(language), ViewedRun(settings) {
         viewState.disconnect(&index);  // The window has to make the index follow the cursor.
-        rebuild(info);
+        m_window.showRun(info, context);
+        showWindow(m_window);
     }
-    explicit OfflineWindow(const backend::ScenarioPlaybackResult& played = playOverview())
-        : OfflineWindow(played.settings) {
-        m_window->appendBatch(played.batch);
+    explicit OfflineWindow(const backend::ScenarioPlaybackResult& played = playOverview(),
+                           const QString& language = QStringLiteral("en"))
+        : OfflineWindow(played.settings, {}, language) {
+        m_window.runViews().appendBatch(played.batch);
     }
 
     /// Returns the first 1.5 s of a run in which three ZAB nodes elect a leader.
@@ -130,16 +132,10 @@ public:
         return backend::playScenario(builtInScenarioFile(QStringLiteral("zab_overview")), Time(1500ms)).value();
     }
 
-    /// Replaces the window and keeps the run, as a change of the language does.
-    void rebuild(const window::WindowInfo& info = {}) {
-        m_window.reset();
-        m_window = std::make_unique<window::MainWindow>(info, context, uiSettings.theme, uiSettings.language);
-        showWindow(*m_window);
-    }
-    window::MainWindow& window() override { return *m_window; }
+    window::MainWindow& window() override { return m_window; }
 
 private:
-    std::unique_ptr<window::MainWindow> m_window;
+    window::MainWindow m_window{uiSettings.theme, uiSettings.language};
 };
 
 /// An OfflineWindow that shows a simulator, starting at time 0.
@@ -147,7 +143,7 @@ struct SimulatedWindow : SimulatedEnsemble, OfflineWindow {
     explicit SimulatedWindow(const simulator::SimulatorConfig& config = {}, const window::WindowInfo& info = {})
         : SimulatedEnsemble(config, 0s), OfflineWindow(simulator.ensembleSettings(), info) {}
 
-    void flush() override { window().appendBatch(simulator.takeBatch()); }
+    void flush() override { window().runViews().appendBatch(simulator.takeBatch()); }
 };
 
 }  // namespace qs::test

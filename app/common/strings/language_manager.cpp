@@ -18,13 +18,6 @@ QString AppTranslator::translate(const char* context, const char* text, const ch
 
 LanguageManager::LanguageManager(const QString& name, QObject* parent)
     : QObject(parent), m_name(name == u"en" || name == u"zh_CN" ? name : QString()) {
-    install();
-}
-
-void LanguageManager::install() {
-    QCoreApplication::removeTranslator(&m_appTranslator);
-    QCoreApplication::removeTranslator(&m_qtTranslator);
-
     const QLocale locale = m_name.isEmpty() ? QLocale::system() : QLocale(m_name);
     QLocale::setDefault(locale);
 
@@ -40,13 +33,6 @@ void LanguageManager::install() {
         QCoreApplication::installTranslator(&m_qtTranslator);
         break;
     }
-}
-
-void LanguageManager::setLanguage(const QString& name) {
-    if (name == m_name) return;
-    m_name = name;
-    install();
-    emit languageChanged();
 }
 
 QList<std::pair<QString, QString>> LanguageManager::availableLanguages() {

@@ -1,5 +1,5 @@
-// Manages the UI language (English, Simplified Chinese or the system default) and the installed translators.
-// Existing widgets keep their text until they are rebuilt.
+// Installs the translators of the UI language, which is English, Simplified Chinese or the system default. Widgets
+// translate their text when they are created, so the language is fixed while they exist.
 #pragma once
 
 #include <QObject>
@@ -21,19 +21,13 @@ public:
     /// `name` is "en" or "zh_CN". Any other value selects the system language.
     explicit LanguageManager(const QString& name, QObject* parent = nullptr);
 
-    void setLanguage(const QString& name);
     /// Returns "en" or "zh_CN", or an empty string for the system language.
     QString languageName() const { return m_name; }
     /// Returns (name, menu title) pairs. Each language's title is written in that language.
     static QList<std::pair<QString, QString>> availableLanguages();
 
-signals:
-    void languageChanged();
-
 private:
-    void install();
-
-    QString m_name;
+    const QString m_name;
     AppTranslator m_appTranslator;
     /// Translates Qt's built-in dialogs. It stays empty if Qt's translation files are not installed.
     QTranslator m_qtTranslator;

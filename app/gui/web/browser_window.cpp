@@ -5,6 +5,7 @@
 #include <QDesktopServices>
 #include <QDir>
 #include <QMenu>
+#include <QSettings>
 
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
@@ -44,7 +45,7 @@ Result<std::optional<window::OpenRequest>> requestAt(const QString& address, con
 
 /// Removes the minimum size, Quit, and the shortcuts that page.js leaves to the browser. Adds a link to the licenses.
 void adaptToPage(window::MainWindow& window) {
-    window.setMinimumSize(1, 1);
+    window.frame().setMinimumSize(1, 1);
 
     const QList<QKeySequence> reserved = QKeySequence::listFromString(u"F5; Ctrl++; Ctrl+=; Ctrl+-"_s);
     for (QAction* action : window.findChildren<QAction*>()) {
@@ -62,8 +63,14 @@ void adaptToPage(window::MainWindow& window) {
 
 BrowserWindow::BrowserWindow(const QString& address, const QString& resume, const QString& language) : m_ui(language) {
     // The window fills the page, and must not cover the dialogs that are not modal.
-    m_sessions.hostWindow().setWindowFlags(Qt::FramelessWindowHint | Qt::WindowStaysOnBottomHint);
-    m_sessions.hostWindow().showFullScreen();
+    window().setWindowFlags(Qt::FramelessWindowHint | Qt::WindowStaysOnBottomHint);
+    window().showFullScreen();
+    connect(&window(), &window::MainWindow::runShown, this, [this] { adaptToPage(window()); });
+    // A page has no Quit command, so the window closes only to restart.
+    connect(&window(), &window::MainWindow::closed, this, [] {
+        QSettings().sync();
+        val::global("page").call<void>("restart");
+    });
 
     const auto request = requestAt(address, resume);
     if (request) {
@@ -119,8 +126,6 @@ void BrowserWindow::addHistoryEntry(const cluster::AnyBackendOptions& options) {
 }
 
 void BrowserWindow::updatePage() {
-    if (std::exchange(m_adaptedWindow, &window()) != &window()) adaptToPage(window());
-
     const ui::Tab& tab = window().frame().currentTab();
     QString address = tab.hasTimeBar && !m_link.isEmpty() ? m_link : window().currentPage();
     if (address == u"start") address.clear();

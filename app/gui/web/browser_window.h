@@ -3,7 +3,6 @@
 #pragma once
 
 #include <QCoreApplication>
-#include <QPointer>
 #include <QTimer>
 
 #include "app/gui/window/main_window.h"
@@ -22,7 +21,7 @@ public:
     void navigate(const QString& address, const QString& resume);
     /// Adds an unsaved run to the recent files. It does not wait for the simulator, because the page is about to close.
     void keepRun();
-    window::MainWindow& window() { return m_sessions.session().window(); }
+    window::MainWindow& window() { return m_sessions.window(); }
 
 private:
     void open(const QString& address, const std::optional<window::OpenRequest>& request);
@@ -36,7 +35,6 @@ private:
     /// A link to the current run as it was a moment ago. It is empty at first, and an error once the run is too long.
     Result<QString> m_latestLink = QString();
     bool m_isSavedRun = false;  ///< Whether the session began with a saved run, which a reload must not lose.
-    QPointer<window::MainWindow> m_adaptedWindow;
     QTimer m_pageTimer;
     QTimer m_resumeTimer;
 };

@@ -112,6 +112,14 @@ globalThis.page = {
     shown = state;
   },
 
+  // The language of the address would override the one that the user has just selected.
+  restart() {
+    const url = new URL(location);
+    url.searchParams.delete("lang");
+    history.replaceState(history.state, "", url);
+    location.reload();
+  },
+
   useHistoryEntry(isNew) {
     if (isNew) history.pushState(null, "");
     isEntryOpen = true;

@@ -14,8 +14,8 @@ namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
-ClusterLauncher::ClusterLauncher(RunFiles& files, const model::Run& run, QWidget& window)
-    : QObject(&window), m_files(files), m_run(run), m_window(window) {
+ClusterLauncher::ClusterLauncher(RunFiles& files, QWidget& window)
+    : QObject(&window), m_files(files), m_window(window) {
     connect(&files, &RunFiles::newClusterRequested, this, [this] { promptForLocalCluster(); });
     connect(&files, &RunFiles::defaultClusterRequested, this, &ClusterLauncher::startDefaultCluster);
     connect(&files, &RunFiles::clusterRequested, this,
@@ -95,22 +95,23 @@ void ClusterLauncher::exportConfigs(const tabs::EnsembleOptions& ensemble) {
         if (const auto error = tabs::exportServerConfigs(folder, ensemble).failure())
             return ui::showWarning(&m_window, tr("Export failed"), translated(*error));
 
-        emit m_files.noticePosted(
-            tr("Exported %n zoo.cfg file(s) to %1", nullptr, m_run.index.membership().allMembers().size()).arg(folder));
+        const int count = ensemble.simulatorConfig.membership().allMembers().size();
+        emit m_files.noticePosted(tr("Exported %n zoo.cfg file(s) to %1", nullptr, count).arg(folder));
     });
 }
 
 int ClusterLauncher::builtInConnectionCount() const {
     int count = 0;
-    for (const auto& [connection, client] : m_run.index.liveState().clients())
+    for (const auto& [connection, client] : m_files.run().index.liveState().clients())
         if (!client.isExternal) ++count;
     return count;
 }
 
 QStringList ClusterLauncher::connectedClients() const {
+    const model::Run& run = m_files.run();
     QStringList out;
-    for (const auto& [connection, client] : m_run.index.liveState().clients())
-        if (client.isExternal && client.session) out << model::shortSessionName(client.session, m_run.clients.requests);
+    for (const auto& [connection, client] : run.index.liveState().clients())
+        if (client.isExternal && client.session) out << model::shortSessionName(client.session, run.clients.requests);
     out.sort();
     return out;
 }

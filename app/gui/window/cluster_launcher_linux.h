@@ -15,7 +15,7 @@ class ClusterLauncher : public QObject {
     Q_DECLARE_TR_FUNCTIONS(ClusterLauncher)
 public:
     /// Handles the requests of `files` for clusters. `window` owns this object and its dialogs.
-    ClusterLauncher(RunFiles& files, const model::Run& run, QWidget& window);
+    ClusterLauncher(RunFiles& files, QWidget& window);
 
     /// Creates and starts a cluster, and shows it in `tab`, or in the default tab if that is empty.
     void promptForLocalCluster(const QString& tab = {});
@@ -38,7 +38,6 @@ private:
     void exportConfigs(const tabs::EnsembleOptions& ensemble);
 
     RunFiles& m_files;
-    const model::Run& m_run;
     QWidget& m_window;
     QPointer<QDialog> m_dialog;
     Confirmation m_confirmStop{m_window, QStringLiteral("endServers")};

@@ -66,14 +66,7 @@ bool isGeneratedClusterName(const QString& name) {
 }  // namespace
 
 ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
-    : QObject(&window), m_window(window), m_launcher(launcher), m_state(window.info().desktop) {
-    if (const QString& shown = window.info().clusterName; !shown.isEmpty()) {
-        m_state->shownClusters.removeAll(shown);
-        m_state->shownClusters.prepend(shown);
-        if (const auto servers = serversOfCluster(shown))
-            window.ensembleControls().setFixedSizeReason(translated(servers->fixedMembershipReason()));
-    }
-
+    : QObject(&window), m_window(window), m_launcher(launcher) {
     window.ensembleControls().offerApache([this] {
         const auto installation = control::findApacheInstallation(apacheHome().toStdString());
         return installation ? QString() : translated(installation.error());
@@ -81,6 +74,17 @@ ClusterSwitcher::ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher)
     connect(&window.ensembleControls(), &EnsembleControls::processesRequested, this, &ClusterSwitcher::switchTo);
     connect(&window.ensembleControls(), &EnsembleControls::resizeRequested, this, &ClusterSwitcher::resize);
     connect(&window.runFiles(), &RunFiles::openRequested, this, &ClusterSwitcher::stopReplacedClusters);
+    connect(&window, &MainWindow::runAdded, this, &ClusterSwitcher::noteShownCluster);
+}
+
+void ClusterSwitcher::noteShownCluster() {
+    const QString& shown = m_window.info().clusterName;
+    if (shown.isEmpty()) return;
+
+    m_shownClusters.removeAll(shown);
+    m_shownClusters.prepend(shown);
+    if (const auto servers = serversOfCluster(shown))
+        m_window.ensembleControls().setFixedSizeReason(translated(servers->fixedMembershipReason()));
 }
 
 void ClusterSwitcher::resize() {
@@ -97,13 +101,14 @@ void ClusterSwitcher::resize() {
     const bool isStarting = cluster->state() != cluster::Cluster::State::Running;
     if (isStarting || isBusy(*cluster)) return m_resizeTimer.start(ClusterRetryMs);
 
-    const auto onDone = [this, &controls, &live, name, target](bool ok, const QString& message) {
+    const auto onDone = [this, &controls, name, target](bool ok, const QString& message) {
         m_isResizing = false;
-        if (controls.resizeTarget() != target) return resize();
+        if (controls.resizeTarget() != target || m_window.info().clusterName != name) return resize();
 
         controls.endResize();
-        emit live.noticePosted(ok ? tr("\"%1\" now has %n voter(s), and has kept its data.", nullptr, *target).arg(name)
-                                  : tr("\"%1\" could not be resized: %2").arg(name, message));
+        emit m_window.runFiles().noticePosted(
+            ok ? tr("\"%1\" now has %n voter(s), and has kept its data.", nullptr, *target).arg(name)
+               : tr("\"%1\" could not be resized: %2").arg(name, message));
     };
 
     m_isResizing = true;
@@ -117,7 +122,7 @@ void ClusterSwitcher::switchTo(const EnsembleChoice& choice) {
     if (!isStillWanted) return;
 
     const QString name = clusterNameFor(choice);
-    if (m_isCreating || m_state->stoppingClusters.contains(name))
+    if (m_isCreating || m_stoppingClusters.contains(name))
         return QTimer::singleShot(ClusterRetryMs, this, [this, choice] { switchTo(choice); });
 
     if (const auto servers = serversOfCluster(name)) {
@@ -134,7 +139,7 @@ void ClusterSwitcher::switchTo(const EnsembleChoice& choice) {
 }
 
 QString ClusterSwitcher::clusterNameFor(const EnsembleChoice& choice) const {
-    for (const QString& shown : std::as_const(m_state->shownClusters))
+    for (const QString& shown : std::as_const(m_shownClusters))
         if (clusterMatches(shown, choice)) return shown;
 
     // The user may have used the name of a default cluster for another one.
@@ -147,20 +152,20 @@ QString ClusterSwitcher::clusterNameFor(const EnsembleChoice& choice) const {
 
 /// Prefers the installation that the window has used last.
 QString ClusterSwitcher::apacheHome() const {
-    for (const QString& shown : std::as_const(m_state->shownClusters))
+    for (const QString& shown : std::as_const(m_shownClusters))
         if (const auto servers = serversOfCluster(shown); servers && servers->isApache()) return servers->apacheHome;
     return toQString(control::defaultApacheHome());
 }
 
 void ClusterSwitcher::stopReplacedClusters(const OpenRequest& next) {
     if (const QString& shown = m_window.info().clusterName; !shown.isEmpty())
-        m_state->builtInConnections[shown] = m_launcher.builtInConnectionCount();
+        m_builtInConnections[shown] = m_launcher.builtInConnectionCount();
 
     const auto* request = std::get_if<ClusterRequest>(&next);
     if (!request || !m_window.ensembleControls().isSwitching()) return;
 
     const QString opened = std::get<cluster::DaemonBackendOptions>(request->backend).cluster.name();
-    for (const QString& name : std::as_const(m_state->shownClusters))
+    for (const QString& name : std::as_const(m_shownClusters))
         if (name != opened && isGeneratedClusterName(name)) stopIfUnused(name);
 }
 
@@ -172,11 +177,11 @@ bool ClusterSwitcher::mayHaveExternalClients(const cluster::Cluster& cluster) co
     int connections = 0;
     for (const ServerStatus& server : status.report.servers)
         connections += server.connectionCount;
-    return status.error || connections > m_state->builtInConnections[cluster.name()];
+    return status.error || connections > m_builtInConnections[cluster.name()];
 }
 
 void ClusterSwitcher::stopIfUnused(const QString& name) {
-    if (m_state->stoppingClusters.contains(name)) return;
+    if (m_stoppingClusters.contains(name)) return;
 
     const auto cluster = cluster::Cluster::open(name);
     if (!cluster || cluster->owner() != QCoreApplication::applicationPid()) return;
@@ -184,12 +189,11 @@ void ClusterSwitcher::stopIfUnused(const QString& name) {
     if (mayHaveExternalClients(*cluster)) return;
 
     if (name == m_window.info().clusterName)
-        m_window.ensembleControls().setHandoverNotice(
+        m_window.ensembleControls().setSwitchNotice(
             EnsembleControls::tr("The cluster \"%1\" was stopped. Its data remain on the Clusters tab.").arg(name));
-    m_state->stoppingClusters << name;
-    tabs::runClusterProcess({u"stop"_s, name}, qApp, [state = std::weak_ptr(m_state), name](bool, const QString&) {
-        if (const auto alive = state.lock()) alive->stoppingClusters.removeOne(name);
-    });
+    m_stoppingClusters << name;
+    tabs::runClusterProcess({u"stop"_s, name}, this,
+                            [this, name](bool, const QString&) { m_stoppingClusters.removeOne(name); });
 }
 
 }  // namespace qs::window

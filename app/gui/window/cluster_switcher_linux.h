@@ -15,7 +15,11 @@ public:
     /// `window` owns this object.
     ClusterSwitcher(MainWindow& window, ClusterLauncher& launcher);
 
+    /// Returns the clusters that the window has shown, the latest first.
+    const QStringList& shownClusters() const { return m_shownClusters; }
+
 private:
+    void noteShownCluster();
     /// Runs one `cluster resize` at a time, until the cluster has the latest target of the controls or one has failed.
     void resize();
     void switchTo(const EnsembleChoice& choice);
@@ -29,7 +33,10 @@ private:
 
     MainWindow& m_window;
     ClusterLauncher& m_launcher;
-    const std::shared_ptr<DesktopState> m_state;
+    QStringList m_shownClusters;
+    QStringList m_stoppingClusters;
+    /// How many built-in clients were connected to each cluster when the window left it.
+    QHash<QString, int> m_builtInConnections;
     bool m_isCreating = false;
     bool m_isResizing = false;
     ui::SingleShotTimer m_resizeTimer{this, &ClusterSwitcher::resize};

@@ -1,6 +1,8 @@
 #include "app/gui/window/desktop_features.h"
 
 #include <QFileInfo>
+#include <QProcess>
+#include <QSettings>
 
 #include "app/backend/recording_files/recording_files.h"
 #include "app/cluster/directory/cluster.h"
@@ -23,28 +25,6 @@ namespace qs::window {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-tabs::ClusterHooks clusterHooksOf(MainWindow& window, ClusterLauncher& launcher) {
-    const std::shared_ptr<DesktopState> state = window.info().desktop;
-    const auto runningCluster = [state] {
-        for (const QString& name : state->shownClusters + cluster::Cluster::names()) {
-            const auto cluster = cluster::Cluster::open(name);
-            if (cluster && cluster->state() == cluster::Cluster::State::Running) return name;
-        }
-        return QString();
-    };
-    const auto remoteAddress = [state] {
-        for (const QString& address : std::as_const(state->shownRemotes))
-            if (state->remotes->find(address)) return address;
-        return QString();
-    };
-
-    return {.runningCluster = runningCluster,
-            .openCluster =
-                [&launcher](const QString& name) { launcher.openCluster(name, u"debug"_s, IfStopped::LeaveStopped); },
-            .startCluster = [&window] { emit window.runFiles().defaultClusterRequested(); },
-            .remoteAddress = remoteAddress};
-}
 
 /// Returns the parts of a run, newest first. Each is opened again on demand, so that its files are not kept open.
 std::vector<tabs::RunOpener> partsOf(QStringList paths, std::vector<Error>& unreadable) {
@@ -88,104 +68,163 @@ tabs::DebugTab& openDebugTab(ui::WindowFrame& frame) {
     return *qobject_cast<tabs::DebugTab*>(frame.currentView());
 }
 
-void addDebugTab(MainWindow& window, WindowPanels& panels, ClusterLauncher& launcher) {
-    ui::WindowFrame& frame = window.frame();
-    RunFiles& files = window.runFiles();
-    model::Run& run = window.context().run;
+/// The new instance reads its geometry from the settings, so an offset position is stored there first.
+void openNewWindow(const QWidget& window) {
+    constexpr int CascadeOffset = 40;
+    QWidget other;
+    other.setGeometry(window.normalGeometry().translated(CascadeOffset, CascadeOffset));
+
+    QSettings settings;
+    settings.setValue(WindowGeometryKey, other.saveGeometry());
+    settings.sync();
+    QProcess::startDetached(QCoreApplication::applicationFilePath(), {});
+}
+
+/// The window owns this object.
+class DesktopFeatures : public QObject {
+public:
+    explicit DesktopFeatures(MainWindow& window);
+
+private:
+    void connectRequests();
+    void addDebugTab();
+    tabs::ClusterHooks clusterHooks();
+    QWidget* makeClustersTab();
+    /// Returns the cluster that the window shows, or to which its recording belongs. May be empty.
+    QString currentCluster() const;
+
+    MainWindow& m_window;
+    ui::WindowFrame& m_frame = m_window.frame();
+    RunFiles& m_files = m_window.runFiles();
+    ClusterLauncher* m_launcher = new ClusterLauncher(m_files, m_window);
+    ClusterSwitcher* m_switcher = new ClusterSwitcher(m_window, *m_launcher);
+    const std::shared_ptr<tabs::RemoteEnsembles> m_remotes = std::make_shared<tabs::RemoteEnsembles>();
+    const std::shared_ptr<tabs::FaultTestSession> m_faultTest = std::make_shared<tabs::FaultTestSession>();
+    const std::shared_ptr<tabs::DebugTabState> m_debugState = std::make_shared<tabs::DebugTabState>();
+    QStringList m_shownRemotes;  ///< The addresses of the remote ensembles that have been shown.
+};
+
+DesktopFeatures::DesktopFeatures(MainWindow& window) : QObject(&window), m_window(window) {
+    constexpr int ClustersTabNumber = 6;
+    constexpr int MinClustersWidth = 800;
+    m_frame.addTab({.name = u"clusters"_s,
+                    .title = MainWindow::tr("Clusters"),
+                    .shortcutDigit = ClustersTabNumber,
+                    .createView = [this] { return makeClustersTab(); },
+                    .hasPanels = false,
+                    .hasTimeBar = false,
+                    .minViewSize = {MinClustersWidth, 0},
+                    .outlivesRun = true});
+
+    connect(&window, &MainWindow::runAdded, this, &DesktopFeatures::addDebugTab);
+    connectRequests();
+}
+
+void DesktopFeatures::connectRequests() {
+    connect(&m_files, &RunFiles::newWindowRequested, this, [this] { openNewWindow(m_window); });
+    connect(&m_files, &RunFiles::faultTestRequested, this, [this] {
+        tabs::DebugTab& tab = openDebugTab(m_frame);
+        tab.showPage(tabs::DebugTab::Page::FaultTest);
+        tab.setFocus();
+    });
+
+    connect(&m_files, &RunFiles::connectDialogRequested, this, [this] { m_remotes->showConnectDialog(&m_window); });
+    connect(&m_files, &RunFiles::connectionRequested, this,
+            [this](const QString& connectString) { m_remotes->connectTo(connectString, &m_window); });
+    connect(m_remotes.get(), &tabs::RemoteEnsembles::showRequested, this, [this](const QString& address) {
+        if (!m_shownRemotes.contains(address)) m_shownRemotes << address;
+        m_frame.open(u"clusters"_s);
+        qobject_cast<tabs::ClustersTab*>(m_frame.currentView())->showConnection(address);
+    });
+
+    connect(&m_window, &MainWindow::closeRequested, this, [this](const std::function<void()>& onConfirmed) {
+        m_launcher->confirmQuit(m_window.info().clusterName, [this, onConfirmed] { m_remotes->closeAll(onConfirmed); });
+    });
+}
+
+tabs::ClusterHooks DesktopFeatures::clusterHooks() {
+    const auto runningCluster = [this] {
+        for (const QString& name : m_switcher->shownClusters() + cluster::Cluster::names()) {
+            const auto cluster = cluster::Cluster::open(name);
+            if (cluster && cluster->state() == cluster::Cluster::State::Running) return name;
+        }
+        return QString();
+    };
+    const auto remoteAddress = [this] {
+        for (const QString& address : std::as_const(m_shownRemotes))
+            if (m_remotes->find(address)) return address;
+        return QString();
+    };
+
+    return {.runningCluster = runningCluster,
+            .openCluster =
+                [this](const QString& name) { m_launcher->openCluster(name, u"debug"_s, IfStopped::LeaveStopped); },
+            .startCluster = [this] { emit m_files.defaultClusterRequested(); },
+            .remoteAddress = remoteAddress};
+}
+
+void DesktopFeatures::addDebugTab() {
+    const WindowInfo& info = m_window.info();
+    WindowPanels& panels = m_window.runViews().panels();
+    model::Run& run = m_window.context().run;
     const tabs::DebugHooks programs{
-        [&frame] { return frame.panelColumn().releasePanel(u"znodes"_s); },
+        [this] { return m_frame.panelColumn().releasePanel(u"znodes"_s); },
         [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); },
         [&run](const std::string& path) { emit run.viewState.recipeRequested(command::Recipe::Lock, path); }};
 
-    const auto replayFrom = [&window](VirtualTime time) {
-        window.openPage(u"explore"_s);
-        if (window.info().logs) window.frame().panelColumn().open(u"events"_s);  // Logs have no znodes.
-        window.playbackController().replayFrom(time);
+    const auto replayFrom = [this](VirtualTime time) {
+        m_window.openPage(u"explore"_s);
+        if (m_window.info().logs) m_frame.panelColumn().open(u"events"_s);  // Logs have no znodes.
+        m_window.playbackController().replayFrom(time);
     };
 
-    frame.addTab(tabs::DebugTab::describe(
-        window.context(), {.programs = programs,
-                           .clusters = clusterHooksOf(window, launcher),
-                           .host = window.info().clientHost,
-                           .earlierRuns = std::bind_front(earlierRunsOf, window.info().clusterName),
-                           .history = window.info().history,
-                           .logs = window.info().logs,
-                           .faultTest = window.info().desktop->faultTest,
-                           .openFile = [&files](const QString& file) { files.openScenarioFile(file); },
-                           .replayFrom = replayFrom,
-                           .startZab = [&files] { files.startSimulator({}); },
-                           .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &frame),
-                           .state = window.info().desktop->debugTab}));
+    m_frame.addTab(tabs::DebugTab::describe(
+        m_window.context(), {.programs = programs,
+                             .clusters = clusterHooks(),
+                             .host = info.clientHost,
+                             .earlierRuns = std::bind_front(earlierRunsOf, info.clusterName),
+                             .history = info.history,
+                             .logs = info.logs,
+                             .faultTest = m_faultTest,
+                             .openFile = [this](const QString& file) { m_files.openScenarioFile(file); },
+                             .replayFrom = replayFrom,
+                             .startZab = [this] { m_files.startSimulator({}); },
+                             .setEnsembleShown = std::bind_front(&ui::WindowFrame::setEnsembleShown, &m_frame),
+                             .state = m_debugState}));
 
-    using Page = tabs::DebugTab::Page;
-    QObject::connect(&files, &RunFiles::faultTestRequested, &frame, [&frame] {
-        tabs::DebugTab& tab = openDebugTab(frame);
-        tab.showPage(Page::FaultTest);
-        tab.setFocus();
-    });
-    QObject::connect(&panels, &WindowPanels::sessionListRequested, &frame,
-                     [&frame] { openDebugTab(frame).showPage(Page::Programs); });
+    connect(&panels, &WindowPanels::sessionListRequested, this,
+            [this] { openDebugTab(m_frame).showPage(tabs::DebugTab::Page::Programs); });
 
     // A lesson keeps its student on the Learn tab.
-    if (run.index.traits().hasLeader && !window.lesson())
-        window.captionController().setExplainer(
-            [&frame](const model::CaptionSubject& subject) { openDebugTab(frame).explain(subject); });
+    if (run.index.traits().hasLeader && !m_window.lesson())
+        m_window.runViews().captionController().setExplainer(
+            [this](const model::CaptionSubject& subject) { openDebugTab(m_frame).explain(subject); });
 }
 
-QWidget* makeClustersTab(MainWindow* window, ClusterLauncher* launcher) {
-    const WindowInfo& info = window->info();
-    RunFiles& files = window->runFiles();
+QWidget* DesktopFeatures::makeClustersTab() {
+    auto* tab = new tabs::ClustersTab(
+        {.promptForNewCluster = [this] { m_launcher->promptForLocalCluster(u"clusters"_s); },
+         .showCluster = [this](const QString& name) { m_launcher->openCluster(name, u"clusters"_s, IfStopped::Start); },
+         .openCluster = std::bind_front(&MainWindow::openCluster, &m_window),
+         .openRecording = [this](const QString& file) { m_files.openScenarioFile(file); },
+         .simulatorPorts = [this] { return m_files.simulatorPorts(); }},
+        m_remotes);
 
-    // A recording in the directory of a cluster belongs to that cluster.
-    const QFileInfo owner(QFileInfo(QFileInfo(info.recordingFile).path()).path());
-    const QString current = owner.path() == cluster::Cluster::rootDirectory() ? owner.fileName() : info.clusterName;
-    return new tabs::ClustersTab(
-        {current, [launcher] { launcher->promptForLocalCluster(u"clusters"_s); },
-         [launcher](const QString& name) { launcher->openCluster(name, u"clusters"_s, IfStopped::Start); },
-         std::bind_front(&MainWindow::openCluster, window),
-         [&files](const QString& file) { files.openScenarioFile(file); }, [&files] { return files.simulatorPorts(); }},
-        info.desktop->remotes);
+    const auto selectCurrent = [this, tab] { tab->selectCluster(currentCluster()); };
+    connect(&m_window, &MainWindow::runAdded, tab, selectCurrent);
+    selectCurrent();
+    return tab;
+}
+
+QString DesktopFeatures::currentCluster() const {
+    const QFileInfo owner(QFileInfo(QFileInfo(m_window.info().recordingFile).path()).path());
+    return owner.path() == cluster::Cluster::rootDirectory() ? owner.fileName() : m_window.info().clusterName;
 }
 
 }  // namespace
 
-void addDesktopFeatures(MainWindow& window, WindowPanels& panels) {
-    DesktopState& state = *window.info().desktop;
-    if (!state.remotes) {
-        state = {.remotes = std::make_shared<tabs::RemoteEnsembles>(),
-                 .faultTest = std::make_shared<tabs::FaultTestSession>(),
-                 .debugTab = std::make_shared<tabs::DebugTabState>()};
-    }
-
-    tabs::RemoteEnsembles* remotes = state.remotes.get();
-    auto* launcher = new ClusterLauncher(window.runFiles(), window.context().run, window);
-    new ClusterSwitcher(window, *launcher);
-    addDebugTab(window, panels, *launcher);
-
-    constexpr int ClustersTabNumber = 6;
-    constexpr int MinClustersWidth = 800;
-    const auto createTab = std::bind_front(makeClustersTab, &window, launcher);
-    window.frame().addTab({.name = u"clusters"_s,
-                           .title = MainWindow::tr("Clusters"),
-                           .shortcutDigit = ClustersTabNumber,
-                           .createView = createTab,
-                           .hasPanels = false,
-                           .hasTimeBar = false,
-                           .minViewSize = {MinClustersWidth, 0}});
-
-    QObject::connect(&window.runFiles(), &RunFiles::connectDialogRequested, &window,
-                     [&window, remotes] { remotes->showConnectDialog(&window); });
-    QObject::connect(remotes, &tabs::RemoteEnsembles::showRequested, &window, [&window](const QString& address) {
-        QStringList& shown = window.info().desktop->shownRemotes;
-        if (!shown.contains(address)) shown << address;
-        window.frame().open(u"clusters"_s);
-        qobject_cast<tabs::ClustersTab*>(window.frame().currentView())->showConnection(address);
-    });
-
-    const auto confirmClose = [&window, launcher, remotes](const std::function<void()>& onConfirmed) {
-        launcher->confirmQuit(window.info().clusterName, [remotes, onConfirmed] { remotes->closeAll(onConfirmed); });
-    };
-    QObject::connect(&window, &MainWindow::closeRequested, launcher, confirmClose);
+void addDesktopFeatures(MainWindow& window) {
+    new DesktopFeatures(window);
 }
 
 bool hasLocalCluster(const QString& name) {

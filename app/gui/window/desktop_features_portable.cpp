@@ -12,8 +12,9 @@ namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
-void addDesktopFeatures(MainWindow& window, WindowPanels&) {
-    const auto addTab = [&frame = window.frame()](const QString& name, const QString& title, const QString& sentence) {
+void addDesktopFeatures(MainWindow& window) {
+    const auto addTab = [&frame = window.frame()](int digit, const QString& name, const QString& title,
+                                                  const QString& sentence) {
         const auto createPage = [sentence] {
             return ui::makeEmptyState({ui::Icon::Servers, MainWindow::tr("In the desktop application"), sentence,
                                        MainWindow::tr("Get the desktop application"), u"getDesktop"_s},
@@ -21,16 +22,18 @@ void addDesktopFeatures(MainWindow& window, WindowPanels&) {
         };
         frame.addTab({.name = name,
                       .title = title,
-                      .shortcutDigit = static_cast<int>(frame.tabs().size()) + 1,
+                      .shortcutDigit = digit,
                       .createView = createPage,
                       .hasPanels = false,
-                      .hasTimeBar = false});
+                      .hasTimeBar = false,
+                      .outlivesRun = true});
     };
 
-    addTab(u"debug"_s, MainWindow::tr("Debug"),
+    constexpr int DebugTabNumber = 5;
+    addTab(DebugTabNumber, u"debug"_s, MainWindow::tr("Debug"),
            MainWindow::tr("The desktop application for Linux shows how your own program uses ZooKeeper, and tests how "
                           "it handles faults."));
-    addTab(u"clusters"_s, MainWindow::tr("Clusters"),
+    addTab(DebugTabNumber + 1, u"clusters"_s, MainWindow::tr("Clusters"),
            MainWindow::tr("The desktop application for Linux runs real servers on your computer, and connects to "
                           "existing ZooKeeper ensembles."));
     QObject::connect(&window, &MainWindow::closeRequested, &window.runFiles(), &RunFiles::confirmEndRun);

@@ -21,8 +21,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// How long a choice waits during a switch, so that it reaches the next window instead of starting a second switch.
-constexpr int HandoverDelayMs = 600;
+/// How long a choice waits during a switch, so that it applies to the next run instead of starting a second switch.
+constexpr int SwitchDelayMs = 600;
 constexpr int MinProtocolWidth = 56;
 
 enum NodeSegment { SimulatedSegment, ProcessesSegment, RecordingSegment };
@@ -47,11 +47,8 @@ void postStartupNotice(model::LiveStatus& live, const QString& notice) {
 
 }  // namespace
 
-EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewContext& context, RunFiles& files)
-    : m_info(info),
-      m_context(context),
-      m_files(files),
-      m_protocol(ui::makeToolButton(u"protocolChooser"_s, {}, {}, this)) {
+EnsembleControls::EnsembleControls(RunFiles& files)
+    : m_files(files), m_protocol(ui::makeToolButton(u"protocolChooser"_s, {}, {}, this)) {
     m_protocol->setMinimumWidth(ui::scaled(MinProtocolWidth));  // The last resort in a narrow window.
     connect(ui::addMenuTo(*m_protocol), &QMenu::aboutToShow, this, &EnsembleControls::fillProtocolMenu);
     ui::onEvent(m_protocol, QEvent::ToolTip, [this] { m_protocol->setToolTip(summaryText()); });
@@ -59,10 +56,28 @@ EnsembleControls::EnsembleControls(const WindowInfo& info, const model::ViewCont
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);  // In a narrow window, the tabs shrink instead.
 
     connect(&files, &RunFiles::openCanceled, this, &EnsembleControls::showRunningChoice);
+}
+
+void EnsembleControls::setRun(const WindowInfo& info, const model::ViewContext& context) {
+    const std::optional<Switch> finished = std::exchange(m_switch, std::nullopt);
+    const int chosenSize = m_choice.voterCount;
+    m_info = &info;
+    m_context = &context;
+    m_resizeTarget.reset();
+    m_fixedSizeReason.clear();
+    m_running = runningChoice();
+
+    m_recording->setText(info.logs ? tr("Logs") : tr("Recording"));
+    m_nodeSwitch->setLastVisible(info.capabilities.isReadOnly);
     connect(&context.run.index, &model::TraceIndex::membershipChanged, this, &EnsembleControls::followMembership);
     connect(&context.run.index, &model::TraceIndex::updated, this, &EnsembleControls::followMembership);
-    m_running = runningChoice();
-    showRunningChoice();
+
+    if (finished && hasPendingChoice()) {
+        choose(m_choice);
+    } else {
+        showRunningChoice();
+    }
+    if (finished) finishSwitch(*finished, chosenSize);
 }
 
 QWidget* EnsembleControls::createCountBox() {
@@ -90,9 +105,7 @@ QWidget* EnsembleControls::createNodeSwitch() {
                              tr("The nodes are simulated in this process using virtual time. The same seed and "
                                 "commands always produce the same run."));
     m_processes = m_nodeSwitch->addSegment(u"realProcesses"_s, tr("Real processes"));
-    if (m_info.capabilities.isReadOnly)
-        m_nodeSwitch->addSegment(u"recorded"_s, m_info.logs ? tr("Logs") : tr("Recording"),
-                                 tr("The window shows a file. No node is running."));
+    m_recording = m_nodeSwitch->addSegment(u"recorded"_s, {}, tr("The window shows a file. No node is running."));
 
     connect(m_nodeSwitch, &ui::SegmentedControl::activated, this, [this](int segment) {
         using enum EnsembleChoice::Nodes;
@@ -154,21 +167,21 @@ void EnsembleControls::addApacheTo(QMenu& menu) {
 }
 
 EnsembleChoice EnsembleControls::runningChoice() const {
-    const model::TraceIndex& index = m_context.run.index;
+    const model::TraceIndex& index = m_context->run.index;
     const trace::EnsembleSettings& settings = index.settings();
 
     // A change applies to a cluster as it is now, even while the views replay its past.
     const Membership& members = showsCluster() ? index.liveState().membershipTracker().committed() : index.membership();
     EnsembleChoice out{.protocol = {settings.protocol, settings.variant}, .voterCount = members.voters.size()};
     if (traitsOf(settings.protocol).hasLeader) out.observerCount = members.observers.size();
-    if (!m_info.capabilities.isInMemory) out.nodes = EnsembleChoice::Nodes::Processes;
+    if (!m_info->capabilities.isInMemory) out.nodes = EnsembleChoice::Nodes::Processes;
     if (isApache(settings)) out.nodes = EnsembleChoice::Nodes::ApacheProcesses;
     return out;
 }
 
 void EnsembleControls::showRunningChoice() {
     m_applyTimer.stop();
-    m_isSwitching = false;
+    m_switch.reset();
     m_choice = runningChoice();
     m_choice.voterCount = m_resizeTarget.value_or(m_choice.voterCount);
     refresh();
@@ -179,24 +192,24 @@ void EnsembleControls::followMembership() {
     const EnsembleChoice running = runningChoice();
     if (std::exchange(m_running, running) == running) return;
 
-    if (m_isSwitching || hasPendingChoice()) return refresh();
+    if (isSwitching() || hasPendingChoice()) return refresh();
     showRunningChoice();
 }
 
 void EnsembleControls::choose(const EnsembleChoice& choice) {
     m_choice = choice;
-    m_applyTimer.start(m_isSwitching ? HandoverDelayMs : 0);
+    m_applyTimer.start(isSwitching() ? SwitchDelayMs : 0);
     refresh();
 }
 
 void EnsembleControls::apply() {
     // A recording or a failed ensemble is replaced even if the choice is the same.
-    const bool isRunning = !m_info.capabilities.isReadOnly && m_context.live.failureReason().isEmpty();
+    const bool isRunning = !m_info->capabilities.isReadOnly && m_context->live.failureReason().isEmpty();
     if (isRunning && !m_resizeTarget && m_choice == runningChoice()) return showRunningChoice();
 
     // A recording or an adopted cluster can have a size that the controls do not offer.
     if (const QString reason = m_choice.unavailableReason(); !reason.isEmpty()) {
-        emit m_context.live.noticePosted(reason);
+        emit m_context->live.noticePosted(reason);
         return showRunningChoice();
     }
 
@@ -207,21 +220,22 @@ void EnsembleControls::apply() {
         return showRunningChoice();
     }
 
-    m_isSwitching = true;
-    m_nextClusterSize.reset();
-    if (!warning.isEmpty()) emit m_context.live.noticePosted(warning);
+    m_switch = Switch{.reason = otherClusterReason(m_choice), .changesSize = isClusterSizeChanging()};
+    if (!warning.isEmpty()) emit m_context->live.noticePosted(warning);
 
     // If both notices apply, the one about the cluster wins.
     if (m_files.hasUnsaved())
-        m_notice = tr("Your previous run was saved. To return to it, select File > Open recent in the main menu.");
+        m_switch->notice =
+            tr("Your previous run was saved. To return to it, select File > Open recent in the main menu.");
     if (isRunning && showsCluster())
-        m_notice = tr("\"%1\" keeps its data, and runs until you stop it on the Clusters tab.").arg(m_info.clusterName);
+        m_switch->notice =
+            tr("\"%1\" keeps its data, and runs until you stop it on the Clusters tab.").arg(m_info->clusterName);
 
     if (!m_choice.isSimulated()) return emit processesRequested(m_choice);
 
     // The settings of a lesson suit only its script.
     simulator::SimulatorConfig previous;
-    if (m_files.initialOptions() && !m_info.lesson) previous = m_files.initialOptions()->simulatorConfig;
+    if (m_files.initialOptions() && !m_info->lesson) previous = m_files.initialOptions()->simulatorConfig;
     m_files.startSimulator(m_choice.simulatorConfig(previous));
 }
 
@@ -233,7 +247,7 @@ void EnsembleControls::beginResize(int voterCount) {
 
 void EnsembleControls::endResize() {
     m_resizeTarget.reset();
-    if (m_isSwitching || hasPendingChoice()) return;
+    if (isSwitching() || hasPendingChoice()) return;
 
     showRunningChoice();
 }
@@ -264,42 +278,24 @@ QString EnsembleControls::otherClusterReason(const EnsembleChoice& choice) const
 QString EnsembleControls::otherClusterWarning(const EnsembleChoice& choice) const {
     const QString reason = otherClusterReason(choice);
     if (reason.isEmpty()) return {};
-    return reason + u' ' + tr("\"%1\" keeps its data.").arg(m_info.clusterName);
+    return reason + u' ' + tr("\"%1\" keeps its data.").arg(m_info->clusterName);
 }
 
-EnsembleControls::Handover EnsembleControls::handover() const {
-    Handover out;
-    if (!m_isSwitching) return out;
-
-    QStringList sentences{otherClusterReason(m_choice), m_notice};
+void EnsembleControls::finishSwitch(const Switch& finished, int chosenSize) {
+    QStringList sentences{finished.reason, finished.notice};
 
     // A cluster is resized only if the user has asked for a size while looking at real processes.
-    if (!hasPendingChoice() && m_nextClusterSize.value_or(m_choice.voterCount) != m_choice.voterCount) {
-        if (isClusterSizeChanging()) {
-            out.resizeTarget = m_choice.voterCount;
-        } else {
-            sentences << tr("This cluster has kept its size of %n voter(s).", nullptr, *m_nextClusterSize);
-        }
-    }
+    const bool hasOtherSize = !hasPendingChoice() && finished.nextClusterSize.value_or(chosenSize) != chosenSize;
+    if (hasOtherSize && !finished.changesSize)
+        sentences << tr("This cluster has kept its size of %n voter(s).", nullptr, *finished.nextClusterSize);
 
-    out.notice = sentences.join(u' ').simplified();
-    if (hasPendingChoice()) out.pendingChoice = m_choice;
-    if (const QWidget* focused = window()->focusWidget(); isAncestorOf(focused))
-        out.focusedControl = focused->objectName();
-    return out;
-}
-
-void EnsembleControls::continueFrom(const Handover& previous) {
-    if (previous.pendingChoice) choose(*previous.pendingChoice);
-    if (!previous.notice.isEmpty()) postStartupNotice(m_context.live, previous.notice);
-    if (previous.resizeTarget) beginResize(*previous.resizeTarget);
-    if (previous.focusedControl.isEmpty()) return;
-
-    if (auto* control = findChild<QWidget*>(previous.focusedControl)) control->setFocus(Qt::TabFocusReason);
+    if (const QString notice = sentences.join(u' ').simplified(); !notice.isEmpty())
+        postStartupNotice(m_context->live, notice);
+    if (hasOtherSize && finished.changesSize) beginResize(chosenSize);
 }
 
 void EnsembleControls::refresh() {
-    const bool isRecording = m_info.capabilities.isReadOnly;
+    const bool isRecording = m_info->capabilities.isReadOnly;
     const QString recordingReason =
         isRecording ? tr("A recording cannot be changed. Select Simulated or Real processes first.") : QString();
     m_protocol->setText(protocolText());
@@ -315,7 +311,7 @@ void EnsembleControls::refresh() {
 }
 
 QString EnsembleControls::protocolText() const {
-    const trace::EnsembleSettings& settings = m_context.run.index.settings();
+    const trace::EnsembleSettings& settings = m_context->run.index.settings();
     const auto [protocol, variant] = m_choice.protocol;
     if (m_choice.usesApache()) return tr("Apache (state inferred)");
 
@@ -341,7 +337,7 @@ QString EnsembleControls::nodeCountText() const {
 
     // If Paxos has separate proposers and learners, the box changes only the acceptors. Other protocols have no
     // roles.
-    const PaxosRules& roles = m_context.run.index.settings().paxosRules;
+    const PaxosRules& roles = m_context->run.index.settings().paxosRules;
     const bool hasSeparateRoles = roles.proposers != roles.acceptors;
     if (hasSeparateRoles) return tr("%n acceptor(s)", nullptr, m_choice.voterCount);
     if (m_choice.observerCount > 0) return tr("%1 + %2 nodes").arg(m_choice.voterCount).arg(m_choice.observerCount);
@@ -349,8 +345,8 @@ QString EnsembleControls::nodeCountText() const {
 }
 
 QString EnsembleControls::summaryText() const {
-    const model::TraceIndex& index = m_context.run.index;
-    QStringList paragraphs{model::presenterOf(index).statusText(index), m_info.backendSummary()};
+    const model::TraceIndex& index = m_context->run.index;
+    QStringList paragraphs{model::presenterOf(index).statusText(index), m_info->backendSummary()};
     if (isApache(index.settings()))
         paragraphs << tr(
             "Roles, logs and data are inferred from the servers' network traffic. Inferred "

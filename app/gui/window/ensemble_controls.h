@@ -1,13 +1,13 @@
 // The controls at the top right that select what is running: the protocol, the number of nodes, and whether the nodes
-// are simulated or real processes. A change replaces the run, and with it the main window and these controls.
+// are simulated or real processes. A change replaces the run.
 //
 // A change takes two steps:
 //  1. choose() shows the choice, which is then *pending* until a timer calls apply().
-//  2. apply() requests the ensemble. The controls are then *switching* until the window is replaced.
-// The user can choose again while the controls are switching, so both can be true. If the next window arrives first,
-// the Handover carries the pending choice to it. If the choice is refused or canceled, showRunningChoice() ends both.
+//  2. apply() requests the ensemble. The controls are then *switching* until setRun() is called.
+// The user can choose again while the controls are switching, so both can be true. If the choice is refused or
+// canceled, showRunningChoice() ends both.
 //
-// The exception is another size for a cluster that can be reconfigured. The window then stays, and the controls are
+// The exception is another size for a cluster that can be reconfigured. The run then stays, and the controls are
 // *resizing* until endResize(). The user can choose again meanwhile, which only changes resizeTarget().
 #pragma once
 
@@ -27,21 +27,15 @@ class RunFiles;
 class EnsembleControls : public QWidget {
     Q_OBJECT
 public:
-    /// What the controls of the next window continue with.
-    struct Handover {
-        std::optional<EnsembleChoice> pendingChoice;  ///< Chosen after that window was requested.
-        QString focusedControl;                       ///< An object name, or empty.
-        QString notice;                               ///< Says where the previous run is. May be empty.
-        std::optional<int> resizeTarget;  ///< The size that the user chose, if the next cluster has another.
-    };
+    explicit EnsembleControls(RunFiles& files);
 
-    /// All references must outlive the controls.
-    EnsembleControls(const WindowInfo& info, const model::ViewContext& context, RunFiles& files);
+    /// Shows a new run, and ends any switch. Both references must be valid until the next call.
+    void setRun(const WindowInfo& info, const model::ViewContext& context);
 
     /// Returns the user's latest choice, which may not be running yet.
     const EnsembleChoice& choice() const { return m_choice; }
     /// Returns whether the controls have requested another ensemble.
-    bool isSwitching() const { return m_isSwitching; }
+    bool isSwitching() const { return m_switch.has_value(); }
     /// Offers Apache's servers beside the protocols. `unavailableReason` is empty if they are installed.
     void offerApache(std::function<QString()> unavailableReason) { m_apacheReason = std::move(unavailableReason); }
 
@@ -52,12 +46,11 @@ public:
     /// Shows the size that the cluster has reached.
     void endResize();
 
-    /// Sets the number of voters of the cluster that is about to open, which may differ from the choice.
-    void setNextClusterSize(int voterCount) { m_nextClusterSize = voterCount; }
-    /// Replaces the notice about the previous run.
-    void setHandoverNotice(const QString& notice) { m_notice = notice; }
-    Handover handover() const;
-    void continueFrom(const Handover& previous);
+    /// Sets the number of voters of the cluster that is about to open, which may differ from the choice. Requires: the
+    /// controls are switching.
+    void setNextClusterSize(int voterCount) { m_switch->nextClusterSize = voterCount; }
+    /// Replaces the notice about the previous run. Requires: the controls are switching.
+    void setSwitchNotice(const QString& notice) { m_switch->notice = notice; }
 
 signals:
     void processesRequested(const qs::window::EnsembleChoice& choice);
@@ -65,8 +58,16 @@ signals:
     void resizeRequested();
 
 private:
+    struct Switch {
+        QString reason;            ///< Why the choice needs another cluster. May be empty.
+        bool changesSize = false;  ///< Whether the user has chosen another size while looking at real processes.
+        QString notice = {};       ///< Says where the previous run is. May be empty.
+        std::optional<int> nextClusterSize = {};
+    };
+
     QWidget* createCountBox();
     QWidget* createNodeSwitch();
+    void finishSwitch(const Switch& finished, int chosenSize);
     void fillProtocolMenu();
     void addApacheTo(QMenu& menu);
 
@@ -78,7 +79,7 @@ private:
     void apply();
     void beginResize(int voterCount);
 
-    bool showsCluster() const { return !m_info.clusterName.isEmpty(); }
+    bool showsCluster() const { return !m_info->clusterName.isEmpty(); }
     bool isClusterSizeChanging() const;
     /// Returns why `choice` needs a cluster other than the shown one, or an empty string if it does not.
     QString otherClusterReason(const EnsembleChoice& choice) const;
@@ -90,16 +91,14 @@ private:
     QString nodeCountText() const;
     QString summaryText() const;
 
-    const WindowInfo& m_info;
-    const model::ViewContext& m_context;
+    const WindowInfo* m_info = nullptr;
+    const model::ViewContext* m_context = nullptr;
     RunFiles& m_files;
     EnsembleChoice m_choice;
     EnsembleChoice m_running;  ///< The last runningChoice() that followMembership() has seen.
-    bool m_isSwitching = false;
+    std::optional<Switch> m_switch;
     std::optional<int> m_resizeTarget;
-    std::optional<int> m_nextClusterSize;
     QString m_fixedSizeReason;
-    QString m_notice;                         ///< Tells the user of the next window where this run is. May be empty.
     std::function<QString()> m_apacheReason;  ///< Empty unless offerApache() has been called.
     ui::SingleShotTimer m_applyTimer{this, &EnsembleControls::apply};
 
@@ -107,6 +106,7 @@ private:
     QToolButton* m_count = nullptr;
     ui::SegmentedControl* m_nodeSwitch = nullptr;
     QPushButton* m_processes = nullptr;
+    QPushButton* m_recording = nullptr;
 };
 
 }  // namespace qs::window

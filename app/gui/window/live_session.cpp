@@ -1,6 +1,5 @@
 #include "app/gui/window/live_session.h"
 
-#include <QApplication>
 #include <QDir>
 #include <QStandardPaths>
 #include <utility>
@@ -14,7 +13,6 @@
 #include "app/gui/ui/frame/panel_column.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/playback/playback_controller.h"
-#include "app/gui/window/host_window.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/presenter_mode.h"
 #include "app/gui/window/run_files.h"
@@ -35,12 +33,6 @@ backend::HistoryPagerOptions pagerOptionsOf(const cluster::AnyBackendOptions& ba
             Preferences().historyLimits()};
 }
 
-std::optional<tabs::EnsembleOptions> initialOptionsOf(const cluster::AnyBackendOptions& backendOptions) {
-    const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
-    if (!simulator) return std::nullopt;
-    return tabs::EnsembleOptions{backend::configOf(*simulator), simulator->clientPort};
-}
-
 backend::BranchTree branchesOf(const cluster::AnyBackendOptions& backendOptions) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     return simulator ? simulator->branches : backend::BranchTree();
@@ -57,35 +49,26 @@ QString EnsembleSink::disabledReason(const command::Command& command) const {
     return sentence;
 }
 
-LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
-                         LanguageManager& language, ReopenCallback reopen, StartMode startMode,
-                         std::optional<quint16> port)
+LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, MainWindow& window, StartMode startMode,
+                         const QString& previousPage)
     : m_handle(cluster::makeBackend(backendOptions)),
       m_sink(m_handle),
       m_run(cluster::settingsOf(backendOptions)),
       m_info(windowInfoFor(backendOptions)),
-      m_initialOptions(initialOptionsOf(backendOptions)),
-      m_port(port),
-      m_hostWindow(hostWindow),
+      m_window(window),
       m_feed(m_handle, m_run, m_live, pagerOptionsOf(backendOptions)),
-      m_branches(m_handle, m_run, m_live, hostWindow, branchesOf(backendOptions), pagerOptionsOf(backendOptions)),
-      m_saver(m_handle, m_feed, m_branches, m_run, m_live, m_info.title),
-      m_reopen(std::move(reopen)),
-      m_theme(theme),
-      m_language(language) {
-    m_info.comparison = hostWindow.sharedComparison();
-    m_info.desktop = hostWindow.desktopState();
-    m_info.workshop = hostWindow.workshopPosition();
+      m_branches(m_handle, m_run, m_live, window, branchesOf(backendOptions), pagerOptionsOf(backendOptions)),
+      m_saver(m_handle, m_feed, m_branches, m_run, m_live, window, m_info.title) {
     m_info.history = [this](VirtualTime from, const auto& receive) {
         m_feed.callPager([from, receive](backend::HistoryPager& pager) { receive(pager.copyHistory(from)); });
     };
 
     connect(&m_feed, &HistoryFeed::updateReady, this, [this](const HistoryUpdate& update) {
         const bool opensFailedRun = update.extent.verdict && !m_run.index.extent().verdict;
-        m_window->applyUpdate(update);
+        m_window.runViews().applyUpdate(update);
         if (!opensFailedRun) return;
 
-        m_window->frame().open(u"debug"_s);
+        m_window.frame().open(u"debug"_s);
         if (update.extent.verdict->time < update.extent.endTime)
             m_run.viewState.setCursor(Cursor{update.extent.verdict->time});
     });
@@ -93,35 +76,26 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, HostW
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     if (m_info.lesson) startLesson(*simulator);
     connectBackendSignals();
-    // Start the ensemble while the window is being built. This is safe because the ensemble's signals are queued.
+    // Start the ensemble while the views are being built. This is safe because the ensemble's signals are queued.
     if (startMode == StartMode::Immediately) start();
 
-    openWindow();
-    m_window->restoreLayout();
-    if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
-    if (m_info.lesson) showFirstLessonPage(*simulator);
-
-    // The Recipes view and the Debug tab stay open when a new ensemble with a leader replaces the run.
-    const QString& previous = hostWindow.previousPage();
-    const bool keepsPage = m_run.index.traits().hasLeader && m_info.title.text.empty() && !m_info.lesson;
-    if (keepsPage && (previous == u"recipes" || previous == u"debug")) m_window->openPage(previous);
-    if (m_info.logs) m_window->openPage(u"debug"_s);
-    restorePresenterMode();
-
-    // Queued, because rebuild() deletes the old window, including the menu or dialog in which the user selected the
-    // language.
-    connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
+    window.showRun(m_info, {m_run, m_sink, m_live}, firstPage(startMode, previousPage));
+    window.runViews().restorePanels();
+    connectWindowSignals();
+    if (m_info.lesson) showFirstLessonPage(*simulator, previousPage);
 
     if (simulator) startSimulator(*simulator);
-    if (!m_info.recordingFile.isEmpty()) m_window->runFiles().addRecentFile(m_info.recordingFile);
+    if (!m_info.recordingFile.isEmpty()) m_window.runFiles().addRecentFile(m_info.recordingFile);
     if (!m_info.exposureWarning.isEmpty()) emit m_live.noticePosted(m_info.exposureWarning);
 }
 
-/// Restores presenter mode if the previous main window was using it. The new window must be shown first, because
-/// unpolished widgets would not pick up the larger font.
-void LiveSession::restorePresenterMode() {
-    if (!m_hostWindow.restoresPresenterMode()) return;
-    QTimer::singleShot(0, m_window.get(), [this] { m_window->presenterMode().setPresenting(true); });
+QString LiveSession::firstPage(StartMode startMode, const QString& previousPage) const {
+    if (m_info.logs) return u"debug"_s;
+
+    // The Recipes view and the Debug tab stay open when a new ensemble with a leader replaces the run.
+    const bool keepsPage = m_run.index.traits().hasLeader && m_info.title.text.empty() && !m_info.lesson;
+    if (keepsPage && (previousPage == u"recipes" || previousPage == u"debug")) return previousPage;
+    return startMode == StartMode::OnDemand ? u"start"_s : u"explore"_s;
 }
 
 void LiveSession::startPresentation() {
@@ -146,28 +120,16 @@ void LiveSession::continueAt(const SpeedSettings& previous) {
     SpeedSettings speed = m_live.speedSetting();
     speed.pace = previous.pace;
     speed.factor = previous.factor;
-    m_window->playbackController().requestSpeed(speed);
-}
-
-void LiveSession::saveLayout() {
-    m_hostWindow.setRestoresPresenterMode(m_window->presenterMode().isPresenting());
-    m_hostWindow.setPreviousPage(m_window->currentPage());
-    m_window->saveLayout();
-    m_hostWindow.saveGeometryToSettings();
-}
-
-void LiveSession::stopEnsemble() {
-    m_handle.stop();
-    m_feed.stopClock();
-    m_window->setEnabled(false);
+    m_window.playbackController().requestSpeed(speed);
 }
 
 void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulator) {
     m_live.setSpeedSetting(simulator.speed);
+    m_window.runFiles().setInitialOptions({backend::configOf(simulator), simulator.clientPort});
 
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
-            m_window->runFiles().addRecentFile(toQString(simulator.scenario->file), simulator.isReplay);
+            m_window.runFiles().addRecentFile(toQString(simulator.scenario->file), simulator.isReplay);
         m_run.markAsReplay(backend::lastExternalConnection(*simulator.scenario));
     }
 
@@ -194,35 +156,34 @@ void LiveSession::startLesson(const backend::SimulatorBackendOptions& simulator)
     });
 
     connect(&*m_lesson, &LessonController::pauseRequested, this, [this](bool isPaused) {
-        if (m_live.speedSetting().paused != isPaused) m_window->playbackController().setPaused(isPaused);
+        if (m_live.speedSetting().paused != isPaused) m_window.playbackController().setPaused(isPaused);
     });
     connect(&*m_lesson, &LessonController::pageTurned, this, [this] {
-        if (m_info.lesson->lesson().hasGoal()) m_window->openLessonTab();
+        if (m_info.lesson->lesson().hasGoal()) m_window.runViews().openLessonTab();
     });
 
     connect(&*m_lesson, &LessonController::restartRequested, this,
-            [this](const ScenarioFile& file) { m_window->runFiles().requestOpen(file); });
+            [this](const ScenarioFile& file) { m_window.runFiles().requestOpen(file); });
 }
 
-void LiveSession::showFirstLessonPage(const backend::SimulatorBackendOptions& simulator) {
+void LiveSession::showFirstLessonPage(const backend::SimulatorBackendOptions& simulator, const QString& previous) {
     const Lesson& lesson = m_info.lesson->lesson();
-    const QString& previous = m_hostWindow.previousPage();
 
     if (simulator.attempt.isRetry() && (previous == u"explore" || previous == u"recipes"))
-        return m_window->openPage(previous);
+        return m_window.openPage(previous);
     if (simulator.attempt.kind == AttemptStart::Kind::NextPage)
         emit m_live.noticePosted(MainWindow::tr("The lesson continues from its own solution of the previous step."));
 
     const bool isRecap = simulator.lessonPage > lesson.pages.size();
     const LessonPage& page = isRecap ? lesson.pages.back() : lesson.pages[simulator.lessonPage - 1];
-    if (!page.isExercise() || (isRecap && lesson.hasQuestion())) return m_window->frame().open(u"learn"_s);
+    if (!page.isExercise() || (isRecap && lesson.hasQuestion())) return m_window.frame().open(u"learn"_s);
 
     openExercisePanel(*page.goalOptions);
     connect(&m_run.index, &model::TraceIndex::updated, this, &LiveSession::showLockOfExercise);
 }
 
 void LiveSession::openExercisePanel(const TaskOptions& task) {
-    ui::PanelColumn& column = m_window->frame().panelColumn();
+    ui::PanelColumn& column = m_window.frame().panelColumn();
     if (task.isManual) return column.open(u"events"_s);  // It lists the pending messages.
 
     if (!m_run.index.settings().variant.disabledRules().empty()) column.open(u"rules"_s);
@@ -241,52 +202,14 @@ void LiveSession::updateBranchMode() {
 }
 
 LiveSession::~LiveSession() {
+    m_window.closeRun();
     m_handle.stop();
-}
-
-void LiveSession::openWindow() {
-    auto window = std::make_unique<MainWindow>(m_info, model::ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
-    if (m_window) window->takeUnsavedTextFrom(*m_window);
-    m_window = std::move(window);
-
-    connectWindowSignals();
-    m_saver.setWindow(*m_window);
-    if (m_initialOptions) m_window->runFiles().setInitialOptions(*m_initialOptions);
-    m_window->runFiles().setClientPortOverride(m_port);
-
-    connect(&m_window->frame(), &ui::WindowFrame::tabOpened, this, [this](const ui::Tab& tab) {
-        if (!tab.showsEnsemble || m_started) return;
-        start();
-        // The user may have changed the speed on the Start tab.
-        m_handle.call(&backend::TimeControl::setSpeed, m_live.speedSetting());
-    });
-    connect(m_window.get(), &MainWindow::closed, this, [this] {
-        saveLayout();
-        QApplication::quit();
-    });
-
-    m_hostWindow.setContent(*m_window);
-}
-
-void LiveSession::rebuild() {
-    saveLayout();
-    const bool wasSettingsDialogOpen = m_window->isSettingsDialogOpen();
-    const QString znode = m_run.viewState.selectedZnode();
-    const int tab = m_window->frame().currentIndex();
-
-    openWindow();
-    m_run.viewState.selectZnode(znode);  // Restore the selected znode, because a new window selects the root.
-    m_window->restoreLayout();
-
-    m_window->frame().open(tab);
-    restorePresenterMode();
-    if (wasSettingsDialogOpen) m_window->showSettings();
 }
 
 /// A simulator that has failed cannot save its run, so the other branches are kept in the recent files at once.
 void LiveSession::showFailure(const Text& reason) {
     if (const backend::BranchTree& tree = m_branches.tree(); tree.headers().size() > 1 && m_run.hasUnsavedChanges())
-        m_window->runFiles().keepRun(toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
+        m_window.runFiles().keepRun(toQString(scenario::format(tree.toScenario(tree.runOf(tree.current())))));
     m_live.setFailureReason(translated(reason));
 }
 
@@ -319,7 +242,7 @@ void LiveSession::connectBackendSignals() {
     });
 
     connect(&backend.serverSignals, &backend::ServerSignals::clusterRestarted, this, [this] {
-        emit m_window->runFiles().clusterRequested(m_info.clusterName, m_window->frame().currentTab().name);
+        emit m_window.runFiles().clusterRequested(m_info.clusterName, m_window.frame().currentTab().name);
     });
     connect(&backend.serverSignals, &backend::ServerSignals::usageMeasured, &m_live,
             &model::LiveStatus::setReplicaUsage);
@@ -336,7 +259,7 @@ void LiveSession::connectBackendSignals() {
 }
 
 void LiveSession::connectWindowSignals() {
-    const views::PlaybackController& playback = m_window->playbackController();
+    const views::PlaybackController& playback = m_window.playbackController();
     connect(&playback, &views::PlaybackController::speedRequested, this,
             [this](const SpeedSettings& speed) { m_handle.call(&backend::TimeControl::setSpeed, speed); });
     connect(&playback, &views::PlaybackController::tempoRequested, this,
@@ -348,25 +271,27 @@ void LiveSession::connectWindowSignals() {
     connect(&playback, &views::PlaybackController::runUntilRequested, this,
             [this](const StopCondition& goal) { m_handle.call(&backend::TimeControl::runUntil, goal); });
 
-    connect(&m_live, &model::LiveStatus::narrationRequested, m_window.get(),
+    connect(&m_live, &model::LiveStatus::narrationRequested, this,
             [this](const QString& caption) { m_branches.addCaption(caption); });
-    connect(&m_window->presenterMode(), &PresenterMode::toggled, this, &LiveSession::startPresentation);
+    connect(&m_window.presenterMode(), &PresenterMode::toggled, this, &LiveSession::startPresentation);
 
-    const RunFiles& files = m_window->runFiles();
-    connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
-    connect(&m_window->preferences(), &Preferences::changed, this, [this] {
-        m_feed.callPager([limits = m_window->preferences().historyLimits()](backend::HistoryPager& pager) {
+    connect(&m_window.preferences(), &Preferences::changed, this, [this] {
+        m_feed.callPager([limits = m_window.preferences().historyLimits()](backend::HistoryPager& pager) {
             pager.setLimits(limits);
         });
     });
 
-    // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
-    connect(&files, &RunFiles::openRequested, this, m_reopen, Qt::QueuedConnection);
+    connect(&m_window.frame(), &ui::WindowFrame::tabOpened, this, [this](const ui::Tab& tab) {
+        if (!tab.showsEnsemble || m_started) return;
+        start();
+        // The user may have changed the speed on the Start tab.
+        m_handle.call(&backend::TimeControl::setSpeed, m_live.speedSetting());
+    });
 }
 
 void LiveSession::handleGoalReached(quint64 record) {
     m_feed.applyPendingUpdates();
-    m_window->playbackController().handleGoalReached();
+    m_window.playbackController().handleGoalReached();
     if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
 
     if (m_branches.finishReplay()) return m_feed.resetClock();

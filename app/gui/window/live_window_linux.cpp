@@ -1,6 +1,8 @@
 #include "app/gui/window/live_window_linux.h"
 
 #include <QApplication>
+#include <QProcess>
+#include <QScopeGuard>
 #include <QSettings>
 #include <memory>
 
@@ -12,11 +14,11 @@
 #include "app/common/process/diagnostic.h"
 #include "app/common/strings/language_manager.h"
 #include "app/gui/tabs/clusters/data_directory/data_directory_window.h"
-#include "app/gui/tabs/clusters/remote/remote_ensembles.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/open_request.h"
 #include "app/gui/window/preferences.h"
+#include "app/gui/window/run_files.h"
 #include "app/gui/window/session_switcher.h"
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/phrases.h"
@@ -82,7 +84,17 @@ int runGuiApplication(const cli::Invocation& invocation) {
         backendOptions = cluster::DaemonBackendOptions{*cluster, *servers};
     }
 
+    // The next instance starts after this one has freed its ports.
+    bool restarts = false;
+    const QScopeGuard restart([&restarts] {
+        if (restarts) QProcess::startDetached(QApplication::applicationFilePath(), {});
+    });
+
     SessionSwitcher sessions(ui, simulator, options.ensemble.clientPort);
+    QObject::connect(&sessions.window(), &MainWindow::closed, &sessions, [&restarts](bool wantsRestart) {
+        restarts = wantsRestart;
+        QApplication::quit();
+    });
     QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
 
     const bool hasUsedSimulator = !remote && !opensLogs && QSettings().value(u"window/started"_s).toBool();
@@ -91,10 +103,10 @@ int runGuiApplication(const cli::Invocation& invocation) {
         options.hasChosenEnsemble || simulator.scenario || !cluster::capabilitiesOf(backendOptions).isInMemory;
     using enum LiveSession::StartMode;
     sessions.start(backendOptions, hasUsedSimulator || hasChosenEnsemble ? Immediately : OnDemand);
-    if (opensLogs) sessions.session().window().runFiles().openFiles(QStringList{options.path} + options.moreLogs);
 
-    HostWindow& window = sessions.hostWindow();
-    if (remote) window.desktopState()->remotes->connectTo(remote->connectString, &window);
+    RunFiles& files = sessions.window().runFiles();
+    if (opensLogs) files.openFiles(QStringList{options.path} + options.moreLogs);
+    if (remote) emit files.connectionRequested(remote->connectString);
     return QApplication::exec();
 }
 

@@ -1,126 +1,103 @@
-// The main window, which assembles the tabs, WindowPanels and WindowMenus. It does not depend on the backend:
-// commands go out through a CommandSink, and status that is not in the trace comes in through LiveStatus. The same
-// window can therefore show a live run or a static snapshot.
+// The main window. There is one for the whole life of the application: its frame, the controls at the top right, the
+// guide, presenter mode, and the Start, Compare and Clusters tabs. It shows one run at a time, through RunViews, which
+// showRun() replaces. It does not depend on the backend, so it can show a live run or a static snapshot.
 #pragma once
 
 #include <QMainWindow>
-#include <QPointer>
+#include <memory>
 
 #include "app/common/strings/language_manager.h"
+#include "app/gui/tabs/compare/shared_comparison.h"
+#include "app/gui/tabs/learn/workshop_position.h"
 #include "app/gui/window/preferences.h"
+#include "app/gui/window/run_views.h"
 #include "app/gui/window/theme_manager.h"
-#include "app/gui/window/window_info.h"
-#include "app/model/run/live_command_sink.h"
-#include "app/model/run/view_context.h"
-#include "engine/trace/command/command.h"
 
-namespace qs::ui {
-class CaptionBar;
-class WindowFrame;
-}  // namespace qs::ui
-
-namespace qs::views {
-class BranchActions;
-class CaptionController;
-class ProposalController;
-class PlaybackController;
-class QuickWriteController;
-}  // namespace qs::views
+class QSplitter;
 
 namespace qs::window {
 
-class EnsembleActions;
 class EnsembleControls;
+class GuidePanel;
 class PresenterMode;
 class RunFiles;
-class WindowPanels;
+class SettingsDialog;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
 public:
-    /// Shows any records that the run already has. Requires: `theme`, `language` and everything in `context` outlive
-    /// the window.
-    MainWindow(const WindowInfo& info, const model::ViewContext& context, ThemeManager& theme,
-               LanguageManager& language, QWidget* parent = nullptr);
+    /// `theme` and `language` must outlive the window. Call showRun() before the window processes any event.
+    MainWindow(ThemeManager& theme, const LanguageManager& language);
     ~MainWindow() override;
 
-    /// Copies the user's unsaved and unsubmitted text input from the window `previous`, which is about to be deleted.
-    void takeUnsavedTextFrom(MainWindow& previous);
-    /// Appends a batch to the run.
-    void appendBatch(const trace::Batch& batch);
-    void applyUpdate(const HistoryUpdate& update);
+    /// Replaces the run, and opens `page`. Shows any records that the run already has. Requires: everything in
+    /// `context` lives until the next call of this function or of closeRun().
+    void showRun(const WindowInfo& info, const model::ViewContext& context,
+                 const QString& page = QStringLiteral("explore"));
+    /// Deletes the views of the run. Call showRun() before the window processes another event.
+    void closeRun();
 
     /// Opens a page, which is a tab or the "recipes" view of the Explore tab. Without a leader, that view is
     /// unavailable.
     void openPage(const QString& name);
     QString currentPage() const;
-    /// Opens the Explore tab for an exercise, and otherwise the Learn tab. Requires: a lesson is being played.
-    void openLessonTab();
     void openCluster(const QString& name, const QString& tab);
     void showSettings();
-    bool isSettingsDialogOpen() const { return !m_settings.isNull(); }
+    GuidePanel& showGuide();
 
-    void restoreLayout();
-    /// Saves the window layout. Exits presenter mode first, so that the presenter layout is not saved.
+    /// Shows the window with the geometry and the panel width that it had when it was last closed.
+    void showAsSaved();
+    /// Saves the geometry and the panels as they are outside presenter mode.
     void saveLayout();
 
-    const WindowInfo& info() const { return m_info; }
-    const model::ViewContext& context() const { return m_context; }
+    RunViews& runViews() const { return *m_views; }
+    const WindowInfo& info() const { return m_views->info(); }
+    const model::ViewContext& context() const { return m_views->context(); }
     /// Returns the lesson that is being played, or null.
-    LessonState* lesson() const { return m_info.lesson.get(); }
+    LessonState* lesson() const { return info().lesson.get(); }
+    views::PlaybackController& playbackController() const { return m_views->playbackController(); }
+
     ui::WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenterMode() { return *m_presenter; }
-    views::PlaybackController& playbackController() { return *m_playback; }
-    views::CaptionController& captionController() { return *m_captions; }
     const Preferences& preferences() const { return m_preferences; }
     EnsembleControls& ensembleControls() { return *m_ensembleControls; }
     RunFiles& runFiles() { return *m_files; }
+    const std::shared_ptr<tabs::WorkshopPosition>& workshopPosition() const { return m_workshop; }
 
 signals:
+    /// Emitted when the views of a new run exist, but no tab is open yet. The receiver can add tabs.
+    void runAdded();
+    /// Emitted when showRun() has finished.
+    void runShown();
     /// Emitted when the user tries to close the window. The receiver calls `onConfirmed` if the run can end.
     void closeRequested(const std::function<void()>& onConfirmed);
-    /// Emitted when closeRequested() has been confirmed.
-    void closed();
+    /// Emitted when closeRequested() has been confirmed. With `restarts`, the user wants the application to start
+    /// again.
+    void closed(bool restarts);
 
 protected:
     void closeEvent(QCloseEvent* event) override;
 
 private:
-    void connectRequests();
-    ui::CaptionBar* makeCaptionBar();
-    ui::WindowFrame* makeFrame();
-    void addTabs();
+    void addOwnTabs();
     QWidget* makeStartTab();
-    void showAsRecipe(command::Recipe recipe, const std::string& path);
-    /// Adapts the frame and the timeline to the current page.
-    void followPage();
-    void updateRuleBanners();
-    void showExportDialog();
     void updateAppearance();
-    void refreshBadges();
-    /// Writes the next value, or proposes it in a Paxos ensemble.
-    void writeNext();
+    void requestClose(bool restarts);
 
-    const WindowInfo m_info;
     ThemeManager& m_theme;
-    LanguageManager& m_language;
+    const LanguageManager& m_language;
     Preferences m_preferences;
-    model::Run& m_run;
-    model::LiveStatus& m_live;
-    model::LiveCommandSink m_sink;
-    const model::ViewContext m_context;  ///< The context shared by all views. It routes their commands through m_sink.
-    views::PlaybackController* m_playback;
-    EnsembleActions* m_actions;
-    views::QuickWriteController* m_writer;
-    views::ProposalController* m_proposing;
-    views::CaptionController* m_captions;
-    RunFiles* m_files;
-    views::BranchActions* m_branchActions;
+    model::LiveStatus m_status;  ///< The appearance and the notices of the tabs that do not show the run.
+    tabs::SharedComparison m_comparison;
+    const std::shared_ptr<tabs::WorkshopPosition> m_workshop = std::make_shared<tabs::WorkshopPosition>();
+    QSplitter* m_panes;  ///< The frame, and the guide beside it.
     ui::WindowFrame* m_frame;
+    RunFiles* m_files;
     PresenterMode* m_presenter;
-    EnsembleControls* m_ensembleControls = nullptr;
-    WindowPanels* m_panels = nullptr;
-    QPointer<QWidget> m_settings;
+    EnsembleControls* m_ensembleControls;
+    GuidePanel* m_guide = nullptr;
+    SettingsDialog* m_settings = nullptr;
+    std::unique_ptr<RunViews> m_views;
     bool m_isClosing = false;  ///< Set while closed() is emitted, so that close events are accepted.
 };
 

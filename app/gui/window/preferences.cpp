@@ -12,6 +12,7 @@ namespace qs::window {
 namespace {
 
 constexpr QLatin1StringView MotionKey("window/reducedMotion");
+constexpr QLatin1StringView LanguageKey("window/language");
 constexpr QLatin1StringView AskKey("window/askBeforeStopping");
 constexpr QLatin1StringView PortKey("ensemble/clientPort");
 constexpr QLatin1StringView MemoryKey("history/memoryMiB");
@@ -39,6 +40,14 @@ Preferences::Preferences() {
 void Preferences::saveSetting(const QString& key, const QVariant& value) {
     QSettings().setValue(key, value);
     emit changed();
+}
+
+QString Preferences::language() {
+    return QSettings().value(LanguageKey).toString();
+}
+
+void Preferences::setLanguage(const QString& name) {
+    QSettings().setValue(LanguageKey, name);
 }
 
 void Preferences::setReducedMotion(bool on) {

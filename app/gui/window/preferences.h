@@ -1,5 +1,5 @@
-// The user's persistent settings, except the theme and language (see ThemeManager and LanguageManager). The menus and
-// the settings dialog share one instance. Changes are saved immediately.
+// The user's persistent settings, except the theme (see ThemeManager). The menus and the settings dialog share one
+// instance. Changes are saved immediately.
 #pragma once
 
 #include <QObject>
@@ -7,6 +7,9 @@
 #include "app/common/history_extent.h"
 
 namespace qs::window {
+
+/// The key of the main window's geometry in QSettings.
+inline constexpr QLatin1StringView WindowGeometryKey("window/geometry");
 
 class Preferences : public QObject {
     Q_OBJECT
@@ -22,6 +25,10 @@ public:
     /// Returns the client port of replica 1, from 1 to 65535. The --port option overrides it.
     quint16 clientPort() const { return m_clientPort; }
     void setClientPort(quint16 port);
+
+    /// Returns the name of the language for the next start, as LanguageManager takes it.
+    static QString language();
+    static void setLanguage(const QString& name);
 
     const HistoryLimits& historyLimits() const { return m_historyLimits; }
     void setHistoryLimits(const HistoryLimits& limits);

@@ -40,7 +40,7 @@ bool PresenterMode::isShortcutActive(const Shortcut& key) const {
 }
 
 void PresenterMode::enter() {
-    m_savedState = m_window.window()->windowState();
+    m_savedState = m_window.windowState();
     m_focus = m_window.focusWidget();
     m_pointer = QCursor::pos();
 
@@ -53,13 +53,13 @@ void PresenterMode::enter() {
     m_frame.setPresenterMode(true);
     if (showsRules) m_frame.panelColumn().open(rules);
 
-    m_window.window()->showFullScreen();
+    m_window.showFullScreen();
     qApp->installEventFilter(this);
 }
 
 void PresenterMode::leave() {
     qApp->removeEventFilter(this);
-    m_window.window()->setWindowState(m_savedState);
+    m_window.setWindowState(m_savedState);
     m_largeFont.reset();
     m_frame.setPresenterMode(false);
     if (m_focus && m_focus->isVisible()) m_focus->setFocus(Qt::OtherFocusReason);
@@ -80,7 +80,7 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
 
     auto* key = static_cast<QKeyEvent*>(event);
     const auto* widget = qobject_cast<QWidget*>(watched);
-    const bool isForThisWindow = widget && widget->window() == m_window.window() && !QApplication::activeModalWidget();
+    const bool isForThisWindow = widget && widget->window() == &m_window && !QApplication::activeModalWidget();
     // Shift is allowed, because some keyboard layouts need it to type a character such as "?".
     const auto modifiers = key->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier);
     if (!isForThisWindow || modifiers != Qt::NoModifier) return false;

@@ -31,6 +31,7 @@ public:
     PresenterMode(QMainWindow& window, ui::WindowFrame& frame);
 
     void addShortcut(const Shortcut& key) { m_keys.append(key); }
+    void clearShortcuts() { m_keys.clear(); }
     const QList<Shortcut>& shortcuts() const { return m_keys; }
     /// Returns whether the key is active in the current tab.
     bool isShortcutActive(const Shortcut& key) const;

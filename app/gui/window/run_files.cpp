@@ -35,13 +35,18 @@ namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
-RunFiles::RunFiles(model::Run& run, Preferences& preferences, QWidget& window)
-    : QObject(&window), m_run(run), m_preferences(preferences), m_window(window) {
+RunFiles::RunFiles(Preferences& preferences, QWidget& window)
+    : QObject(&window), m_preferences(preferences), m_window(window) {
     createNewActions();
     window.setAcceptDrops(platform::HasLocalClusters);
     window.installEventFilter(this);
     for (const Confirmation* each : {&m_confirmLoseRun, &m_confirmDiscard})
         connect(each, &Confirmation::canceled, this, &RunFiles::openCanceled);
+}
+
+void RunFiles::setRun(model::Run& run) {
+    delete m_loader;
+    m_shown = {.run = &run, .unsavedEdits = [] { return QString(); }};
 }
 
 void RunFiles::createNewActions() {
@@ -94,7 +99,7 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
         menu.addAction(tr("&Save run..."), QKeySequence(u"Ctrl+Shift+S"_s), this, &RunFiles::scenarioTextRequested);
     // Bind the standard Save shortcut only for Paxos. With ZAB and the AP store, that shortcut saves a znode's data.
     if (hasRoles()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
-    m_save->setEnabled(!m_savingDisabled);
+    m_save->setEnabled(!m_shown.savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
 
     QAction* link = ui::named(menu.addAction(tr("Copy l&ink"), this, &RunFiles::linkRequested), u"copyLink"_s);
@@ -111,8 +116,8 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
     record->setObjectName(u"saveRecording"_s);
     record->setToolTip(tr("Save everything that has happened so far, to inspect it later"));
 
-    m_export =
-        menu.addAction(tr("Export &zoo.cfg files..."), this, [this] { emit configExportRequested(*m_initialOptions); });
+    m_export = menu.addAction(tr("Export &zoo.cfg files..."), this,
+                              [this] { emit configExportRequested(*m_shown.initialOptions); });
     m_export->setVisible(platform::HasLocalClusters);
     m_export->setObjectName(u"exportConfigs"_s);
     m_export->setEnabled(false);
@@ -122,11 +127,11 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
 }
 
 void RunFiles::setSavingDisabled(bool savingDisabled) {
-    m_savingDisabled = savingDisabled;
+    m_shown.savingDisabled = savingDisabled;
     if (m_save) m_save->setEnabled(!savingDisabled);
 
     // A simulator that has failed never returns its scenario text.
-    if (savingDisabled && m_afterKeeping) std::exchange(m_afterKeeping, {})();
+    if (savingDisabled && m_shown.afterKeeping) std::exchange(m_shown.afterKeeping, {})();
 }
 
 void RunFiles::fillRecentMenu() {
@@ -162,7 +167,7 @@ void RunFiles::fillRecentMenu() {
 }
 
 void RunFiles::setInitialOptions(const tabs::EnsembleOptions& ensemble) {
-    m_initialOptions = ensemble;
+    m_shown.initialOptions = ensemble;
     if (m_export) m_export->setEnabled(traitsOf(ensemble.simulatorConfig.protocol).hasLeader);
 }
 
@@ -193,9 +198,10 @@ void RunFiles::promptForNewEnsemble() {
 
     tabs::EnsembleOptions defaults = tabs::loadEnsembleOptions(QSettings());
     // Do not reuse the last settings if they are for a different protocol than the current run.
-    if (m_initialOptions && m_initialOptions->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
+    if (m_shown.initialOptions &&
+        m_shown.initialOptions->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
         defaults.simulatorConfig = {};
-        defaults.simulatorConfig.protocol = m_initialOptions->simulatorConfig.protocol;
+        defaults.simulatorConfig.protocol = m_shown.initialOptions->simulatorConfig.protocol;
     }
     if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
 
@@ -212,16 +218,16 @@ void RunFiles::promptForNewEnsemble() {
 
 void RunFiles::promptForGivenState() {
     const simulator::SimulatorConfig current =
-        m_initialOptions ? m_initialOptions->simulatorConfig : simulator::SimulatorConfig();
+        m_shown.initialOptions ? m_shown.initialOptions->simulatorConfig : simulator::SimulatorConfig();
     auto* dialog = new tabs::GivenStateDialog(current, &m_window);
     ui::openDialog(dialog, [this, dialog] { startSimulator(dialog->config()); });
 }
 
 std::set<quint16> RunFiles::simulatorPorts() const {
-    if (!m_initialOptions) return {};
+    if (!m_shown.initialOptions) return {};
 
     std::set<quint16> out;
-    for (const ReplicaEndpoint& each : m_endpoints)
+    for (const ReplicaEndpoint& each : m_shown.endpoints)
         out.insert(each.port);
     return out;
 }
@@ -233,7 +239,12 @@ void RunFiles::startSimulator(const simulator::SimulatorConfig& config) {
 }
 
 void RunFiles::requestOpen(const OpenRequest& request) {
-    confirmEndRun([this, request] { emit openRequested(request); });
+    confirmEndRun([this, request] {
+        const auto* wanted = std::get_if<tabs::EnsembleOptions>(&request);
+        const bool selectsOtherPort = wanted && wanted->clientPort != 0 && wanted->clientPort != m_port;
+        if (selectsOtherPort) m_port.reset();
+        emit openRequested(request);
+    });
 }
 
 void RunFiles::promptForFile() {
@@ -338,12 +349,12 @@ void RunFiles::confirmEndRun(std::function<void()> onConfirmed) {
     auto leave = [this, onConfirmed = std::move(onConfirmed)] { confirmDiscardEdits(onConfirmed); };
 
     if (!hasUnsaved()) return leave();
-    const bool isAlreadyWaiting = std::exchange(m_afterKeeping, std::move(leave)) != nullptr;
+    const bool isAlreadyWaiting = std::exchange(m_shown.afterKeeping, std::move(leave)) != nullptr;
     if (!isAlreadyWaiting) emit scenarioTextRequested();
 }
 
 void RunFiles::keepRun(const QString& text) {
-    const std::function<void()> onKept = m_afterKeeping ? std::exchange(m_afterKeeping, {}) : [] {};
+    const std::function<void()> onKept = m_shown.afterKeeping ? std::exchange(m_shown.afterKeeping, {}) : [] {};
     const QString file = newKeptRunPath(defaultFileName());
     if (const auto problem = backend::writeScenario(file, text).failure()) {
         const QString reason = toQString(problem->message());
@@ -352,14 +363,14 @@ void RunFiles::keepRun(const QString& text) {
                                     tr("&End without saving"), onKept);
     }
 
-    m_run.markSaved();
-    addRecentFile(file, /*replay=*/true, m_run.index.liveState().now().ms() / 1000);
+    m_shown.run->markSaved();
+    addRecentFile(file, /*replay=*/true, m_shown.run->index.liveState().now().ms() / 1000);
     m_recentFiles.pruneKeptRuns();
     onKept();
 }
 
 void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
-    const QString unsaved = m_unsavedEdits();
+    const QString unsaved = m_shown.unsavedEdits();
     if (unsaved.isEmpty()) return onConfirmed();
 
     const QString text = tr("If you leave this ensemble, your unsaved edits will be lost: %1").arg(unsaved);
@@ -367,25 +378,25 @@ void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
 }
 
 QString RunFiles::defaultFileName() const {
-    QString ensemble = toQString(m_run.index.traits().keyword);
-    if (!hasRoles()) ensemble += u"-%1-nodes"_s.arg(m_run.index.nodes().size());
+    QString ensemble = toQString(m_shown.run->index.traits().keyword);
+    if (!hasRoles()) ensemble += u"-%1-nodes"_s.arg(m_shown.run->index.nodes().size());
     return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }
 
 void RunFiles::save(const QString& steps) {
     const QString text = toQString(scenario::savedByLine()) + steps;
-    if (m_afterKeeping) return keepRun(text);
+    if (m_shown.afterKeeping) return keepRun(text);
 
     ui::FileRequest request{ui::FileRequest::Save, tr("Save run"), tr("Scenarios (*.scenario)"),
                             defaultFileName() + u".scenario"_s};
     if (ui::lastUsedFolder() == keptRunsFolder()) request.folder = QDir::homePath();  // Old files there are deleted.
 
-    const qint64 seconds = m_run.index.liveState().now().ms() / 1000;  // The run continues behind the dialog.
+    const qint64 seconds = m_shown.run->index.liveState().now().ms() / 1000;  // The run continues behind the dialog.
     ui::chooseFile(&m_window, request, [this, text, seconds](const QString& file) {
         if (const auto problem = backend::writeScenario(file, text).failure())
             return ui::showWarning(&m_window, tr("Not saved"), toQString(problem->message()));
 
-        m_run.markSaved();
+        m_shown.run->markSaved();
         addRecentFile(file, /*replay=*/true, seconds);
         emit noticePosted(tr("Saved: %1").arg(file));
     });

@@ -30,7 +30,11 @@ class RunFiles : public QObject {
     Q_OBJECT
 public:
     /// `window` becomes the Qt parent of this object and of its dialogs.
-    RunFiles(model::Run& run, Preferences& preferences, QWidget& window);
+    RunFiles(Preferences& preferences, QWidget& window);
+
+    /// Forgets the previous run and everything that was set for it. `run` must live until the next call.
+    void setRun(model::Run& run);
+    const model::Run& run() const { return *m_shown.run; }
 
     void addOpenActionsTo(QMenu& menu);
     /// Adds the entries that start a new ensemble, in this window or in a new one.
@@ -39,12 +43,12 @@ public:
     QList<QAction*> addSaveActionsTo(QMenu& menu);
     /// Sets the options of the running simulator. Exporting zoo.cfg files is disabled until this is called.
     void setInitialOptions(const tabs::EnsembleOptions& ensemble);
-    const std::optional<tabs::EnsembleOptions>& initialOptions() const { return m_initialOptions; }
-    /// Sets the client port from the command line, which replaces the default port.
+    const std::optional<tabs::EnsembleOptions>& initialOptions() const { return m_shown.initialOptions; }
+    /// Sets the client port from the command line, which replaces the default port until the user selects another.
     void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
     /// Sets the client ports of the running ensemble, which the next ensemble can reuse.
-    void setEndpoints(const QList<ReplicaEndpoint>& endpoints) { m_endpoints = endpoints; }
+    void setEndpoints(const QList<ReplicaEndpoint>& endpoints) { m_shown.endpoints = endpoints; }
     /// Returns the ports that the current run releases when it ends. A named cluster keeps its ports.
     std::set<quint16> simulatorPorts() const;
 
@@ -53,11 +57,11 @@ public:
 
     /// Sets the callback that lists the znodes with unsaved edits. The callback returns an empty string if there are
     /// none.
-    void setUnsavedEditsProvider(std::function<QString()> provider) { m_unsavedEdits = std::move(provider); }
+    void setUnsavedEditsProvider(std::function<QString()> provider) { m_shown.unsavedEdits = std::move(provider); }
 
     /// Returns whether the run would be kept if it ended now.
-    bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
-    bool hasUnsavedEdits() const { return !m_unsavedEdits().isEmpty(); }
+    bool hasUnsaved() const { return m_shown.run->hasUnsavedChanges() && !m_shown.savingDisabled && !m_shown.isLesson; }
+    bool hasUnsavedEdits() const { return !m_shown.unsavedEdits().isEmpty(); }
     /// Prepares to end the current run, and then calls `onConfirmed`. A simulated run with unsaved changes is added to
     /// the recent files. The user is asked only before unsaved znode edits are discarded.
     void confirmEndRun(std::function<void()> onConfirmed);
@@ -93,7 +97,7 @@ public:
     /// A lesson in progress is not kept, because it can always be replayed. Commands after the lesson are unsaved
     /// changes.
     void setLessonInProgress(bool on) {
-        if (std::exchange(m_isLesson, on) && !on) m_run.markSaved();
+        if (std::exchange(m_shown.isLesson, on) && !on) m_shown.run->markSaved();
     }
 
 signals:
@@ -110,6 +114,7 @@ signals:
     // Requests for the features in desktop_features.h.
     void newWindowRequested();
     void connectDialogRequested();
+    void connectionRequested(const QString& connectString);
     void faultTestRequested();
     void newClusterRequested();
     void defaultClusterRequested();
@@ -122,32 +127,36 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    struct ShownRun {
+        model::Run* run = nullptr;
+        std::optional<tabs::EnsembleOptions> initialOptions = {};
+        QList<ReplicaEndpoint> endpoints = {};
+        std::function<void()> afterKeeping = {};  ///< Set while confirmEndRun() waits for the scenario text.
+        std::function<QString()> unsavedEdits = {};
+        bool savingDisabled = false;
+        bool isLesson = false;
+    };
+
     void createNewActions();
     void openRecording(const QString& file);
     void openServerLogs(const QStringList& files);
     void fillRecentMenu();
-    bool hasRoles() const { return m_run.index.traits().hasRoles; }
+    bool hasRoles() const { return m_shown.run->index.traits().hasRoles; }
     QString defaultFileName() const;
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
 
-    model::Run& m_run;
     Preferences& m_preferences;
     QWidget& m_window;
     RecentFiles m_recentFiles;
     QList<QAction*> m_newActions;  ///< The "New ensemble", "New local cluster" and "New window" menu actions.
-    QMenu* m_recentMenu = nullptr;
-    QAction* m_export = nullptr;
-    std::optional<tabs::EnsembleOptions> m_initialOptions;
+    QPointer<QMenu> m_recentMenu;
+    QPointer<QAction> m_export;
     std::optional<quint16> m_port;
-    QList<ReplicaEndpoint> m_endpoints;
     QPointer<tabs::NewEnsembleDialog> m_dialog;
-    std::function<void()> m_afterKeeping;  ///< Set while confirmEndRun() waits for the scenario text.
-    std::function<QString()> m_unsavedEdits = [] { return QString(); };
-    bool m_savingDisabled = false;
-    bool m_isLesson = false;
+    ShownRun m_shown;
     QPointer<ui::BackgroundTask> m_loader;  ///< Set while a large file is loading.
-    QAction* m_save = nullptr;
+    QPointer<QAction> m_save;
     Confirmation m_confirmLoseRun{m_window, QStringLiteral("loseRun")};
     Confirmation m_confirmDiscard{m_window, QStringLiteral("discardText")};
 };

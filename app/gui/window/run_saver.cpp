@@ -22,28 +22,31 @@
 namespace qs::window {
 
 RunSaver::RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, model::Run& run,
-                   model::LiveStatus& live, BilingualText title)
-    : m_handle(handle), m_feed(feed), m_branches(branches), m_run(run), m_live(live), m_title(std::move(title)) {
+                   model::LiveStatus& live, MainWindow& window, BilingualText title)
+    : m_handle(handle),
+      m_feed(feed),
+      m_branches(branches),
+      m_run(run),
+      m_live(live),
+      m_window(window),
+      m_title(std::move(title)) {
     connect(&handle.backend().runSignals, &backend::RunSignals::runScenarioReady, this, [this](const QString& text) {
         const TextCallback onReady = std::move(m_pending.front());
         m_pending.pop_front();
         onReady(text);
     });
-}
 
-void RunSaver::setWindow(MainWindow& window) {
-    m_window = &window;
     connect(&window.runFiles(), &RunFiles::recordingSaveRequested, this, &RunSaver::saveRecordingAs);
     connect(&window.runFiles(), &RunFiles::scenarioTextRequested, this, &RunSaver::saveRun);
     connect(&window.runFiles(), &RunFiles::linkRequested, this, &RunSaver::copyLink);
 }
 
 std::size_t RunSaver::shownLessonPage() const {
-    const LessonState* lesson = m_window->lesson();
+    const LessonState* lesson = m_window.lesson();
     if (!lesson) return 0;
 
-    if (lesson->hasAttempt() && !m_window->runFiles().hasUnsaved()) return lesson->position().pageNumber;
-    if (m_window->frame().currentTab().name != u"learn") return 0;
+    if (lesson->hasAttempt() && !m_window.runFiles().hasUnsaved()) return lesson->position().pageNumber;
+    if (m_window.frame().currentTab().name != u"learn") return 0;
     if (lesson->position().stage != LessonPosition::Stage::Finished) return lesson->position().pageNumber;
 
     const bool showsOwnRun = m_run.hasUnsavedChanges() || !m_run.index.isLive();
@@ -52,17 +55,17 @@ std::size_t RunSaver::shownLessonPage() const {
 
 void RunSaver::requestLink(const std::function<void(const Result<QString>&)>& onReady) {
     if (const std::size_t page = shownLessonPage())
-        return onReady(encodeLessonLink(m_window->lesson()->lesson().file, page));
+        return onReady(encodeLessonLink(m_window.lesson()->lesson().file, page));
     requestSavedRun([onReady](const QString& text) { onReady(encodeLink(text)); });
 }
 
 void RunSaver::saveRun() {
-    requestSavedRun([this](const QString& text) { m_window->runFiles().save(text); });
+    requestSavedRun([this](const QString& text) { m_window.runFiles().save(text); });
 }
 
 void RunSaver::copyLink() {
     requestLink([this](const Result<QString>& fragment) {
-        if (!fragment) return ui::showWarning(m_window, RunFiles::tr("Link not copied"), translated(fragment.error()));
+        if (!fragment) return ui::showWarning(&m_window, RunFiles::tr("Link not copied"), translated(fragment.error()));
 
         QGuiApplication::clipboard()->setText(webSiteUrl() + u'#' + *fragment);
         const QString notice = shownLessonPage() != 0 ? RunFiles::tr("Copied a link that opens this step at %1")
@@ -97,14 +100,14 @@ void RunSaver::saveRecordingAs(const QString& file) {
         const auto& contents = future.get();
         const auto error = contents ? backend::saveRecording(*contents, file, progress).failure() : contents.error();
         return std::function<void()>([this, file, error] {
-            if (error) return ui::showWarning(m_window, RunFiles::tr("Not saved"), translated(*error));
-            m_window->runFiles().addRecentFile(file);
+            if (error) return ui::showWarning(&m_window, RunFiles::tr("Not saved"), translated(*error));
+            m_window.runFiles().addRecentFile(file);
             emit m_live.noticePosted(RunFiles::tr("Saved: %1").arg(file));
         });
     };
 
     const QString label = RunFiles::tr("Saving %1").arg(abbreviated(QFileInfo(file).fileName()));
-    auto* task = new ui::BackgroundTask(RunFiles::tr("Save recording"), label, *m_window, save);
+    auto* task = new ui::BackgroundTask(RunFiles::tr("Save recording"), label, m_window, save);
     task->setParent(this);
     task->dialog().setWindowModality(Qt::WindowModal);  // Ending the run would cancel the task.
 }
@@ -121,8 +124,8 @@ scenario::SavedView RunSaver::currentView() const {
         out.recordSeq = cursor->recordSeq;
     }
 
-    const ui::Tab& tab = m_window->frame().currentTab();
-    if (tab.showsEnsemble && tab.name != u"learn") out.tab = m_window->currentPage().toStdString();
+    const ui::Tab& tab = m_window.frame().currentTab();
+    if (tab.showsEnsemble && tab.name != u"learn") out.tab = m_window.currentPage().toStdString();
     out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
     out.znode = m_run.viewState.displayedZnode().toStdString();
     return out;
@@ -136,9 +139,9 @@ void RunSaver::restoreView(const scenario::SavedView& view) {
     emit m_live.branches().comparisonRequested(view.besideBranch);
     if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
 
-    if (view.tab == "recipes") return m_window->openPage(toQString(view.tab));
-    for (const ui::Tab& tab : m_window->frame().tabs())
-        if (tab.showsEnsemble && tab.name == toQString(view.tab)) return m_window->frame().open(tab.name);
+    if (view.tab == "recipes") return m_window.openPage(toQString(view.tab));
+    for (const ui::Tab& tab : m_window.frame().tabs())
+        if (tab.showsEnsemble && tab.name == toQString(view.tab)) return m_window.frame().open(tab.name);
 }
 
 }  // namespace qs::window

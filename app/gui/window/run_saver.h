@@ -14,12 +14,10 @@ class MainWindow;
 class RunSaver : public QObject {
     Q_OBJECT
 public:
-    /// `title` names the saved run. All references must outlive this object.
+    /// Handles the save commands of `window`. `title` names the saved run. All references must outlive this object.
     RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const BranchController& branches, model::Run& run,
-             model::LiveStatus& live, BilingualText title);
+             model::LiveStatus& live, MainWindow& window, BilingualText title);
 
-    /// Handles the save commands of `window`, which replaces the previous one.
-    void setWindow(MainWindow& window);
     void restoreView(const scenario::SavedView& view);
     /// Passes the fragment of a link to the displayed moment (run_link.h) to `onReady`. Requires: a simulator is
     /// running.
@@ -42,8 +40,8 @@ private:
     const BranchController& m_branches;
     model::Run& m_run;
     model::LiveStatus& m_live;
+    MainWindow& m_window;
     const BilingualText m_title;
-    MainWindow* m_window = nullptr;
     std::deque<TextCallback> m_pending;  ///< One for each scenario text that the backend has yet to return.
 };
 

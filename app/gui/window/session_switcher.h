@@ -1,19 +1,17 @@
-// Owns the top-level window and its LiveSession, and replaces the session when the user opens something else.
+// Owns the main window and its LiveSession, and replaces the session when the user opens something else.
 #pragma once
 
-#include "app/common/strings/language_manager.h"
-#include "app/gui/window/host_window.h"
 #include "app/gui/window/live_session.h"
-#include "app/gui/window/theme_manager.h"
+#include "app/gui/window/main_window.h"
 
 namespace qs::window {
 
-/// The theme and language. Changes made in the GUI are saved.
+/// The theme and language. A change of the theme is saved.
 struct UiSettings {
     /// The names apply only to this launch. An empty name selects the saved setting.
     explicit UiSettings(const QString& languageName = {}, const QString& themeName = {});
 
-    LanguageManager language;
+    const LanguageManager language;
     ThemeManager theme;
 };
 
@@ -25,23 +23,22 @@ public:
     explicit SessionSwitcher(UiSettings& ui, backend::SimulatorBackendOptions simulator = {},
                              std::optional<quint16> port = {});
 
-    /// Ends the current session, if any, and shows a new one. Must not be called from within the current session.
+    /// Ends the current session, if any, and shows a new one. The first call shows the window. Must not be called from
+    /// within the current session.
     void start(const cluster::AnyBackendOptions& options, LiveSession::StartMode mode);
     /// Requires: start() has been called.
     LiveSession& session() { return *m_session; }
-    HostWindow& hostWindow() { return m_hostWindow; }
+    MainWindow& window() { return m_window; }
 
 signals:
     /// Emitted after the user has opened another ensemble or file.
     void sessionReplaced(const qs::cluster::AnyBackendOptions& options);
 
 private:
-    void reopen(const OpenRequest& request);
+    void open(const OpenRequest& request);
 
-    UiSettings& m_ui;
     backend::SimulatorBackendOptions m_simulator;
-    std::optional<quint16> m_port;  ///< Applies until the user selects another port.
-    HostWindow m_hostWindow;
+    MainWindow m_window;
     std::unique_ptr<LiveSession> m_session;
 };
 

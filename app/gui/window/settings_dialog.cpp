@@ -9,6 +9,8 @@
 #include "app/common/strings/language_manager.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/disconnect_children.h"
+#include "app/gui/ui/widgets/notice.h"
+#include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/window/preferences.h"
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/platform/platform.h"
@@ -17,7 +19,7 @@ namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
-SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, LanguageManager& language,
+SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, const LanguageManager& language,
                                QWidget* parent)
     : FormDialog(tr("Settings"), {}, parent),
       m_preferences(preferences),
@@ -25,11 +27,17 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
       m_language(language),
       m_themes(makeComboBox(ThemeManager::availableThemes(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeComboBox(LanguageManager::availableLanguages(), u"settingsLanguage"_s, tr("Language"))),
+      m_restartNotice(new ui::Notice(u"settingsRestartNotice"_s, this)),
       m_reducedMotion(ui::named(new QCheckBox(tr("Reduced &motion"), this), u"settingsMotion"_s)),
       m_askBeforeStopping(
           ui::named(new QCheckBox(tr("&Ask before quitting stops a local cluster"), this), u"settingsAsk"_s)),
       m_port(ui::named(new QSpinBox(this), u"settingsPort"_s)) {
     m_reducedMotion->setToolTip(tr("Show messages without movement or pulsing"));
+
+    m_languages->setCurrentIndex(m_languages->findData(language.languageName()));
+    m_restartNotice->setMessage(tr("The language changes when Quorumscope starts again."));
+    connect(m_restartNotice->addButton(u"settingsRestart"_s, tr("&Restart now")), &QAbstractButton::clicked, this,
+            &SettingsDialog::restartRequested);
 
     m_port->setRange(1, std::numeric_limits<quint16>::max());
     m_port->setAccessibleName(tr("First client port"));
@@ -49,6 +57,8 @@ SettingsDialog::~SettingsDialog() {
 void SettingsDialog::createForm() {
     m_form->addRow(tr("&Theme"), m_themes);
     m_form->addRow(tr("&Language"), m_languages);
+    m_form->addRow(m_restartNotice);
+    m_form->setRowVisible(m_restartNotice, false);
     m_form->addRow({}, m_reducedMotion);
 
     m_form->addRow({}, m_askBeforeStopping);
@@ -67,8 +77,7 @@ void SettingsDialog::createForm() {
 /// Applies each change at once, and shows the changes that are made elsewhere.
 void SettingsDialog::connectControls() {
     connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
-    connect(m_languages, &QComboBox::activated, this,
-            [this] { m_language.setLanguage(m_languages->currentData().toString()); });
+    connect(m_languages, &QComboBox::activated, this, &SettingsDialog::chooseLanguage);
 
     connect(m_reducedMotion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);
     connect(m_askBeforeStopping, &QCheckBox::toggled, &m_preferences, &Preferences::setConfirmBeforeStoppingCluster);
@@ -77,6 +86,12 @@ void SettingsDialog::connectControls() {
 
     connect(&m_preferences, &Preferences::changed, this, &SettingsDialog::refresh);
     connect(&m_theme, &ThemeManager::themeChanged, this, &SettingsDialog::refresh);
+}
+
+void SettingsDialog::chooseLanguage() {
+    const QString name = m_languages->currentData().toString();
+    Preferences::setLanguage(name);
+    m_form->setRowVisible(m_restartNotice, name != m_language.languageName());
 }
 
 QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
@@ -112,7 +127,6 @@ QSpinBox* SettingsDialog::makeLimitBox(int HistoryLimits::*limit, const QString&
 
 void SettingsDialog::refresh() {
     m_themes->setCurrentIndex(m_themes->findData(m_theme.themeName()));
-    m_languages->setCurrentIndex(m_languages->findData(m_language.languageName()));
     m_reducedMotion->setChecked(m_preferences.reducedMotion());
     m_askBeforeStopping->setChecked(m_preferences.confirmBeforeStoppingCluster());
     if (m_port->value() != m_preferences.clientPort()) m_port->setValue(m_preferences.clientPort());

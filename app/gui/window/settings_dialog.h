@@ -1,5 +1,5 @@
 // The settings dialog for the theme, language and Preferences. Changes apply immediately, except that the client port
-// takes effect for the next ensemble. Changing the language recreates the window and this dialog.
+// takes effect for the next ensemble. The language takes effect at the next start, so the dialog offers to restart.
 #pragma once
 
 #include "app/common/history_extent.h"
@@ -21,10 +21,15 @@ class ThemeManager;
 class SettingsDialog : public ui::FormDialog {
     Q_OBJECT
 public:
-    SettingsDialog(Preferences& preferences, ThemeManager& theme, LanguageManager& language, QWidget* parent = nullptr);
+    SettingsDialog(Preferences& preferences, ThemeManager& theme, const LanguageManager& language,
+                   QWidget* parent = nullptr);
     ~SettingsDialog() override;
 
+signals:
+    void restartRequested();
+
 private:
+    void chooseLanguage();
     void createForm();
     void connectControls();
     QComboBox* makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
@@ -34,9 +39,10 @@ private:
 
     Preferences& m_preferences;
     ThemeManager& m_theme;
-    LanguageManager& m_language;
+    const LanguageManager& m_language;
     QComboBox* m_themes;
     QComboBox* m_languages;
+    ui::Notice* m_restartNotice;
     QCheckBox* m_reducedMotion;
     QCheckBox* m_askBeforeStopping;
     QSpinBox* m_port;

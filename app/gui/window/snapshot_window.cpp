@@ -35,19 +35,20 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
 
     if (capabilities.canSaveRuns && played.pages.empty()) m_live.branches().setMode(model::BranchState::Mode::Ready);
 
-    m_window = std::make_unique<MainWindow>(info, model::ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
+    m_window = std::make_unique<MainWindow>(m_theme, m_language);
+    m_window->showRun(info, {m_run, m_sink, m_live});
     if (settings.size.isValid()) m_window->resize(settings.size);
     m_window->show();
     QApplication::processEvents();
     if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();
 
-    m_window->appendBatch(m_trace);
+    m_window->runViews().appendBatch(m_trace);
     m_live.setDisplayTime(info.lesson ? m_trace.endTime : settings.time);
     if (info.lesson) {
         info.lesson->setPosition({played.position.pageNumber, LessonPosition::Stage::Question});
         info.lesson->selectChoice(settings.studentAnswer);
         info.lesson->setPosition(played.position);
-        m_window->openLessonTab();
+        m_window->runViews().openLessonTab();
         m_live.setSpeed({.currentSpeed = 0, .reason = {}});  // A lesson waits for the student.
     }
 

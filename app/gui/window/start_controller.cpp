@@ -12,7 +12,6 @@
 #include "app/gui/tabs/start/start_page.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/window/guide_panel.h"
-#include "app/gui/window/host_window.h"
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/workshop_controller.h"
 
@@ -136,12 +135,7 @@ tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>
         files.openScenarioFile(file, /*replay=*/false, static_cast<std::size_t>(page));
     };
 
-    const auto openGuide = [&files](const QString& link, const QString& search) {
-        if (GuidePanel* guide = HostWindow::showGuide(*qobject_cast<QWidget*>(files.parent())))
-            guide->showSection(link, search.trimmed().section(u' ', 0, 0));
-    };
-
-    tabs::LearnHooks out{list, open, makeView, lockView, openGuide};
+    tabs::LearnHooks out{list, open, makeView, lockView, {}};
     out.setUpState = [&files] { files.promptForGivenState(); };
     return out;
 }

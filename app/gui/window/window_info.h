@@ -2,15 +2,11 @@
 #pragma once
 
 #include <QString>
-#include <map>
 #include <memory>
 
 #include "app/backend/recording_files/history_copy.h"
 #include "app/cluster/backend_factory/any_backend_options.h"
 #include "app/common/lesson_state.h"
-#include "app/gui/tabs/compare/shared_comparison.h"
-#include "app/gui/tabs/learn/workshop_position.h"
-#include "app/gui/window/desktop_features.h"
 
 namespace qs::window {
 
@@ -27,10 +23,6 @@ struct WindowInfo {
     std::shared_ptr<const analysis::LogHistory> logs = {};  ///< The logs of servers that are shown, if any.
     bool isFreeRun = false;  ///< True if the ensemble is live, and no scenario or saved run drives it.
     backend::HistoryCopier history = {};
-    /// The state of the Compare tab, which outlives this ensemble.
-    std::shared_ptr<tabs::SharedComparison> comparison = std::make_shared<tabs::SharedComparison>();
-    std::shared_ptr<DesktopState> desktop = std::make_shared<DesktopState>();
-    std::shared_ptr<tabs::WorkshopPosition> workshop = std::make_shared<tabs::WorkshopPosition>();
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };

@@ -25,7 +25,7 @@
 #include "app/gui/views/topology/topology_canvas.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "app/gui/window/ensemble_actions.h"
-#include "app/gui/window/host_window.h"
+#include "app/gui/window/main_window.h"
 #include "app/gui/window/presenter_mode.h"
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/shortcuts_dialog.h"
@@ -36,20 +36,26 @@ namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
-WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info,
-                         const ProtocolTraits& traits)
-    : QObject(&window), m_window(window), m_targets(targets), m_frame(targets.frame), m_presenter(targets.presenter) {
+WindowMenus::WindowMenus(MainWindow& window, const Targets& targets)
+    : QObject(&window),
+      m_window(window),
+      m_targets(targets),
+      m_frame(window.frame()),
+      m_presenter(window.presenterMode()),
+      m_viewState(window.context().run.viewState),
+      m_live(window.context().live) {
+    const ProtocolTraits& traits = window.context().run.index.traits();
     m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     addPresenterKeys();
 
-    addFileMenu(info.lesson.get());
-    addEditMenu(info.lesson.get());
+    addFileMenu(window.lesson());
+    addEditMenu(window.lesson());
 
     QMenu* ensemble = m_frame.mainMenu().addMenu(tr("E&nsemble"));
     m_runActions.addAction(ensemble->menuAction());
     targets.ensembleActions.addCommandsTo(*ensemble);
-    if (targets.live.capabilities().canSaveRuns) {
+    if (m_live.capabilities().canSaveRuns) {
         ensemble->addSeparator();
         targets.branchActions.addTo(*ensemble);
     }
@@ -64,10 +70,24 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Wind
     updateFor(m_frame.currentTab());
 
     // The shortcuts must also work in presenter mode, which hides the menu button, and in detached panels.
-    window.addAction(tr("Open the menu"), QKeySequence(u"Alt+M"_s), &m_frame, &ui::WindowFrame::openMainMenu);
+    addWindowKey(tr("Open the menu"), QKeySequence(u"Alt+M"_s), [this] { m_frame.openMainMenu(); });
     window.addActions(m_frame.mainMenu().actions());
     connect(&m_frame.panelColumn(), &ui::PanelColumn::windowOpened, this,
             [this](QWidget* panel) { panel->addActions(m_window.actions()); });
+}
+
+WindowMenus::~WindowMenus() {
+    m_presenter.clearShortcuts();
+    m_frame.mainMenu().close();
+    for (const QAction* entry : m_frame.mainMenu().actions())
+        delete entry->menu();
+}
+
+void WindowMenus::addWindowKey(const QString& title, const QKeySequence& keys, const std::function<void()>& action) {
+    auto* key = new QAction(title, this);
+    key->setShortcut(keys);
+    connect(key, &QAction::triggered, this, action);
+    m_window.addAction(key);
 }
 
 void WindowMenus::updateFor(const ui::Tab& tab) {
@@ -86,12 +106,12 @@ void WindowMenus::updateFor(const ui::Tab& tab) {
 void WindowMenus::addFileMenu(const LessonState* lesson) {
     QMenu& menu = *m_frame.mainMenu().addMenu(tr("&File"));
     menu.setToolTipsVisible(true);
-    m_targets.files.addOpenActionsTo(menu);
-    menu.addAction(tr("Connect to Zoo&Keeper..."), &m_targets.files, &RunFiles::connectDialogRequested)
+    m_window.runFiles().addOpenActionsTo(menu);
+    menu.addAction(tr("Connect to Zoo&Keeper..."), &m_window.runFiles(), &RunFiles::connectDialogRequested)
         ->setVisible(platform::HasLocalClusters);
 
     menu.addSeparator();
-    for (QAction* save : m_targets.files.addSaveActionsTo(menu))
+    for (QAction* save : m_window.runFiles().addSaveActionsTo(menu))
         m_runActions.addAction(save);
 
     QAction* exportView =
@@ -110,11 +130,11 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
 void WindowMenus::exportWorksheet(const Lesson& lesson) {
     const QString defaultName = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
     const ui::FileRequest request{ui::FileRequest::Save, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName};
-    ui::chooseFile(&m_window, request, [this, &lesson](const QString& file) {
+    ui::chooseFile(&m_window.runViews(), request, [this, &lesson](const QString& file) {
         const auto scenario = backend::readScenario(lesson.file);
         const Result<void> saved = scenario ? tabs::saveWorksheet(*scenario, file) : scenario.error();
-        emit m_targets.live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
-                                                    : tr("Could not save %1").arg(translated(saved.error())));
+        emit m_live.noticePosted(saved.ok() ? tr("Saved: %1").arg(file)
+                                            : tr("Could not save %1").arg(translated(saved.error())));
     });
 }
 
@@ -134,7 +154,7 @@ void WindowMenus::addEditMenu(LessonState* lesson) {
     m_find = menu.addAction(tr("&Find"), QKeySequence::Find, this, &WindowMenus::find);
     menu.addSeparator();
     QAction* settings =
-        menu.addAction(tr("&Settings..."), QKeySequence(u"Ctrl+,"_s), this, &WindowMenus::settingsRequested);
+        menu.addAction(tr("&Settings..."), QKeySequence(u"Ctrl+,"_s), &m_window, &MainWindow::showSettings);
     settings->setMenuRole(QAction::PreferencesRole);
 }
 
@@ -142,8 +162,7 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
     QMenu& menu = *m_frame.mainMenu().addMenu(tr("&View"));
     for (int i = 0; i < m_frame.tabs().size(); ++i) {
         const ui::Tab& tab = m_frame.tabs().at(i);
-        m_window.addAction(tab.title, QKeySequence(u"Ctrl+%1"_s.arg(tab.shortcutDigit)), this,
-                           [this, i] { m_frame.open(i); });
+        addWindowKey(tab.title, QKeySequence(u"Ctrl+%1"_s.arg(tab.shortcutDigit)), [this, i] { m_frame.open(i); });
     }
 
     QMenu* panels = menu.addMenu(tr("P&anels"));
@@ -152,12 +171,11 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
     QAction* sequence =
         menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+D"_s), this, &WindowMenus::toggleSequenceDiagram);
     sequence->setCheckable(true);
-    const auto updateCheck = [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); };
+    const auto updateCheck = [this, sequence] { sequence->setChecked(m_viewState.isSequenceDiagramShown()); };
     updateCheck();
-    connect(&m_targets.viewState, &model::ViewState::mainViewChanged, sequence, updateCheck);
+    connect(&m_viewState, &model::ViewState::mainViewChanged, sequence, updateCheck);
     connect(sequence, &QAction::triggered, this, updateCheck);
-    connect(m_frame.findChild<views::TimeBand*>(), &views::TimeBand::diagramRequested, this,
-            &WindowMenus::toggleSequenceDiagram);
+    connect(&m_targets.timeline, &views::TimeBand::diagramRequested, this, &WindowMenus::toggleSequenceDiagram);
 
     if (hasRecipes) addRecipesTo(menu);
 
@@ -190,8 +208,8 @@ void WindowMenus::addViewMenu(bool hasRecipes) {
 
 void WindowMenus::addRecipesTo(QMenu& menu) {
     m_runActions.addAction(menu.addAction(tr("&Recipes"), QKeySequence(u"Ctrl+Shift+D"_s), this, [this] {
-        const bool isOpen = m_targets.viewState.areRecipesShown() && m_frame.currentTab().name == u"explore";
-        m_targets.viewState.setRecipesShown(!isOpen);
+        const bool isOpen = m_viewState.areRecipesShown() && m_frame.currentTab().name == u"explore";
+        m_viewState.setRecipesShown(!isOpen);
         m_frame.open(u"explore"_s);
     }));
 }
@@ -216,7 +234,7 @@ void WindowMenus::addPanelsTo(QMenu& menu) {
 
 void WindowMenus::addHelpMenu() {
     QMenu& menu = *m_frame.mainMenu().addMenu(tr("&Help"));
-    menu.addAction(tr("&Guide"), this, [this] { HostWindow::showGuide(m_window); });
+    menu.addAction(tr("&Guide"), this, [this] { m_window.showGuide(); });
     menu.addAction(tr("&Keyboard shortcuts"), QKeySequence::HelpContents, this, &WindowMenus::showShortcuts);
     menu.addAction(tr("&About Quorumscope"), this, &WindowMenus::showAbout);
 }
@@ -263,9 +281,9 @@ void WindowMenus::addPresenterKeys() {
         m_presenter.addShortcut(key);
 
     connect(&m_presenter, &PresenterMode::toggled, this, [this](bool on) {
-        // A window that replaces a presenting one can have a notice of its own, which matters more than this hint.
+        // A notice that is already shown matters more than this hint.
         if (on && m_targets.captions.notice().isEmpty())
-            emit m_targets.live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
+            emit m_live.noticePosted(tr("Press ? for shortcuts or Esc to exit."));
         if (on) return;
 
         m_targets.captions.dismissNotice();
@@ -327,8 +345,8 @@ void WindowMenus::toggleSequenceDiagram() {
     const auto* diagram = m_frame.currentView()->findChild<views::SequenceDiagram*>();
     const bool isAvailable = diagram && diagram->parentWidget()->isVisibleTo(&m_window);
 
-    m_targets.viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
-    m_targets.viewState.setRecipesShown(false);
+    m_viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
+    m_viewState.setRecipesShown(false);
     if (!isAvailable) m_frame.open(u"explore"_s);
 }
 

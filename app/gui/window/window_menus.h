@@ -1,11 +1,13 @@
-// The main menu of the window and the presenter mode shortcuts. Entries that do not apply to the current tab are
-// disabled.
+// The main menu of the window and the presenter mode shortcuts, for one run. Entries that do not apply to the current
+// tab are disabled.
 #pragma once
 
 #include <QActionGroup>
-#include <QMainWindow>
 
-#include "app/gui/window/window_info.h"
+#include "app/common/lesson_state.h"
+#include "app/model/run/view_context.h"
+
+class QMenu;
 
 namespace qs::ui {
 class WindowFrame;
@@ -15,14 +17,15 @@ struct Tab;
 namespace qs::views {
 class BranchActions;
 class CaptionController;
+class TimeBand;
 class TopologyCanvas;
 }  // namespace qs::views
 
 namespace qs::window {
 
 class EnsembleActions;
+class MainWindow;
 class PresenterMode;
-class RunFiles;
 class WindowPanels;
 
 class WindowMenus : public QObject {
@@ -30,25 +33,23 @@ class WindowMenus : public QObject {
 public:
     /// The objects that the menus act on.
     struct Targets {
-        ui::WindowFrame& frame;
         WindowPanels& panels;
         EnsembleActions& ensembleActions;
         views::BranchActions& branchActions;
-        RunFiles& files;
         views::CaptionController& captions;
-        model::ViewState& viewState;
-        PresenterMode& presenter;
-        model::LiveStatus& live;
+        views::TimeBand& timeline;
     };
 
-    /// Populates the main menu of `window`, which takes ownership of this object. Requires: a tab is open.
-    WindowMenus(QMainWindow& window, const Targets& targets, const WindowInfo& info, const ProtocolTraits& traits);
+    /// Populates the main menu of `window`. Requires: a tab is open.
+    WindowMenus(MainWindow& window, const Targets& targets);
+    /// Removes the menus and the shortcuts from the window.
+    ~WindowMenus() override;
 
 signals:
-    void settingsRequested();
     void exportRequested();
 
 private:
+    void addWindowKey(const QString& title, const QKeySequence& keys, const std::function<void()>& action);
     void addFileMenu(const LessonState* lesson);
     void addEditMenu(LessonState* lesson);
     void addViewMenu(bool hasRecipes);
@@ -69,10 +70,12 @@ private:
     /// Returns the topology view of the current tab, or null if it has none.
     views::TopologyCanvas* canvas() const;
 
-    QMainWindow& m_window;
+    MainWindow& m_window;
     const Targets m_targets;
     ui::WindowFrame& m_frame;
     PresenterMode& m_presenter;
+    model::ViewState& m_viewState;
+    model::LiveStatus& m_live;
     QActionGroup m_runActions{this};    ///< Actions that are enabled only in tabs that display the current run.
     QActionGroup m_panelActions{this};  ///< Actions that are enabled only in tabs that have panels.
     QAction* m_find = nullptr;

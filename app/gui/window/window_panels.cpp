@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "app/gui/views/charts/charts_panel.h"
-#include "app/gui/views/events/command_console.h"
 #include "app/gui/views/events/event_list.h"
 #include "app/gui/views/events/events_panel.h"
 #include "app/gui/views/faults/active_fault_list.h"
@@ -17,8 +16,8 @@ namespace qs::window {
 
 using namespace Qt::StringLiterals;
 
-WindowPanels::WindowPanels(const model::ViewContext& context, ui::WindowFrame& frame)
-    : QObject(&frame),
+WindowPanels::WindowPanels(const model::ViewContext& context, ui::WindowFrame& frame, QObject* parent)
+    : QObject(parent),
       m_context(context),
       m_index(context.run.index),
       m_state(context.run.viewState),
@@ -26,6 +25,12 @@ WindowPanels::WindowPanels(const model::ViewContext& context, ui::WindowFrame& f
       m_frame(frame),
       m_column(frame.panelColumn()) {
     m_column.setPanels(describePanels());
+
+    const auto refreshBadges = [this] { m_column.refreshBadges(); };
+    connect(&m_index, &model::TraceIndex::updated, this, refreshBadges);
+    connect(&m_index, &model::TraceIndex::cursorChanged, this, refreshBadges);
+    connect(&m_live, &model::LiveStatus::armedTriggerChanged, this, refreshBadges);
+    connect(&m_live, &model::LiveStatus::ensembleFailed, this, refreshBadges);
 
     // Return the timeline to the live view when the user leaves the panel in which a record was selected.
     connect(&m_column, &ui::PanelColumn::focusReleased, this, [this] {
@@ -51,12 +56,6 @@ views::EventsPanel& WindowPanels::openEventLog() {
 
 void WindowPanels::toggleRules() {
     m_column.toggle(u"rules"_s);
-}
-
-void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {
-    znodePanel().takeUnsavedEditsFrom(previous.znodePanel());
-    if (previous.m_column.isCreated(u"events"_s))
-        eventsPanel().console().copyInputFrom(previous.eventsPanel().console());
 }
 
 void WindowPanels::reveal(const QString& name) {

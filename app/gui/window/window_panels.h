@@ -16,8 +16,8 @@ namespace qs::window {
 class WindowPanels : public QObject {
     Q_OBJECT
 public:
-    /// Adds the panels to `frame`, which takes ownership of this object. `context` must outlive the panels.
-    WindowPanels(const model::ViewContext& context, ui::WindowFrame& frame);
+    /// Adds the panels to `frame`. `context` must outlive the panels.
+    WindowPanels(const model::ViewContext& context, ui::WindowFrame& frame, QObject* parent);
 
     // znodePanel() and eventsPanel() create their panel on first use.
     views::ZnodePanel& znodePanel();
@@ -27,8 +27,6 @@ public:
     /// Opens or closes the Rules panel. This also works without the tabs of the panels, in a lesson and in presenter
     /// mode.
     void toggleRules();
-    /// Copies the user's unsaved text input from the panels in `previous`, which are about to be deleted.
-    void takeUnsavedTextFrom(WindowPanels& previous);
 
 signals:
     /// Requests the list of sessions, after a panel has selected a client.

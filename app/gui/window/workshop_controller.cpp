@@ -6,6 +6,7 @@
 #include "app/common/built_in_scenarios.h"
 #include "app/gui/tabs/learn/workshop_bar.h"
 #include "app/gui/ui/frame/window_frame.h"
+#include "app/gui/window/desktop_features.h"
 #include "app/gui/window/guide_panel.h"
 #include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
@@ -56,15 +57,11 @@ QList<tabs::Workshop> builtInWorkshops() {
     return tabs::parseWorkshops(QString::fromUtf8(page.readAll()));
 }
 
-void addWorkshops(MainWindow& window, tabs::LearnHooks& hooks) {
-    const std::shared_ptr<tabs::WorkshopPosition> position = window.info().workshop;
-
-    auto* bar = new tabs::WorkshopBar(builtInWorkshops(), position, &window.frame());
+void addWorkshopBar(MainWindow& window) {
+    auto* bar = new tabs::WorkshopBar(builtInWorkshops(), window.workshopPosition(), &window.frame());
     window.frame().setFooter(bar);
     QObject::connect(bar, &tabs::WorkshopBar::openRequested, &window,
                      [&window](const QString& target) { openWorkshopTarget(window, target); });
-
-    hooks.startWorkshop = [position](qsizetype workshop) { position->start(workshop); };
 }
 
 }  // namespace qs::window

@@ -1,7 +1,6 @@
 // Connects the workshops of the guide to the main window.
 #pragma once
 
-#include "app/gui/tabs/learn/learn.h"
 #include "app/gui/tabs/learn/workshop.h"
 
 namespace qs::window {
@@ -10,7 +9,7 @@ class MainWindow;
 
 /// Returns the workshops in the UI language.
 QList<tabs::Workshop> builtInWorkshops();
-/// Adds the bar that steps through a workshop to `window`, and lets the Learn tab start a workshop through `hooks`.
-void addWorkshops(MainWindow& window, tabs::LearnHooks& hooks);
+/// Adds the bar that steps through a workshop to `window`.
+void addWorkshopBar(MainWindow& window);
 
 }  // namespace qs::window

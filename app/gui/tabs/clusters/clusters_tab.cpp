@@ -62,8 +62,6 @@ ClustersTab::ClustersTab(ClustersHooks hooks, std::shared_ptr<RemoteEnsembles> r
     connect(m_remotes.get(), &RemoteEnsembles::pageClosed, this, [this] {
         if (!m_address.isEmpty()) showConnectionPage();
     });
-
-    m_list->selectWhenListed(m_hooks.currentCluster, {});
 }
 
 ClustersTab::~ClustersTab() {
@@ -71,6 +69,11 @@ ClustersTab::~ClustersTab() {
         m_pages->removeWidget(page);
         page->setParent(nullptr);
     }
+}
+
+void ClustersTab::selectCluster(const QString& name) {
+    m_list->selectWhenListed(name, {});
+    m_monitor->poll();
 }
 
 void ClustersTab::showConnection(const QString& address) {

@@ -24,7 +24,6 @@ class RemoteEnsembles;
 
 /// What the tab needs from the main window.
 struct ClustersHooks {
-    QString currentCluster;  ///< The cluster that the window shows, or empty.
     std::function<void()> promptForNewCluster;
     /// Makes the window show the cluster, and starts the cluster if it is stopped.
     std::function<void(const QString& name)> showCluster;
@@ -41,6 +40,8 @@ public:
     /// Returns the borrowed pages of remote ensembles, so that they stay connected.
     ~ClustersTab() override;
 
+    /// Selects the cluster as soon as it is listed.
+    void selectCluster(const QString& name);
     void showConnection(const QString& address);
 
 private:

@@ -7,11 +7,11 @@
 
 namespace qs::tabs {
 
-ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+ui::Tab compareTab(model::LiveStatus& live, SharedComparison& comparison,
                    std::function<void(const scenario::Scenario&)> explore) {
     constexpr int MinHeight = 550;
-    const auto createTab = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
-        auto* tab = new CompareTab(*comparison, live);
+    const auto createTab = [&live, &comparison, explore = std::move(explore)] {
+        auto* tab = new CompareTab(comparison, live);
         QObject::connect(tab, &CompareTab::exploreRequested, tab, explore);
         return tab;
     };
@@ -21,7 +21,8 @@ ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> co
             .createView = createTab,
             .hasPanels = false,
             .hasTimeBar = false,
-            .minViewSize = {0, MinHeight}};
+            .minViewSize = {0, MinHeight},
+            .outlivesRun = true};
 }
 
 }  // namespace qs::tabs

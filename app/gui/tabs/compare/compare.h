@@ -8,9 +8,9 @@
 
 namespace qs::tabs {
 
-/// Creates the Compare tab. `live` provides the appearance settings, receives notifications, and must
-/// outlive the tab. `explore` is called to open one of the compared runs on the Explore tab.
-ui::Tab compareTab(model::LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
+/// Creates the Compare tab. `live` provides the appearance settings and receives notifications. It and `comparison`
+/// must outlive the tab. `explore` is called to open one of the compared runs on the Explore tab.
+ui::Tab compareTab(model::LiveStatus& live, SharedComparison& comparison,
                    std::function<void(const scenario::Scenario&)> explore);
 
 }  // namespace qs::tabs

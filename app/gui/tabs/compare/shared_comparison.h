@@ -1,5 +1,4 @@
-// Holds the state of the Compare tab for the whole application. It outlives the main window, which is recreated when
-// the language or ensemble changes.
+// The runs and measurements of the Compare tab. They start on first use, and do not depend on the run of the window.
 #pragma once
 
 #include <memory>

@@ -61,7 +61,7 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
     connect(m_verdict, &VerdictBar::failureShown, this, [this] { showPage(Page::Programs); });
     connect(&context.run.index, &model::TraceIndex::updated, this, &DebugTab::followVerdict);
 
-    // A lesson replaces the window, but not what the user was doing here. A cluster or a recording is a new subject.
+    // A lesson replaces the run, but not what the user was doing here. A cluster or a recording is a new subject.
     if (context.live.capabilities().isInMemory) m_page = m_hooks.state->page;
     showPage(m_page);
     followVerdict();

@@ -90,7 +90,7 @@ private:
     ui::SingleShotTimer m_searchTimer{this, &DebugTab::applyFilter};
 };
 
-/// What the tab keeps when the main window is replaced.
+/// What the tab keeps when the run is replaced.
 struct DebugTabState {
     DebugTab::Page page = DebugTab::Page::Incidents;
 };

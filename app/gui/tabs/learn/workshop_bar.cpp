@@ -74,7 +74,6 @@ void WorkshopBar::refresh() {
     m_title->setText(step().title);
 }
 
-/// The notes belong to the top-level window, so they stay open when a lesson replaces this bar.
 void WorkshopBar::showNotes() {
     auto* notes = window()->findChild<WorkshopNotes*>();
     if (!notes) notes = new WorkshopNotes(m_workshops, m_position, window());

@@ -1,5 +1,4 @@
-// The current step of the workshop that is being given. It outlives the main window, which is replaced whenever a step
-// opens a lesson. It holds only indices, so it also survives a change of the language.
+// The current step of the workshop that is being given. The bar and the notes share it.
 #pragma once
 
 #include <QObject>

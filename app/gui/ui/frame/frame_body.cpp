@@ -67,6 +67,18 @@ void FrameBody::setMainView(QWidget* view, QSize minSize) {
     m_view->show();
 }
 
+void FrameBody::clear() {
+    setViewScrolls(false);
+    if (m_view) m_view->hide();
+    m_view = nullptr;
+    m_buttonRow = nullptr;
+
+    m_column->closePanel();
+    m_savedPanel.clear();
+    m_displacedPanel.clear();
+    m_diagramCount = 1;
+}
+
 void FrameBody::setButtonRow(QWidget* row, bool isWide) {
     m_buttonRow = row;
     m_isRowWide = isWide;
@@ -80,6 +92,11 @@ QString FrameBody::saveOpenPanel() {
     if (m_offersPanels) m_savedPanel = m_column->openPanel();
     if (m_savedPanel.isEmpty()) m_savedPanel = m_displacedPanel;
     return m_savedPanel;
+}
+
+void FrameBody::restoreOpenPanel(const QString& name) {
+    m_savedPanel = name;
+    if (m_offersPanels) m_column->open(name);
 }
 
 void FrameBody::setPanelsOffered(bool offered) {

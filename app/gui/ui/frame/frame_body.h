@@ -27,11 +27,15 @@ public:
     QWidget& columnOpener() { return *m_columnOpener; }
     /// Shows `view` as the main view and hides the previous one. In less space than `minSize`, the view scrolls.
     void setMainView(QWidget* view, QSize minSize);
+    /// Hides the main view and the panels, and forgets the view, its row and the saved panel.
+    void clear();
     /// Shows `row` above the main view, or no row if it is null. A wide row also extends above the panels.
     void setButtonRow(QWidget* row, bool isWide);
     /// Remembers which panel is open, so that it can be reopened later, and returns its name. While the panels are not
     /// offered, returns the name saved earlier. The name is empty if the user has hidden the column.
     QString saveOpenPanel();
+    /// Opens the panel as soon as the panels are offered. An empty name leaves the column hidden.
+    void restoreOpenPanel(const QString& name);
     /// Withdrawing the panels closes the column, and offering them reopens it. In between, code can still open a single
     /// panel.
     void setPanelsOffered(bool offered);

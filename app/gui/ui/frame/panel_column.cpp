@@ -5,6 +5,7 @@
 #include <QPainter>
 #include <QSignalBlocker>
 #include <algorithm>
+#include <utility>
 
 #include "app/gui/ui/frame/flat_tab_bar.h"
 #include "app/gui/ui/frame/panel_frame.h"
@@ -61,6 +62,17 @@ void PanelColumn::setPanels(const QList<Panel>& panels) {
         m_tabs->setTabToolTip(m_tabs->addTab(panel.title), panel.toolTip);
     }
     refreshBadges();
+}
+
+void PanelColumn::clear() {
+    closePanel();
+    qDeleteAll(std::exchange(m_frames, {}));
+    m_allPanels.clear();
+    m_tabbedPanels.clear();
+
+    const QSignalBlocker quiet(m_tabs);
+    while (m_tabs->count() > 0)
+        m_tabs->removeTab(0);
 }
 
 void PanelColumn::refreshBadges() {

@@ -20,12 +20,13 @@ class PanelColumn : public QWidget {
 public:
     explicit PanelColumn(QWidget* parent);
 
-    /// Adds a tab for each available panel. Call this once.
+    /// Adds a tab for each available panel. Requires: the column has no panels.
     void setPanels(const QList<Panel>& panels);
+    /// Deletes all panels, also those in separate windows.
+    void clear();
     /// Returns the available panels, in the order of their tabs.
     const QList<Panel>& panels() const { return m_tabbedPanels; }
     bool isAvailable(const QString& name) const { return tabOf(name) >= 0; }
-    bool isCreated(const QString& name) const { return m_frames.contains(name); }
     /// Returns the named panel, creating it if necessary. The panel must exist, but need not be available.
     QWidget* panel(const QString& name);
     /// Detaches the named panel so that the view of a tab can embed it. The column takes the panel back the next time

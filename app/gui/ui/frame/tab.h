@@ -30,7 +30,8 @@ struct Tab {
     /// Whether the buttons and the player may cover the edges of the view in presenter mode, as the tabs always do.
     /// Otherwise, they stay visible.
     bool allowsOverlays = false;
-    QSize minViewSize{0, 0};  ///< In less space, the view scrolls instead of being squeezed.
+    QSize minViewSize{0, 0};   ///< In less space, the view scrolls instead of being squeezed.
+    bool outlivesRun = false;  ///< Whether the tab and its view stay when the run is replaced.
 };
 
 }  // namespace qs::ui

@@ -42,11 +42,16 @@ TabStrip::TabStrip(QWidget* parent)
     addEdgeLine(this, Qt::BottomEdge);
 }
 
-void TabStrip::addTab(const QString& title, const QString& tip) {
+void TabStrip::insertTab(int index, const QString& title, const QString& tip) {
     // Block signals, because Qt automatically selects the first tab that is added.
     const QSignalBlocker quiet(m_tabs);
-    m_tabs->setTabToolTip(m_tabs->addTab(title), tip);
+    m_tabs->setTabToolTip(m_tabs->insertTab(index, title), tip);
     m_tabs->updateGeometry();
+}
+
+void TabStrip::removeTab(int index) {
+    const QSignalBlocker quiet(m_tabs);
+    m_tabs->removeTab(index);
 }
 
 void TabStrip::setCornerWidget(QWidget* corner) {

@@ -16,7 +16,9 @@ class TabStrip : public QWidget {
 public:
     explicit TabStrip(QWidget* parent);
 
-    void addTab(const QString& title, const QString& tip);
+    /// These two functions do not emit currentChanged().
+    void insertTab(int index, const QString& title, const QString& tip);
+    void removeTab(int index);
     void setCurrentIndex(int index) { m_tabs->setCurrentIndex(index); }
     /// Places the widget before the menu button.
     void setCornerWidget(QWidget* corner);

@@ -2,6 +2,7 @@
 
 #include <QApplication>
 #include <QEvent>
+#include <algorithm>
 #include <utility>
 
 #include "app/gui/ui/frame/button_row.h"
@@ -35,15 +36,11 @@ QList<QWidget*> inTabOrder(QWidget& area) {
 
 }  // namespace
 
-WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* player, QWidget* parent)
+WindowFrame::WindowFrame(QWidget* parent)
     : QWidget(parent),
       m_tabStrip(new TabStrip(this)),
       m_notice(new NoticeBar(&m_tabStrip->gap())),
-      m_body(new FrameBody(this)),
-      m_captionBar(captionBar),
-      m_lowerBars(new QWidget(this)) {
-    vbox(m_lowerBars, NoMargins, {player})->setSpacing(0);
-    m_lowerBars->setAutoFillBackground(true);
+      m_body(new FrameBody(this)) {
     m_tabStrip->setAutoFillBackground(true);
 
     m_revealTimer.setSingleShot(true);
@@ -54,7 +51,7 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* player, QWidget* paren
         updateBarVisibility();
     });
 
-    vbox(this, NoMargins, {m_tabStrip, {m_body, 1}, m_captionBar, m_lowerBars})->setSpacing(0);
+    vbox(this, NoMargins, {m_tabStrip, {m_body, 1}})->setSpacing(0);
 
     connect(m_tabStrip, &TabStrip::currentChanged, this, [this](int index) { open(index); });
     connect(m_tabStrip, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
@@ -65,10 +62,46 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* player, QWidget* paren
 }
 
 void WindowFrame::addTab(const Tab& tab) {
-    m_tabs.append(tab);
-    m_views.append(nullptr);
-    m_rows.append(nullptr);
-    m_tabStrip->addTab(tab.title, tr("%1 (Ctrl+%2)").arg(tab.title).arg(tab.shortcutDigit));
+    const auto next = std::ranges::upper_bound(m_tabs, tab.shortcutDigit, {}, &Tab::shortcutDigit);
+    const int index = static_cast<int>(next - m_tabs.begin());
+
+    m_tabs.insert(index, tab);
+    m_views.insert(index, nullptr);
+    m_rows.insert(index, nullptr);
+    m_tabStrip->insertTab(index, tab.title, tr("%1 (Ctrl+%2)").arg(tab.title).arg(tab.shortcutDigit));
+}
+
+void WindowFrame::setBars(CaptionBar* captionBar, QWidget* upperBar, QWidget* player) {
+    m_captionBar = captionBar;
+    m_lowerBars = new QWidget(this);
+    m_lowerBars->setAutoFillBackground(true);
+    vbox(m_lowerBars, NoMargins, {upperBar, player})->setSpacing(0);
+
+    auto* column = static_cast<QBoxLayout*>(layout());
+    column->insertWidget(column->indexOf(m_body) + 1, m_captionBar);
+}
+
+void WindowFrame::clear() {
+    // An open item editor submits its text when it loses focus. Hiding a focused widget would act like the Tab key.
+    QWidget* focused = window()->focusWidget();
+    if (isAncestorOf(focused) && !m_tabStrip->isAncestorOf(focused)) focused->clearFocus();
+
+    m_body->clear();
+    m_current = -1;
+    for (int index = static_cast<int>(m_tabs.size()) - 1; index >= 0; --index) {
+        if (m_tabs.at(index).outlivesRun) continue;
+
+        m_tabStrip->removeTab(index);
+        m_tabs.removeAt(index);
+        delete m_rows.takeAt(index);
+        delete m_views.takeAt(index);
+    }
+
+    panelColumn().clear();
+    delete std::exchange(m_captionBar, nullptr);
+    delete std::exchange(m_lowerBars, nullptr);
+    m_notice->setNotice({});
+    placeNotice();
 }
 
 void WindowFrame::setCornerWidget(QWidget* corner) {
@@ -111,10 +144,6 @@ void WindowFrame::setOverlaysAllowed(const QString& name, bool allowed) {
     if (std::exchange(m_tabs[indexOf(name)].allowsOverlays, allowed) != allowed) updateBarVisibility();
 }
 
-void WindowFrame::addBarAbovePlayer(QWidget* bar) {
-    static_cast<QBoxLayout*>(m_lowerBars->layout())->insertWidget(0, bar);
-}
-
 void WindowFrame::setFooter(QWidget* footer) {
     m_footer = footer;
     layout()->addWidget(footer);
@@ -122,6 +151,8 @@ void WindowFrame::setFooter(QWidget* footer) {
 
 /// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
 bool WindowFrame::focusNextPrevChild(bool next) {
+    if (m_current < 0) return false;
+
     QWidget* opener = &m_body->columnOpener();
     const std::initializer_list<QWidget*> areas{m_tabStrip,     m_rows.at(m_current), opener,      currentView(),
                                                 &panelColumn(), m_captionBar,         m_lowerBars, m_footer};
@@ -164,6 +195,8 @@ QWidget* WindowFrame::view(const QString& name) {
 }
 
 void WindowFrame::updateBarVisibility() {
+    if (m_current < 0) return;
+
     const Tab& shown = m_tabs.at(m_current);
     m_tabStrip->setCornerVisible(shown.showsEnsemble && !m_presenterMode);
     m_body->setPanelsOffered(shown.hasPanels && !m_presenterMode);
@@ -205,7 +238,7 @@ void WindowFrame::updateBarVisibility() {
 
 /// Positions the bars while they are not in the layout. The caption remains visible below them.
 void WindowFrame::placeOverlays() {
-    if (!m_presenterMode) return;
+    if (!m_presenterMode || m_current < 0) return;
 
     m_tabStrip->setGeometry(0, 0, width(), m_tabStrip->sizeHint().height());
     m_tabStrip->raise();

@@ -1,5 +1,6 @@
 // Lays out the main window. From top to bottom, it has the tab strip, the main view with its buttons and panels, the
-// caption and the player. The frame only arranges widgets and does not depend on the ensemble or the trace.
+// caption and the player. The frame only arranges widgets and does not depend on the ensemble or the trace. It stays
+// when the run is replaced, and clear() deletes the widgets of that run.
 #pragma once
 
 #include <QList>
@@ -20,13 +21,16 @@ class TabStrip;
 class WindowFrame : public QWidget {
     Q_OBJECT
 public:
-    /// Takes ownership of both widgets.
-    WindowFrame(CaptionBar* captionBar, QWidget* player, QWidget* parent = nullptr);
+    explicit WindowFrame(QWidget* parent = nullptr);
 
+    /// Inserts the tab in the order of Tab::shortcutDigit. Requires: no tab is open.
     void addTab(const Tab& tab);
+    /// Takes ownership of the widgets, which go below the view. `upperBar` can appear at any time, because above the
+    /// player it never moves a button away from the pointer. Requires: no tab is open.
+    void setBars(CaptionBar* captionBar, QWidget* upperBar, QWidget* player);
+    /// Closes the current tab. Deletes the bars, the panels, and each tab without Tab::outlivesRun.
+    void clear();
     void setCornerWidget(QWidget* corner);
-    /// Adds a bar that can appear at any time. Above the player, it never moves a button away from the pointer.
-    void addBarAbovePlayer(QWidget* bar);
     /// Adds a bar below all others. It is visible on every tab and in presenter mode, unless it hides itself.
     void setFooter(QWidget* footer);
     /// Returns the menu of the button at the right end of the tab strip.
@@ -35,7 +39,7 @@ public:
     void openMainMenu();
 
     const QList<Tab>& tabs() const { return m_tabs; }
-    /// Opens the tab, creating its view on first use.
+    /// Opens the tab, creating its view on first use. Requires: setBars() has been called.
     void open(int index);
     /// Opens the named tab, which must exist.
     void open(const QString& name) { open(indexOf(name)); }
@@ -81,16 +85,16 @@ private:
     TabStrip* m_tabStrip;
     NoticeBar* m_notice;
     FrameBody* m_body;
-    CaptionBar* m_captionBar;
+    CaptionBar* m_captionBar = nullptr;
     QWidget* m_footer = nullptr;
-    QWidget* m_lowerBars;  ///< The player and the bars above it.
-    QTimer m_revealTimer;  ///< Hides the revealed bars.
+    QWidget* m_lowerBars = nullptr;  ///< The player and the bar above it.
+    QTimer m_revealTimer;            ///< Hides the revealed bars.
     Qt::Edges m_revealedEdges;
     QList<Tab> m_tabs;
     QList<QWidget*> m_views;
     /// The button row of each tab. An entry is null if the tab has no row or its row has not been created yet.
     QList<QWidget*> m_rows;
-    int m_current = -1;
+    int m_current = -1;  ///< The index of the open tab, or -1 if none is open.
     bool m_presenterMode = false;
 };
 

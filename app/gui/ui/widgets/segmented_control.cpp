@@ -5,6 +5,17 @@
 
 namespace qs::ui {
 
+namespace {
+
+void joinSegments(const QButtonGroup& segments, int last) {
+    for (int i = 0; i <= last; ++i) {
+        const Qt::Edges joined = Qt::Edges().setFlag(Qt::LeftEdge, i > 0).setFlag(Qt::RightEdge, i < last);
+        segments.button(i)->setProperty(JoinedEdgesProperty, QVariant::fromValue(joined));
+    }
+}
+
+}  // namespace
+
 SegmentedControl::SegmentedControl(QWidget* parent) : QWidget(parent) {
     hbox(this, NoMargins, {})->setSpacing(0);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -23,12 +34,15 @@ QPushButton* SegmentedControl::addSegment(const QString& name, const QString& te
 
     m_group.addButton(button, last);
     layout()->addWidget(button);
-
-    for (int i = 0; i <= last; ++i) {
-        const Qt::Edges joined = Qt::Edges().setFlag(Qt::LeftEdge, i > 0).setFlag(Qt::RightEdge, i < last);
-        m_group.button(i)->setProperty(JoinedEdgesProperty, QVariant::fromValue(joined));
-    }
+    joinSegments(m_group, last);
     return button;
+}
+
+void SegmentedControl::setLastVisible(bool isVisible) {
+    const int last = layout()->count() - 1;
+    m_group.button(last)->setVisible(isVisible);
+    joinSegments(m_group, isVisible ? last : last - 1);
+    update();
 }
 
 }  // namespace qs::ui

@@ -14,6 +14,8 @@ public:
 
     /// Appends a segment with the object name `name`. The first segment is selected.
     QPushButton* addSegment(const QString& name, const QString& text, const QString& toolTip = {});
+    /// Hides or shows the last segment.
+    void setLastVisible(bool isVisible);
     int currentIndex() const { return m_group.checkedId(); }
     void setCurrentIndex(int index) { m_group.button(index)->setChecked(true); }
 

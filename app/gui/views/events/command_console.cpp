@@ -136,10 +136,6 @@ void CommandConsole::makeInput() {
     connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this, &CommandConsole::applyCompletion);
 }
 
-void CommandConsole::copyInputFrom(const CommandConsole& other) {
-    m_line->setText(other.m_line->text());
-}
-
 void CommandConsole::focusInput() {
     if (!m_line->hasFocus()) m_previousFocus = QApplication::focusWidget();
     m_line->setFocus(Qt::ShortcutFocusReason);

@@ -32,8 +32,6 @@ public:
 
     /// Enables tab completion for the names of all clients in the run. `requests` must outlive the console.
     void setRequestTracker(const analysis::RequestTracker& requests) { m_requests = &requests; }
-    /// Copies the unsubmitted input from another console.
-    void copyInputFrom(const CommandConsole& other);
     /// Focuses the input field. Pressing Esc restores the previous focus.
     void focusInput();
 

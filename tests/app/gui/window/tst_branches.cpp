@@ -41,8 +41,8 @@ struct BranchingWindow : test::LiveWindow {
     CaptionContent caption() { return child<CaptionBar>("sentenceBar").caption(); }
     /// Presses a key in the active window, as a clicker does.
     void press(Qt::Key key) {
-        test::showWindow(host());
-        QTest::keyClick(host().windowHandle(), key);
+        test::showWindow(window());
+        QTest::keyClick(window().windowHandle(), key);
     }
     /// Saves the run as if it were about to end, and returns the path of the file.
     QString keepRun() {
@@ -137,12 +137,12 @@ private slots:
         };
 
         BranchingWindow app("at 3s\n");
-        Probe probe(&app.host());
+        Probe probe(&app.window());
         probe.show();
         EVENTUALLY_VERIFY(probe.paintCount > 0);
 
         app.seek(1500ms);
-        app.host().update();
+        app.window().update();
         emit app.branches().forkRequested(false);
         EVENTUALLY_VERIFY(app.isReady());
 

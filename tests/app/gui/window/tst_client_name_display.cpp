@@ -131,7 +131,7 @@ struct WindowWithClients : test::OfflineWindow {
     }
     void pass(test::Time span) {
         simulation.runUntil(simulation.simulator().now() + span);
-        window().appendBatch(simulation.takeBatch());
+        window().runViews().appendBatch(simulation.takeBatch());
     }
     void execute(const std::string& text) {
         QVERIFY2(simulation.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());

@@ -4,7 +4,6 @@
 #include <QTest>
 
 #include "app/common/strings/to_qstring.h"
-#include "app/gui/tabs/clusters/remote/remote_ensembles.h"
 #include "app/gui/views/playback/caption_controller.h"
 #include "app/gui/views/playback/player.h"
 #include "app/gui/window/run_files.h"
@@ -132,7 +131,7 @@ private slots:
 
     void whyExplainsExpiryOfSilentClient() {
         DebuggedRun app(SilentClient);
-        QAction* why = app.window().captionController().goToCauseAction();
+        QAction* why = app.window().runViews().captionController().goToCauseAction();
         EVENTUALLY_VERIFY(why->isEnabled());
         why->trigger();
         QCOMPARE(app.window().currentPage(), u"debug"_s);
@@ -150,7 +149,7 @@ private slots:
         QVERIFY(!app.index().isLive());
         QCOMPARE(activity.model()->index(0, 3).data().toString(), u"created"_s);
 
-        app.window().captionController().goToCauseAction()->trigger();
+        app.window().runViews().captionController().goToCauseAction()->trigger();
         QVERIFY(test::waitForReport(app.window(), "incidentDetails"));
         QVERIFY2(app.details().contains(u"/slow<b> took"), qPrintable(app.details()));
     }
@@ -209,7 +208,7 @@ private slots:
         app.showPrograms();
         QVERIFY(app.child("debugAddress").isVisible());
 
-        app.window().info().desktop->remotes->connectTo(u"127.0.0.1:1"_s, &app.window());
+        emit app.window().runFiles().connectionRequested(u"127.0.0.1:1"_s);
         QCOMPARE(app.window().currentPage(), u"clusters"_s);
         app.window().openPage(u"debug"_s);
         QVERIFY(!app.child("debugAddress").isVisible());

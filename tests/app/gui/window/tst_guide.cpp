@@ -20,8 +20,8 @@ namespace {
 struct Reader : test::LiveWindow {
     explicit Reader(const QString& language = u"en"_s) : LiveWindow({}, language) {
         start();
-        host().resize(1280, 720);
-        HostWindow::showGuide(window());
+        window().resize(1280, 720);
+        window().showGuide();
         test::finishLayout();
     }
 
@@ -94,17 +94,16 @@ private slots:
         }
     }
 
-    void staysBesideTheNextWindow() {
+    void staysBesideTheNextRun() {
         Reader reader;
         reader.guide().showSection(u"/raft.md"_s);
         const int width = reader.guide().width();
         reader.start();
         test::finishLayout();
         QCOMPARE(reader.guide().width(), width);
-        QVERIFY(reader.window().geometry().right() < reader.guide().x());
+        QVERIFY(reader.frame().geometry().right() < reader.guide().x());
 
-        QVERIFY(reader.isReplacedBy([&] { reader.uiSettings.language.setLanguage(u"zh_CN"_s); }));
-        QVERIFY(reader.page().source().path().endsWith(u"zh_CN/raft.md"));
+        QVERIFY(reader.page().source().path().endsWith(u"en/raft.md"));
 
         QTest::keyClick(&reader.page(), Qt::Key_Escape);
         QVERIFY(!reader.guide().isVisible());

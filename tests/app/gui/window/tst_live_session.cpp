@@ -1,9 +1,7 @@
-// Tests LiveSession. Changing the language preserves the window height and the selected znode, and a lazily started
-// ensemble does not start early.
+// Tests LiveSession, which shows a running ensemble in the main window.
 #include <QAbstractButton>
 #include <QLineEdit>
 #include <QTest>
-#include <QTreeView>
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/gui/ui/widgets/search_field.h"
@@ -19,43 +17,32 @@ using namespace qs::backend;
 using namespace qs::window;
 using namespace Qt::StringLiterals;
 
-constexpr int Height = 690;                             ///< The height of a window on a 1280x720 screen.
 constexpr SpeedSettings RealTime{.pace = Pace::Fixed};  ///< In slow motion, the election takes ten seconds.
 
 class TestLiveSession : public QObject {
     Q_OBJECT
 private slots:
-    void languageChangePreservesSizeAndSelection() {
-        test::LiveWindow app(RealTime);
+    void openPanelStaysAcrossRunsAndTabs() {
+        test::LiveWindow app;
         app.start();
-        EVENTUALLY_VERIFY(app.index().liveState().leader());
-
-        app.host().resize(app.host().width(), Height);
-        EVENTUALLY_COMPARE(app.window().height(), Height);
-        app.panels().open(u"znodes"_s);
-        const auto tree = [&] { return app.find<QTreeView>("znodeTree"); };
-        EVENTUALLY_COMPARE(tree()->model()->rowCount(tree()->model()->index(0, 0)), 1);
-        const QModelIndex root = tree()->model()->index(0, 0);
-        tree()->setCurrentIndex(tree()->model()->index(0, 0, root));
-        for (const QString& name : {u"zh_CN"_s, u"en"_s}) {
-            QVERIFY(app.isReplacedBy([&] { app.uiSettings.language.setLanguage(name); }));
-            test::finishLayout();
-            EVENTUALLY_COMPARE(app.window().height(), Height);
-            EVENTUALLY_COMPARE(tree()->currentIndex().data().toString(), u"zookeeper"_s);
-        }
-
+        app.panels().open(u"faults"_s);
         app.openTab("start");
-        QVERIFY(app.isReplacedBy([&] { app.uiSettings.language.setLanguage(u"zh_CN"_s); }));
-        app.openTab("explore");
-        QCOMPARE(app.panels().openPanel(), u"znodes"_s);
+        app.start();
+        QCOMPARE(app.panels().openPanel(), u"faults"_s);
+
+        app.setPresenting(true);
+        app.start();
+        QCOMPARE(app.panels().openPanel(), QString());
+        app.setPresenting(false);
+        QCOMPARE(app.panels().openPanel(), u"faults"_s);
     }
 
-    /// A single key opens the highlighted lesson, and the window that plays it stays in presenter mode.
+    /// A single key opens the highlighted lesson, and the window stays in presenter mode.
     void lessonStartsInPresenterMode() {
         test::LiveWindow app;
         app.start();
         app.openTab("learn");
-        test::showWindow(app.host());
+        test::showWindow(app.window());
 
         QVERIFY(app.isReplacedBy([&] {
             QTest::keyClick(&app.window(), Qt::Key_F5);
@@ -100,7 +87,7 @@ private slots:
         app.options.scenario = readScenario(builtInScenarioFile(u"lock_held_twice"_s)).value();
         app.options.lessonPage = 1;
         app.start();
-        test::showWindow(app.host());
+        test::showWindow(app.window());
 
         EVENTUALLY_COMPARE(app.child<views::TimeBand>().holderBars().size(), 1UZ);
         QCOMPARE(app.frame().currentTab().name, u"learn"_s);

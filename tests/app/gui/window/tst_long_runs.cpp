@@ -300,7 +300,8 @@ private slots:
         const test::TemporarySettings settings;
         UiSettings ui(u"en"_s);
         LiveStatus live;
-        MainWindow window({}, {paged.run, paged, live}, ui.theme, ui.language);
+        MainWindow window(ui.theme, ui.language);
+        window.showRun({}, {paged.run, paged, live});
         window.show();
         paged.startClient();
         const std::vector<std::string> commands{"client c: set /a 1",

@@ -432,7 +432,7 @@ private slots:
         test::OfflineWindow app;
         triggerShortcut(app, "Ctrl+,");
         auto& themeBox = app.child<QComboBox>("settingsTheme");
-        QVERIFY(app.window().isSettingsDialogOpen());
+        QVERIFY(themeBox.isVisible());
 
         QTest::keyClick(&themeBox, Qt::Key_End);  // selects "dark", the last entry
         QCOMPARE(app.uiSettings.theme.themeName(), u"dark"_s);
@@ -442,13 +442,6 @@ private slots:
             QCOMPARE(app.live.appearance().reducedMotion, motion.isChecked());
             QCOMPARE(Preferences().reducedMotion(), motion.isChecked());
         }
-
-        auto& language = app.child<QComboBox>("settingsLanguage");
-        QCOMPARE(language.currentData().toString(), u"en"_s);
-        QSignalSpy changed(&app.uiSettings.language, &LanguageManager::languageChanged);
-        QTest::keyClick(&language, Qt::Key_End);
-        QCOMPARE(changed.count(), 1);
-        QCOMPARE(app.uiSettings.language.languageName(), u"zh_CN"_s);
     }
 
     /// The window fits a 1280x720 screen. Its minimum size is 800x500.
@@ -459,10 +452,8 @@ private slots:
     }
     void fitsSmallScreen() {
         QFETCH(QString, language);
-        test::OfflineWindow app;
-        app.uiSettings.language.setLanguage(language);
-        app.rebuild();
-        const QSize minimum = app.window().centralWidget()->minimumSizeHint();
+        test::OfflineWindow app(test::OfflineWindow::playOverview(), language);
+        const QSize minimum = app.frame().minimumSizeHint();
         QVERIFY2(minimum.width() <= 800 && minimum.height() <= 500,
                  qPrintable(u"%1x%2"_s.arg(minimum.width()).arg(minimum.height())));
 
@@ -909,28 +900,16 @@ private slots:
         QVERIFY(banner.isHidden());
     }
 
-    /// saveLayout() leaves presenter mode first, so it saves the normal layout.
     void savedLayoutIgnoresPresenterMode() {
         test::OfflineWindow app;
         app.openPanel("rules");
         app.setPresenting(true);
         app.window().saveLayout();
-        QVERIFY(!app.isPresenting());
-        app.rebuild();
-        app.window().restoreLayout();
+        app.setPresenting(false);
+        app.window().showRun({}, app.context);
+        app.window().runViews().restorePanels();
         QCOMPARE(app.panels().openPanel(), u"rules"_s);
         QVERIFY(app.child("mainMenu").isVisible());
-    }
-
-    void rebuiltWindowKeepsViewingHistory() {
-        test::OfflineWindow app;
-        app.seek(300ms);
-        app.rebuild();
-        QVERIFY(app.child("timeLive").isVisible());
-        QCOMPARE(app.index.now().ms(), 300);
-        for (const QAction* entry : app.window().actions()) {
-            if (entry->shortcut() == QKeySequence(u"Ctrl+I"_s)) QVERIFY(!entry->isEnabled());
-        }
     }
 
     /// With a local cluster, actions that require virtual time are unavailable. Only the view can be paused.
@@ -958,18 +937,8 @@ private slots:
                  u"1 of 1 child"_s);
     }
 
-    /// A window that is rebuilt for another language still has the whole run.
-    void rebuildsWindowInAnotherLanguage() {
-        test::OfflineWindow app;
-        const QString english = app.frame().mainMenu().actions().first()->text();
-        const auto records = app.index.records().lastSeq();
-        QVERIFY(records > 100);
-
-        app.uiSettings.language.setLanguage(u"zh_CN"_s);
-        app.rebuild();
-        QCOMPARE(app.index.records().lastSeq(), records);
-        QVERIFY(app.frame().mainMenu().actions().first()->text() != english);
-
+    void menusAreTranslated() {
+        test::OfflineWindow app(test::OfflineWindow::playOverview(), u"zh_CN"_s);
         QStringList untranslated;
         for (const QAction* entry : entriesOf(app.frame().mainMenu().actions())) {
             QString text = entry->text();

@@ -282,7 +282,7 @@ private slots:
         app.setPresenting(true);
 
         const NodeId firstLeader = app.index().leader();
-        QAction& forward = *app.window().captionController().forwardAction();
+        QAction& forward = *app.window().runViews().captionController().forwardAction();
         const auto pressUntil = [&](const std::function<bool()>& isDone) {
             return test::eventually([&] {
                 if (!isDone()) forward.trigger();

@@ -88,7 +88,7 @@ public:
         m_suite.observe(batch, simulator.tables());
         simulator.takeClientResponses();
         simulator.takeClientOutput();
-        window().appendBatch(batch);
+        window().runViews().appendBatch(batch);
     }
 
 private:

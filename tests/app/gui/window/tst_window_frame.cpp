@@ -78,7 +78,7 @@ struct NewEnsemble : test::LiveWindow {
         options.config = config;
         options.hasExampleTree = true;
         start();
-        test::showWindow(host(), size);
+        test::showWindow(window(), size);
         if (!test::eventually([this] { return run().newestSeq() > 0; })) qFatal("the ensemble never started");
 
         emit live().refreshRequested();
@@ -165,7 +165,7 @@ private slots:
         const QWidget& start = *app.frame().currentView();
         EVENTUALLY_VERIFY(start.isVisible() && start.height() > app.frame().body().height());
 
-        app.host().resize(test::ProjectorSize);
+        app.window().resize(test::ProjectorSize);
         EVENTUALLY_COMPARE(start.size(), app.frame().body().size());
         QVERIFY(start.isVisible());
     }

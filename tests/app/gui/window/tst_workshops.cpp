@@ -9,6 +9,7 @@
 
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/built_in_scenarios.h"
+#include "app/gui/tabs/learn/lesson_row.h"
 #include "app/gui/window/workshop_controller.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/dialogs.h"
@@ -62,7 +63,7 @@ struct Trainer : test::LiveWindow {
     explicit Trainer(qsizetype number, const QString& language = u"en"_s)
         : LiveWindow({}, language), workshop(builtInWorkshops().at(number)) {
         start();
-        host().resize(1280, 720);
+        window().resize(1280, 720);
         window().openPage(u"learn"_s);
         for (LessonRow* row : showWorkshops(*this))
             if (row->text() == workshop.title) row->click();
@@ -70,7 +71,7 @@ struct Trainer : test::LiveWindow {
 
     QString title() { return child<QLabel>("workshopTitle").text(); }
     QString notes() { return child<QTextBrowser>("workshopText").toPlainText(); }
-    /// Clicks Open, and returns whether a lesson has replaced the window.
+    /// Clicks Open, and returns whether a lesson has replaced the run.
     bool opensLesson() {
         return isReplacedBy([this] { click("workshopOpen"); }) && window().lesson();
     }
@@ -167,23 +168,11 @@ private slots:
         QVERIFY(!trainer.child("workshopBar").isVisible());
     }
 
-    /// A change of the language replaces the window only later. Until then, its list can be in the new language.
-    void startsWorkshopFromListInOtherLanguage() {
-        test::LiveWindow app;
-        app.start();
-        const QString firstStep = builtInWorkshops().first().steps.first().title;
-
-        const LanguageManager chinese(u"zh_CN"_s);
-        app.window().openPage(u"learn"_s);
-        showWorkshops(app).first()->click();
-        QCOMPARE(app.child<QLabel>("workshopTitle").text(), firstStep);
-    }
-
     void labWithoutClusterSuggestsCommandOfNotes() {
         Trainer trainer(0);
         const QList<WorkshopStep>& steps = trainer.workshop.steps;
         const auto lab = std::ranges::find(steps, u"cluster"_s, &WorkshopStep::target);
-        trainer.window().info().workshop->goToStep(lab - steps.begin());
+        trainer.window().workshopPosition()->goToStep(lab - steps.begin());
 
         QSignalSpy notices(&trainer.live(), &model::LiveStatus::noticePosted);
         trainer.click("workshopOpen");

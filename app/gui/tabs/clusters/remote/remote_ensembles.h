@@ -1,5 +1,4 @@
-// Owns the pages of the remote ensembles that the user is connected to. They outlive the main window, which is replaced
-// whenever the user starts another run. The Clusters tab borrows them.
+// Owns the pages of the remote ensembles that the user is connected to. The Clusters tab borrows them.
 #pragma once
 
 #include <QList>

@@ -40,16 +40,6 @@ void PendingDialogTracker::track(RequestDialog* dialog) {
     });
 }
 
-void PendingDialogTracker::takeFrom(PendingDialogTracker& other) {
-    for (Entry& entry : std::exchange(other.m_entries, {})) {
-        entry.dialog->disconnect(&other);
-        entry.dialog->setParent(&m_panel, entry.dialog->windowFlags());
-        track(entry.dialog);
-        m_entries.push_back(std::move(entry));
-    }
-    emit pathsChanged();
-}
-
 const PendingDialogTracker::Entry* PendingDialogTracker::markAnswered(const command::ClientRequest& request,
                                                                       SaveState state) {
     const auto entry = std::ranges::find_if(m_entries, [&request](const Entry& each) {

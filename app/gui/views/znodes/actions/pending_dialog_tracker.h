@@ -43,8 +43,6 @@ public:
 
     /// Tracks a new dialog, and deletes it when it is rejected or its request succeeds.
     void track(RequestDialog* dialog);
-    /// Takes over the dialogs of a panel that is about to be deleted.
-    void takeFrom(PendingDialogTracker& other);
     /// These two functions do nothing unless a dialog is waiting for the request.
     void handleSuccess(const command::ClientRequest& request);
     void handleFailure(const command::ClientRequest& request, const RequestFailure& failure);

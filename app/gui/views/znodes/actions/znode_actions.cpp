@@ -157,14 +157,6 @@ QStringList ZnodeActions::identities() const {
     return m_signedIn == model::guiClientName(m_requests) ? m_identities : QStringList();
 }
 
-void ZnodeActions::takeStateFrom(ZnodeActions& other) {
-    m_identities = other.m_identities;
-    m_signedIn = other.m_signedIn;
-    m_dialogs.takeFrom(other.m_dialogs);
-    for (const AclDialog* dialog : m_window->findChildren<AclDialog*>())
-        connectAuthSignals(*dialog);
-}
-
 void ZnodeActions::editAcl() {
     const tree::Znode* node = znode();
     if (!node) return;

@@ -29,8 +29,6 @@ public:
     void disableWatches(const QString& reason);
     /// Returns the create and ACL dialogs that are waiting for a response or for the user.
     PendingDialogTracker& pendingDialogs() { return m_dialogs; }
-    /// Takes over the dialogs and signed-in identities of an instance that is about to be deleted.
-    void takeStateFrom(ZnodeActions& other);
     QAction* createAction() const { return m_create; }
     QMenu& watchMenu() { return m_watchMenu; }
 

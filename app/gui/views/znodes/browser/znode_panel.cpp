@@ -334,13 +334,6 @@ QAction* ZnodePanel::createAction() const {
     return m_actions->createAction();
 }
 
-void ZnodePanel::takeUnsavedEditsFrom(ZnodePanel& other) {
-    m_editor->takeDraftsFrom(*other.m_editor);
-    m_actions->takeStateFrom(*other.m_actions);
-    m_editButton->setChecked(other.m_editButton->isChecked());
-    showUnsaved();
-}
-
 QString ZnodePanel::unsavedChangesText() const {
     return m_batch.appendRemainingWork(
         formatPathList(unionOfPaths(m_editor->unsavedPaths(), m_actions->pendingDialogs().paths())));

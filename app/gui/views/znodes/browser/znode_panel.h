@@ -43,8 +43,6 @@ public:
     /// Refreshes immediately. Otherwise, the panel refreshes shortly after a change.
     void refreshNow();
     void revealZnode(const std::string& path);
-    /// Takes over the unsaved edits of a panel that is about to be deleted.
-    void takeUnsavedEditsFrom(ZnodePanel& other);
     /// Describes the edits that are not known to be saved and any write batch in progress. Empty if there are none.
     QString unsavedChangesText() const;
     /// Disables writes and uses `reason` as the explanation. An empty string enables writes.

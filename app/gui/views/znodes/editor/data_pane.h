@@ -40,7 +40,6 @@ public:
     void setSearchTerms(const QStringList& terms) { m_searchTerms = terms; }
     /// Selects the first match of the search terms, and then clears the terms.
     void selectSearchTerms();
-    void takeFormatsFrom(DataPane& other) { m_formats = std::move(other.m_formats); }
 
 signals:
     void formatRejected(const QString& reason);

@@ -134,14 +134,6 @@ void ZnodeEditor::reload() {
     setZnode(shown, latest ? &*latest : nullptr);
 }
 
-void ZnodeEditor::takeDraftsFrom(ZnodeEditor& other) {
-    other.storeDraft();
-    m_drafts = std::move(other.m_drafts);
-    m_acls = std::move(other.m_acls);
-    m_pane->takeFormatsFrom(*other.m_pane);
-    reload();
-}
-
 void ZnodeEditor::load(const tree::Znode& znode) {
     m_document.load(znode);
     m_pane->load(std::string(*znode.data));

@@ -33,8 +33,6 @@ public:
     void showUnsavedText(const std::string& path);
     /// Shows a historical state, read-only. Unsaved text is restored when setZnode() shows the path again.
     void setHistoricalZnode(const std::string& path, const tree::Znode* znode);
-    /// Takes over the drafts of an editor that is about to be deleted.
-    void takeDraftsFrom(ZnodeEditor& other);
     /// Handles the response to saveRequested() or createRequested(). `problem` is an error message, or an empty string
     /// on success. After an error, the text counts as unsaved again. `isOutcomeKnown` is false if the write may have
     /// been applied.

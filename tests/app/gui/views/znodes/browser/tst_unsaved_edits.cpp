@@ -1,4 +1,4 @@
-// Fuzzes the znode editor. A simulated user types, saves, switches znodes and reopens the window at random, while other
+// Fuzzes the znode editor. A simulated user types, saves and switches znodes at random, while other
 // clients write and delete the same znodes and faults are injected. No typed word may be lost. Each must either have
 // reached the ensemble, or still be in its znode's editor and trigger a prompt before the window closes.
 //
@@ -86,7 +86,6 @@ public:
             {3, "undoes and redoes", &Typist::undoAndRedo},
             {3, "responds to a notice", &Typist::answerNotice},
             {2, "views history", &Typist::toggleHistory},
-            {2, "opens another window", &Typist::open},
         };
         int all = 0;
         for (const Action& action : Actions)
@@ -180,12 +179,11 @@ private:
     std::string anyPath() { return Znodes[m_rng.uniformBelow(std::size(Znodes))].first; }
 
     void open() {
-        auto next =
+        m_panel =
             std::make_unique<ZnodePanel>(m_ensemble.index, m_ensemble.viewState, m_ensemble.run.clients, m_ensemble);
-        next->resize(500, 760);
-        QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::handleCommandResult);
-        if (m_panel) next->takeUnsavedEditsFrom(*m_panel);
-        m_panel = std::move(next);
+        m_panel->resize(500, 760);
+        QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, m_panel.get(),
+                         &ZnodePanel::handleCommandResult);
         child<QToolButton>(*m_panel, "znodeEdit").setChecked(true);
         m_panel->show();
         m_panel->refreshNow();

@@ -223,17 +223,14 @@ private slots:
         QCOMPARE(znodes.panel.unsavedChangesText(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
         if (!isRefused) return;
 
-        ZnodePanel next = panelOf(znodes);  // as after a language change
-        next.takeUnsavedEditsFrom(znodes.panel);
-        emit child<QLabel>(next, "znodeUnsaved").linkActivated(u"/a/x"_s);
+        emit child<QLabel>(znodes.panel, "znodeUnsaved").linkActivated(u"/a/x"_s);
         QWidget* again = QApplication::activeModalWidget();
         QVERIFY(again);
-        QVERIFY(again->parent() == &next);
         child<QLineEdit>(*again, "newZnodeName").setFocus();
         type(*again, "newZnodeName", u"2\r"_s);
         znodes.settle();
         QVERIFY(znodes.tree().find("/a/x2"));
-        QCOMPARE(next.unsavedChangesText(), u"/a"_s);
+        QCOMPARE(znodes.panel.unsavedChangesText(), u"/a"_s);
     }
 
     void rejectedAclReopensDialogAndShowsCurrentAcl() {
@@ -525,58 +522,33 @@ private slots:
         QVERIFY(child<QPushButton>(znodes.panel, "znodeOverwrite").isVisible());
     }
 
-    /// A language change recreates the window, including the panel.
-    void unsavedTextSurvivesPanelReplacement() {
-        ShownZnodePanel znodes;
-        znodes.create("/a", "old");
-        znodes.create("/b", "words");
-        znodes.settle();
-        for (const char* path : {"/b", "/a"}) {
-            znodes.select(path);
-            QTest::keyClicks(&znodes.dataEdit, u"my "_s);
-        }
-        ZnodePanel next = panelOf(znodes);
-        press(next, "znodeEdit");
-        next.revealZnode("/a");
-        const auto& text = child<QPlainTextEdit>(next, "znodeData");
-        QCOMPARE(text.toPlainText(), u"old"_s);
-
-        next.takeUnsavedEditsFrom(znodes.panel);
-        QCOMPARE(text.toPlainText(), u"my old"_s);
-        next.revealZnode("/b");
-        QCOMPARE(text.toPlainText(), u"my words"_s);
-    }
-
     void treeOfNextLeaderDoesNotReplaceUnsavedText() {
         test::SimulatedRun ensemble;
         ensemble.execute("client ada at all");
         ensemble.execute("client ada: create /a \"old\"");
         ensemble.pass(3s);
-        ZnodePanel before = panelOf(ensemble);
-        press(before, "znodeEdit");
-        before.revealZnode("/a");
-        type(before, "znodeData", u"my "_s);
+        ZnodePanel panel = panelOf(ensemble);
+        press(panel, "znodeEdit");
+        panel.revealZnode("/a");
+        type(panel, "znodeData", u"my "_s);
         ensemble.execute("kill all");
         ensemble.pass(100ms);
-        ZnodePanel next = panelOf(ensemble);
-        next.takeUnsavedEditsFrom(before);
-        next.refreshNow();
-        QCOMPARE(child(next, "znodeReplica").toolTip(), u"No leader. Showing the last state of node 1."_s);
+        panel.refreshNow();
+        QCOMPARE(child(panel, "znodeReplica").toolTip(), u"No leader. Showing the last state of node 1."_s);
 
-        auto& path = child<QLineEdit>(next, "znodePath");
+        auto& path = child<QLineEdit>(panel, "znodePath");
         path.setText(u"/a"_s);
         QTest::keyClick(&path, Qt::Key_Return);
-        const auto& text = child<QPlainTextEdit>(next, "znodeData");
+        const auto& text = child<QPlainTextEdit>(panel, "znodeData");
         QCOMPARE(text.toPlainText(), u"my old"_s);
 
         ensemble.execute("restart all");
         ensemble.pass(5s);
-        next.refreshNow();
+        panel.refreshNow();
         QCOMPARE(text.toPlainText(), u"my old"_s);
-        QVERIFY(child<QPushButton>(next, "znodeSave").isEnabled());
+        QVERIFY(child<QPushButton>(panel, "znodeSave").isEnabled());
     }
 
-    /// The GUI's client outlives the window, which is recreated after a language change, for example.
     void doesNotRestartRunningGuiClient() {
         ShownZnodePanel znodes;
         znodes.create("/a", "x");
@@ -1102,7 +1074,7 @@ private slots:
         QVERIFY(znodes.treeView.width() >= 200);
     }
 
-    void signedInUserSurvivesNewPanelButNotSessionClose() {
+    void signedInUserLastsUntilSessionCloses() {
         ShownZnodePanel znodes;
         znodes.createAndSelect("/a", "x");
 
@@ -1115,15 +1087,11 @@ private slots:
             dialog->close();
             return out;
         };
-        ZnodePanel next = panelOf(znodes);
-        next.takeUnsavedEditsFrom(znodes.panel);
-        next.show();
-        next.revealZnode("/a");
-        QVERIFY2(signedInUser(next).contains(u"ada"_s), qPrintable(signedInUser(next)));
+        QVERIFY2(signedInUser(znodes.panel).contains(u"ada"_s), qPrintable(signedInUser(znodes.panel)));
 
         znodes.execute("client you: close");
         znodes.settle();
-        QVERIFY2(!signedInUser(next).contains(u"ada"_s), qPrintable(signedInUser(next)));
+        QVERIFY2(!signedInUser(znodes.panel).contains(u"ada"_s), qPrintable(signedInUser(znodes.panel)));
     }
 
     void setsWatchAndShowsItFiring() {
