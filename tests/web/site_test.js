@@ -135,7 +135,7 @@ test("a homework question can be entered and answered", async () => {
     await tab.page.keyboard.type(zxid);
   }
   await tab.click("given-3-down", "givenAnswers");
-  await tab.find(/^Can win, with votes from 1, 2$/);
+  await tab.find(/^Depends\. With the gray values, can win, with votes from 1, 2$/);
   await tab.click("givenStart");
   await tab.find(/^Node 3 crashed/);
 });

@@ -6,6 +6,7 @@
 
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/simulator/given_fields.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::scenario {
@@ -348,6 +349,12 @@ std::string formatEnsemble(const simulator::SimulatorConfig& config) {
             out += ' ' + command::quoteIfNeeded(fmt::format("{}={}", field, text));
         out += '\n';
     }
+    if (config.given.empty()) return out;
+
+    // Without this line, the omitted fields would get the defaults of release 1.0.0.
+    const auto read = simulator::readGivenFields(config);
+    const auto* fields = std::get_if<simulator::GivenFields>(&read);
+    if (fields && simulator::hasOmissions(*fields, config)) out += "given infer\n";
     return out;
 }
 

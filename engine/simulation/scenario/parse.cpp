@@ -15,6 +15,7 @@
 #include "engine/simulation/scenario/saved_by.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/given_state.h"
+#include "engine/simulation/simulator/legacy_given_state.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::scenario {
@@ -54,6 +55,7 @@ public:
             const std::size_t size = text.size() + (line.expansionBytes() - m_expansion);
             const Token first = line.peekToken();
             parseLine(line);
+            if (first.text == "ensemble") m_ensembleText = text.substr(0, text.find('\r'));
             if (m_branch == 0 && !line.error()) {  // expandBranches() copies a shared line once per branch.
                 m_size += size;
                 line.tryAddExpansionBytes(first, size * m_out.branches.size());
@@ -68,7 +70,12 @@ public:
     Result<Scenario> finish() {
         if (m_error) return *m_error;
         if (!m_out.config.given.empty()) {
-            const auto resolved = simulator::resolveGivenState(m_out.config);
+            // Release 1.0.0 spelled out the ensemble of a saved run in the same way, but never wrote `given infer`.
+            const bool isLegacyRun = !m_infersGivenFields && m_ensembleText == formatEnsembleLine(m_out.config);
+            if (isLegacyRun) m_out.config.given = simulator::withLegacyDefaults(m_out.config);
+
+            const auto resolved = simulator::resolveGivenState(
+                m_out.config, isLegacyRun ? simulator::GivenRules::Legacy : simulator::GivenRules::All);
             if (const auto* problem = std::get_if<simulator::GivenProblem>(&resolved))
                 return inFile({placeOf(*problem), problem->text});
             if (m_out.steps.empty()) m_out.steps.push_back({m_line, 0, DelayStep{false, {}}});
@@ -297,6 +304,11 @@ private:
         if (!m_out.steps.empty()) return in.fail(verb, "`given` must appear before the first step");
         if (simulator::givenFieldsOf(config, NodeId{1}).empty())
             return in.fail(verb, "`given` requires the protocol zab, paxos, or raft with basic=on");
+
+        if (in.consume("infer")) {
+            m_infersGivenFields = true;
+            return;
+        }
 
         const Token name = in.nextToken("a node");
         const std::vector<NodeId> nodes = config.membership().allMembers().nodes();
@@ -609,6 +621,8 @@ private:
     std::vector<int> m_blocks;  ///< The indentation of the opening line of each enclosing block.
     std::size_t m_branch = 0;
     bool m_ensemble = false;
+    std::string m_ensembleText;  ///< The `ensemble` line as it was written.
+    bool m_infersGivenFields = false;
     std::map<std::pair<NodeId, std::string>, std::string> m_givenPlaces;  ///< "line:column", by node and field.
     command::NodeBindings m_names;  ///< The names bound so far. Their nodes are known only at run time.
     Scenario m_out;

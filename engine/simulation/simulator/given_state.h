@@ -5,6 +5,8 @@
 // reachable.
 #pragma once
 
+#include <variant>
+
 #include "engine/base/ballot.h"
 #include "engine/simulation/simulator/simulator.h"
 
@@ -25,6 +27,8 @@ struct GivenDisk {
     std::string sent = {};  ///< The value of the proposer's last ballot, if its ACCEPT messages are still in flight.
 
     bool isDown = false;  ///< The node has crashed, and starts only when it is restarted.
+
+    Zxid lastZxid() const { return log.empty() ? Zxid() : log.back(); }
 };
 using GivenDisks = std::map<NodeId, GivenDisk>;
 
@@ -35,23 +39,19 @@ struct GivenProblem {
     Text text;
 };
 
+enum class GivenRules : std::uint8_t {
+    All,
+    /// Only the rules that release 1.0.0 checked, so that its runs replay. They suffice to start the nodes. A state
+    /// with omitted fields always needs all rules.
+    Legacy,
+};
+
 /// Returns the names of the fields that the node can be given. There are none unless the protocol is basic Raft, ZAB or
 /// Paxos.
 std::vector<std::string> givenFieldsOf(const SimulatorConfig& config, NodeId node);
-/// Returns the disks of all nodes, or the first problem of `config.given`. Requires: it has only known nodes and
-/// fields.
-std::variant<GivenDisks, GivenProblem> resolveGivenState(const SimulatorConfig& config);
-/// Returns the text of the field, as in a `given` line.
-std::string formatGivenField(const GivenDisk& disk, std::string_view field, Protocol protocol);
-
-/// What the next election of ZAB or Raft can yield if all rules are on.
-struct ElectionOutlook {
-    /// For each voter that is not down, the voters that would vote for it, including itself.
-    std::map<NodeId, NodeSet> supporters;
-    NodeSet possibleLeaders;  ///< Their supporters are a quorum.
-    /// The entries that every possible leader has. They need not be committed (Raft, figure 8).
-    std::vector<Zxid> commonLog;
-};
-ElectionOutlook outlookOf(const GivenDisks& disks, const SimulatorConfig& config);
+/// Returns the disks of all nodes, or the first problem of `config.given`. A state is refused only if no values for its
+/// omitted fields obey the rules. Requires: it has only known nodes and fields.
+std::variant<GivenDisks, GivenProblem> resolveGivenState(const SimulatorConfig& config,
+                                                         GivenRules rules = GivenRules::All);
 
 }  // namespace qs::simulator

@@ -65,7 +65,7 @@ command::NodeRoles NodeManager::nodeRoles() const {
 
 void NodeManager::startFromGivenState() {
     m_journal->write({}, trace::Notice{m_journal->internText(makeText<Phrase::StartsFromGivenState>())});
-    const GivenDisks disks = std::get<GivenDisks>(resolveGivenState(m_config));
+    const GivenDisks disks = std::get<GivenDisks>(resolveGivenState(m_config, GivenRules::Legacy));
     for (const auto& [id, disk] : disks) {
         mutableNode(id).disk.prepare(stepsToWrite(disk, m_config));
         if (!disk.sent.empty()) m_journal->write(id, trace::ValueSubmitted{m_journal->internText(disk.sent)});

@@ -259,13 +259,10 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     return out;
 }
 
-bool wouldVoteFor(NodeId voter, NodeId candidate, const GivenDisks& disks, Protocol protocol) {
-    const auto lastOf = [&disks](NodeId node) {
-        return disks.at(node).log.empty() ? Zxid() : disks.at(node).log.back();
-    };
-    // A node that starts raises its currentEpoch to that of its last zxid.
+bool wouldVoteFor(NodeId voter, NodeId candidate, const Standings& standings, Protocol protocol) {
+    const auto lastOf = [&standings](NodeId node) { return standings.at(node).last; };
     const auto voteOf = [&](NodeId node) {
-        return zab::Vote{node, lastOf(node), std::max(Epoch{disks.at(node).currentEpoch}, lastOf(node).epoch())};
+        return zab::Vote{node, lastOf(node), Epoch{standings.at(node).votedEpoch()}};
     };
     if (traitsOf(protocol).hasZooKeeperFormats) return !zab::isBetterVote(voteOf(voter), voteOf(candidate));
 

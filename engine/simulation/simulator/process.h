@@ -10,7 +10,7 @@
 #include "engine/protocols/eventual/store.h"
 #include "engine/protocols/paxos/node.h"
 #include "engine/server/replica/replica.h"
-#include "engine/simulation/simulator/given_state.h"
+#include "engine/simulation/simulator/completions.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/tables.h"
 
@@ -209,7 +209,7 @@ bool affectsPath(const Message& message, std::string_view pattern);
 bool opensSession(const Message& message, const trace::Interner& known);
 /// Returns the election and sync time limits for an ensemble with this configuration.
 TimeLimits timeLimitsOf(const SimulatorConfig& config);
-/// Compares two given disks as the elections of ZAB and Raft do.
-bool wouldVoteFor(NodeId voter, NodeId candidate, const GivenDisks& disks, Protocol protocol);
+/// Compares the histories of two given disks as the elections of ZAB and Raft do.
+bool wouldVoteFor(NodeId voter, NodeId candidate, const Standings& standings, Protocol protocol);
 
 }  // namespace qs::simulator

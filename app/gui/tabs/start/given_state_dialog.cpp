@@ -1,6 +1,7 @@
 #include "app/gui/tabs/start/given_state_dialog.h"
 
 #include <QCheckBox>
+#include <QEvent>
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QMenu>
@@ -12,11 +13,15 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
+#include "app/gui/tabs/start/outlook_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/segmented_control.h"
+#include "app/gui/ui/widgets/stable_scroll_area.h"
+#include "app/gui/ui/widgets/window_placement.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
+#include "engine/simulation/simulator/given_fields.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::tabs {
@@ -30,8 +35,37 @@ namespace {
 constexpr std::array GivenProtocols{Protocol::Raft, Protocol::Zab, Protocol::Paxos};
 // In pixels at a font scale of 1.
 constexpr int GivenDialogWidth = 840;
-constexpr int NumberFieldWidth = 110;
-constexpr int VerdictWidth = 270;  ///< The other columns stand still while the verdicts change.
+constexpr int NumberFieldWidth = 80;
+constexpr int MinTextFieldWidth = 90;
+constexpr int MinVerdictWidth = 150;
+constexpr int VerdictStretch = 2;  ///< Relative to the log.
+
+/// Asks for the height of all rows, and scrolls them if the screen is too small for that.
+class GivenRowsArea : public ui::StableScrollArea {
+public:
+    explicit GivenRowsArea(QLayout* rows) {
+        setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+        setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+
+        auto* content = new QWidget;
+        ui::vbox(content, ui::NoMargins, {rows, ui::Stretch{1}})->setSpacing(0);
+        setWidget(content);
+    }
+
+    QSize sizeHint() const override {
+        const int neededWidth = widget()->minimumSizeHint().width();
+        const int height =
+            std::max(widget()->heightForWidth(std::max(width(), neededWidth)), widget()->minimumSizeHint().height());
+        return {neededWidth, height + (neededWidth > width() ? horizontalScrollBar()->sizeHint().height() : 0)};
+    }
+    QSize minimumSizeHint() const override { return StableScrollArea::minimumSizeHint().boundedTo(sizeHint()); }
+
+protected:
+    bool event(QEvent* event) override {
+        if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) updateGeometry();
+        return StableScrollArea::event(event);
+    }
+};
 
 SimulatorConfig emptyEnsembleOf(Protocol protocol) {
     if (!traitsOf(protocol).hasRequestLog) return {.protocol = protocol};
@@ -67,10 +101,27 @@ QString hintFor(Protocol protocol) {
     if (traitsOf(protocol).hasRequestLog)
         return GivenStateDialog::tr("Enter the term of each entry, as in 1 1 2 2 4. Ten entries of term 3 are 3x10.");
     if (traitsOf(protocol).hasLeader)
-        return GivenStateDialog::tr("Enter the last zxid, such as 8 or 2:8, or the whole log, as in 1:1-5 2:1.");
+        return GivenStateDialog::tr(
+            "Enter the last zxid, such as 8, 2:8 or 0x200000008, or the whole log, as in 1:1-5 2:1.");
     return GivenStateDialog::tr(
         "Ballot 3.2 is round 3 of P2, and a round alone belongs to P1. Give concurrent ballots to different proposers, "
         "as in 10.1 and 11.2. A value in flight is an ACCEPT of the proposer's last round.");
+}
+
+/// A field that has text cannot show in gray what precedes its last zxid, so these sentences do.
+QStringList assumedHistories(const SimulatorConfig& config, const simulator::GivenDisks& disks) {
+    const auto fields = std::get<simulator::GivenFields>(simulator::readGivenFields(config));
+    std::map<Epoch, Zxid> predecessors;
+    for (const NodeId node : fields.withOnlyLastZxid.nodes()) {
+        const std::vector<Zxid>& log = disks.at(node).log;
+        const std::size_t earlierCount = log.size() - fields.disks.at(node).log.size();
+        if (earlierCount > 0) predecessors[log.back().epoch()] = log[earlierCount - 1];
+    }
+
+    QStringList out;
+    for (const auto& [epoch, predecessor] : predecessors)
+        out << GivenStateDialog::tr("In the run, epoch %1 follows %2.").arg(epoch.value).arg(toQString(predecessor));
+    return out;
 }
 
 }  // namespace
@@ -88,22 +139,27 @@ GivenStateDialog::GivenStateDialog(const SimulatorConfig& current, QWidget* pare
       m_message(ui::named(new ui::WrappedLabel, u"givenMessage"_s)),
       m_answers(ui::named(new QPushButton(tr("Who can win an election?")), u"givenAnswers"_s)) {
     setObjectName(u"givenStateDialog"_s);
-    setMinimumWidth(ui::scaled(GivenDialogWidth));
+    resize(std::min(ui::scaled(GivenDialogWidth), ui::maxSizeOnScreen(*this).width()), height());
 
     m_start = addAcceptButton(u"givenStart"_s, tr("Start"));
     m_buttons->addButton(m_answers, QDialogButtonBox::ResetRole);
+    // The box passes the focus on to its first button, so the Tab key would be stuck while that button is hidden.
+    m_buttons->setFocusProxy(nullptr);
+    m_buttons->setFocusPolicy(Qt::NoFocus);
     m_answers->setCheckable(true);
     m_answers->setAutoDefault(false);
     connect(m_answers, &QPushButton::toggled, this, &GivenStateDialog::refresh);
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_rows->setHorizontalSpacing(ui::scaled(10));
     m_rows->setVerticalSpacing(ui::scaled(4));
     auto* body = new QWidget;
-    ui::vbox(body, ui::NoMargins, {createChoices(), m_hint, m_rows, m_message})->setSpacing(10);
+    ui::vbox(body, ui::NoMargins, {createChoices(), m_hint, {new GivenRowsArea(m_rows), 1}, m_message})->setSpacing(10);
     m_form->addRow(body);
 
     const bool isOffered = std::ranges::contains(GivenProtocols, current.protocol);
     m_config = current.given.empty() ? emptyEnsembleOf(isOffered ? current.protocol : Protocol::Raft) : current;
     showState(m_config);
+    m_rows->itemAtPosition(1, 1)->widget()->setFocus();
 }
 
 QLayout* GivenStateDialog::createChoices() {
@@ -163,8 +219,7 @@ void GivenStateDialog::showState(const SimulatorConfig& config) {
     m_fastBacktracking->setVisible(m_config.variant.isBasic());
     m_fastBacktracking->setChecked(m_config.variant.hasFastBacktracking());
     m_answers->setVisible(!hasRoles);
-    m_hint->setWrappedText(
-        joinSentences({hintFor(m_config.protocol), tr("An empty field has the value that it shows in gray.")}));
+    m_hint->setWrappedText(joinSentences({hintFor(m_config.protocol), tr("Gray values are assumed.")}));
     createRows();
 }
 
@@ -189,8 +244,10 @@ void GivenStateDialog::createRows() {
     m_verdicts.clear();
     while (const std::unique_ptr<QLayoutItem> item{m_rows->takeAt(0)})
         delete item->widget();
-    for (int column = 0; column < m_rows->columnCount(); ++column)
+    for (int column = 0; column < m_rows->columnCount(); ++column) {
         m_rows->setColumnStretch(column, 0);
+        m_rows->setColumnMinimumWidth(column, 0);
+    }
 
     std::vector<std::string> columns;
     QWidget* previous = m_proposerCount;
@@ -211,11 +268,20 @@ void GivenStateDialog::createRows() {
             input->setAccessibleName(tr("%1, %2").arg(title, titleOfField(field)));
             m_rows->addWidget(input, node.value, column);
             if (isFreeText(field)) m_rows->setColumnStretch(column, 1);
+            m_rows->setColumnMinimumWidth(column, input->minimumWidth());
             if (field != "down") setTabOrder(std::exchange(previous, input), input);
         }
 
-        m_verdicts[node] = ui::named(new ui::Label, u"given-%1-verdict"_s.arg(name));
-        m_rows->addWidget(m_verdicts[node], node.value, 1 + static_cast<int>(fields.size()));
+        if (!traitsOf(m_config.protocol).hasLeader) continue;
+
+        // The other columns stand still while the verdicts change.
+        QLabel* verdict = m_verdicts[node] = ui::named(ui::wrappingLabel(nullptr), u"given-%1-verdict"_s.arg(name));
+        verdict->setMinimumWidth(ui::scaled(MinVerdictWidth));
+        QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        policy.setHorizontalStretch(VerdictStretch);
+        policy.setHeightForWidth(true);
+        verdict->setSizePolicy(policy);
+        m_rows->addWidget(verdict, node.value, 1 + static_cast<int>(fields.size()));
     }
     for (const auto& [node, box] : m_down)
         setTabOrder(std::exchange(previous, box), box);
@@ -233,7 +299,8 @@ QWidget* GivenStateDialog::createInput(NodeId node, const std::string& field) {
     }
 
     QLineEdit* edit = m_fields[{node, field}] = new QLineEdit(toQString(text));
-    if (!isFreeText(field)) edit->setFixedWidth(ui::scaled(NumberFieldWidth));
+    edit->setMinimumWidth(ui::scaled(isFreeText(field) ? MinTextFieldWidth : NumberFieldWidth));
+    edit->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     connect(edit, &QLineEdit::textChanged, this, &GivenStateDialog::refresh);
     return edit;
 }
@@ -250,48 +317,45 @@ void GivenStateDialog::refresh() {
     const auto resolved = simulator::resolveGivenState(m_config);
     const auto* problem = std::get_if<simulator::GivenProblem>(&resolved);
     m_start->setEnabled(!problem);
-    const bool showsAnswers = m_answers->isChecked() && traitsOf(m_config.protocol).hasLeader;
     for (const auto& [node, verdict] : m_verdicts) {
         verdict->clear();
-        verdict->setVisible(showsAnswers);
-        verdict->setMinimumWidth(ui::scaled(VerdictWidth));
+        verdict->setVisible(m_answers->isChecked());
     }
 
-    QPalette colors = palette();
-    if (problem) colors.setColor(QPalette::WindowText, ui::themeOf(palette()).statusError);
-    m_message->setPalette(colors);
+    QPalette errorColors = palette();
+    for (const QPalette::ColorRole role : {QPalette::WindowText, QPalette::Text})
+        errorColors.setColor(role, ui::themeOf(palette()).statusError);
+    m_message->setPalette(problem ? errorColors : QPalette());
+    for (const auto& [place, edit] : m_fields) {
+        const auto& [node, field] = place;
+        const bool isWrong = problem && problem->node == node && problem->field == field;
+        edit->setPalette(isWrong ? errorColors : QPalette());
+        edit->setPlaceholderText(
+            problem ? QString()
+                    : toQString(simulator::formatGivenField(std::get<simulator::GivenDisks>(resolved).at(node), field,
+                                                            m_config.protocol)));
+    }
     if (problem) return m_message->setWrappedText(asSentence(translated(problem->text)));
 
-    const auto& disks = std::get<simulator::GivenDisks>(resolved);
-    for (const auto& [place, edit] : m_fields)
-        edit->setPlaceholderText(
-            toQString(simulator::formatGivenField(disks.at(place.first), place.second, m_config.protocol)));
-
-    if (showsAnswers) return showElection(disks);
+    QStringList sentences = assumedHistories(m_config, std::get<simulator::GivenDisks>(resolved));
     const bool isEmpty = std::ranges::all_of(m_config.given, [](const auto& each) { return each.second.empty(); });
-    m_message->setWrappedText(
-        isEmpty ? u" "_s : tr("The state passes the checks. That does not prove that a run can reach it."));
+    if (m_answers->isChecked() && traitsOf(m_config.protocol).hasLeader) {
+        const simulator::ElectionOutlook outlook = simulator::outlookOf(m_config);
+        showVerdicts(outlook);
+        sentences << OutlookText::summary(outlook, m_config.protocol);
+    } else {
+        sentences << (isEmpty ? u" "_s
+                              : tr("The state passes the checks. That does not prove that a run can reach it."));
+    }
+    m_message->setWrappedText(joinSentences(sentences));
 }
 
-void GivenStateDialog::showElection(const simulator::GivenDisks& disks) {
-    const simulator::ElectionOutlook outlook = simulator::outlookOf(disks, m_config);
-    for (const auto& [node, supporters] : outlook.supporters) {
-        const bool canWin = outlook.possibleLeaders.contains(node);
-        const QString text = canWin ? tr("Can win, with votes from %1") : tr("Cannot win, with votes only from %1");
-        m_verdicts.at(node)->setText(text.arg(nodeListText(supporters)));
-        m_verdicts.at(node)->setForegroundRole(canWin ? QPalette::WindowText : QPalette::PlaceholderText);
+void GivenStateDialog::showVerdicts(const simulator::ElectionOutlook& outlook) {
+    for (const auto& [node, candidacy] : outlook.candidacies) {
+        m_verdicts.at(node)->setText(OutlookText::verdict(candidacy, m_config.protocol));
+        m_verdicts.at(node)->setForegroundRole(candidacy.winsEventually ? QPalette::WindowText
+                                                                        : QPalette::PlaceholderText);
     }
-
-    const auto count = static_cast<int>(outlook.commonLog.size());
-    QString common = tr("No entry is in the log of every possible leader.");
-    if (outlook.possibleLeaders.empty()) common = tr("No node can win, because too many are down.");
-    if (count > 0) common = tr("Every possible leader has the entries up to index %1.").arg(count);
-    if (count > 0 && !traitsOf(m_config.protocol).hasRequestLog)
-        common = tr("Every possible leader has the transactions up to %1.").arg(toQString(outlook.commonLog.back()));
-
-    m_message->setWrappedText(joinSentences(
-        {common, tr("These answers describe only the next election, with all rules on. They do not say what is "
-                    "committed.")}));
 }
 
 }  // namespace qs::tabs

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/gui/ui/widgets/form_dialog.h"
-#include "engine/simulation/simulator/given_state.h"
+#include "engine/simulation/simulator/election_outlook.h"
 
 class QCheckBox;
 class QGridLayout;
@@ -35,7 +35,7 @@ private:
     QWidget* createInput(NodeId node, const std::string& field);
     /// Reads the fields, and shows their defaults, their problem or the answers.
     void refresh();
-    void showElection(const simulator::GivenDisks& disks);
+    void showVerdicts(const simulator::ElectionOutlook& outlook);
 
     simulator::SimulatorConfig m_config;
     std::map<Protocol, simulator::SimulatorConfig> m_drafts;

@@ -2,129 +2,39 @@
 // refused.
 #include <QTest>
 
-#include "engine/base/rng.h"
-#include "engine/invariants/checker.h"
-#include "engine/invariants/durable_logs.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/scenario.h"
-#include "engine/simulation/simulator/given_state.h"
-#include "engine/trace/record/raft_disk.h"
-#include "tests/support/simulated_ensemble.h"
+#include "tests/engine/simulation/simulator/checked_ensemble.h"
 
 namespace tst_given_state {
 
 using namespace qs;
 using namespace qs::simulator;
+using test::CheckedEnsemble;
 
 namespace {
 
 constexpr std::uint64_t SeedCount = 100;
 
-/// An ensemble whose trace is checked, and tells what is on the disks.
-class CheckedEnsemble : public test::SimulatedEnsemble {
-public:
-    explicit CheckedEnsemble(const SimulatorConfig& config)
-        : SimulatedEnsemble(config, 0s), m_config(config), m_suite(simulator.ensembleSettings()) {}
+GivenDisks disksOf(const std::string& text) {
+    const auto parsed = scenario::parse(text, "state");
+    if (!parsed) qFatal("%s", parsed.error().message().c_str());
+    return std::get<GivenDisks>(resolveGivenState(parsed->config, GivenRules::Legacy));
+}
 
-    void injectRandomFaults(Rng& rng, std::int64_t count) {
-        std::vector<std::string> patterns{"kill N",      "kill leader", "poweroff N",       "restart N", "restart all",
-                                          "restart all", "cut N<->all", "cut leader<->all", "heal all",  "heal all"};
-        if (m_config.protocol == Protocol::Raft) patterns.insert(patterns.end(), 2, "fire election N");
-        if (m_config.protocol == Protocol::Paxos) {
-            patterns.insert(patterns.end(), {"propose P1 vN", "propose P2 wN", "drop N->all", "cut P1<->N"});
-        } else {
-            patterns.insert(patterns.end(), {"client a: set /x N", "client b: create -s /n", "client c: set /x N",
-                                             "client a: get /x", "client b: create /x", "client c: create -s /m"});
-            executeEach({"client a at all", "client b at 2", "client c at 1,3"});
-        }
+/// Returns the field of each node, as in "2 2 1".
+std::string columnOf(const GivenDisks& disks, const char* field, Protocol protocol) {
+    std::string out;
+    for (const auto& [node, disk] : disks)
+        out += (out.empty() ? "" : " ") + formatGivenField(disk, field, protocol);
+    return out;
+}
 
-        const auto nodeCount = static_cast<std::uint64_t>(simulator.membership().allMembers().size());
-        for (std::int64_t i = 0; i < count; ++i) {
-            std::string line = patterns[rng.uniformBelow(patterns.size())];
-            std::ranges::replace(line, 'N', static_cast<char>('1' + rng.uniformBelow(nodeCount)));
-            if (const auto command = command::parse(line)) (void)tryExecute(*command);
-            const bool isLong = i % 4 == 0 && m_config.protocol != Protocol::Paxos;
-            pass(rng.uniformBetween(0, isLong ? 2000 : 15) * 1ms);
-        }
-    }
-
-    /// Returns the configuration that starts from the disks as they are now, with every field given.
-    SimulatorConfig givenConfig() const {
-        SimulatorConfig out = m_config;
-        for (const NodeId node : out.membership().allMembers().nodes())
-            for (const std::string& field : givenFieldsOf(out, node))
-                if (const std::string text = formatGivenField(diskOf(node), field, out.protocol); !text.empty())
-                    out.given[node][field] = text;
-        return out;
-    }
-
-    std::string violations;
-
-private:
-    void flush() override {
-        trace::Batch batch = simulator.takeBatch();
-        m_suite.observe(batch, simulator.tables());
-        for (const trace::Violation& each : batch.violations)
-            violations += each.text.english + '\n';
-
-        for (const trace::Record& record : batch.records) {
-            m_raft[record.node].apply(record);
-            m_zab.observe(record, simulator.tables());
-            GivenDisk& acceptor = m_paxos[record.node];
-            if (const auto* promise = trace::as<trace::BallotPromised>(record)) acceptor.promised = promise->ballot;
-            if (const auto* vote = trace::as<trace::ValueAccepted>(record)) {
-                acceptor.promised = std::max(acceptor.promised, vote->ballot);
-                acceptor.accepted = vote->ballot;
-                acceptor.value = simulator.tables().text(vote->value);
-            }
-        }
-    }
-
-    GivenDisk diskOf(NodeId node) const {
-        if (m_config.protocol == Protocol::Paxos) return m_paxos.contains(node) ? m_paxos.at(node) : GivenDisk();
-
-        GivenDisk out;
-        if (m_config.protocol == Protocol::Zab) {
-            const invariants::DurableLogs::Log& log = m_zab.logOf(node);
-            for (std::size_t i = 0; i < log.txns.size(); ++i)
-                out.log.push_back(simulator.tables().txn(log.txns[i])->zxid);
-            out.term = log.acceptedEpoch.value;
-            out.currentEpoch = log.currentEpoch.value;
-            return out;
-        }
-
-        const trace::RaftDisk& disk = m_raft.at(node);
-        for (std::uint32_t index = 1; index <= disk.log.lastIndex(); ++index)
-            out.log.push_back(Zxid::of(Epoch{disk.log.termAt(index)}, index));
-        out.term = disk.vote.term;
-        out.vote = disk.vote.voteFor;
-        return out;
-    }
-
-    SimulatorConfig m_config;
-    invariants::CheckerSuite m_suite;
-    std::map<NodeId, trace::RaftDisk> m_raft;
-    invariants::DurableLogs m_zab;
-    std::map<NodeId, GivenDisk> m_paxos;
-};
-
-/// Lets only this candidate and its supporters take part in an election.
-bool wins(const SimulatorConfig& config, NodeId candidate, NodeSet supporters) {
-    CheckedEnsemble ensemble(config);
-    if (config.protocol == Protocol::Zab) {
-        for (const NodeId node : config.membership().voters.nodes())
-            if (!supporters.contains(node)) ensemble.execute("cut " + toString(node) + "<->all");
-        ensemble.pass(10s);
-        return ensemble.leader() == candidate;
-    }
-
-    // The first timeout may only teach the candidate the current term.
-    ensemble.execute("hold timers all");
-    for (int attempt = 0; attempt < 3 && !ensemble.leader(); ++attempt) {
-        ensemble.execute("fire election " + toString(candidate));
-        ensemble.pass(200ms);
-    }
-    return ensemble.leader() == candidate;
+/// Returns the start of a run as File > Save run writes it, without the line that later releases add.
+std::string savedByRelease(const std::string& protocol, const std::string& options, const std::string& given) {
+    return "ensemble " + protocol +
+           " replicas=3 observers=0 seed=1 latency=10ms fsync=2ms tick=500ms initLimit=10 syncLimit=4 snapCount=1000" +
+           options + "\n" + given;
 }
 
 }  // namespace
@@ -147,7 +57,14 @@ private slots:
             CheckedEnsemble source(empty);
             source.injectRandomFaults(rng, rng.uniformBetween(5, 80));
 
-            const std::string text = scenario::formatEnsemble(source.givenConfig());
+            SimulatorConfig reached = source.givenConfig();
+            const auto resolved = resolveGivenState(reached);
+            if (const auto* problem = std::get_if<GivenProblem>(&resolved))
+                QFAIL((scenario::formatEnsemble(reached) + problem->text.english).c_str());
+
+            // A completed state must be as safe as a real one.
+            if (empty.seed % 2 == 0) test::hideOptionalFields(reached, rng, 70);
+            const std::string text = scenario::formatEnsemble(reached);
             const auto parsed = scenario::parse(text, "state");
             QVERIFY2(parsed.ok(), (parsed ? "" : text + parsed.error().message()).c_str());
             const SimulatorConfig& config = parsed->config;
@@ -169,35 +86,99 @@ private slots:
             if (config.protocol == Protocol::Paxos) continue;
 
             QVERIFY2(run.simulator.hasConverged(), text.c_str());
-            const ElectionOutlook outlook = outlookOf(disks, config);
-            for (const NodeId node : voters)
-                QVERIFY2(wins(config, node, outlook.supporters.at(node)) == outlook.possibleLeaders.contains(node),
-                         (text + "node " + toString(node)).c_str());
         }
         QVERIFY2(unequalCount >= SeedCount / 10, "too few states have disks that differ");
     }
 
-    /// Node 1 has crashed between storing the history and storing the epoch.
-    void outlookAllowsForARepairedEpoch() {
-        const auto state = scenario::parse(
-            "ensemble zab\ngiven 1 log=1:1,2:1 currentEpoch=1\ngiven 2 log=1:1 currentEpoch=2\ngiven 3 log=1:1,2:1\n",
-            "state");
-        const auto disks = std::get<GivenDisks>(resolveGivenState(state.value().config));
-        const ElectionOutlook outlook = outlookOf(disks, state->config);
-        QVERIFY(outlook.possibleLeaders.nodes() == (std::vector{NodeId{1}, NodeId{3}}));
-        QVERIFY(wins(state->config, NodeId{1}, outlook.supporters.at(NodeId{1})));
+    void omittedFieldsAreCompleted_data() {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("field");
+        QTest::addColumn<QString>("values");
+        const auto row = [](const char* name, const char* text, const char* field, const char* values) {
+            QTest::addRow("%s: %s", name, field) << QString(text) << QString(field) << QString(values);
+        };
+        const char* zab = "zab\ngiven 1 log=1:1-5\ngiven 2 log=1:1-5,2:1-3\ngiven 3 log=1:1-7";
+        row("an epoch needs its quorum", zab, "currentEpoch", "2 2 1");
+        zab = "zab\ngiven 1 log=2:3\ngiven 2 log=1:8\ngiven 3 log=1:7";
+        row("a last zxid has a history", zab, "log", "1:1-8,2:1-3 1:1-8 1:1-7");
+        zab = "zab\ngiven 1 log=2:3\ngiven 2 log=1:1-5,2:1\ngiven 3 log=1:7";
+        row("another log has that history", zab, "log", "1:1-5,2:1-3 1:1-5,2:1 1:1-7");
+        zab = "zab\ngiven 1 log=5\ngiven 2 log=5\ngiven 3 log=3 currentEpoch=2";
+        row("the voters of epoch 2 have been synchronized since", zab, "acceptedEpoch", "3 3 3");
+
+        const char* raft = "raft basic=on\ngiven 1 log=1,1,2\ngiven 2 log=1,1 term=4\ngiven 3 log=1 term=4";
+        row("no node is left behind", raft, "term", "4 4 4");
+        row("a term without entries has candidates", raft, "vote", "1 2 3");
+        raft = "raft basic=on\ngiven 1 log=1,1,2,2,4\ngiven 2 log=1,1,2\ngiven 3 log=1,1,3";
+        row("a newer log has denied its vote", raft, "vote", "1 1 none");
+        raft = "raft basic=on\ngiven 1 log=1,1\ngiven 2 log=1,1\ngiven 3 log=1,2";
+        row("a later leader has copied an old entry", raft, "term", "3 3 3");
+        row("a later leader has copied an old entry", raft, "vote", "1 1 none");
+    }
+    void omittedFieldsAreCompleted() {
+        QFETCH(QString, text);
+        QFETCH(QString, field);
+        QFETCH(QString, values);
+        const SimulatorConfig config = scenario::parse("ensemble " + text.toStdString(), "state").value().config;
+        const GivenDisks afterSaving = disksOf(scenario::formatEnsemble(config));
+        QCOMPARE(columnOf(afterSaving, qPrintable(field), config.protocol), values.toStdString());
     }
 
-    void figure7HasFourPossibleLeaders() {
-        const auto figure = scenario::parse(
-            "ensemble raft replicas=7 basic=on\ngiven 1 log=1,1,1,4,4,5,5,6,6,6\ngiven 2 log=1,1,1,4,4,5,5,6,6\n"
-            "given 3 log=1,1,1,4\ngiven 4 log=1,1,1,4,4,5,5,6,6,6,6\ngiven 5 log=1,1,1,4,4,5,5,6,6,6,7,7\n"
-            "given 6 log=1,1,1,4,4,4,4\ngiven 7 log=1,1,1,2,2,2,3,3,3,3,3\n",
-            "figure");
-        const auto disks = std::get<GivenDisks>(resolveGivenState(figure.value().config));
-        const ElectionOutlook outlook = outlookOf(disks, figure->config);
-        QVERIFY(outlook.possibleLeaders.nodes() == (std::vector{NodeId{1}, NodeId{2}, NodeId{4}, NodeId{5}}));
-        QCOMPARE(outlook.commonLog.size(), 9UZ);
+    void runOfTheFirstReleaseKeepsItsDefaults() {
+        const std::string zab = savedByRelease("zab", "", "given 1 log=1:1-5\ngiven 2 log=2:3\ngiven 3 log=1:1-7\n");
+        const std::string resaved = scenario::formatEnsemble(scenario::parse(zab, "run").value().config);
+        for (const std::string& text : {zab, resaved}) {
+            QCOMPARE(columnOf(disksOf(text), "log", Protocol::Zab), "1:1-5 2:1-3 1:1-7");
+            QCOMPARE(columnOf(disksOf(text), "currentEpoch", Protocol::Zab), "1 2 1");
+            QCOMPARE(columnOf(disksOf(text), "acceptedEpoch", Protocol::Zab), "2 2 2");
+        }
+        CheckedEnsemble run(scenario::parse(zab, "run").value().config);
+        run.pass(3s);
+        QVERIFY(run.leader() == NodeId{2});
+
+        const GivenDisks raft = disksOf(
+            savedByRelease("raft", " basic=on", "given 1 log=1,1,2\ngiven 2 log=1,1 term=4\ngiven 3 log=1 term=4\n"));
+        QCOMPARE(columnOf(raft, "term", Protocol::Raft), "2 4 4");
+        QCOMPARE(columnOf(raft, "vote", Protocol::Raft), "1 none none");
+
+        QVERIFY(!scenario::parse(savedByRelease("zab", "", "given 1 log=2:1 acceptedEpoch=1\n"), "run"));
+    }
+
+    void typedFormsAreUnderstood_data() {
+        QTest::addColumn<QString>("ensemble");
+        QTest::addColumn<QString>("field");
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("meaning");
+        const auto rows = [](const char* ensemble, const char* field, const char* meaning,
+                             std::initializer_list<const char*> forms) {
+            for (const char* typed : forms)
+                QTest::addRow("%s=%s", field, typed)
+                    << QString(ensemble) << QString(field) << QString(typed) << QString(meaning);
+        };
+        const char* const raft = "raft basic=on";
+        rows(raft, "log", "1,1,2", {"1，1，2", "１　１　２", "1、1、2", "[1, 1, 2]", "1;1;2;", "1 × 2 2", "1Ｘ2，2"});
+        rows(raft, "term", "12", {"１２", "0xC"});
+        rows(raft, "vote", "2", {"２", "S2", "node 2", "节点2"});
+        rows(raft, "vote", "none", {"None", "null", "-", "无"});
+        rows("zab", "log", "2:1-8", {"0x200000008", "0X200000008", "２：８", "2 : 8", "2:1–8", "2：1～8", "2:1-2:8"});
+        rows("zab", "log", "1:1-10,2:1", {"0x100000001-0x10000000a 0x200000001", "1：1－10，2：1"});
+        rows("zab", "log", "1:1-8", {"8", "0x8", "0x100000008"});
+        rows("zab", "log", "", {"0", "0x0", "0:0", "[]"});
+        rows("paxos replicas=3", "promised", "3.2", {"３．２", "3。2", "3.P2"});
+        rows("paxos replicas=3", "value", "Ａ，b", {"Ａ，b"});
+    }
+    void typedFormsAreUnderstood() {
+        QFETCH(QString, ensemble);
+        QFETCH(QString, field);
+        QFETCH(QString, typed);
+        QFETCH(QString, meaning);
+        SimulatorConfig config = scenario::parseEnsembleLine("ensemble " + ensemble.toStdString()).value();
+        config.given[NodeId{1}][field.toStdString()] = typed.toStdString();
+
+        const auto read = readGivenFields(config);
+        if (const auto* problem = std::get_if<GivenProblem>(&read)) QFAIL(problem->text.english.c_str());
+        const GivenDisk& disk = std::get<GivenFields>(read).disks.at(NodeId{1});
+        QCOMPARE(formatGivenField(disk, field.toStdString(), config.protocol), meaning.toStdString());
     }
 
     void impossibleStateNamesThePlaceAndTheRule_data() {
@@ -215,10 +196,21 @@ private slots:
         row(raft, "given 1 log=1,4 term=3", "state:2:17: node 1: entry 2 has term 4, but the node is in term 3");
         row(raft, "given 1 log=4\ngiven 2 term=1\ngiven 3 term=1", "no majority can have elected");
         row(raft, "given 1 vote=2 term=0", "a vote in term 0");
+        row(raft, "given 2 log=1，3，２，一", "node 2: entry 4 must be a term from 1 on, found \"一\"");
+        row(raft, "given 1 vote=2\ngiven 2 vote=1", "that node has not voted for itself");
+        row(raft, "given 1 term=4 vote=none\ngiven 2 term=3\ngiven 3 term=3", "node 1: the node is in term 4, but no");
+        row(raft, "given 1 log=1,1 term=2 vote=3\ngiven 2 log=1,1 term=2\ngiven 3 log=1,2",
+            "node 3: entry 2 has term 2, but no node can have won that term");
         row(raft, "given 4 log=1", "a node of the ensemble");
         row(raft, "given 1 promised=1", "one of log=, term=, vote=");
         row("raft", "given 1 log=1", "raft with basic=on");
         row("zab", "given 1 log=1:1,1:3", "entry 2 is 1:3, but 1:2 is missing");
+        row("zab", "given 1 log=0x200000000", "entry 1 is 2:0, which is the start of an epoch");
+        row("zab", "given 1 log=1:1-2:3", "entry 1 must be a zxid");
+        row("zab", "given 1 log=1:1-5,2:1\ngiven 2 log=7\ngiven 3 log=4", "node 1: the log has epoch 2, which began");
+        row("zab", "given 1 log=1:1-5,2:1\ngiven 2 log=7 currentEpoch=2",
+            "state:3:15: node 2: the log or currentEpoch has epoch 2, but epoch 2 began after 1:5");
+        row("zab", "given 1 log=1:1-5,2:1\ngiven 2 log=1:1-3,3:1", "and this log has 1:3 in that place");
         row("zab", "given 1 down=yes", "down must be on or off");
         row("zab", "given 1 log=1:1-5000", "at most 1000 entries");
         row("zab", "given 1 log=1:1-2,2:1\ngiven 2 log=1:1,2:1",
@@ -228,7 +220,8 @@ private slots:
             "can still be chosen");
         row("paxos", "given P1 sent=x", "needs the round of its ballot");
         row("paxos", "given P1 round=1 sent=x\ngiven A1 promised=2", "also owns the later ballot 2.1");
-        row("paxos", "given P1 sent=x\ngiven A1 accepted=2 value=y", "a ballot has only one value");
+        row("paxos", "given P1 sent=x\ngiven A1 accepted=2 value=y", "needs the round of its ballot");
+        row("paxos", "given P1 round=2 sent=x\ngiven A1 accepted=2 value=y", "a ballot has only one value");
         row("paxos", "given A1 accepted=2", "needs both a ballot and a value");
         row("paxos", "given A1 promised=1 accepted=2 value=x", "accepting a ballot also promises it");
         row("paxos", "given A1 accepted=2 value=x\ngiven A2 accepted=2 value=y", "a ballot has only one value");
@@ -284,7 +277,6 @@ private slots:
             "state");
         const auto disks = std::get<GivenDisks>(resolveGivenState(state.value().config));
         QCOMPARE(disks.at(NodeId{1}).log.size(), 8UZ);
-        QVERIFY(outlookOf(disks, state->config).possibleLeaders.nodes() == std::vector{NodeId{2}});
 
         CheckedEnsemble run(state->config);
         run.pass(1s);
