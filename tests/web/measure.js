@@ -63,7 +63,7 @@ const elapsedMinutes = () => (Date.now() - start) / 60_000;
 while (elapsedMinutes() < minutes) {
   if (elapsedMinutes() < minutes / 2) {
     await press("1");
-    await use("startLesson", "lessonChoice1", "lessonDoIt", ...Array(5).fill("lessonNext"));
+    await use("startLesson", "lessonChoice1", ...Array(6).fill("lessonNext"));
     await press("1");
     await use("start-zab", "largeWrite");
   }

@@ -72,15 +72,15 @@ test("every scenario has the same trace as on the desktop", async () => {
 test("a lesson can be finished by mouse, across a reload", async () => {
   await tab.open(server.url);
   await tab.click("startLesson");
-  await tab.waitUntil("location.hash === '#two_of_three'");
-  await answerStep(1, 5);
-  await tab.waitUntil("page.resumeLink === 'two_of_three/2'");
+  await tab.waitUntil("location.hash === '#what_zookeeper_is_for'");
+  await answerStep(1, 4);
+  await tab.waitUntil("page.resumeLink === 'what_zookeeper_is_for/2'");
   await tab.reload();
-  for (let step = 2; step <= 5; ++step) await answerStep(step, 5);
-  await tab.find(/You answered \d of 5 correctly/);
-  await tab.waitUntil("page.resumeLink === 'two_of_three/6'");
+  for (let step = 2; step <= 4; ++step) await answerStep(step, 4);
+  await tab.find(/You answered \d of 4 correctly/);
+  await tab.waitUntil("page.resumeLink === 'what_zookeeper_is_for/5'");
   await tab.reload();
-  await tab.find(/You answered \d of 5 correctly/);
+  await tab.find(/You answered \d of 4 correctly/);
   await tab.page.evaluate("history.back()");
   await tab.find(/Start lesson 2/);
   await tab.open(server.url);
@@ -147,7 +147,6 @@ test("the guide downloads a picture when it shows it", async () => {
   assert.equal(await tab.page.evaluate(picturesSoFar), 0);
   await tab.page.keyboard.type("follow a write and a failover\n");
 
-  // The search scrolls to the matching passage, which is below the picture.
   const page = await tab.find("guidePage");
   await tab.page.mouse.move(page.x + 10, page.y + 10);
   await waitFor("the picture", async () => {

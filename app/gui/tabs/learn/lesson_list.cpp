@@ -36,6 +36,9 @@ struct ChapterHeading {
 };
 
 ChapterHeading headingOf(const QString& chapter) {
+    if (chapter == u"basics")
+        return {LessonList::tr("ZooKeeper basics"), LessonList::tr("What ZooKeeper is for, and what it stores."),
+                u"what_zookeeper_is_for"_s, 400};
     if (chapter == u"zab")
         return {LessonList::tr("Replication with ZAB"),
                 LessonList::tr("How a few nodes agree on every write, and keep agreeing when one of them fails."),

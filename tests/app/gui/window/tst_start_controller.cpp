@@ -76,7 +76,7 @@ private slots:
         start.showPage();
         start.button(u"startLesson"_s).click();
         const auto file = start.takeRequest<ScenarioFile>();
-        QCOMPARE(file.scenario.name.text, std::string("Quorums"));
+        QCOMPARE(file.scenario.name.text, std::string("Why ZooKeeper"));
         QVERIFY(!file.shouldReplay);
     }
 
@@ -87,7 +87,13 @@ private slots:
         saveLastOpenedLesson(builtInScenarioFile(u"two_of_three"_s));
         start.showPage();
         start.button(u"startContinue1"_s).click();
-        QCOMPARE(start.takeRequest<ScenarioFile>().startPage, 2UZ);
+        const auto resumed = start.takeRequest<ScenarioFile>();
+        QCOMPARE(resumed.scenario.name.text, std::string("Quorums"));
+        QCOMPARE(resumed.startPage, 2UZ);
+
+        // Progress belongs to a lesson, and not to its place on the path.
+        start.button(u"startLesson"_s).click();
+        QCOMPARE(start.takeRequest<ScenarioFile>().startPage, 1UZ);
     }
 
     void searchAnswersQuestions_data() {
