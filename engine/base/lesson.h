@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -58,18 +59,23 @@ struct LessonPage {
     bool isExercise() const { return question.text.empty(); }
 };
 
-/// Something that was done while a task with a goal was open. The moves repeat an attempt on a new run.
+/// Something that was done while a task was open. The moves repeat an attempt on a new run.
 struct LessonMove {
     VirtualTime time;
     std::uint64_t eventCount = 0;  ///< The number of simulator events that were handled before the move.
     /// A command whose nodes are numbers, or "settle". If this is empty, the move only lets the time pass.
     std::string command = {};
     bool isCounted = false;  ///< Whether a student would call it a move, which starting a client is not.
+    bool startsClient = false;
     bool operator==(const LessonMove&) const = default;
 };
 std::size_t countMoves(const std::vector<LessonMove>& moves);
 /// Returns the moves that lead to the moment just before the last counted one.
 std::vector<LessonMove> withoutLastMove(std::vector<LessonMove> moves);
+
+/// The commands with which a student has done the tasks that have no goal, by 1-based page number. Such a task may
+/// leave a choice, as in `kill any`. The simulation waits meanwhile, so the commands need no times.
+using CommandsByPage = std::map<std::size_t, std::vector<std::string>>;
 
 /// A standard term that a lesson teaches.
 struct LessonTerm {

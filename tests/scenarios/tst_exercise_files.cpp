@@ -350,12 +350,12 @@ private slots:
         QVERIFY(outcome.failure->text.english.starts_with("S-18 was not violated"));
     }
 
-    void refusesMovesThatAreNotAllowed() {
+    void movesThatAreNotAllowedAreUnplanned() {
         const ScenarioRunner student = startExercise(
             parsed("expect converged\ntask \"T\"\n  allow cut\n  cut 3<->all\ngoal no leader\nexplain \"E\"\n"));
-        QVERIFY(!student.isOffTask(command::parse("cut 1<->2").value()));
-        QVERIFY(student.isOffTask(command::parse("kill 3").value()));
-        QVERIFY(student.isOffTask(command::parse("disk 3 wipe").value()));
+        QVERIFY(!student.isUnplanned(command::parse("cut 1<->2").value()));
+        QVERIFY(student.isUnplanned(command::parse("kill 3").value()));
+        QVERIFY(student.isUnplanned(command::parse("disk 3 wipe").value()));
     }
 
     void reportsThatGoalIsImpossible() {

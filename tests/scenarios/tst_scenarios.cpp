@@ -64,7 +64,7 @@ scenario::Scenario withSameCommands(const trace::Batch& run, const trace::Tables
 void executeAsStudent(scenario::ScenarioRunner& runner, const std::string& text) {
     const auto command = command::parse(text);
     const command::Command resolved = scenario::resolveSelectors(*command, runner.simulator());
-    QVERIFY2(!runner.isOffTask(resolved), text.c_str());
+    QVERIFY2(!runner.isUnplanned(resolved), text.c_str());
     QVERIFY2(runner.simulator().execute(*command, trace::CommandSource::User).ok(), text.c_str());
     runner.collectTrace();
     runner.onUserCommand(resolved);

@@ -17,6 +17,11 @@ auto firstOf(LessonProgress::RemainingSteps steps) {
 
 }  // namespace
 
+void LessonProgress::start(std::size_t firstPage, CommandsByPage ownCommands) {
+    m_firstPage = firstPage;
+    m_ownCommands = std::move(ownCommands);
+}
+
 void LessonProgress::enterPage(RemainingSteps steps) {
     if (std::exchange(m_isPageOpen, true)) return;
 
@@ -40,8 +45,13 @@ bool LessonProgress::beginAttempt() {
     return true;
 }
 
+bool LessonProgress::recordsMoves() const {
+    if (m_position.attempt == Attempt::None) return m_position.stage == Stage::Task;
+    return m_position.attempt != Attempt::Reached;
+}
+
 void LessonProgress::addMove(LessonMove move) {
-    if (m_position.attempt == Attempt::None || m_position.attempt == Attempt::Reached) return;
+    if (!recordsMoves()) return;
     if (m_position.attempt == Attempt::Missed && move.isCounted) m_position.attempt = Attempt::Open;
     m_position.moves.push_back(std::move(move));
 }
@@ -88,50 +98,49 @@ void LessonProgress::onCommand(const command::Command& command) {
     if (mayCompleteTask || std::holds_alternative<command::StartClient>(command)) m_taskTracker.add(command);
 }
 
-bool LessonProgress::isTaskUnknown(RemainingSteps steps) const {
-    return m_task.empty() && firstOf<AssignTask>(steps) < firstOf<ShowExplanation>(steps);
+std::vector<std::string> LessonProgress::takeOwnCommands() {
+    return std::exchange(m_ownCommands[m_position.pageNumber], {});
 }
 
-bool LessonProgress::isOffTask(const command::Command& command, RemainingSteps steps,
-                               const simulator::Simulator& simulator) const {
-    if (!hasStudent() || m_position.stage == Stage::Explanation) return false;
-    if (m_goalOptions && m_isPageOpen) {
-        const MoveKind kind = moveKindOf(command);
-        if (std::holds_alternative<command::StartClient>(command)) return false;
+bool LessonProgress::advancesTask(const command::Command& command, const simulator::Simulator& simulator) const {
+    // One link of a partition counts, although the task's command remains.
+    if (isFault(command)) return !isUnrelatedFault(command, m_task);
 
-        const bool isStudentsTurn = m_position.stage == Stage::Task && m_position.attempt != Attempt::Playing;
-        return !isStudentsTurn || !std::ranges::contains(m_goalOptions->allowedMoves, kind);
+    const std::vector<command::Command> before = remainingCommands(simulator);
+    TaskTracker tracker = m_taskTracker;
+    tracker.add(command);
+
+    // A new client counts if it could send one of the task's requests.
+    if (const auto* client = std::get_if<command::StartClient>(&command)) {
+        for (command::Command each : before) {
+            auto* request = std::get_if<command::ClientRequest>(&each);
+            if (!request) continue;
+            request->client = client->name;
+            tracker.add(each);
+        }
     }
 
-    if (!changesData(command)) return false;
-    if (isTaskUnknown(steps) || firstOf<ShowExplanation>(steps) == steps.end()) return false;
-    TaskTracker after = m_taskTracker;
-    after.add(command);
-    return after.remainingCommands(m_task, simulator) == remainingCommands(simulator);
+    // `heal all` completes a task that heals one node.
+    simulator::Simulator after = simulator;
+    return after.execute(command, trace::CommandSource::User) && tracker.remainingCommands(m_task, after) != before;
 }
 
-bool LessonProgress::allowsCommand(const command::Command& command, RemainingSteps steps) {
-    if (m_position.stage == Stage::Explanation) {
-        m_hasDiverged = m_hasDiverged || isFault(command) || changesData(command);
-        return true;
-    }
-    return m_goalOptions || isTaskUnknown(steps) || !isUnrelatedFault(command, m_task);
-}
+bool LessonProgress::isUnplanned(const command::Command& command, const simulator::Simulator& simulator) const {
+    if (!hasStudent() || isOneOf<command::NameClient>(command)) return false;
+    if (m_position.stage != Stage::Task || m_position.attempt == Attempt::Playing) return true;
+    if (!m_goalOptions) return !advancesTask(command, simulator);
 
-bool LessonProgress::leavePage(RemainingSteps steps) {
-    if (!m_hasDiverged || firstOf<ShowExplanation>(steps) == steps.end()) return true;
-    ++m_position.pageNumber;  // Advance anyway, so that the student can replay the lesson up to the new page.
-    return false;
+    return !std::ranges::contains(m_goalOptions->allowedMoves, moveKindOf(command));
 }
 
 void LessonProgress::onFailure(RemainingSteps steps) {
     if (m_firstPage == 0) return;
 
-    // The student's own solution may not suit the steps that prepare the next page. As in leavePage(), the position
-    // advances, so that the student can replay the lesson up to that page.
+    // The student's own solution may not suit the steps that prepare the next page. The position advances, so that
+    // the student can replay the lesson up to that page.
     const bool hasMorePages = firstOf<ShowExplanation>(steps) != steps.end();
     const bool hasLeftPage = !m_isPageOpen && m_position.stage != Stage::Explanation;
-    const bool hasLeftGoal = hasStudent() && m_goalOptions && hasLeftPage && !m_hasDiverged;
+    const bool hasLeftGoal = hasStudent() && m_goalOptions && hasLeftPage;
     if (hasMorePages && hasLeftGoal) ++m_position.pageNumber;
 
     m_position = {m_position.pageNumber, hasMorePages ? Stage::Failed : Stage::Finished};

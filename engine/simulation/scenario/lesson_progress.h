@@ -16,8 +16,8 @@ public:
     /// The current step and all later steps.
     using RemainingSteps = std::span<const ScenarioStep>;
 
-    /// Sets the first page on which the lesson waits for the student.
-    void setFirstPage(std::size_t page) { m_firstPage = page; }
+    /// Sets the first page on which the lesson waits for the student, and what the student did in an earlier run.
+    void start(std::size_t firstPage, CommandsByPage ownCommands);
     bool hasStudent() const { return m_firstPage != 0 && m_position.pageNumber >= m_firstPage; }
     const LessonPosition& lessonPosition() const { return m_position; }
 
@@ -30,7 +30,8 @@ public:
     /// Starts to record moves. Returns false if the attempt has already begun.
     bool beginAttempt();
     void setAttempt(LessonPosition::Attempt attempt) { m_position.attempt = attempt; }
-    /// Records the move if an attempt has begun and has not reached the goal.
+    /// Whether a task is open, so that addMove() has an effect.
+    bool recordsMoves() const;
     void addMove(LessonMove move);
     void onGoalReached(VirtualTime now);
 
@@ -44,34 +45,30 @@ public:
     std::vector<command::Command> remainingCommands(const simulator::Simulator& simulator) const {
         return m_taskTracker.remainingCommands(m_task, simulator);
     }
+    /// Returns the commands with which the student has done this page's task in an earlier run, at most once.
+    std::vector<std::string> takeOwnCommands();
+    /// Returns true if the command is a part of the task, or starts a client for one. Its selectors must be resolved.
+    bool advancesTask(const command::Command& command, const simulator::Simulator& simulator) const;
     /// Enters `stage` and returns true if a student is taking the lesson. Returns false in an unattended run.
     bool waitForStudentAt(Stage stage);
     /// Like waitForStudentAt(Stage::Task), but returns false if the task is done.
     bool waitForTask(const simulator::Simulator& simulator);
     void resume();
 
-    /// Returns true if a student's command must be refused, because the task does not allow it, or because it changes
-    /// data without advancing a task that has no goal. The command's selectors must be resolved.
-    bool isOffTask(const command::Command& command, RemainingSteps steps, const simulator::Simulator& simulator) const;
+    /// Returns true if the lesson's texts may no longer hold after this command of the student. Only the moves that an
+    /// open task asks for or allows are planned. The command's selectors must be resolved.
+    bool isUnplanned(const command::Command& command, const simulator::Simulator& simulator) const;
     /// Call this for every executed command, with its selectors resolved before execution.
     void onCommand(const command::Command& command);
-    /// Returns false if the student's command is a fault that would invalidate the explanation of this page.
-    bool allowsCommand(const command::Command& command, RemainingSteps steps);
-    /// Leaves the current page. Returns false if the student injected a fault or changed data after the explanation and
-    /// thereby invalidated the next page. In that case, the position advances to the invalidated page.
-    bool leavePage(RemainingSteps steps);
     void onFailure(RemainingSteps steps);
 
 private:
-    /// Returns true if the page has a task whose commands are not resolved yet.
-    bool isTaskUnknown(RemainingSteps steps) const;
-
     std::size_t m_firstPage = 0;  ///< The first page that waits for the student, or 0 in an unattended run.
     LessonPosition m_position;
     bool m_isPageOpen = false;
     std::optional<TaskOptions> m_goalOptions;  ///< Set if the task of this page has a goal.
     std::vector<command::Command> m_task;      ///< Empty until resolveTask() has succeeded on this page.
-    bool m_hasDiverged = false;                ///< The student injected a fault or changed data after an explanation.
+    CommandsByPage m_ownCommands;
     TaskTracker m_taskTracker;
 };
 

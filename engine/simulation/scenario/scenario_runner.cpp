@@ -419,8 +419,13 @@ ScenarioRunner::Progress ScenarioRunner::attemptCommands() {
         return fail(error->message());
 
     const LessonProgress::RemainingSteps solution = solutionOf(remaining());
-    if (m_lesson.hasStudent()) {
+    const bool hasStudent = m_lesson.waitForStudentAt(Stage::Task);
+    const bool hasOwnCommands = repeatOwnCommands();
+    if (hasStudent) {
         if (m_lesson.waitForTask(m_simulator)) return Progress::Waiting;
+    } else if (hasOwnCommands) {
+        for (const command::Command& command : m_lesson.remainingCommands(m_simulator))
+            if (!execute(command::format(command))) return Progress::Done;
     } else {
         for (const ScenarioStep& step : solution)
             if (!execute(std::get<RunCommand>(step.action).text)) return Progress::Done;
@@ -429,6 +434,19 @@ ScenarioRunner::Progress ScenarioRunner::attemptCommands() {
     }
     skipSteps(solution.size());
     return Progress::Done;
+}
+
+bool ScenarioRunner::repeatOwnCommands() {
+    bool hasExecuted = false;
+    for (const std::string& text : m_lesson.takeOwnCommands()) {
+        // The lesson's file may have changed since the commands were stored.
+        const auto command = command::parse(text);
+        if (!command || !m_lesson.advancesTask(resolveSelectors(*command, m_simulator), m_simulator)) continue;
+
+        const Result<void> result = tryToExecute(*command, trace::CommandSource::User);
+        hasExecuted = hasExecuted || result.ok();
+    }
+    return hasExecuted;
 }
 
 /// Waits for the student, or for the moves that are being played, to reach the goal.
@@ -501,8 +519,8 @@ std::optional<VirtualTime> ScenarioRunner::nextMoveTime() const {
 }
 
 void ScenarioRunner::addMove(const command::Command& resolved) {
+    if (!m_lesson.recordsMoves()) return;
     // The connections of external clients cannot be repeated.
-    if (lessonPosition().attempt == Attempt::None) return;
     if (isOneOf<command::OpenClientConnection, command::SendClientBytes, command::CloseClientConnection,
                 command::NameClient>(resolved))
         return;
@@ -510,7 +528,8 @@ void ScenarioRunner::addMove(const command::Command& resolved) {
     m_lesson.addMove({.time = m_simulator.now(),
                       .eventCount = m_simulator.handledEventCount(),
                       .command = command::formatRedacted(resolved),
-                      .isCounted = !isOneOf<command::StartClient>(resolved)});
+                      .isCounted = !isOneOf<command::StartClient>(resolved),
+                      .startsClient = isOneOf<command::StartClient>(resolved)});
 }
 
 ScenarioRunner::Progress ScenarioRunner::attempt(const ShowExplanation& s) {
@@ -519,8 +538,8 @@ ScenarioRunner::Progress ScenarioRunner::attempt(const ShowExplanation& s) {
     return m_lesson.waitForStudentAt(Stage::Explanation) ? Progress::Waiting : Progress::Done;
 }
 
-void ScenarioRunner::startLesson(std::size_t page) {
-    m_lesson.setFirstPage(page);
+void ScenarioRunner::startLesson(std::size_t page, CommandsByPage ownCommands) {
+    m_lesson.start(page, std::move(ownCommands));
     skipToStudent();
 }
 
@@ -542,9 +561,7 @@ void ScenarioRunner::continueLesson() {
     const LessonPosition::Stage before = lessonPosition().stage;
     if (before != Stage::Question && before != Stage::Explanation) return;
     finishStep();
-    if (before == Stage::Question) return;
-    if (m_lesson.leavePage(remaining())) return skipToStudent();
-    fail("a command issued after the explanation left the ensemble in the wrong state for the next page");
+    if (before == Stage::Explanation) skipToStudent();
 }
 
 void ScenarioRunner::completeTaskForStudent() {
@@ -562,7 +579,7 @@ void ScenarioRunner::completeTaskForStudent() {
 }
 
 void ScenarioRunner::playMoves(const std::vector<LessonMove>& moves) {
-    runSteps();
+    skipToStudent();
     if (finished() || lessonPosition().stage != Stage::Task || !goalOf(remaining()) || moves.empty()) return;
 
     m_movesToPlay.assign(moves.begin(), moves.end());
@@ -583,7 +600,6 @@ void ScenarioRunner::onUserSettled(const ExecutedCommand& before) {
 }
 
 void ScenarioRunner::onUserCommand(const command::Command& command) {
-    const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.remainingCommands(m_simulator).size() : 0;
     m_evaluator.onCommand(command);
     m_lesson.onCommand(command);
     addMove(command);
@@ -593,14 +609,13 @@ void ScenarioRunner::onUserCommand(const command::Command& command) {
         if (m_started && isOneOf<WaitForEvent, WaitForClient>(m_scenario.steps[m_next].action)) runSteps();
         return;
     }
-    const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (request && m_lesson.remainingCommands(m_simulator).size() == missingBefore)
-        m_evaluator.ignoreLastRequest(request->client);
-    if (!m_lesson.allowsCommand(command, remaining())) {
-        fail(command::format(command) + ": this command is not part of the current task");
-    } else if (lessonPosition().stage == Stage::Task && goalOf(remaining())) {
+    if (lessonPosition().stage != Stage::Task) return;
+
+    if (goalOf(remaining())) {
+        if (const auto* request = std::get_if<command::ClientRequest>(&command))
+            m_evaluator.ignoreLastRequest(request->client);
         runSteps();
-    } else if (lessonPosition().stage == Stage::Task && !m_lesson.waitForTask(m_simulator)) {
+    } else if (!m_lesson.waitForTask(m_simulator)) {
         skipSteps(solutionOf(remaining()).size());
         finishStep();
     }

@@ -85,8 +85,8 @@ public:
     bool isPaused() const;
     /// Starts the lesson for a student. Runs up to the start of `page`, then pauses the simulation at each question,
     /// explanation and task without a goal. The run must not have started, and `page` must be between 1 and the number
-    /// of pages.
-    void startLesson(std::size_t page);
+    /// of pages. A task without a goal begins with those of its `ownCommands` that still advance it.
+    void startLesson(std::size_t page, CommandsByPage ownCommands = {});
     const LessonPosition& lessonPosition() const { return m_lesson.lessonPosition(); }
     /// Continues after the student has answered the question or read the explanation. After an explanation, the steps
     /// up to the next question run immediately.
@@ -108,13 +108,13 @@ public:
     void releaseMove();
     /// Returns the time of the next move that playMoves() has left, or nullopt if there is none.
     std::optional<VirtualTime> nextMoveTime() const;
-    /// Returns true if the student's command must not be executed. See LessonProgress::isOffTask().
-    bool isOffTask(const command::Command& command) const {
-        return !finished() && m_lesson.isOffTask(command, remaining(), m_simulator);
+    /// Returns true if the student's command leaves the lesson. See LessonProgress::isUnplanned().
+    bool isUnplanned(const command::Command& command) const {
+        return !finished() && m_lesson.isUnplanned(command, m_simulator);
     }
     /// Reports a command that the user executed directly on the simulator. The command's node selectors must have been
-    /// resolved before execution. The command may complete the lesson's task. A fault that is not part of the task ends
-    /// the lesson, because the explanation might no longer be true.
+    /// resolved before execution. The command may complete the lesson's task. After an unplanned command, the caller
+    /// must not continue the lesson.
     void onUserCommand(const command::Command& command);
     /// Reports that the user has called Simulator::settle(). `before` is makeExecutedCommand() just before that call.
     void onUserSettled(const ExecutedCommand& before);
@@ -171,6 +171,8 @@ private:
     void settle();
     void addMove(const command::Command& resolved);
     Progress attemptCommands();
+    /// Returns true if any command was executed.
+    bool repeatOwnCommands();
     Progress attemptGoal(const ReachGoal& goal);
     void playDueMoves();
     /// Returns false if the move that is due must wait for releaseMove().

@@ -123,6 +123,16 @@ std::set<Change> changesOf(const command::Command& command) {
     return out;
 }
 
+/// Returns true if the command applies to only one of its nodes, as `kill any` does.
+bool selectsAnyNode(const command::Command& command) {
+    return std::visit(
+        [](const auto& each) {
+            if constexpr (requires { each.nodes.set; }) return each.nodes.firstEligibleOnly;
+            return false;
+        },
+        command);
+}
+
 }  // namespace
 
 command::Command resolveSelectors(command::Command command, const simulator::Simulator& simulator) {
@@ -141,12 +151,6 @@ command::Command resolveSelectors(command::Command command, const simulator::Sim
 
 bool isFault(const command::Command& command) {
     return !changesOf(command).empty();
-}
-
-bool changesData(const command::Command& command) {
-    if (const auto* request = std::get_if<command::ClientRequest>(&command))
-        return isWrite(request->verb) || request->verb == command::ClientVerb::Delete;
-    return isOneOf<command::Propose, command::Deliver, command::Drop>(command);
 }
 
 MoveKind moveKindOf(const command::Command& command) {
@@ -178,7 +182,11 @@ bool isUnrelatedFault(const command::Command& executed, const std::vector<comman
     std::set<Change> wanted;
     for (const command::Command& each : task)
         wanted.merge(changesOf(each));
-    return !std::ranges::includes(wanted, changesOf(executed));
+
+    const std::set<Change> changes = changesOf(executed);
+    const bool changesSeveral = changes.size() > 1 && !selectsAnyNode(executed);
+    if (changesSeveral && std::ranges::all_of(task, selectsAnyNode)) return true;
+    return !std::ranges::includes(wanted, changes);
 }
 
 void TaskTracker::add(const command::Command& executed) {
@@ -202,10 +210,18 @@ std::vector<command::Command> TaskTracker::remainingCommands(const std::vector<c
         std::ranges::all_of(task, [&](const auto& each) { return !isRequest(each) || isDone(each); });
     std::vector<command::Command> out;
     for (const command::Command& each : task) {
-        const bool isImpliedByRequest = hasRequests && std::holds_alternative<command::StartClient>(each);
-        if (!(isImpliedByRequest ? requestsDone : isDone(each))) out.push_back(remainingPart(each, simulator));
+        const auto* start = hasRequests ? std::get_if<command::StartClient>(&each) : nullptr;
+        const bool isComplete = start ? requestsDone || hasStarted(*start) : isDone(each);
+        if (!isComplete) out.push_back(remainingPart(each, simulator));
     }
     return out;
+}
+
+bool TaskTracker::hasStarted(const command::StartClient& wanted) const {
+    return std::ranges::any_of(m_executed, [&wanted](const command::Command& executed) {
+        const auto* start = std::get_if<command::StartClient>(&executed);
+        return start && start->name == wanted.name && start->nodes == wanted.nodes;
+    });
 }
 
 bool TaskTracker::wasExecuted(const command::Command& wanted, const ServersByClient& servers) const {

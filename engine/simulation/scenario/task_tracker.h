@@ -17,13 +17,9 @@ namespace qs::scenario {
 command::Command resolveSelectors(command::Command command, const simulator::Simulator& simulator);
 /// Returns true if the command crashes, freezes or isolates nodes, or undoes such a fault.
 bool isFault(const command::Command& command);
-
-/// Returns true if the command can change the value that the nodes agree on: a write, a proposal, or the delivery or
-/// loss of a message.
-bool changesData(const command::Command& command);
 /// Returns what a task must allow for a student to execute the command.
 MoveKind moveKindOf(const command::Command& command);
-/// Returns true if the command is a fault (see isFault()) that is not part of the task. All commands must already be
+/// Returns true if the command is a fault (see isFault()) that goes beyond the task. All commands must already be
 /// resolved.
 bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task);
 
@@ -41,6 +37,7 @@ private:
     /// The servers that each client connects to.
     using ServersByClient = std::map<std::string, command::NodeSelection>;
 
+    bool hasStarted(const command::StartClient& wanted) const;
     bool wasExecuted(const command::Command& wanted, const ServersByClient& servers) const;
 
     ServersByClient m_servers;

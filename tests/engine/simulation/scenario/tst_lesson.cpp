@@ -43,6 +43,17 @@ void execute(ScenarioRunner& runner, const std::string& text) {
     runner.onUserCommand(resolved);
 }
 
+bool isUnplanned(const ScenarioRunner& runner, const std::string& text) {
+    return runner.isUnplanned(resolveSelectors(command::parse(text).value(), runner.simulator()));
+}
+
+ScenarioRunner startTask(const std::string& commands) {
+    ScenarioRunner runner = startLesson(taskOf(commands));
+    runner.continueLesson();
+    runner.step();
+    return runner;
+}
+
 }  // namespace
 
 class TestLesson : public QObject {
@@ -111,17 +122,42 @@ private slots:
         QVERIFY(lessonPages(*again).front().showsQuorums);
     }
 
-    /// A write at the wrong node would make the task's own write fail.
-    void writeThatIsNotPartOfTheTaskIsOffTask() {
-        ScenarioRunner runner = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
-        runner.continueLesson();
-        runner.step();
-        execute(runner, "client eve at 2");
-        execute(runner, "client ben at 1");
-        const auto isOffTask = [&runner](const char* text) { return runner.isOffTask(command::parse(text).value()); };
-        QVERIFY(isOffTask("client eve: create /hello \"z\""));
-        QVERIFY(!isOffTask("client eve: get /hello"));
-        QVERIFY(!isOffTask("client ben: create /hello \"z\""));
+    void onlyMovesOfTheTaskArePlanned_data() {
+        QTest::addColumn<QString>("task");
+        QTest::addColumn<QString>("move");
+        QTest::addColumn<bool>("isPlanned");
+        const char* write = "  client amy at 1\n  client amy: create /hello \"a\"\n";
+        QTest::newRow("client at the task's node") << write << "client eve at 1" << true;
+        QTest::newRow("client at another node") << write << "client eve at 2" << false;
+        QTest::newRow("the task's client at another node") << write << "client amy at 2" << false;
+        QTest::newRow("client for a crash") << "  kill 3\n"
+                                            << "client eve at 3" << false;
+        QTest::newRow("one link of a partition") << "  cut 1<->all\n"
+                                                 << "cut 1<->2" << true;
+        QTest::newRow("another link") << "  cut 1<->all\n"
+                                      << "cut 2<->3" << false;
+        QTest::newRow("a delay") << "  kill 3\n"
+                                 << "delay 1->2 1s" << false;
+        QTest::newRow("any node") << "  kill any\n"
+                                  << "kill 2" << true;
+        QTest::newRow("two nodes for any") << "  kill any\n"
+                                           << "kill 1,2" << false;
+    }
+    void onlyMovesOfTheTaskArePlanned() {
+        QFETCH(QString, task);
+        QFETCH(QString, move);
+        QFETCH(bool, isPlanned);
+        QCOMPARE(!isUnplanned(startTask(task.toStdString()), move.toStdString()), isPlanned);
+    }
+
+    void clientOfTheTaskMayOnlyWrite() {
+        ScenarioRunner runner = startTask("  client amy at 1\n  client amy: create /hello \"a\"\n");
+        execute(runner, "client amy at 1");
+        QVERIFY(isUnplanned(runner, "client amy: get /hello"));
+        QVERIFY(!isUnplanned(runner, "client amy: create /hello \"z\""));
+
+        runner.completeTaskForStudent();  // It must not start the client again.
+        QVERIFY(!runner.failure());
     }
 
     void waitsForStudent() {
@@ -193,16 +229,6 @@ private slots:
         QCOMPARE(runner.lessonPosition().stage == Stage::Playing, done);
     }
 
-    void countsTaskDoneBeforeAnswering() {
-        ScenarioRunner runner = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
-        execute(runner, "client eve at 1");
-        execute(runner, "client eve: create /hello \"b\"");
-        QVERIFY(runner.lessonPosition().stage == Stage::Question);
-        runner.continueLesson();
-        runner.step();
-        QVERIFY(runner.lessonPosition().stage == Stage::Explanation);  // demonstrating the answer takes no virtual time
-    }
-
     void resolvesLockHolderToClientName() {
         ScenarioRunner runner = startLesson("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
                                             "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
@@ -232,50 +258,42 @@ private slots:
         QVERIFY(!runner.simulator().isAlive(NodeId{2}));
     }
 
-    /// Each row is named after the stage in which the fault is injected.
-    void unrelatedFaultFailsLessonImmediately_data() {
-        QTest::addColumn<int>("steps");
-        QTest::newRow("asked") << 0;
-        QTest::newRow("task") << 1;
-        QTest::newRow("playing") << 2;
-    }
-    void unrelatedFaultFailsLessonImmediately() {
-        QFETCH(int, steps);
+    void everyMoveOutsideTheTaskIsUnplanned() {
         ScenarioRunner runner = startLesson(taskOf("  kill 3\n"));
-        if (steps > 0) {
-            runner.continueLesson();
-            runner.step();
-        }
-        if (steps > 1) execute(runner, "kill 3");
-        execute(runner, "kill 1");
-        QVERIFY(runner.lessonPosition() == (LessonPosition{1, Stage::Failed}));
+        QVERIFY(isUnplanned(runner, "kill 3"));
 
-        runner.runUntil(Time(60s));
-        QVERIFY(runner.lessonPosition().stage == Stage::Failed);
-    }
-
-    /// The next page would describe a state that the ensemble is not in. The student can replay that page.
-    void faultAfterExplanationFailsNextPage() {
-        const std::string next = Question + "expect leader\nexplain \"F\"\nrestart 1\n";
-        ScenarioRunner runner = startLesson(Preamble + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
         runner.continueLesson();
         runner.step();
-        execute(runner, "kill 2");
-        QVERIFY(runner.lessonPosition() == (LessonPosition{1, Stage::Explanation}));
+        QVERIFY(isUnplanned(runner, "kill 1"));
+        QVERIFY(!isUnplanned(runner, "kill 3"));
+
+        execute(runner, "kill 3");
+        QVERIFY(isUnplanned(runner, "restart 3"));
+
+        runner.runUntil(Time(60s));
+        QVERIFY(runner.lessonPosition().stage == Stage::Explanation);
+        QVERIFY(isUnplanned(runner, "client eve at 1"));
 
         runner.continueLesson();
-        QVERIFY(runner.lessonPosition() == (LessonPosition{2, Stage::Failed}));
+        QVERIFY(!isUnplanned(runner, "kill 1"));
     }
 
-    void ignoresFaultAfterLastExplanation() {
-        ScenarioRunner runner = startLesson(taskOf("  kill 1\n") + "restart 1\n");
-        runner.continueLesson();
-        runner.step();
-        runner.completeTaskForStudent();
-        runner.runUntil(Time(60s));
-        execute(runner, "restart 1");
-        runner.continueLesson();
-        QVERIFY(runner.lessonPosition() == (LessonPosition{1, Stage::Finished}));
+    /// A stored command that does not fit the task is skipped, and the lesson's own solution takes its place.
+    void earlierTaskKeepsTheStudentsChoice() {
+        const std::string lesson = taskOf("  kill any followers\n") + Question + "expect leader\nexplain \"F\"\n";
+        const auto deadNodesAfter = [&lesson](const std::string& command) {
+            ScenarioRunner runner(parse(lesson, "f").value());
+            runner.startLesson(2, {{1, {command}}});
+
+            std::string out;
+            for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}})
+                if (!runner.simulator().isAlive(node)) out += toString(node);
+            return out;
+        };
+        QCOMPARE(deadNodesAfter("kill 1"), "1");
+        QCOMPARE(deadNodesAfter("kill 2"), "2");
+        QCOMPARE(deadNodesAfter("kill 3"), deadNodesAfter("no command"));
+        QCOMPARE(deadNodesAfter("kill 3").size(), 1UZ);
     }
 
     void limitsTheStepsBeforeAQuestion() {
