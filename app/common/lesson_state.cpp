@@ -7,13 +7,15 @@ namespace qs {
 using Attempt = LessonPosition::Attempt;
 using Stage = LessonPosition::Stage;
 
-bool Lesson::hasGoal() const {
-    return std::ranges::any_of(pages, [](const LessonPage& page) { return page.goalOptions.has_value(); });
+namespace {
+
+/// Removes the start of a client that no counted move follows.
+void dropUnusedClient(std::vector<LessonMove>& moves) {
+    const auto afterCounted = std::ranges::find(moves.rbegin(), moves.rend(), true, &LessonMove::isCounted).base();
+    moves.erase(std::ranges::find(afterCounted, moves.end(), true, &LessonMove::startsClient), moves.end());
 }
 
-bool Lesson::hasQuestion() const {
-    return !std::ranges::all_of(pages, &LessonPage::isExercise);
-}
+}  // namespace
 
 const LessonPage* LessonState::page() const {
     return m_position.pageNumber == 0 ? nullptr : &m_lesson.pages.at(m_position.pageNumber - 1);
@@ -35,9 +37,23 @@ void LessonState::setPosition(const LessonPosition& position) {
     emit changed();
 }
 
+void LessonState::restart(const AttemptStart& start, const LessonPosition& position) {
+    m_start = position.stage == Stage::Failed ? AttemptStart() : start;
+    m_guess = m_start.selectedChoice;
+    m_position = position;
+    m_continuePending = false;
+    emit changed();
+}
+
+bool LessonState::holdsClock() const {
+    if (isLeft()) return false;
+    if (m_position.stage == Stage::Task) return !hasAttempt();
+    return m_position.stage == Stage::Question || m_position.stage == Stage::Explanation;
+}
+
 void LessonState::selectChoice(int choice) {
     if (m_position.stage != Stage::Question && m_position.stage != Stage::Task) return;
-    if (page()->isExercise()) return;
+    if (page()->isExercise() || isLeft()) return;
 
     m_guess = choice;
     emit changed();
@@ -48,6 +64,11 @@ void LessonState::selectChoice(int choice) {
 /// of the lesson.
 void LessonState::requestContinue() {
     if (!std::exchange(m_continuePending, true)) emit continueRequested();
+}
+
+bool LessonState::isTaskDone() const {
+    if (hasAttempt()) return m_position.attempt == Attempt::Reached;
+    return m_position.stage == Stage::Playing || m_position.stage == Stage::Explanation;
 }
 
 bool LessonState::canContinue() const {
@@ -69,13 +90,43 @@ void LessonState::advance() {
     emit restartRequested(m_position.pageNumber + 1, {.kind = AttemptStart::Kind::NextPage});
 }
 
-bool LessonState::isAtExercise() const {
-    if (!page() || !page()->isExercise()) return false;
-    return m_position.stage != Stage::Finished || !m_lesson.hasQuestion();
+std::size_t LessonState::backPage() const {
+    const bool isUnanswered = m_position.stage == Stage::Question && m_guess < 0;
+    const bool isUntried = m_position.attempt == Attempt::Open && page()->isExercise() && m_position.moves.empty() &&
+                           m_start.restoredRules.empty();
+    const bool leavesPage = isUnanswered || (isUntried && m_position.pageNumber > 1);
+    return m_position.pageNumber - (leavesPage ? 1 : 0);
+}
+
+void LessonState::goBack() {
+    if (backPage() == 0) return;
+
+    const bool retriesExercise = backPage() == m_position.pageNumber && hasAttempt() && page()->isExercise();
+    if (retriesExercise) return startOver();
+    emit restartRequested(backPage(), {});
+}
+
+void LessonState::setBranchMoveCount(std::optional<std::size_t> count) {
+    if (count == m_branchMoveCount) return;
+
+    m_branchMoveCount = count;
+    m_hasEverBeenLeft = true;
+    emit changed();
+}
+
+void LessonState::returnToStep() {
+    if (m_position.stage == Stage::Failed) return goBack();
+
+    // A client that was started for the unplanned move belongs to that move.
+    std::vector<LessonMove> moves = m_position.moves;
+    if (m_position.stage == Stage::Task) dropUnusedClient(moves);
+
+    AttemptStart next = attemptWith(AttemptStart::Kind::Resume, std::move(moves));
+    next.stage = m_position.stage;
+    emit restartRequested(m_position.pageNumber, next);
 }
 
 bool LessonState::hasAttempt() const {
-    if (isAtExercise()) return true;
     return m_position.attempt != Attempt::None && m_position.stage != Stage::Finished;
 }
 
@@ -84,11 +135,17 @@ bool LessonState::wasGoalReached() const {
 }
 
 bool LessonState::canUndoMove() const {
+    if (m_branchMoveCount) return *m_branchMoveCount > 0;
     return hasAttempt() && m_position.attempt != Attempt::Playing && countMoves(m_position.moves) > 0;
 }
 
+bool LessonState::canShowSolution() const {
+    const bool isStudentsTurn = m_position.stage == Stage::Task && m_position.attempt != Attempt::Playing;
+    return hasAttempt() && isStudentsTurn && m_start.restoredRules.empty();
+}
+
 bool LessonState::hasHints() const {
-    return hasAttempt() && !page()->goalOptions->hints.empty();
+    return canShowSolution() && !page()->goalOptions->hints.empty();
 }
 
 void LessonState::showNextHint() {
@@ -103,18 +160,24 @@ AttemptStart LessonState::nextAttempt(AttemptStart::Kind kind) const {
         .kind = kind, .selectedChoice = m_guess, .hintCount = m_start.hintCount, .wasGoalReached = wasGoalReached()};
 }
 
+AttemptStart LessonState::attemptWith(AttemptStart::Kind kind, std::vector<LessonMove> moves) const {
+    AttemptStart next = nextAttempt(kind);
+    next.restoredRules = m_start.restoredRules;
+    next.usesSolution = m_start.usesSolution && countMoves(moves) > 0;
+    next.moves = std::move(moves);
+    return next;
+}
+
 void LessonState::undoMove() {
     if (!canUndoMove()) return;
+    if (isLeft()) return emit branchUndoRequested();
 
-    AttemptStart next = nextAttempt(AttemptStart::Kind::Undo);
-    next.moves = withoutLastMove(m_position.moves);
-    next.restoredRules = m_start.restoredRules;
-    next.usesSolution = m_start.usesSolution && countMoves(next.moves) > 0;
-    emit restartRequested(m_position.pageNumber, next);
+    emit restartRequested(m_position.pageNumber,
+                          attemptWith(AttemptStart::Kind::Resume, withoutLastMove(m_position.moves)));
 }
 
 void LessonState::startOver() {
-    emit restartRequested(m_position.pageNumber, nextAttempt(AttemptStart::Kind::Restart));
+    emit restartRequested(m_position.pageNumber, nextAttempt(AttemptStart::Kind::Resume));
 }
 
 void LessonState::showSolution() {
@@ -124,14 +187,11 @@ void LessonState::showSolution() {
 }
 
 void LessonState::replayWith(const std::vector<Rule>& rules, VirtualTime now) {
-    AttemptStart next = nextAttempt(AttemptStart::Kind::Replay);
-    next.restoredRules = m_start.restoredRules;
+    AttemptStart next = attemptWith(AttemptStart::Kind::Replay, m_position.moves);
     next.restoredRules.append_range(rules);
-    next.usesSolution = m_start.usesSolution;
 
-    next.moves = m_position.moves;
     if (next.moves.empty()) {
-        next.kind = AttemptStart::Kind::Restart;
+        next.kind = AttemptStart::Kind::Resume;
     } else if (m_position.attempt != Attempt::Reached) {
         next.moves.push_back({.time = std::max(now, next.moves.back().time), .eventCount = UINT64_MAX});
     }

@@ -57,6 +57,9 @@ signals:
     void scenarioInterrupted();
     /// The lesson has advanced to another page or stage.
     void lessonAdvanced(const qs::LessonPosition& position);
+    /// The run continues without the lesson, because the user has done something that the lesson has not planned.
+    /// `previous` reproduces the run up to the moment before that.
+    void lessonLeft(const qs::scenario::Scenario& previous);
 };
 
 /// The signals that belong to RunRecorder and BranchControl.

@@ -37,7 +37,8 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
                   &Backend::clientsChanged, &Backend::leaderChanged, &Backend::rateMeasured, &Backend::startFailed,
                   &Backend::failed, &Backend::messageLogged, &Backend::recordingOpened);
     releaseOnEmit(m_backend->timeSignals, &TimeSignals::speedChanged, &TimeSignals::goalReached);
-    releaseOnEmit(m_backend->scenarioSignals, &ScenarioSignals::scenarioInterrupted, &ScenarioSignals::lessonAdvanced);
+    releaseOnEmit(m_backend->scenarioSignals, &ScenarioSignals::scenarioInterrupted, &ScenarioSignals::lessonAdvanced,
+                  &ScenarioSignals::lessonLeft);
     releaseOnEmit(m_backend->runSignals, &RunSignals::runScenarioReady, &RunSignals::runReplaced,
                   &RunSignals::runNotReplaced);
     releaseOnEmit(m_backend->serverSignals, &ServerSignals::usageMeasured);

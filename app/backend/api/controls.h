@@ -6,6 +6,7 @@
 
 #include "app/backend/api/branch_tree.h"
 #include "app/backend/api/trace_store.h"
+#include "app/common/attempt_start.h"
 #include "app/common/clients.h"
 #include "app/common/history_extent.h"
 #include "app/common/speed_settings.h"
@@ -47,6 +48,9 @@ public:
     virtual void continueLesson() = 0;
     /// Performs the current task for the student.
     virtual void performTask() = 0;
+    /// If the simulation is waiting for the student, lets it run without the lesson, and emits
+    /// ScenarioSignals::lessonLeft(). A step or a stop condition of TimeControl does the same.
+    virtual void leaveLesson() = 0;
 };
 
 /// What a saved run contains in addition to the commands of the current branch.
@@ -83,6 +87,11 @@ public:
     virtual void switchTo(const scenario::Scenario& run) = 0;
     /// Replaces the run with the same run that has a caption at `moment`.
     virtual void insertCaption(const Cursor& moment, const QString& caption) = 0;
+    /// Replays the current run up to the moment before the user's last command. A request takes with it the start of
+    /// its client, if that was the command before.
+    virtual void undoLastMove() = 0;
+    /// Plays `lesson` up to `page`, where it waits for the student. Requires: the same as switchTo().
+    virtual void restartLesson(const scenario::Scenario& lesson, std::size_t page, const AttemptStart& attempt) = 0;
 };
 
 /// Controls whether the trace has the reads that set no watch. Tracing them costs the servers time, so it starts off.

@@ -13,6 +13,33 @@
 
 namespace qs::backend {
 
+namespace {
+
+/// See BranchControl::undoLastMove(). The steps that lead to the moment of the move remain.
+scenario::Scenario withoutLastUserMove(scenario::Scenario run) {
+    std::vector<scenario::ScenarioStep>& steps = run.steps.detach();
+    auto moveStart = steps.end();
+    auto source = trace::CommandSource::Scenario;
+    std::optional<std::string> newClient;  // The client that the user's previous command has started.
+
+    for (auto step = steps.begin(); step != steps.end(); ++step) {
+        if (const auto* change = std::get_if<scenario::SetCommandSource>(&step->action)) source = change->source;
+        const auto* line = std::get_if<scenario::RunCommand>(&step->action);
+        if (!line || source != trace::CommandSource::User) continue;
+
+        const auto parsed = command::parse(line->text);
+        const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+        const auto* start = parsed ? std::get_if<command::StartClient>(&*parsed) : nullptr;
+        if (!request || request->client != newClient) moveStart = step;
+        newClient = start ? std::optional(start->name) : std::nullopt;
+    }
+
+    steps.erase(moveStart, steps.end());
+    return run;
+}
+
+}  // namespace
+
 trace::EnsembleSettings settingsOf(const SimulatorBackendOptions& options) {
     return simulator::Simulator(configOf(options)).ensembleSettings();
 }
@@ -93,14 +120,15 @@ void SimulatorBackend::createRun(const std::optional<Cursor>& end, const Simulat
     m_parts.reporter->setLogsFailedStep(m_options.logsFailedStep);
 }
 
-void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end) {
+void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end,
+                                  std::size_t lessonPage) {
     guarded([&] {
         const Result<scenario::Scenario> previous = m_parts.run->toScenario();
         if (!previous) return emit runSignals.runNotReplaced(previous.error().text);
 
         m_options.scenario = next.value_or(*previous);
         m_options.isReplay = true;
-        m_options.lessonPage = 0;
+        m_options.lessonPage = lessonPage;
         m_options.speed = m_pacer.speed();
         m_options.branches = {};
         m_options.busyPortPolicy = BusyPortPolicy::NextBlock;
@@ -111,8 +139,9 @@ void SimulatorBackend::replaceRun(const std::optional<scenario::Scenario>& next,
         emit runSignals.runReplaced(*previous);
 
         createRun(end, m_checkpoints->rewind(end ? end->recordSeq : 0));
-        if (next && !next->file.empty()) m_parts.run->limitReplayTraceSize();
+        if (lessonPage == 0 && next && !next->file.empty()) m_parts.run->limitReplayTraceSize();
         openPorts();
+        if (lessonPage > 0) return m_pacer.propagate();
         m_pacer.pump();
     });
 }
@@ -125,6 +154,20 @@ void SimulatorBackend::insertCaption(const Cursor& moment, const QString& captio
 
         replaceRun(*changed, std::nullopt);
     });
+}
+
+void SimulatorBackend::undoLastMove() {
+    guarded([this] {
+        const Result<scenario::Scenario> run = m_parts.run->toScenario();
+        if (!run) return emit runSignals.runNotReplaced(run.error().text);
+
+        replaceRun(withoutLastUserMove(*run), std::nullopt);
+    });
+}
+
+void SimulatorBackend::restartLesson(const scenario::Scenario& lesson, std::size_t page, const AttemptStart& attempt) {
+    m_options.attempt = attempt;
+    replaceRun(lesson, std::nullopt, page);
 }
 
 bool SimulatorBackend::openPorts() {
@@ -209,6 +252,12 @@ void SimulatorBackend::performTask() {
     intervene([this] { m_parts.run->performTask(); });
 }
 
+void SimulatorBackend::leaveLesson() {
+    guarded([this] {
+        if (m_parts.run->leaveWaitingLesson()) m_pacer.propagate();
+    });
+}
+
 void SimulatorBackend::intervene(const std::function<void()>& action) {
     guarded([&] {
         m_pacer.pump();
@@ -264,14 +313,17 @@ void SimulatorBackend::resumeAfter(quint64 record) {
 }
 
 void SimulatorBackend::stepEvent() {
+    leaveLesson();
     guarded([this] { m_pacer.stepEvent(); });
 }
 
 void SimulatorBackend::stepMessage() {
+    leaveLesson();
     guarded([this] { m_pacer.stepMessage(); });
 }
 
 void SimulatorBackend::runUntil(const StopCondition& goal) {
+    leaveLesson();
     guarded([&] { m_pacer.runUntil(goal); });
 }
 

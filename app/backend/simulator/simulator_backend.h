@@ -78,6 +78,7 @@ public:
 
     void continueLesson() override;
     void performTask() override;
+    void leaveLesson() override;
 
     void requestRunScenario(const SavedRunExtras& extras) override;
     void showCaption(const QString& sentence) override;
@@ -86,12 +87,15 @@ public:
     void rewindTo(const Cursor& end) override { replaceRun(std::nullopt, end); }
     void switchTo(const scenario::Scenario& run) override { replaceRun(run, std::nullopt); }
     void insertCaption(const Cursor& moment, const QString& caption) override;
+    void undoLastMove() override;
+    void restartLesson(const scenario::Scenario& lesson, std::size_t page, const AttemptStart& attempt) override;
 
 private:
     /// With `start`, the new run takes over the command log of the current one.
     void createRun(const std::optional<Cursor>& end = {}, const SimulatorRun::Checkpoint* start = nullptr);
-    /// Replays `next`, or the current run if `next` is nullopt, up to `end`.
-    void replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end);
+    /// Replays `next`, or the current run if `next` is nullopt, up to `end`. With a `lessonPage`, `next` is a lesson.
+    void replaceRun(const std::optional<scenario::Scenario>& next, const std::optional<Cursor>& end,
+                    std::size_t lessonPage = 0);
     /// Opens the client ports. If the ports are required but unavailable, stops the backend and returns false.
     bool openPorts();
     /// Runs `work` if the backend is running. A failed assertion in `work` stops the backend.

@@ -382,7 +382,8 @@ void SimulatorPacer::checkGoal() {
     if (const auto* timed = std::get_if<UntilTime>(&m_goal->until)) {
         if (simulator().now() >= timed->time) stopAtGoal();
     } else if (isOneOf<UntilScenarioEnd>(m_goal->until)) {
-        if (!m_parts.run->isPlayingScenario()) stopAtGoal();
+        // A lesson is at its page as soon as it has started.
+        if (!m_parts.run->isPlayingScenario() || m_parts.run->isPlayingLesson()) stopAtGoal();
     } else if (auto* settled = std::get_if<UntilSettled>(&m_goal->until)) {
         checkSettled(*settled, records);
     } else if (isOneOf<UntilViolation>(m_goal->until)) {

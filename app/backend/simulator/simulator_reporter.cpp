@@ -51,6 +51,7 @@ void SimulatorReporter::reportChanges() {
     for (const client::ResponseWithClientName& response : m_run.takeResponses())
         emit m_backend.messageLogged(client::formatResponse(response));
     reportLessonProgress();
+    if (const auto previous = m_run.takeLeftRun()) emit m_backend.scenarioSignals.lessonLeft(*previous);
     const NodeId leader = m_run.simulator().leader();
     if (std::exchange(m_leader, leader) != leader) emit m_backend.leaderChanged(leader);
 }

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "engine/base/overload.h"
-#include "engine/base/phrases.h"
 
 namespace qs::backend {
 
@@ -156,7 +155,7 @@ void SimulatorRun::skipFirstElection() {
 
 void SimulatorRun::startLesson(std::size_t page, const AttemptStart& attempt) {
     m_mode = Mode::Lesson;
-    m_runner->startLesson(page);
+    m_runner->startLesson(page, attempt.ownCommands);
     if (attempt.isRetry()) retryTask(attempt);
     checkScenarioEnd();
 }
@@ -164,6 +163,8 @@ void SimulatorRun::startLesson(std::size_t page, const AttemptStart& attempt) {
 void SimulatorRun::retryTask(const AttemptStart& attempt) {
     // The student has already answered the page's question.
     if (m_runner->lessonPosition().stage == LessonPosition::Stage::Question) m_runner->continueLesson();
+    // The student has not seen the answer yet, so the run must not skip to it.
+    if (attempt.stage == LessonPosition::Stage::Playing && attempt.moves.empty()) return;
 
     m_runner->setHoldsMoves(attempt.isWatched());
     if (attempt.kind == AttemptStart::Kind::Replay) return m_runner->playMoves(attempt.moves);
@@ -187,6 +188,21 @@ void SimulatorRun::performTask() {
     if (!m_runner) return;
     m_runner->completeTaskForStudent();
     checkScenarioEnd();
+}
+
+bool SimulatorRun::leaveWaitingLesson() {
+    checkScenarioEnd();
+    if (!isPlayingLesson() || !m_runner->isPaused() || m_runner->isHoldingMove()) return false;
+    if (lessonPosition().stage == LessonPosition::Stage::Playing) return false;  // It waits at a caption.
+
+    m_leftRun = lessonSoFar();
+    releaseRunner();
+    return true;
+}
+
+scenario::Scenario SimulatorRun::lessonSoFar() {
+    const Result<scenario::Scenario> run = toScenario();
+    return run ? *run : m_runner->scenario();
 }
 
 bool SimulatorRun::willDeliverMessageBy(VirtualTime latest) const {
@@ -225,8 +241,9 @@ bool SimulatorRun::step() {
 
 Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
     const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
-    if (m_runner && source == trace::CommandSource::User && m_runner->isOffTask(resolved))
-        return Error{{}, makeText<Phrase::CommandIsOffTask>()};
+    const bool leavesLesson = m_runner && source == trace::CommandSource::User && m_runner->isUnplanned(resolved);
+    std::optional<scenario::Scenario> leftRun;
+    if (leavesLesson) leftRun = lessonSoFar();
 
     logScenarioCommands();
     const CommandLog::Mark before = m_log.mark();
@@ -240,13 +257,19 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
 
     m_runner->collectTrace();
     if (!response) return response;
-    m_runner->onUserCommand(resolved);
+    if (leavesLesson) {
+        m_leftRun = std::move(leftRun);
+    } else {
+        m_runner->onUserCommand(resolved);
+    }
 
     if (source != trace::CommandSource::User) return response;
     m_hasUserCommand = true;
-    if (isClientCommand(command) || m_mode != Mode::Plain) return response;
 
     // A user who changes nodes, links or timers takes the run over from the scenario.
+    const bool takesOver = m_mode == Mode::Plain && !isClientCommand(command);
+    if (!takesOver && !leavesLesson) return response;
+
     checkScenarioEnd();
     if (m_runner) releaseRunner();
     return response;

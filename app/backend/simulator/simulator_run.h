@@ -66,6 +66,12 @@ public:
     const LessonPosition& lessonPosition() const { return m_runner ? m_runner->lessonPosition() : m_lessonPosition; }
     void continueLesson();
     void performTask();
+    bool isPlayingLesson() const { return m_runner && m_mode == Mode::Lesson; }
+    /// Ends the lesson if the simulation is waiting for the student. Returns false otherwise. An unplanned command of
+    /// the user also ends the lesson.
+    bool leaveWaitingLesson();
+    /// Returns the run up to the moment at which the user left the lesson, once.
+    std::optional<scenario::Scenario> takeLeftRun() { return std::exchange(m_leftRun, std::nullopt); }
     /// Whether a move that the student is watching waits for releaseMove().
     bool isHoldingMove() const { return m_runner && m_runner->isHoldingMove(); }
     void releaseMove();
@@ -116,11 +122,13 @@ private:
     /// Decides when m_runner hands the simulation over to m_simulator and m_suite. The handover is final.
     enum class Mode {
         Plain,      ///< at the end of the scenario, or when the user changes nodes, links or timers
-        Lesson,     ///< only at the end of the scenario
+        Lesson,     ///< at the end of the scenario, or when the user leaves the lesson
         OpenEnded,  ///< never
     };
 
     void retryTask(const AttemptStart& attempt);
+    /// Like toScenario(), but returns the lesson's own steps if the run is too long.
+    scenario::Scenario lessonSoFar();
     /// Logs the commands that the scenario has executed. Call this before using m_log or m_renames, to keep their
     /// order.
     void logScenarioCommands();
@@ -142,6 +150,7 @@ private:
     std::vector<command::NameClient> m_renames;
     std::optional<Error> m_failure;
     std::optional<scenario::ScenarioReport> m_report;
+    std::optional<scenario::Scenario> m_leftRun;
     Mode m_mode = Mode::Plain;
     bool m_hasUserCommand = false;  ///< the user issued a command while the scenario was playing
     bool m_isInterrupted = false;

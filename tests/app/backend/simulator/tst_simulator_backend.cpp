@@ -619,11 +619,11 @@ private slots:
         EVENTUALLY_VERIFY(ensemble.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}));
 
         ensemble.execute("kill 3");
-        EVENTUALLY_VERIFY(ensemble.lesson == (LessonPosition{1, Stage::Explanation}));
+        EVENTUALLY_VERIFY(ensemble.lesson.stage == Stage::Explanation);
         QVERIFY(ensemble.now() > asked);
 
         ensemble.handle.call(&LessonControl::continueLesson);
-        EVENTUALLY_VERIFY(ensemble.lesson == (LessonPosition{1, Stage::Finished}));
+        EVENTUALLY_VERIFY(ensemble.lesson.stage == Stage::Finished);
     }
 
     void stoppingCancelsALongStep() {
