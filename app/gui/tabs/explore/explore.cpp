@@ -25,8 +25,7 @@ ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteControlle
     ui::Tab out{.name = u"explore"_s, .title = Explore::tr("Explore"), .shortcutDigit = 3};
     const bool hasRoles = context.run.index.traits().hasRoles;
     out.createView = [context, extras, hasRoles, &writer, &proposing] {
-        auto* view =
-            new ExploreView(context, extras.createHeader ? extras.createHeader() : nullptr, extras.recipes.createView);
+        auto* view = new ExploreView(context, extras.recipes.createView);
         views::TopologyCanvas& topology = view->topology();
         if (hasRoles) {
             topology.setNodeMenuCallback([context, &proposing](QMenu& menu, NodeId node) {
@@ -52,16 +51,15 @@ ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteControlle
     return out;
 }
 
-QWidget* createLessonStage(const model::ViewContext& context, views::QuickWriteController& writer,
-                           views::ProposalController& proposing) {
+QWidget* createLessonStage(const ui::Tab& explore, const model::ViewState& state) {
     auto* out = new QWidget;
-    auto* bar = new ExploreBar(context);
-    QWidget* view = exploreTab(context, writer, proposing).createView();
+    QWidget* bar = explore.createButtonRow();
+    QWidget* view = explore.createView();
     ui::vbox(out, ui::NoMargins, {bar, {view, 1}})->setSpacing(0);
     out->setFocusProxy(view);
 
-    const model::ViewState& state = context.run.viewState;
-    const auto followPresenter = [bar, &state] { bar->setHidden(state.isPresenting()); };
+    // The tasks of a lock need the buttons.
+    const auto followPresenter = [bar, &state] { bar->setHidden(state.isPresenting() && !state.areRecipesShown()); };
     QObject::connect(&state, &model::ViewState::mainViewChanged, bar, followPresenter);
     followPresenter();
     return out;

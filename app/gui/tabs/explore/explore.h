@@ -13,16 +13,15 @@ namespace qs::tabs {
 /// The parts of the tab that other modules provide.
 struct ExploreExtras {
     ui::ViewFactory recipes = {};
-    ExploreBarParts bar = {};                     ///< exploreTab() adds the buttons.
-    std::function<QWidget*()> createHeader = {};  ///< Creates a widget between the bar and the view. Optional.
+    ExploreBarParts bar = {};  ///< exploreTab() adds the buttons.
+};                             ///< Creates a widget between the bar and the view. Optional.
 };
 
 /// `writer` and `proposing` must outlive the tab.
 ui::Tab exploreTab(const model::ViewContext& context, views::QuickWriteController& writer,
                    views::ProposalController& proposing, const ExploreExtras& extras = {});
 
-/// Creates the tab's view for a lesson. Its bar has no actions, and is hidden in presenter mode.
-QWidget* createLessonStage(const model::ViewContext& context, views::QuickWriteController& writer,
-                           views::ProposalController& proposing);
+/// Creates the bar and the view of `explore`, a result of exploreTab(), in one widget for a lesson.
+QWidget* createLessonStage(const ui::Tab& explore, const model::ViewState& state);
 
 }  // namespace qs::tabs

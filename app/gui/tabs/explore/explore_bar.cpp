@@ -4,7 +4,6 @@
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
-#include "app/gui/ui/frame/button_row.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/icon_button.h"
 #include "app/model/store/txn_text.h"
@@ -26,7 +25,7 @@ ExploreBar::ExploreBar(const model::ViewContext& context, ExploreBarParts parts)
     : m_index(context.run.index),
       m_state(context.run.viewState),
       m_parts(std::move(parts)),
-      m_ensembleButtons(m_parts.createEnsembleButtons ? m_parts.createEnsembleButtons() : new ui::ButtonRow) {
+      m_ensembleButtons(m_parts.createEnsembleButtons()) {
     setObjectName(u"exploreBar"_s);
     ui::onSurface(this);
 

@@ -12,7 +12,7 @@ class QMenu;
 
 namespace qs::tabs {
 
-/// The optional parts of the bar, which lessons leave out.
+/// The parts of the bar. Only the buttons of the ensemble are required.
 struct ExploreBarParts {
     std::function<QWidget*()> createEnsembleButtons = {};
     std::function<QWidget*()> createRecipeButtons = {};  ///< Replaces the ensemble's buttons in the Recipes view.
@@ -24,7 +24,7 @@ struct ExploreBarParts {
 class ExploreBar : public QWidget {
     Q_OBJECT
 public:
-    explicit ExploreBar(const model::ViewContext& context, ExploreBarParts parts = {});
+    ExploreBar(const model::ViewContext& context, ExploreBarParts parts);
 
 private:
     void createViewSwitch();

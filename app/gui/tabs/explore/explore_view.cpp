@@ -5,14 +5,12 @@
 
 namespace qs::tabs {
 
-ExploreView::ExploreView(const model::ViewContext& context, QWidget* header, std::function<QWidget*()> createRecipes)
+ExploreView::ExploreView(const model::ViewContext& context, std::function<QWidget*()> createRecipes)
     : m_state(context.run.viewState),
       m_createRecipes(std::move(createRecipes)),
       m_panes(new views::BranchPanes(context)) {
     ui::onSurface(this);
-    QVBoxLayout* column = ui::vbox(this, ui::NoMargins, {{m_panes, 1}});
-    column->setSpacing(0);
-    if (header) column->insertWidget(0, header);
+    ui::vbox(this, ui::NoMargins, {{m_panes, 1}})->setSpacing(0);
 
     connect(&m_state, &model::ViewState::mainViewChanged, this, &ExploreView::showMode);
     showMode();

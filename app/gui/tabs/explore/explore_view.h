@@ -17,8 +17,8 @@ namespace qs::tabs {
 class ExploreView : public QWidget {
     Q_OBJECT
 public:
-    /// Both `header`, which goes above everything else, and `createRecipes` may be null.
-    ExploreView(const model::ViewContext& context, QWidget* header, std::function<QWidget*()> createRecipes);
+    /// `createRecipes` may be null.
+    ExploreView(const model::ViewContext& context, std::function<QWidget*()> createRecipes);
 
     /// Returns the topology view of the current branch.
     views::TopologyCanvas& topology() const;

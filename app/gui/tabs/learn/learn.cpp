@@ -1,7 +1,5 @@
 #include "app/gui/tabs/learn/learn.h"
 
-#include "app/gui/tabs/learn/exercise_card.h"
-#include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/lesson_view.h"
 
 namespace qs::tabs {
@@ -27,20 +25,6 @@ ui::Tab learnTab(const model::ViewContext& context, LessonState* lesson, const L
         out.createView = [hooks] { return createLessonList(hooks, nullptr); };
     }
     return out;
-}
-
-QWidget* createExerciseHeader(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks) {
-    auto* card = new ExerciseCard(lesson, context.run.index, ExerciseCard::Placement::Header);
-    const bool hasQuestion = lesson.lesson().hasQuestion();
-    const LessonEntry next = hasQuestion ? LessonEntry() : lessonAfter(lesson.lesson().file, hooks.listLessons());
-    card->setNextLesson(next.question);
-
-    QObject::connect(card, &ExerciseCard::nextRequested, card, [&lesson, hooks, hasQuestion, next] {
-        if (hasQuestion || !lesson.isOnLastPage()) return lesson.advance();
-        if (!next.isLesson()) return hooks.showLearnTab();
-        hooks.openLesson(next.filePath, pageToResume(next.filePath, next.pageCount));
-    });
-    return card;
 }
 
 }  // namespace qs::tabs

@@ -1,5 +1,4 @@
-// The Learn tab. It shows the lesson list or, during a lesson, the topology view with the questions beside it.
-// An exercise takes place on the Explore tab, which has all the tools, below a header from this module.
+// The Learn tab. It shows the lesson list or, during a lesson or an exercise, the run with a panel beside it.
 #pragma once
 
 #include <functional>
@@ -16,13 +15,9 @@ struct LearnHooks {
     std::function<QList<LessonEntry>()> listLessons;                ///< Includes demos, workshops and the guide.
     std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
     std::function<QWidget*()> createMainView;  ///< Creates the main view of the run, which contains a TopologyCanvas.
-    /// The view of a distributed lock. Used by lessons in which clients compete for a lock.
-    ui::ViewFactory lockView;
     std::function<void(const QString& link, const QString& search)> openGuide;
     std::function<void()> toggleRules = [] {};  ///< Opens or closes the Rules panel.
     std::function<void()> hurry = [] {};        ///< Passes quickly to the next caption.
-    std::function<void()> showExercise = {};    ///< Opens the Explore tab.
-    std::function<void()> showLearnTab = {};
     std::function<void(qsizetype workshop)> startWorkshop = [](qsizetype) {};
     std::function<void()> setUpState = [] {};  ///< Opens the dialog for a given state.
 };
@@ -31,7 +26,5 @@ struct LearnHooks {
 LessonList* createLessonList(const LearnHooks& hooks, const LessonState* current);
 /// `lesson` is the lesson being played, or null if there is none. It must outlive the tab.
 ui::Tab learnTab(const model::ViewContext& context, LessonState* lesson, const LearnHooks& hooks);
-/// Creates the header of the Explore tab for a lesson that has a goal. `lesson` must outlive the header.
-QWidget* createExerciseHeader(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
 
 }  // namespace qs::tabs

@@ -11,11 +11,12 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/tabs/learn/choice_button.h"
-#include "app/gui/tabs/learn/exercise_card.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/quorum_diagram.h"
 #include "app/gui/tabs/learn/step_bar.h"
 #include "app/gui/tabs/learn/task_card.h"
+#include "app/gui/tabs/learn/task_text.h"
+#include "app/gui/tabs/learn/what_if_box.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
@@ -24,6 +25,7 @@
 #include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/stable_scroll_area.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
+#include "app/model/index/trace_index.h"
 
 namespace qs::tabs {
 
@@ -53,12 +55,6 @@ QString withNonBreakingPaths(QString text) {
     return text.replace(begin, u"/\u2060"_s);
 }
 
-TaskCard::State taskStateAt(Stage stage) {
-    if (stage == Stage::Question) return TaskCard::State::Upcoming;
-    if (stage == Stage::Task) return TaskCard::State::Active;
-    return TaskCard::State::Done;
-}
-
 }  // namespace
 
 LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index) : m_lesson(lesson), m_index(index) {
@@ -74,7 +70,12 @@ LessonPanel::LessonPanel(LessonState& lesson, const model::TraceIndex& index) : 
     qApp->installEventFilter(this);
     connect(&m_lesson, &LessonState::changed, this, &LessonPanel::refresh);
     // The lesson's position can arrive before the last records of the step.
-    connect(&index, &model::TraceIndex::updated, this, &LessonPanel::refreshQuorums);
+    connect(&index, &model::TraceIndex::updated, this, [this] {
+        refreshQuorums();
+        if (!m_lesson.hasAttempt()) return;
+        refreshTask();
+        refreshText();
+    });
     refresh();
     ui::addEdgeLine(this, Qt::LeftEdge);
 }
@@ -123,7 +124,7 @@ void LessonPanel::createBody(QVBoxLayout& column) {
     m_answers = new QVBoxLayout;
     m_answers->setSpacing(6);
     m_task = ui::named(new TaskCard(inside), u"lessonTask"_s);
-    m_attempt = new ExerciseCard(m_lesson, m_index, ExerciseCard::Placement::LessonPanel, inside);
+    m_attemptButtons = createAttemptButtons();
     m_verdict = makeLabel(u"lessonVerdict"_s, ui::boldFont(ui::FontSize::Body));
     m_explanation = makeLabel(u"lessonWords"_s, ui::uiFont(ui::FontSize::Body));
     m_situation = makeLabel(u"lessonSituation"_s, ui::uiFont(ui::FontSize::Body));
@@ -131,9 +132,9 @@ void LessonPanel::createBody(QVBoxLayout& column) {
     m_recap = createRecap();
 
     const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
-    auto* body =
-        ui::vbox(inside, {0, 0, rightMargin, 0},
-                 {m_situation, m_question, m_answers, m_task, m_attempt, m_verdict, m_explanation, m_quorums, m_recap});
+    auto* body = ui::vbox(
+        inside, {0, 0, rightMargin, 0},
+        {m_situation, m_question, m_answers, m_task, m_verdict, m_explanation, m_attemptButtons, m_quorums, m_recap});
     body->setSpacing(ui::scaled(8));
     body->addStretch(1);
     m_area->setWidget(inside);
@@ -141,6 +142,22 @@ void LessonPanel::createBody(QVBoxLayout& column) {
     for (const QEvent::Type type : {QEvent::Resize, QEvent::Show})
         ui::onEvent(m_area->viewport(), type, [this] { collapseToFit(); });
     column.addWidget(m_area, 1);
+}
+
+QWidget* LessonPanel::createAttemptButtons() {
+    auto* out = new QWidget;
+    m_hint = ui::makeToolButton(u"exerciseHint"_s, tr("Hint"), tr("Show the next hint"), out);
+    m_undo = ui::makeToolButton(u"exerciseUndo"_s, tr("Undo move"),
+                                tr("Return to the moment before your last move (Ctrl+Z)"), out);
+    m_replay =
+        ui::makeToolButton(u"exerciseReplay"_s, {}, tr("Watch the same moves against the correct protocol"), out);
+    ui::hbox(out, ui::NoMargins, {m_hint, m_undo, m_replay, ui::Stretch{1}});
+
+    connect(m_hint, &QToolButton::clicked, &m_lesson, &LessonState::showNextHint);
+    connect(m_undo, &QToolButton::clicked, &m_lesson, &LessonState::undoMove);
+    connect(m_replay, &QToolButton::clicked, this,
+            [this] { m_lesson.replayWith(m_index.settings().variant.disabledRules(), m_index.liveState().now()); });
+    return out;
 }
 
 QWidget* LessonPanel::createRecap() {
@@ -181,18 +198,21 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
     // Reserve space for this button while it is hidden, so that the other buttons do not move.
     ui::keepSpaceWhenHidden(*m_doIt);
 
-    auto* row = ui::hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, ui::Stretch{1}, m_doIt, ui::Stretch{1}, m_next});
-    row->setSpacing(12);
-    column.addSpacing(8);
-    column.addLayout(row);
+    m_navigation = new QWidget;
+    ui::hbox(m_navigation, ui::NoMargins, {m_back, ui::Stretch{1}, m_doIt, ui::Stretch{1}, m_next})->setSpacing(4);
+    m_whatIf = ui::named(new WhatIfBox(m_lesson, Qt::Vertical), u"lessonWhatIf"_s);
+    column.addLayout(ui::vbox(nullptr, {0, 8, ColumnMargin, 0}, {m_navigation, m_whatIf}));
 
-    connect(m_back, &QPushButton::clicked, this, [this] { emit backRequested(backPage()); });
-    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskRequested);
+    connect(m_back, &QPushButton::clicked, &m_lesson, &LessonState::goBack);
+    connect(m_doIt, &QPushButton::clicked, this, [this] {
+        if (m_lesson.hasAttempt()) return m_lesson.showSolution();
+        emit m_lesson.taskRequested();
+    });
     connect(m_next, &QPushButton::clicked, this, &LessonPanel::advance);
 }
 
 /// Takes Page Down, which a clicker sends, wherever the focus is. The window keeps the key while the lesson waits for
-/// playback to move on, in history or at a pause.
+/// playback to move on, in history or at a pause. It also keeps the key if advancing would discard the user's moves.
 bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride) return false;
 
@@ -204,6 +224,9 @@ bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
     const bool awaitsResume = m_playbackState == PlaybackState::Paused && m_lesson.position().stage == Stage::Playing;
     if (m_playbackState == PlaybackState::ViewingHistory || awaitsResume) return false;
 
+    const bool isTrying = m_lesson.canShowSolution() && m_lesson.canUndoMove() && !m_lesson.canContinue();
+    if (m_lesson.isLeft() || isTrying) return false;
+
     event->accept();
     if (event->type() == QEvent::KeyPress && !key->isAutoRepeat()) advance();
     return true;
@@ -212,8 +235,7 @@ bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
 void LessonPanel::advance() {
     const Stage stage = m_lesson.position().stage;
     if (stage == Stage::Task && !m_lesson.canContinue()) {
-        if (!m_lesson.hasAttempt()) return m_doIt->click();
-        if (m_lesson.position().attempt != LessonPosition::Attempt::Playing) m_lesson.showSolution();
+        if (m_doIt->isVisible()) m_doIt->click();
         return;
     }
 
@@ -234,14 +256,10 @@ void LessonPanel::setNextLesson(const QString& question) {
 }
 
 void LessonPanel::refreshQuorums() {
-    const bool isShown = m_lesson.position().stage == Stage::Explanation && m_lesson.page()->showsQuorums;
+    const bool isShown =
+        m_lesson.position().stage == Stage::Explanation && !m_lesson.isLeft() && m_lesson.page()->showsQuorums;
     if (isShown) m_quorums->showLatestQuorums(m_index);
     m_quorums->setVisible(isShown && !m_quorums->rows().isEmpty());
-}
-
-int LessonPanel::backPage() const {
-    const bool isUntouched = m_lesson.position().stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0;
-    return static_cast<int>(m_lesson.position().pageNumber) - (isUntouched ? 1 : 0);
 }
 
 void LessonPanel::refresh() {
@@ -251,23 +269,15 @@ void LessonPanel::refresh() {
     if (hadFocus && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
 
     if (position.pageNumber != m_loadedPage) loadPage();
-    if (position.stage == Stage::Explanation && !m_lesson.isAtExercise()) saveProgress();
 
     refreshChoices();
+    refreshTask();
     refreshText();
     refreshButtons();
     refreshQuorums();
     collapseToFit();
 
     if (hadFocus) restoreFocus();
-}
-
-void LessonPanel::saveProgress() {
-    const auto page = static_cast<int>(m_lesson.position().pageNumber);
-    const int guess = m_lesson.selectedChoiceIndex();
-    saveCompletedPageCount(m_lesson.lesson().file, page);
-    saveAnswerResult(m_lesson.lesson().file, page,
-                     guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isCorrect());
 }
 
 void LessonPanel::setPlaybackState(PlaybackState playbackState) {
@@ -281,6 +291,9 @@ void LessonPanel::setPlaybackState(PlaybackState playbackState) {
 /// control, the panel itself takes focus, so that pressing Enter again does not trigger the Back button.
 void LessonPanel::restoreFocus() {
     const QWidget* focused = QApplication::focusWidget();
+    if (m_lesson.isLeft() && !m_whatIf->isAncestorOf(focused)) m_whatIf->setFocus(Qt::OtherFocusReason);
+    if (m_lesson.isLeft()) return;
+
     const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
     if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
 
@@ -305,7 +318,8 @@ void LessonPanel::loadPage() {
     m_loadedPage = m_lesson.position().pageNumber;
     const LessonPage& page = *m_lesson.page();
 
-    const QString question = withNonBreakingPaths(translated(page.question));
+    const QString question =
+        withNonBreakingPaths(translated(page.isExercise() ? m_lesson.lesson().question : page.question));
     const qsizetype last = lastSentenceStart(question);
     m_situation->setWrappedText(question.left(last).trimmed());
     m_situation->setVisible(last > 0);
@@ -327,7 +341,6 @@ void LessonPanel::loadPage() {
         before = button;
     }
 
-    m_task->setTask(translated(page.task));
     const auto count = static_cast<int>(m_lesson.lesson().pages.size());
     m_step->setText(tr("step %1 of %2").arg(m_loadedPage).arg(count));
     m_bar->setFilled(static_cast<int>(m_loadedPage));
@@ -336,7 +349,7 @@ void LessonPanel::loadPage() {
 
 void LessonPanel::refreshChoices() {
     const Stage stage = m_lesson.position().stage;
-    const bool acceptsAnswer = stage == Stage::Question || stage == Stage::Task;
+    const bool acceptsAnswer = (stage == Stage::Question || stage == Stage::Task) && !m_lesson.isLeft();
     const bool isGraded = stage == Stage::Explanation;
     for (int i = 0; i < m_choices.size(); ++i) {
         ChoiceButton& button = *m_choices.at(i);
@@ -358,21 +371,39 @@ void LessonPanel::refreshChoices() {
     }
 }
 
+bool LessonPanel::showsTask() const {
+    const Stage stage = m_lesson.position().stage;
+    const bool isOver = stage == Stage::Finished || stage == Stage::Failed;
+    return m_lesson.page() && !m_lesson.page()->task.text.empty() && !isOver && !m_lesson.isLeft();
+}
+
+void LessonPanel::refreshTask() {
+    if (!showsTask()) return m_task->hide();
+
+    const QString title = m_lesson.page()->isExercise() ? tr("Exercise: %1") : tr("Try it: %1");
+    m_task->setTask(title.arg(translated(m_lesson.page()->task)), taskStatusText(m_lesson, m_index),
+                    m_lesson.isTaskDone());
+}
+
 void LessonPanel::refreshText() {
     const LessonPage* page = m_lesson.page();
     const Stage stage = m_lesson.position().stage;
-    const bool hasTask = page && !page->task.text.empty() && stage != Stage::Finished && stage != Stage::Failed;
-    m_task->setVisible(hasTask && !m_lesson.hasAttempt());
-    m_task->setState(taskStateAt(stage));
+    // The explanation describes the run with the lesson's own rules.
+    const bool isExplained = stage == Stage::Explanation && m_lesson.attempt().restoredRules.empty();
 
     QString verdict;
     QString text;
-    if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
+    if (m_lesson.isLeft()) {
+        text = tr("The ensemble now follows your moves, in a branch that is kept when you return.");
+    } else if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
         verdict = tr("You are viewing history. Press Page Down or Ctrl+End to continue.");
     } else if (m_playbackState == PlaybackState::Paused && stage == Stage::Playing) {
         verdict = tr("The simulation is paused. Press Page Down or Space to see the answer.");
-    } else if (stage == Stage::Question) {
-        text = m_lesson.canContinue() ? tr("Click Next to see what happens.") : QString();
+    } else if (m_lesson.hasAttempt() && !isExplained) {
+        text = attemptDetailsText(m_lesson, m_index);
+    } else if (stage == Stage::Question && page->task.text.empty()) {
+        text =
+            m_lesson.canContinue() ? tr("Click Next to see what happens.") : tr("Paused until you select an answer.");
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
     } else if (stage == Stage::Explanation && m_lesson.selectedChoiceIndex() < 0) {
@@ -384,8 +415,8 @@ void LessonPanel::refreshText() {
         if (!chosen.isCorrect()) text = translated(chosen.feedback) + u"\n\n"_s;
         text += translated(page->explanation);
     } else if (stage == Stage::Failed) {
-        verdict = tr("This step cannot continue. An extra action has probably changed the cluster.");
-        text = tr("Click Back to replay the step.");
+        verdict = tr("The run did not go as this step expects.");
+        text = tr("Click Back to replay the step, with the lesson's own moves in the earlier steps.");
     } else if (stage == Stage::Finished) {
         m_question->setWrappedText(tr("Recap"));
         m_situation->hide();
@@ -393,8 +424,17 @@ void LessonPanel::refreshText() {
         if (const int correct = correctAnswerCount(m_lesson.lesson().file); correct > 0)
             verdict = tr("You answered %1 of %2 correctly.").arg(correct).arg(questions);
         text = translated(m_lesson.lesson().recap.summary);
-        if (text.isEmpty()) text = tr("You have finished this lesson.");
+        if (const int done = completedPageCount(m_lesson.lesson().file); done < std::ssize(m_lesson.lesson().pages)) {
+            verdict =
+                tr("This lesson counts as done once you have done all its steps. Step %1 is still open.").arg(done + 1);
+        } else if (text.isEmpty()) {
+            text = tr("You have finished this lesson.");
+        }
     }
+
+    const bool isNewPage = stage == Stage::Question || (stage == Stage::Task && m_lesson.position().moves.empty());
+    if (m_lesson.attempt().kind == AttemptStart::Kind::NextPage && isNewPage && verdict.isEmpty())
+        verdict = tr("The lesson continues from its own solution of the previous step.");
 
     m_recap->setVisible(stage == Stage::Finished);
     m_verdict->setWrappedText(verdict);
@@ -423,17 +463,33 @@ void LessonPanel::refreshButtons() {
     m_next->setEnabled(stage == Stage::Finished || m_lesson.canContinue());
     m_next->setToolTip(toolTip);
 
-    m_back->setEnabled(backPage() > 0);
-    m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
-    m_doIt->setVisible(stage == Stage::Task && !m_lesson.hasAttempt());
-    m_doIt->setToolTip(toStringList(m_lesson.position().taskCommands).join(u'\n'));
+    const std::size_t backPage = m_lesson.backPage();
+    const bool hasAttempt = m_lesson.hasAttempt();
+    const bool startsOver = hasAttempt && m_lesson.page()->isExercise() && backPage == m_lesson.position().pageNumber;
+    m_back->setText(startsOver ? tr("Start over") : tr("Back"));
+    m_back->setEnabled(backPage > 0);
+    m_back->setToolTip(backPage > 0 ? tr("Replay the lesson up to step %1").arg(backPage) : QString());
+
+    m_doIt->setText(hasAttempt ? tr("Show solution") : tr("Do it for me"));
+    m_doIt->setVisible(hasAttempt ? m_lesson.canShowSolution() : stage == Stage::Task);
+    m_doIt->setToolTip(hasAttempt ? tr("Discard your moves and watch one solution")
+                                  : toStringList(m_lesson.position().taskCommands).join(u'\n'));
+
+    const std::size_t disabledRuleCount = m_index.settings().variant.disabledRules().size();
+    m_hint->setVisible(m_lesson.hasHints());
+    m_undo->setEnabled(m_lesson.canUndoMove());
+    m_replay->setVisible(m_lesson.isTaskDone() && disabledRuleCount > 0);
+    m_replay->setText(disabledRuleCount > 1 ? tr("Replay with the rules on") : tr("Replay with the rule on"));
+    m_attemptButtons->setVisible(hasAttempt && !m_lesson.isLeft());
+    m_navigation->setVisible(!m_lesson.isLeft());
+    m_whatIf->setVisible(m_lesson.isLeft());
 }
 
 /// Hides the parts that the current stage needs least, until the rest fits without scrolling.
 void LessonPanel::collapseToFit() {
     const Stage stage = m_lesson.position().stage;
     const LessonPage* page = m_lesson.page();
-    m_question->show();
+    m_question->setVisible(!m_question->text().isEmpty());
     if (!page || stage == Stage::Failed) return;
     if (stage == Stage::Finished) return m_area->verticalScrollBar()->setValue(0);
 
@@ -446,12 +502,7 @@ void LessonPanel::collapseToFit() {
         group << m_choices.at(i);
     }
 
-    QList<QWidget*> task;
-    if (m_lesson.hasAttempt()) {
-        task << m_attempt;
-    } else if (!page->task.text.empty()) {
-        task << m_task;
-    }
+    const QList<QWidget*> task = showsTask() ? QList<QWidget*>{m_task} : QList<QWidget*>();
     const QList<QWidget*> situation = m_situation->text().isEmpty() ? QList<QWidget*>() : QList<QWidget*>{m_situation};
 
     for (QWidget* part : otherChoices + gradedChoices + task + situation)
@@ -463,10 +514,7 @@ void LessonPanel::collapseToFit() {
     if (stage == Stage::Question) expendable = Groups{task};
     if (stage == Stage::Explanation) expendable = Groups{task, otherChoices, situation, {m_question}, gradedChoices};
     if (stage != Stage::Explanation && m_lesson.hasAttempt()) expendable << gradedChoices;
-
-    // The card has the only button that replays the moves with the rule on.
-    const bool offersReplay = m_lesson.hasAttempt() && !m_index.settings().variant.disabledRules().empty();
-    if (offersReplay) expendable.removeAll(task);
+    if (page->isExercise() && stage == Stage::Explanation) expendable = Groups{situation, {m_question}, task};
 
     const QWidget& inside = *m_area->widget();
     for (const QList<QWidget*>& group : expendable) {

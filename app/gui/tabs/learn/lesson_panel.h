@@ -1,4 +1,4 @@
-// The panel beside a lesson's topology view. It shows the question, choices, task, explanation and navigation buttons.
+// The panel beside a lesson or an exercise. It shows the question, choices, task, explanation and navigation buttons.
 #pragma once
 
 #include <QWidget>
@@ -22,7 +22,6 @@ class WrappedLabel;
 namespace qs::tabs {
 
 class ChoiceButton;
-class ExerciseCard;
 class QuorumDiagram;
 class StepBar;
 class TaskCard;
@@ -44,8 +43,6 @@ public:
     void setNextLesson(const QString& question);
 
 signals:
-    /// Requests that the lesson be replayed up to the start of the given page.
-    void backRequested(int page);
     void lessonListRequested();
     void nextLessonRequested();
     void rulesRequested();
@@ -58,19 +55,19 @@ protected:
 private:
     void createHeader(QVBoxLayout& column);
     void createBody(QVBoxLayout& column);
+    QWidget* createAttemptButtons();
     QWidget* createRecap();
     void createFooter(QVBoxLayout& column);
     void refresh();
     void loadPage();
     void refreshChoices();
+    void refreshTask();
     void refreshText();
     void refreshButtons();
     void refreshQuorums();
     void collapseToFit();
-    void saveProgress();
     void restoreFocus();
-    /// Returns the page that the Back button goes to, or 0 if there is none.
-    int backPage() const;
+    bool showsTask() const;
     void advance();
 
     LessonState& m_lesson;
@@ -87,11 +84,16 @@ private:
     QVBoxLayout* m_answers = nullptr;
     QList<ChoiceButton*> m_choices;
     TaskCard* m_task = nullptr;
-    ExerciseCard* m_attempt = nullptr;  ///< Replaces m_task once a task with a goal has begun.
+    QWidget* m_attemptButtons = nullptr;
+    QToolButton* m_hint = nullptr;
+    QToolButton* m_undo = nullptr;
+    QToolButton* m_replay = nullptr;
     ui::WrappedLabel* m_verdict = nullptr;
     ui::WrappedLabel* m_explanation = nullptr;
     QuorumDiagram* m_quorums = nullptr;
     QWidget* m_recap = nullptr;
+    QWidget* m_whatIf = nullptr;  ///< Replaces m_navigation in another branch.
+    QWidget* m_navigation = nullptr;
     ui::PageButton* m_back = nullptr;
     ui::PageButton* m_doIt = nullptr;
     ui::PageButton* m_next = nullptr;

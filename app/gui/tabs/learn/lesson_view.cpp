@@ -5,7 +5,6 @@
 #include "app/gui/tabs/learn/lesson_panel.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/task_hint_overlay.h"
-#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/views/topology/topology_canvas.h"
@@ -39,11 +38,6 @@ LessonView::LessonView(const model::ViewContext& context, LessonState& lesson, c
     connect(&context.live, &model::LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
     showLock();
     ui::onFontChange(this, [this] { updatePanel(); });
-
-    // An exercise is on the Explore tab, so this tab is free for the list.
-    ui::onEvent(this, QEvent::Show, [this] {
-        if (m_lesson.isAtExercise()) showList();
-    });
 }
 
 /// The panel's width depends on the font size, so the panel is recreated when the font changes.
@@ -57,8 +51,6 @@ void LessonView::updatePanel() {
 
     m_panel = new LessonPanel(m_lesson, m_context.run.index);
     m_player->layout()->addWidget(m_panel);
-    connect(m_panel, &LessonPanel::backRequested, this,
-            [this](int page) { m_hooks.openLesson(m_lesson.lesson().file, page); });
     connect(m_panel, &LessonPanel::lessonListRequested, this, &LessonView::showList);
     connect(m_panel, &LessonPanel::rulesRequested, this, m_hooks.toggleRules);
     connect(m_panel, &LessonPanel::hurryRequested, this, m_hooks.hurry);
@@ -79,44 +71,26 @@ void LessonView::updatePlaybackState() {
     showHint();
 }
 
-/// Updates the hint. If the lesson failed because the student injected a fault after an explanation, replays the lesson
-/// up to the next step instead.
 void LessonView::onLessonChanged() {
-    const LessonPosition& position = m_lesson.position();
-    const Stage before = std::exchange(m_stage, position.stage);
-    m_context.run.viewState.setAwaitingPrediction(position.stage == Stage::Question);
-    if (before == Stage::Explanation && position.stage == Stage::Failed)
-        return m_hooks.openLesson(m_lesson.lesson().file, static_cast<int>(position.pageNumber));
-
-    const bool wasAtExercise = std::exchange(m_isAtExercise, m_lesson.isAtExercise());
-    if (wasAtExercise && !m_isAtExercise) setCurrentWidget(m_player);
+    m_context.run.viewState.setAwaitingPrediction(m_lesson.position().stage == Stage::Question && !m_lesson.isLeft());
     showHint();
 }
 
 void LessonView::showHint() {
     const model::TraceIndex& index = m_context.run.index;
-    if (!index.isLive()) return m_hint->setHint({});
+    if (!index.isLive() || m_lesson.isLeft()) return m_hint->setHint({});
 
     m_hint->setHint(hintForTask(m_lesson.position().taskCommands, index.tables(), index.liveState().sites()));
 }
 
+/// Switches to the Recipes view once the lesson's clients share a lock.
 void LessonView::showLock() {
-    if (m_lock || !m_hooks.lockView.createView) return;
-    if (!m_context.run.index.liveState().recipes().recipeConfig(command::Recipe::Lock)) return;
+    if (m_lesson.isLeft() || !m_context.run.index.liveState().recipes().recipeConfig(command::Recipe::Lock)) return;
 
-    m_lock = new QWidget;
-    QWidget* clients = m_hooks.lockView.createView();
+    disconnect(&m_context.run.index, &model::TraceIndex::updated, this, &LessonView::showLock);
+    m_context.run.viewState.setRecipesShown(true);
     // Hide the recipe selector, because the lesson chooses the recipe.
-    clients->findChild<QWidget*>(u"recipeHead"_s)->hide();
-
-    ui::vbox(m_lock, ui::NoMargins, {m_hooks.lockView.createButtonRow(), {clients, 1}})->setSpacing(0);
-
-    delete m_player->layout()->replaceWidget(m_mainView, m_lock);
-
-    // Hiding the focused widget would act like the Tab key, and draw a focus ring.
-    if (m_mainView->isAncestorOf(focusWidget())) clients->setFocus();
-    m_mainView->hide();
-    setFocusProxy(m_lock);
+    if (auto* selector = m_mainView->findChild<QWidget*>(u"recipeHead"_s)) selector->hide();
 }
 
 void LessonView::showList() {
@@ -124,10 +98,7 @@ void LessonView::showList() {
 
     LessonList* list = createLessonList(m_hooks, &m_lesson);
     m_list = list;
-    connect(list, &LessonList::returnRequested, this, [this] {
-        if (m_lesson.isAtExercise()) return m_hooks.showExercise();
-        setCurrentWidget(m_player);
-    });
+    connect(list, &LessonList::returnRequested, this, &LessonView::showLesson);
 
     addWidget(list);
     setCurrentWidget(list);

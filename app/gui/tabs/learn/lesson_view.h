@@ -1,5 +1,4 @@
-// Displays either the lesson list or a lesson, with the topology view on the left and the questions on the right. Once
-// the run's clients share a lock, the lock view replaces the topology view.
+// Displays either the lesson list or a lesson, with the view of the Explore tab on the left and the panel on the right.
 #pragma once
 
 #include <QStackedWidget>
@@ -16,6 +15,7 @@ class LessonView : public QStackedWidget {
 public:
     LessonView(const model::ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
     void showList();
+    void showLesson() { setCurrentWidget(m_player); }
 
 private:
     void updatePanel();
@@ -32,12 +32,7 @@ private:
     QWidget* m_player;
     LessonPanel* m_panel = nullptr;
     qreal m_fontScale = 0;  ///< The fontScale() for which the panel was created.
-    /// The lock view that replaces m_mainView, or null if the clients share no lock.
-    QWidget* m_lock = nullptr;
     QWidget* m_list = nullptr;
-    /// The lesson's stage at the last call to onLessonChanged().
-    LessonPosition::Stage m_stage = LessonPosition::Stage::Playing;
-    bool m_isAtExercise = false;  ///< LessonState::isAtExercise() at that call.
 };
 
 }  // namespace qs::tabs

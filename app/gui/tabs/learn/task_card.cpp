@@ -21,6 +21,8 @@ constexpr int CheckBoxGap = 14;
 
 TaskCard::TaskCard(QWidget* parent)
     : QWidget(parent), m_title(new ui::WrappedLabel(this)), m_note(ui::muted(new ui::WrappedLabel(this))) {
+    m_title->setObjectName(QStringLiteral("taskTitle"));
+    m_note->setObjectName(QStringLiteral("taskStatus"));
     m_title->setFont(ui::boldFont(ui::FontSize::Body));
     m_note->setFont(ui::uiFont(ui::FontSize::Table));
     auto* column = ui::vbox(this,
@@ -30,19 +32,10 @@ TaskCard::TaskCard(QWidget* parent)
     column->setSpacing(2);
 }
 
-void TaskCard::setTask(const QString& text) {
-    m_title->setWrappedText(tr("Try it: %1").arg(text));
-}
-
-void TaskCard::setState(State state) {
-    m_done = state == State::Done;
-    if (m_done) {
-        m_note->setWrappedText(tr("Done."));
-    } else if (state == State::Upcoming) {
-        m_note->setWrappedText(tr("Select an answer above first."));
-    } else {
-        m_note->setWrappedText(tr("Paused until you complete the task."));
-    }
+void TaskCard::setTask(const QString& title, const QString& status, bool isDone) {
+    m_title->setWrappedText(title);
+    m_note->setWrappedText(status);
+    m_done = isDone;
     update();
 }
 

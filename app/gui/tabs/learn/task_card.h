@@ -15,11 +15,7 @@ class TaskCard : public QWidget {
 public:
     explicit TaskCard(QWidget* parent = nullptr);
 
-    /// The state is Upcoming until the student has answered the question.
-    enum class State { Upcoming, Active, Done };
-
-    void setTask(const QString& text);
-    void setState(State state);
+    void setTask(const QString& title, const QString& status, bool isDone);
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -177,7 +177,6 @@ private slots:
 
         lesson.state.selectChoice(1 - choice);  // too late
         QCOMPARE(lesson.state.selectedChoiceIndex(), choice);
-        QCOMPARE(correctAnswerCount(lesson.state.lesson().file), choice == RightChoice ? 1 : 0);
     }
 
     void explainsHowToContinueFromPauseAndHistory() {
@@ -195,12 +194,13 @@ private slots:
 
     void backReturnsToStartOfStep() {
         ShownLesson lesson;
-        QSignalSpy back(&lesson.panel, &LessonPanel::backRequested);
+        std::size_t page = 0;
+        connect(&lesson.state, &LessonState::restartRequested, this, [&page](std::size_t wanted) { page = wanted; });
         QVERIFY(!lesson.button("lessonBack").isEnabled());
 
         lesson.click("lessonChoice1");
         lesson.click("lessonBack");
-        QCOMPARE(back.takeFirst().first().toInt(), 1);
+        QCOMPARE(std::exchange(page, 0), 1UZ);
 
         const auto& task = test::child(lesson.panel, "lessonTask");
         QVERIFY(task.isVisible());
@@ -209,11 +209,11 @@ private slots:
 
         lesson.state.setPosition({2, Stage::Question});
         lesson.click("lessonBack");
-        QCOMPARE(back.takeFirst().first().toInt(), 1);
+        QCOMPARE(std::exchange(page, 0), 1UZ);
 
         lesson.state.setPosition({2, Stage::Failed});
         lesson.click("lessonBack");
-        QCOMPARE(back.takeFirst().first().toInt(), 2);
+        QCOMPARE(page, 2UZ);
     }
 
     /// The hint uses the labels of the node's context menu.
@@ -256,10 +256,18 @@ private slots:
         QVERIFY(!next->wasGoalReached);
     }
 
+    void stepCountsOnceTheEarlierOnesAreDone() {
+        const QString file = u"three.scenario"_s;
+        saveCompletedPage(file, 3);
+        QCOMPARE(completedPageCount(file), 0);
+        saveCompletedPage(file, 1);
+        QCOMPARE(completedPageCount(file), 1);
+        saveCompletedPage(file, 2);
+        QCOMPARE(completedPageCount(file), 3);
+    }
+
     void progressIsKeyedByFileName() {
-        ShownLesson lesson;
-        lesson.click("lessonChoice1");
-        lesson.state.setPosition({1, Stage::Explanation});
+        saveCompletedPage(u"/somewhere/two.scenario"_s, 1);
         QCOMPARE(completedPageCount(u"/elsewhere/two.scenario"_s), 1);
 
         saveCompletedPageCount(u"two.scenario"_s, 0);
