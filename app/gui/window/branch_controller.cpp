@@ -205,6 +205,8 @@ BranchController::BranchController(backend::BackendHandle& handle, model::Run& r
         publish();
     });
 
+    connect(&handle.backend().scenarioSignals, &backend::ScenarioSignals::lessonLeft, this,
+            &BranchController::forkFromLesson);
     connect(&handle.backend().runSignals, &backend::RunSignals::runReplaced, this, &BranchController::storePrevious);
     connect(&handle.backend().runSignals, &backend::RunSignals::runNotReplaced, this, [this](const Text& reason) {
         m_change.reset();
@@ -250,18 +252,50 @@ void BranchController::fork(bool isActionPending) {
     request({Fork{isActionPending}, {m_run.index.now(), m_run.index.shownState().seq()}});
 }
 
+void BranchController::forkFromLesson(const scenario::Scenario& previous) {
+    // The move has already been made, so it cannot be refused as an action in history is.
+    if (m_tree.headers().size() >= scenario::MaxBranches) {
+        const std::size_t newest = m_tree.headers().size() - 1;
+        emit m_live.noticePosted(
+            tr("This run has too many branches, so the branch \"%1\" was deleted.").arg(m_state.labelOf(newest)));
+        remove(newest);
+    }
+
+    const VirtualTime time = m_run.index.liveState().now();
+    m_tree.fork(previous, time, {tr("from %1").arg(toQString(time)).toStdString()});
+    m_isAwaitingName = true;
+    publish();
+}
+
+void BranchController::restartLesson(LessonStart start, bool removesCurrent, std::function<void()> onFinished) {
+    const bool removesPrevious = removesCurrent && m_tree.current() != LessonBranch;
+    request({.kind = Switch{.branch = LessonBranch, .removesPrevious = removesPrevious, .lesson = std::move(start)},
+             .position = {VirtualTime::never()},
+             .onFinished = std::move(onFinished)});
+}
+
+void BranchController::undoLastMove(std::function<void()> onFinished) {
+    request({.kind = UndoMove{}, .position = {VirtualTime::never()}, .onFinished = std::move(onFinished)});
+}
+
 void BranchController::addCaption(const QString& caption) {
     if (caption.isEmpty()) return;
     m_run.markModified();
 
+    // A replay with the caption would end the lesson.
+    if (m_isLessonInProgress && m_tree.current() == LessonBranch) m_run.viewState.setCursor({});
     if (m_run.index.isLive() || m_state.mode() != BranchMode::Ready)
         return m_handle.call(&backend::RunRecorder::showCaption, caption);
     request({InsertCaption{caption}, displayedMoment(m_run.index)});
 }
 
 void BranchController::request(const Change& change) {
-    const bool changesNothing = change.asSwitch() && change.asSwitch()->branch == m_tree.current();
-    if (m_state.mode() != BranchMode::Ready || changesNothing) return;
+    if (m_state.mode() != BranchMode::Ready) return;
+    if (const Switch* target = change.asSwitch(); target && !target->lesson) {
+        if (target->branch == m_tree.current()) return;
+        if (m_isLessonInProgress && target->branch == LessonBranch)
+            return emit lessonReturnRequested(target->removesPrevious);
+    }
 
     const auto clientCount = static_cast<int>(m_live.externalClients().size());
     if (clientCount == 0) return start(change);
@@ -286,9 +320,15 @@ void BranchController::start(const Change& change) {
 
     if (const auto* caption = std::get_if<InsertCaption>(&change.kind))
         return m_handle.call(&backend::BranchControl::insertCaption, change.position, caption->text);
-    if (const Switch* target = change.asSwitch())
-        return m_handle.call(&backend::BranchControl::switchTo, m_tree.runOf(target->branch));
-    m_handle.call(&backend::BranchControl::rewindTo, change.position);
+    if (std::holds_alternative<UndoMove>(change.kind)) return m_handle.call(&backend::BranchControl::undoLastMove);
+
+    const Switch* target = change.asSwitch();
+    if (!target) return m_handle.call(&backend::BranchControl::rewindTo, change.position);
+    if (!target->lesson) return m_handle.call(&backend::BranchControl::switchTo, m_tree.runOf(target->branch));
+
+    show(nullptr);  // The lesson decides what is shown beside each page.
+    m_handle.call(&backend::BranchControl::restartLesson, target->lesson->lesson, target->lesson->page,
+                  target->lesson->attempt);
 }
 
 void BranchController::storePrevious(const scenario::Scenario& previous) {
@@ -324,12 +364,13 @@ bool BranchController::finishReplay() {
     }
 
     const bool isInHistory = change.position.time < m_run.index.extent().endTime;
-    const bool showsPosition = target ? isInHistory : !change.isFork();
+    const bool showsPosition = target ? isInHistory : std::holds_alternative<InsertCaption>(change.kind);
     if (showsPosition) m_run.viewState.setCursor(change.position);
     if (target && target->removesPrevious) remove(*change.previous);
 
     const bool isActionPending = change.isFork() && std::get<Fork>(change.kind).isActionPending;
     if (isActionPending) m_run.viewState.setCursor({});  // The user may have moved it during the replay.
+    if (change.onFinished) change.onFinished();
     emit m_state.replayFinished(isActionPending);
     return true;
 }
@@ -349,6 +390,8 @@ void BranchController::nameAfterCommand(const command::Command& command) {
 
 void BranchController::remove(std::size_t index) {
     if (m_state.mode() != BranchMode::Ready) return;
+    if (m_isLessonInProgress && index == LessonBranch)
+        return emit m_live.noticePosted(tr("This branch is the lesson, so it cannot be deleted."));
     if (index == m_tree.current())
         return request({Switch{.branch = m_state.closestRelative(), .removesPrevious = true}, {VirtualTime::never()}});
 

@@ -6,9 +6,13 @@
 // 2. start() enters the Replaying mode, and asks the backend to replace its run.
 // 3. storePrevious() receives the replaced run, and updates the tree. If the backend refuses, the change ends instead.
 // 4. finishReplay() runs when the new run has caught up. It restores the Ready mode, the comparison and the cursor.
+//
+// A lesson in progress is the first branch. An unplanned move starts another one without a replay, because the backend
+// only has to drop the lesson's remaining steps.
 #pragma once
 
 #include <QObject>
+#include <functional>
 #include <variant>
 
 #include "app/backend/api/backend_handle.h"
@@ -39,6 +43,23 @@ public:
     /// Adds a caption at the displayed moment. In history, this replays the current branch with the caption.
     void addCaption(const QString& caption);
 
+    static constexpr std::size_t LessonBranch = 0;
+    struct LessonStart {
+        scenario::Scenario lesson;
+        std::size_t page = 1;
+        AttemptStart attempt;
+    };
+    /// While this is on, LessonBranch cannot be removed, and a switch to it only emits lessonReturnRequested().
+    void setLessonInProgress(bool on) { m_isLessonInProgress = on; }
+    /// Replaces LessonBranch with a new run of the lesson, and switches to it. `onFinished` is called once the run has
+    /// its trace, and is paused. It is not called if the change is refused or canceled.
+    void restartLesson(LessonStart start, bool removesCurrent, std::function<void()> onFinished);
+    /// Removes the user's last move from the current branch. `onFinished` is as in restartLesson().
+    void undoLastMove(std::function<void()> onFinished);
+
+signals:
+    void lessonReturnRequested(bool removesCurrent);
+
 private:
     class ComparedRun;
     class ComparedBranch;
@@ -50,23 +71,27 @@ private:
     struct Switch {
         std::size_t branch;
         bool removesPrevious = false;
+        std::optional<LessonStart> lesson = {};  ///< Played instead of the branch's stored run.
     };
+    struct UndoMove {};
     /// Replays the current branch with one more caption.
     struct InsertCaption {
         QString text;
     };
     /// A change for which the backend replaces its run.
     struct Change {
-        std::variant<Fork, Switch, InsertCaption> kind;
+        std::variant<Fork, Switch, InsertCaption, UndoMove> kind;
         /// Where the new branch starts, what to show of the other branch, or where the caption goes.
         Cursor position;
         std::optional<std::size_t> previous = {};  ///< The branch that was current. Set once the run has been replaced.
+        std::function<void()> onFinished = {};
 
         bool isFork() const { return std::holds_alternative<Fork>(kind); }
         const Switch* asSwitch() const { return std::get_if<Switch>(&kind); }
     };
 
     void fork(bool isActionPending);
+    void forkFromLesson(const scenario::Scenario& previous);
     /// Starts the change. If external clients are connected, asks the user first.
     void request(const Change& change);
     void start(const Change& change);
@@ -89,6 +114,7 @@ private:
     backend::HistoryPagerOptions m_pagerOptions;
     std::optional<Change> m_change;  ///< The change that is in progress.
     bool m_isAwaitingName = false;   ///< The current branch is new, and will be named after its first command.
+    bool m_isLessonInProgress = false;
     std::unique_ptr<ComparedRun> m_compared;
     ui::SingleShotTimer m_paintDelay{this, [this] { setPainting(true); }};  ///< Active while the window is not painted.
 };

@@ -1,48 +1,72 @@
-// Connects the lesson that the window shows to the backend that plays it, and adapts the playback to the lesson.
+// Connects the lesson that the window shows to the backend that plays it. It adapts the playback to the lesson, saves
+// the student's progress, and leads back from the branches in which the user has left the lesson.
 #pragma once
 
-#include "app/backend/api/backend_handle.h"
+#include <QPointer>
+
 #include "app/common/lesson_state.h"
+#include "app/gui/window/branch_controller.h"
 #include "app/gui/window/open_request.h"
-#include "app/model/run/live_status.h"
 
 namespace qs::window {
+
+class MainWindow;
 
 class LessonController : public QObject {
     Q_OBJECT
 public:
     /// `options` are those of the backend. All other references must outlive this object.
-    LessonController(backend::BackendHandle& handle, model::LiveStatus& live, LessonState& lesson,
-                     const backend::SimulatorBackendOptions& options);
+    LessonController(backend::BackendHandle& handle, BranchController& branches, model::LiveStatus& live,
+                     LessonState& lesson, const backend::SimulatorBackendOptions& options);
+    ~LessonController() override;
 
-    bool isFinished() const { return m_lesson.position().stage == LessonPosition::Stage::Finished; }
-    /// Tells the student what to do instead of an action that the lesson has refused.
-    QString offTaskHint() const;
-
-signals:
-    void advanced();
-    /// Emitted when the lesson turns to another page, to its recap, or fails before its first page.
-    void pageTurned();
-    /// The lesson cannot continue while the run is paused, and an exercise pauses the run at its goal.
-    void pauseRequested(bool isPaused);
-    /// Requests the run of another attempt.
-    void restartRequested(const qs::window::ScenarioFile& file);
+    /// Must be called before control returns to the event loop, and again for each window that replaces this one.
+    void setWindow(MainWindow& window);
 
 private:
-    /// Shows the position that the backend has reached.
-    void follow(const LessonPosition& position);
-    /// Adapts the playback and the saved progress to the attempt at a goal. `before` is the previous position.
-    void followAttempt(const LessonPosition& before);
+    /// What the user has done in another branch since it became current.
+    struct Visit {
+        std::size_t branch = BranchController::LessonBranch;
+        bool isNewBranch = false;  ///< The branch has no other moves than those of this visit.
+        std::size_t moveCount = 0;
+        /// The client that the last move has started. A request of that client is a part of the same move.
+        std::optional<std::string> newClient = {};
+    };
+
+    /// Shows m_reported, unless the run is being replaced.
+    void follow();
+    /// Adapts everything else to the lesson's new position. `before` is the previous one.
+    void onPositionShown(const LessonPosition& before);
+    void saveProgress();
+    void followBranches();
+    void countMove(const command::Command& command, bool ok);
     void continueLesson();
-    void restart(std::size_t page, const AttemptStart& attempt);
-    /// Ends an exercise when the student resumes the run after its goal, so that the simulation can continue.
-    void finishIfResumed();
+    void resume();
+    void restart(std::size_t page, AttemptStart attempt);
+    CommandsByPage ownCommandsFor(std::size_t page) const;
+    /// Like LessonState::returnToStep(), but also deletes the current branch.
+    void returnAndRemoveBranch();
+    void undoInBranch();
+    /// Restores the pause and the manual delivery of `speed`, after a replay has paused the run.
+    void continueAt(const SpeedSettings& speed);
+    void updateWindow();
+    bool isReplaying() const { return m_live.branches().mode() == model::BranchState::Mode::Replaying; }
+    bool isFinished() const { return m_lesson.position().stage == LessonPosition::Stage::Finished; }
 
     backend::BackendHandle& m_handle;
+    BranchController& m_branches;
     model::LiveStatus& m_live;
     LessonState& m_lesson;
-    const scenario::Scenario m_scenario;  ///< The lesson with all of its branches and its own rules.
-    bool m_isPausedAtGoal = false;        ///< The run is paused because the last exercise has reached its goal.
+    const scenario::Scenario m_wholeLesson;   ///< The lesson with all of its branches and its own rules.
+    const scenario::Scenario m_played;        ///< Its first branch, with the rules of this run.
+    const std::vector<Rule> m_restoredRules;  ///< A run cannot change them.
+    MainWindow* m_window = nullptr;
+    QPointer<QWidget> m_bar;    ///< Stands in for the lesson panel on other tabs.
+    LessonPosition m_reported;  ///< The backend's latest position.
+    CommandsByPage m_ownCommands;
+    Visit m_visit;
+    std::size_t m_branchCount;
+    bool m_removesBranch = false;  ///< Set during returnAndRemoveBranch().
 };
 
 }  // namespace qs::window

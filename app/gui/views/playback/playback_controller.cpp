@@ -173,6 +173,11 @@ void PlaybackController::setPaused(bool paused) {
     requestSpeed(wanted);
 }
 
+void PlaybackController::setHeldByLesson(bool isHeld) {
+    m_isHeldByLesson = isHeld;
+    refreshPause();
+}
+
 void PlaybackController::togglePause() {
     if (m_player->isPlaying()) {
         m_isPausedForHistory = false;
@@ -189,6 +194,9 @@ void PlaybackController::togglePause() {
     } else if ((speedSetting().paused || m_state.replay()) && !m_index.isLive()) {
         m_isPausedForHistory = speedSetting().paused;
         m_player->play();
+    } else if (m_isHeldByLesson && m_index.isLive()) {
+        emit lessonReleaseRequested();
+        setPaused(false);
     } else {
         setPaused(!speedSetting().paused);
     }
@@ -392,6 +400,8 @@ void PlaybackController::refreshPause() {
         return m_pause->setState(Running, tr("Pause the view. The servers keep running (Space)."));
     }
 
+    if (m_isHeldByLesson && m_index.isLive())
+        return m_pause->setState(Paused, tr("The lesson is waiting for you. Let the time run in a branch (Space)."));
     if (speedSetting().paused)
         return m_pause->setState(Paused,
                                  m_index.isLive() ? QString() : tr("Replay from here to the live state (Space)"));

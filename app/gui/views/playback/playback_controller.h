@@ -38,6 +38,8 @@ public:
     void replayRequest(quint64 callSeq);
     /// Plays the history from `time` on.
     void replayFrom(VirtualTime time);
+    /// While a lesson holds the clock, the run is shown as paused, and resuming it emits lessonReleaseRequested().
+    void setHeldByLesson(bool isHeld);
 
 public slots:
     /// Pauses or resumes the run. Resuming also turns off manual delivery and returns from history to the live state.
@@ -79,6 +81,7 @@ signals:
     void runUntilRequested(const qs::StopCondition& goal);
     /// Emitted by handleGoalReached() when the run has paused at its goal.
     void goalReached();
+    void lessonReleaseRequested();
 
 private:
     void makeSpeedMenu();
@@ -120,6 +123,7 @@ private:
     bool m_isRunningToGoal = false;
     bool m_pauseOnce = false;  ///< Pause only at the next caption, not at every caption.
     bool m_isHurrying = false;
+    bool m_isHeldByLesson = false;
     std::optional<Cursor> m_pausedCursor;  ///< Where Pause has last stopped the live view of real processes.
     double m_requestedTempo = 0;           ///< The tempo that the backend has, or 0 if that is unknown.
     bool m_wasRunningBeforeReplay = false;

@@ -1,6 +1,8 @@
-// Tests tasks with a goal in a live window: solving, undoing, hints, the solution, replays and switching rules.
+// Tests lessons and exercises in a live window: solving, undoing, hints, the solution, replays, switching rules, and
+// the branches that unplanned moves open.
 #include <QAbstractButton>
 #include <QAction>
+#include <QFileInfo>
 #include <QLabel>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -92,6 +94,7 @@ explain "second explanation"
 /// A live window with the student's own scenario file.
 class Student : public test::LiveWindow {
 public:
+    Student() : LiveWindow({.pace = Pace::Fixed, .factor = 50}) {}
     /// Opens an ensemble with the default settings if `text` is empty.
     explicit Student(const char* text, double speed = 10) : LiveWindow({.pace = Pace::Fixed, .factor = speed}) {
         if (*text != 0) {
@@ -101,8 +104,17 @@ public:
         start();
     }
 
+    /// Opens a built-in lesson as a link does, and waits for the page.
+    bool opens(const QString& name, std::size_t page) {
+        const scenario::Scenario lesson = backend::readScenario(builtInScenarioFile(name)).value();
+        open(withScenario(options, {.scenario = lesson, .startPage = page}));
+        return test::eventually([&] { return position().pageNumber == page && index().records().lastSeq() > 0; });
+    }
+
     QString file() const { return m_directory.filePath(u"own.scenario"_s); }
-    const LessonPosition& position() { return window().lesson()->position(); }
+    LessonState& lesson() { return *window().lesson(); }
+    const LessonPosition& position() { return lesson().position(); }
+    VirtualTime now() { return index().liveState().now(); }
     QString tab() { return frame().currentTab().name; }
     bool isAlive(int node) { return index().liveState().node(test::nodeId(node)).isAlive; }
 
@@ -123,8 +135,46 @@ public:
         submit(line);
         return test::eventually([&] { return countMoves(position().moves) > before; });
     }
+    bool reaches(Stage stage) {
+        return test::eventually([&] { return position().stage == stage; });
+    }
+    /// Calls `action`, and returns whether the same window then shows another trace.
+    bool replays(const std::function<void()>& action) {
+        const QSignalSpy finished(&branches(), &model::BranchState::replayFinished);
+        action();
+        return test::eventually([&] { return !finished.isEmpty(); });
+    }
     bool restartsByButton(const char* name) {
+        return inTab(name).isVisibleTo(&window()) && replays([&] { clickInTab(name); });
+    }
+    /// A run cannot change its rules, so another one replaces it.
+    bool changesRulesByButton(const char* name) {
         return inTab(name).isVisibleTo(&window()) && isReplacedBy([&] { clickInTab(name); });
+    }
+    /// Selects the first answer, and waits for the task or the explanation.
+    bool answers() {
+        clickInTab("lessonChoice1");
+        if (lesson().page()->task.text.empty()) clickInTab("lessonNext");
+        return reaches(lesson().page()->task.text.empty() ? Stage::Explanation : Stage::Task);
+    }
+    bool letsLessonDoTask() {
+        clickInTab("lessonDoIt");
+        return reaches(Stage::Explanation);
+    }
+    bool goesToNextStep() {
+        const std::size_t next = position().pageNumber + 1;
+        clickInTab("lessonNext");
+        return test::eventually([&] { return position().pageNumber == next; });
+    }
+    bool hasLeftLesson() {
+        return test::eventually([&] { return lesson().isLeft(); });
+    }
+    bool seesTimePass() {
+        const VirtualTime later = now() + VirtualTime::ofMs(100);
+        return test::eventually([&] { return now() > later; });
+    }
+    bool seesLeader(int node) {
+        return test::eventually([&] { return index().liveState().leader() == test::nodeId(node); });
     }
     bool switchesRule(Rule rule, bool isOn) {
         return isReplacedBy([&] { emit live().ruleSwitchRequested(rule, isOn); });
@@ -143,33 +193,29 @@ private slots:
         Student student(PlaceVoters);
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.move("sites East=1,2,3 West=4 North=5"));
-        EVENTUALLY_COMPARE(student.text("exerciseStatus"),
+        EVENTUALLY_COMPARE(student.text("taskStatus"),
                            u"Moves so far: 1. If East fails, it leaves 2 of 5 voters, which is not a quorum."_s);
     }
 
     void ownSolutionCompletesExercise() {
         Student student(TwoCrashes);
         QVERIFY(student.reaches(Attempt::Open));
-        QCOMPARE(student.tab(), u"explore"_s);
-        QVERIFY(student.text("exerciseGoal").contains(u"crash two nodes"));
-        QVERIFY(!student.inTab("exerciseNext").isVisible());
-        QVERIFY(student.inTab("exerciseSummary").isHidden());
+        QCOMPARE(student.tab(), u"learn"_s);
+        QVERIFY(student.text("taskTitle").contains(u"crash two nodes"));
+        QVERIFY(!student.inTab("lessonNext").isEnabled());
 
         QVERIFY(student.move("kill 3"));
         QCOMPARE(tabs::completedPageCount(student.file()), 0);
         QVERIFY(student.move("kill 2"));
         QVERIFY(student.reaches(Attempt::Reached));
-        QCOMPARE(student.text("exerciseDetails"), u"explanation"_s);
-        QCOMPARE(student.text("exerciseSummary"), u"summary"_s);
-        QCOMPARE(student.text("exerciseTerms"), u"Term: definition"_s);
+        QCOMPARE(student.text("lessonWords"), u"explanation"_s);
         QCOMPARE(tabs::completedPageCount(student.file()), 1);
 
-        QVERIFY(student.live().speedSetting().paused);
-        student.trigger("transportPause");
-        EVENTUALLY_VERIFY(student.position().stage == Stage::Finished);
+        student.clickInTab("lessonNext");
+        QVERIFY(student.reaches(Stage::Finished));
+        QCOMPARE(student.text("lessonWords"), u"summary"_s);
 
-        student.clickInTab("exerciseNext");
-        QCOMPARE(student.tab(), u"learn"_s);
+        student.clickInTab("lessonNext");
         QVERIFY(student.inTab("lessonList").isVisibleTo(&student.window()));
     }
 
@@ -179,22 +225,22 @@ private slots:
         QVERIFY(!student.inTab("exerciseUndo").isEnabled());
 
         student.clickInTab("exerciseHint");
-        QVERIFY(student.text("exerciseDetails").endsWith(u"first hint"));
+        QVERIFY(student.text("lessonWords").endsWith(u"first hint"));
         QVERIFY(student.move("kill 1"));
         QVERIFY(student.move("restart 1"));
 
-        QVERIFY(student.isReplacedBy([&] { student.trigger("undoMove"); }));
+        QVERIFY(student.replays([&] { student.trigger("undoMove"); }));
         QVERIFY(student.reaches(Attempt::Open));
         QCOMPARE(countMoves(student.position().moves), 1UZ);
         EVENTUALLY_VERIFY(student.isAlive(2) && !student.isAlive(1));
 
         student.clickInTab("exerciseHint");
-        QVERIFY(student.text("exerciseDetails").endsWith(u"second hint"));
+        QVERIFY(student.text("lessonWords").endsWith(u"second hint"));
         student.clickInTab("exerciseHint");
-        QVERIFY(student.text("exerciseDetails").endsWith(u"first hint"));
+        QVERIFY(student.text("lessonWords").endsWith(u"first hint"));
         student.clickInTab("exerciseHint");
 
-        QVERIFY(student.restartsByButton("exerciseStartOver"));
+        QVERIFY(student.restartsByButton("lessonBack"));
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.position().moves.empty());
         EVENTUALLY_VERIFY(student.isAlive(1));
@@ -205,7 +251,7 @@ private slots:
         QVERIFY(file.open(QIODevice::ReadOnly));
         Student student(file.readAll().constData());
         QVERIFY(student.reaches(Attempt::Open));
-        QVERIFY(student.restartsByButton("exerciseSolution"));
+        QVERIFY(student.restartsByButton("lessonDoIt"));
         EVENTUALLY_VERIFY(student.position().stage == Stage::Explanation);
 
         const analysis::RequestTracker& requests = student.run().clients.requests;
@@ -216,14 +262,197 @@ private slots:
         EVENTUALLY_VERIFY(std::ranges::any_of(model::clientsAt(student.index().liveState(), requests), hasStaleResult));
     }
 
-    void refusalNamesAllowedMoves() {
+    void moveThatIsNotAllowedOpensBranch() {
         Student student(TwoCrashes);
         QVERIFY(student.reaches(Attempt::Open));
-        QSignalSpy notices(&student.live(), &model::LiveStatus::noticePosted);
-        student.submit("cut 1<->2");
-        EVENTUALLY_VERIFY(!notices.isEmpty());
-        QVERIFY(notices.last().first().toString().endsWith(u"Allowed: crash, freeze or restart nodes."));
-        QVERIFY(student.position().moves.empty());
+        QVERIFY(student.move("kill 1"));
+        student.submit("cut 2<->3");
+        QVERIFY(student.hasLeftLesson());
+        QVERIFY(student.text("whatIfText").endsWith(u"Allowed: crash, freeze or restart nodes."));
+
+        QVERIFY(student.restartsByButton("whatIfReturn"));
+        QCOMPARE(countMoves(student.position().moves), 1UZ);
+        QVERIFY(!student.isAlive(1));
+        QVERIFY(student.index().liveState().cutLinks().empty());
+        QVERIFY(student.seesTimePass());
+    }
+
+    void crashAfterExplanationRunsInKeptBranch() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 3));
+        QVERIFY(student.answers() && student.letsLessonDoTask());
+        const QString feedback = student.text("lessonWords");
+
+        student.submit("kill leader");
+        QVERIFY(student.hasLeftLesson());
+        QVERIFY(student.seesLeader(3));
+        QCOMPARE(student.text("whatIfText"), u"What if? You left the lesson at step 3."_s);
+        QVERIFY(!student.inTab("lessonNext").isVisibleTo(&student.window()));
+
+        QVERIFY(student.restartsByButton("whatIfReturn"));
+        QVERIFY(student.seesLeader(2));
+        QCOMPARE(student.text("lessonWords"), feedback);
+
+        QVERIFY(student.replays([&] { emit student.branches().switchRequested(1); }));
+        QVERIFY(student.lesson().isLeft() && !student.isAlive(2));
+        QVERIFY(student.replays([&] { emit student.branches().switchRequested(0); }));
+        QVERIFY(student.goesToNextStep());
+    }
+
+    void exploreSaysWhyClockStandsAndRunsMoves() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.openTab("explore");
+        const auto& bar = student.child("lessonBar");
+        QVERIFY(bar.isVisibleTo(&student.window()));
+        QVERIFY(test::child<QLabel>(bar, "whatIfText").text().contains(u"paused at step 1"));
+
+        student.submit("kill leader");
+        QVERIFY(student.seesLeader(2));
+        QVERIFY(student.replays([&] { test::child<QAbstractButton>(bar, "whatIfReturn").click(); }));
+        QCOMPARE(student.tab(), u"learn"_s);
+        QVERIFY(student.position().stage == Stage::Question && student.isAlive(3));
+    }
+
+    /// A branch without moves is not worth keeping.
+    void timeControlsStartClockOfWaitingLesson() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        for (const char* action : {"transportPause", "transportSkip"}) {
+            student.trigger(action);
+            QVERIFY2(student.hasLeftLesson() && student.seesTimePass(), action);
+            QVERIFY(student.restartsByButton("whatIfReturn"));
+            QCOMPARE(student.branches().all().size(), 1UZ);
+        }
+    }
+
+    void undoInBranchRemovesOneMoveAtATime() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        for (const char* line : {"kill 1", "client eve at 2", "client eve: set /hello z", "kill 2"})
+            student.submit(line);
+        EVENTUALLY_VERIFY(!student.isAlive(2) && student.lesson().canUndoMove());
+
+        QVERIFY(student.restartsByButton("whatIfUndo"));
+        QVERIFY(student.isAlive(2) && student.run().clients.requests.hasClientStarted("eve"));
+        QVERIFY(student.restartsByButton("whatIfUndo"));
+        QVERIFY(!student.isAlive(1) && !student.run().clients.requests.hasClientStarted("eve"));
+        QVERIFY(student.seesTimePass());
+
+        QVERIFY(student.restartsByButton("whatIfUndo"));
+        QVERIFY(!student.lesson().isLeft() && student.isAlive(1));
+        QCOMPARE(student.branches().all().size(), 1UZ);
+    }
+
+    void actionInHistoryOpensBranch() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 3));
+        student.seek(student.now() - VirtualTime::ofMs(10));
+        student.submit("kill 1");
+        QVERIFY(student.hasLeftLesson());
+        EVENTUALLY_VERIFY(!student.isAlive(1));
+
+        QVERIFY(student.restartsByButton("whatIfReturn"));
+        QVERIFY(student.position().stage == Stage::Question && student.isAlive(1));
+    }
+
+    /// The later steps start clients with the same names.
+    void unplannedRequestLeavesNoClientBehind() {
+        Student student;
+        QVERIFY(student.opens(u"two_of_three"_s, 1));
+        QVERIFY(student.answers());
+        for (const auto& [start, request] : {std::pair("client cleo at 3", "client cleo: create /hello a"),
+                                             std::pair("client amy at 1", "client amy: get /hello")}) {
+            student.submit(start);
+            student.submit(request);
+            EVENTUALLY_VERIFY(student.lesson().isLeft() && student.run().clients.requests.clients().size() == 1);
+            QVERIFY(student.seesTimePass());
+            QVERIFY(student.restartsByButton("whatIfReturn"));
+            QVERIFY(student.run().clients.requests.clients().empty());
+        }
+
+        QVERIFY(student.letsLessonDoTask());
+        for (const char* crash : {"kill 1", "kill 3"}) {
+            QVERIFY(student.goesToNextStep() && student.answers());
+            student.submit(crash);
+            QVERIFY(student.reaches(Stage::Explanation));
+        }
+    }
+
+    void ownChoiceSurvivesBackAndReload_data() {
+        QTest::addColumn<int>("node");
+        for (const int node : {1, 2, 3})
+            QTest::addRow("node %d", node) << node;
+    }
+    void ownChoiceSurvivesBackAndReload() {
+        QFETCH(const int, node);
+        Student student;
+        const auto isOnlyOneDown = [&] {
+            return std::ranges::all_of(std::array{1, 2, 3},
+                                       [&](int each) { return student.isAlive(each) == (each != node); });
+        };
+        QVERIFY(student.opens(u"two_of_three"_s, 2) && student.answers());
+        student.submit("kill " + std::to_string(node));
+        QVERIFY(student.reaches(Stage::Explanation) && student.goesToNextStep());
+
+        QVERIFY(student.answers() && student.letsLessonDoTask());
+        QVERIFY(student.restartsByButton("lessonBack"));
+        QCOMPARE(student.position().pageNumber, 3UZ);
+        QVERIFY(isOnlyOneDown());
+
+        QVERIFY(student.opens(u"two_of_three"_s, 3));
+        EVENTUALLY_VERIFY(isOnlyOneDown());
+    }
+
+    void lastStepAloneDoesNotCompleteLesson() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 4));
+        QVERIFY(student.answers() && student.letsLessonDoTask());
+        student.clickInTab("lessonNext");
+        QVERIFY(student.reaches(Stage::Finished));
+
+        QCOMPARE(tabs::completedPageCount(student.lesson().lesson().file), 0);
+        QCOMPARE(tabs::correctAnswerCount(student.lesson().lesson().file), 1);
+        QVERIFY(student.text("lessonVerdict").contains(u"Step 1"));
+    }
+
+    void everyStepOfEveryLessonCanBeLeft_data() {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<std::size_t>("pageCount");
+        for (const backend::BuiltInScenario& each : backend::listBuiltInScenarios()) {
+            const QString name = QFileInfo(each.file).baseName();
+            if (each.pageCount > 0) QTest::newRow(qPrintable(name)) << name << each.pageCount;
+        }
+    }
+    void everyStepOfEveryLessonCanBeLeft() {
+        QFETCH(const QString, name);
+        QFETCH(const std::size_t, pageCount);
+        Student student;
+        const auto leavesAndReturns = [&student] {
+            const LessonPosition before = student.position();
+            student.submit("skew all 1ms");
+            const bool isManual = student.live().speedSetting().manualDelivery;
+            if (!student.hasLeftLesson() || !(isManual || student.seesTimePass())) return false;
+            if (!student.restartsByButton("whatIfReturn") || student.lesson().isLeft()) return false;
+
+            const LessonPosition& after = student.position();
+            return after.pageNumber == before.pageNumber && after.stage == before.stage &&
+                   after.taskCommands == before.taskCommands && countMoves(after.moves) == countMoves(before.moves);
+        };
+
+        QVERIFY(student.opens(name, 1));
+        for (std::size_t page = 1; page <= pageCount; ++page) {
+            const QByteArray step = "step " + QByteArray::number(page);
+            if (student.position().stage == Stage::Question)
+                QVERIFY2(leavesAndReturns() && student.answers(), step.constData());
+            if (student.position().stage == Stage::Task)
+                QVERIFY2(leavesAndReturns() && student.letsLessonDoTask(), step.constData());
+            QVERIFY2(leavesAndReturns(), step.constData());
+            if (page < pageCount) QVERIFY2(student.goesToNextStep(), step.constData());
+        }
+
+        student.clickInTab("lessonNext");
+        QVERIFY(student.reaches(Stage::Finished));
     }
 
     /// No virtual time passes between the two moves.
@@ -231,11 +460,11 @@ private slots:
         Student student(TwoCrashes, 1);
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.move("kill 3"));
-        QVERIFY(student.restartsByButton("exerciseSolution"));
+        QVERIFY(student.restartsByButton("lessonDoIt"));
 
         QStringList shown;
         connect(student.window().lesson(), &LessonState::changed, &student.window(),
-                [&] { shown << student.text("exerciseStatus"); });
+                [&] { shown << student.text("taskStatus"); });
         QVERIFY(student.reaches(Attempt::Reached));
         QVERIFY2(shown.contains(u"Solution, move 1: crash node 1"), qPrintable(shown.join(u'\n')));
         EVENTUALLY_VERIFY(student.isAlive(3) && !student.isAlive(2));
@@ -268,7 +497,7 @@ private slots:
         Student student(TwoValues);
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.live().speedSetting().manualDelivery);
-        QVERIFY(student.text("exerciseRules").endsWith(u"is off."));
+        QVERIFY(student.text("ruleBanner").contains(u"is off."));
 
         for (const char* line : {"propose P1 tea", "deliver PREPARE P1->A2,A3", "deliver PROMISE A2,A3->P1",
                                  "deliver ACCEPT P1->A2,A3", "propose P2 coffee", "deliver PREPARE P2->A1,A2",
@@ -276,19 +505,18 @@ private slots:
             QVERIFY2(student.move(line), line);
         QVERIFY(student.reaches(Attempt::Reached));
 
-        QVERIFY(student.restartsByButton("exerciseReplay"));
+        QVERIFY(student.changesRulesByButton("exerciseReplay"));
         QVERIFY(student.reaches(Attempt::Missed));
         QVERIFY(student.index().settings().variant.isComplete());
         QCOMPARE(countMoves(student.position().moves), 8UZ);
-        QVERIFY(student.text("exerciseRules").endsWith(u"is on."));
         QCOMPARE(student.window().windowTitle(), u"Why adopt a value? - Quorumscope"_s);
-        QCOMPARE(student.text("exerciseDetails"), u"No invariant has been violated in this run."_s);
-        QVERIFY(student.inTab("exerciseNext").isVisibleTo(&student.window()));
+        QVERIFY(student.text("lessonWords").endsWith(u"is on. No invariant has been violated in this run."));
+        QVERIFY(student.inTab("lessonNext").isEnabled());
 
         QVERIFY(student.live().speedSetting().manualDelivery);
         QVERIFY(student.move("kill A1"));
 
-        QVERIFY(student.restartsByButton("exerciseStartOver"));
+        QVERIFY(student.changesRulesByButton("lessonBack"));
         QVERIFY(student.index().settings().variant.isOff(Rule::PaxosAdoptValue));
     }
 
@@ -297,7 +525,7 @@ private slots:
         QVERIFY(student.reaches(Attempt::Open));
         QVERIFY(student.move("propose P1 tea"));
 
-        auto& deliver = student.child<QAbstractButton>("largeDeliver");
+        auto& deliver = student.inTab<QAbstractButton>("largeDeliver");
         EVENTUALLY_VERIFY(deliver.isEnabled());
         deliver.click();
         EVENTUALLY_COMPARE(countMoves(student.position().moves), 2UZ);
@@ -333,9 +561,9 @@ private slots:
         EVENTUALLY_VERIFY(student.position().stage == Stage::Question);
         student.clickInTab("lessonChoice2");
         QVERIFY(student.reaches(Attempt::Open));
-        QVERIFY(student.restartsByButton("exerciseStartOver"));
+        QVERIFY(student.move("freeze 2"));
+        QVERIFY(student.restartsByButton("exerciseUndo"));
         QVERIFY(student.reaches(Attempt::Open));
-        QCOMPARE(student.tab(), u"learn"_s);
 
         QVERIFY(student.move("kill 3"));
         EVENTUALLY_VERIFY(student.position().stage == Stage::Explanation);
@@ -343,13 +571,13 @@ private slots:
 
         QVERIFY(student.restartsByButton("lessonNext"));
         QVERIFY(student.reaches(Attempt::Open));
-        QCOMPARE(student.tab(), u"explore"_s);
+        QVERIFY(student.text("lessonVerdict").contains(u"its own solution"));
         EVENTUALLY_VERIFY(student.isAlive(3) && !student.isAlive(1));
 
         QVERIFY(student.move("kill 3"));
         EVENTUALLY_VERIFY(student.position().stage == Stage::Explanation);
-        student.clickInTab("exerciseNext");
-        EVENTUALLY_COMPARE(student.tab(), u"learn"_s);
+        student.clickInTab("lessonNext");
+        QVERIFY(student.reaches(Stage::Finished));
     }
 
     void worksheetCoversPagesWithoutQuestion() {

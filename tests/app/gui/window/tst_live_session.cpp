@@ -73,7 +73,7 @@ private slots:
             app.options.lessonPage = 1;
             app.start();
             const auto isShown = [&] {
-                const QString name = each.isExercise ? u"exerciseCard"_s : u"lessonChoice1"_s;
+                const QString name = each.isExercise ? u"exerciseUndo"_s : u"lessonChoice1"_s;
                 const auto* widget = app.find(name);
                 return widget && widget->isVisibleTo(&app.window());
             };
